@@ -1,6 +1,6 @@
 // The countdown of a vote, corrected for the difference between the server's clock and the browser's.
 
-import { el, setText } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 
@@ -18,21 +18,24 @@ export const serverNow = () => Date.now() + ahead_ms;
 /** Return the number of whole seconds until a time. @param {number} until_ms by the server's clock */
 export const secondsTo = (until_ms) => Math.max(0, Math.ceil((until_ms - serverNow()) / 1000));
 
-/** Create a countdown element that updates itself. */
-export function createCountdown() {
-  const node = el("b", { class: "num countdown", role: "timer", hidden: true });
-  /** @type {ReturnType<typeof setInterval>|undefined} */
-  let ticking;
-  return {
-    node,
-    /** @param {number|null} until_ms null if there is no deadline */
-    update(until_ms) {
-      clearInterval(ticking);
-      node.hidden = until_ms === null;
-      if (until_ms === null) return;
-      const tick = () => setText(node, t("closes in {s} s", { s: count(secondsTo(until_ms)) }));
-      tick();
-      ticking = setInterval(tick, TICK_MS);
-    },
-  };
+/** @param {number} until_ms */
+const timeLeft = (until_ms) => t("closes in {s} s", { s: count(secondsTo(until_ms)) });
+
+/** @type {ReturnType<typeof setTimeout>|undefined} */
+let timer;
+let latest_ms = 0;
+
+/** Update the page's countdowns until the latest deadline. */
+function tick() {
+  const nodes = document.querySelectorAll(".countdown[data-until]");
+  for (const node of nodes) node.textContent = timeLeft(Number(node.getAttribute("data-until")));
+  timer = serverNow() < latest_ms ? setTimeout(tick, TICK_MS) : undefined;
+}
+
+/** Return a countdown, which keeps running between redraws. @param {number|null|undefined} until_ms the deadline, if there is one */
+export function countdown(until_ms) {
+  if (!until_ms) return null;
+  latest_ms = Math.max(latest_ms, until_ms);
+  timer ??= setTimeout(tick, TICK_MS);
+  return html`<b class="num countdown" role="timer" data-until="${until_ms}" .textContent="${timeLeft(until_ms)}"></b>`;
 }

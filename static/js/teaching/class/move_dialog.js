@@ -4,17 +4,17 @@
 /** @import { Assignment } from "../shared/documents.js" */
 /** @import { Offered } from "./scenarios.js" */
 
+import { html } from "../../page/html.js";
+import { muted } from "../shared/templates.js";
 import { scenarioTitle } from "./document.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
-import { el, setText } from "../../page/elements.js";
 import { count } from "../../words/numbers.js";
 import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { ask } from "../../api/client.js";
 import { ofClass } from "../shared/addresses.js";
 import { nextOf, nextPlanned, offerOf, placeOf, plannedIn, valueOf } from "./scenarios.js";
-import { muted } from "../shared/parts.js";
-import { dialogField, showFormDialog } from "../shared/dialog.js";
+import { showFormDialog } from "../shared/dialog.js";
 
 /** @param {number} n */
 const describeFollowers = (n) =>
@@ -40,19 +40,23 @@ function consequences({ head, splits }) {
   ].filter((says) => typeof says === "string");
 }
 
-/** @param {Offered[]} lessons @param {string[]} planned @param {string} now */
-function options(lessons, planned, now) {
-  const named = (/** @type {string} */ value, /** @type {string} */ title) =>
-    el("option", { value }, value === now ? t("{title} (start again)", { title }) : title);
-  const groups = lessons.map(({ id, title, scenarios }) =>
-    el(
-      "optgroup",
-      { label: title },
-      ...scenarios.map((one) => named(valueOf({ lesson: id, scenario: one.id }), one.title)),
-    )
-  );
-  const own = planned.map((value) => named(value, offerOf(lessons, value)?.title ?? value));
-  return [own.length > 0 && el("optgroup", { label: t("This lecture") }, ...own), ...groups, named("", t("Sandbox"))];
+/** @param {Offered[]} lessons @param {string[]} planned @param {string} now @param {string} chosen */
+function options(lessons, planned, now, chosen) {
+  /** @param {string[][]} pairs values and titles @param {boolean} maySelect */
+  const entries = (pairs, maySelect) =>
+    pairs.map(([value, title]) => {
+      const label = value === now ? t("{title} (start again)", { title }) : title;
+      return html`<option value="${value}" ?selected="${maySelect && value === chosen}">${label}</option>`;
+    });
+  const groups = lessons.map(({ id, title, scenarios }) => {
+    const pairs = scenarios.map((one) => [valueOf({ lesson: id, scenario: one.id }), one.title]);
+    return html`<optgroup label="${title}">${entries(pairs, !planned.includes(chosen))}</optgroup>`;
+  });
+  const own = entries(planned.map((value) => [value, offerOf(lessons, value)?.title ?? value]), true);
+  return html`
+    ${own.length > 0 && html`<optgroup label="${t("This lecture")}">${own}</optgroup>`}
+    ${groups}${entries([["", t("Sandbox")]], true)}
+  `;
 }
 
 /** Return the homework in which a scenario is graded. @param {Assignment[]} assignments @param {string} value */
@@ -77,42 +81,35 @@ function createFields(id, known, lessons, assignments) {
   const now = lesson && scenario ? valueOf({ lesson, scenario }) : "";
   const planned = plannedIn(assignments.find(({ target }) => target === id)?.options ?? {})
     .filter((value) => offerOf(lessons, value));
-  const pick = el(
-    "select",
-    { class: "input", id: "move-to", "aria-describedby": "move-says" },
-    ...options(lessons, planned, now),
-  );
   const next = nextOf(lessons, known.lesson);
   const isSeen = (/** @type {string} */ value) => known.head.rounds.includes(offerOf(lessons, value)?.title ?? "");
   const proposed = planned.length > 0 ? nextPlanned(planned, now, isSeen) : next ? valueOf(next) : "";
-  pick.value = proposed;
-  const graded = el("strong");
-  const facts = el("b");
-  const summary = el("span");
-  const draw = () => {
-    const offer = offerOf(lessons, pick.value);
-    setText(
-      facts,
-      offer ? describeScenario(offer.lesson, offer.minutes, offer.goals, offer.questions) : t("Five servers."),
-    );
-    setText(summary, offer?.summary ?? t("No steps, no goals and no predictions."));
-    const homework = homeworkWith(assignments, pick.value);
-    setText(
-      graded,
-      homework ? t("It is graded in “{title}”, so the class would see the answers.", { title: homework.title }) : "",
-    );
-  };
-  pick.addEventListener("change", draw);
-  draw();
-  const list = el("ul", { "aria-label": t("What happens") }, ...consequences(known).map((says) => el("li", {}, says)));
-  const fields = [
-    muted(t("The class is at {title}.", { title: scenarioTitle(known.lesson) })),
-    planned.length > 0 && proposed === "" && muted(t("No more scenarios are planned for this lecture.")),
-    dialogField(t("To"), pick, el("p", { id: "move-says", role: "status" }, facts, " ", summary, " ", graded)),
-    el("h3", {}, t("What happens")),
-    list,
-  ];
-  return { fields, pick };
+  let chosen = proposed;
+  const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) => chosen = target.value;
+  function fields() {
+    const offer = offerOf(lessons, chosen);
+    const facts = offer
+      ? describeScenario(offer.lesson, offer.minutes, offer.goals, offer.questions)
+      : t("Five servers.");
+    const title = homeworkWith(assignments, chosen)?.title;
+    return html`
+      ${muted(t("The class is at {title}.", { title: scenarioTitle(known.lesson) }))}
+      ${planned.length > 0 && proposed === "" && muted(t("No more scenarios are planned for this lecture."))}
+      <div class="move-f">
+        <label for="move-to">${t("To")}</label>
+        <select class="input" id="move-to" aria-describedby="move-says" @input="${choose}">
+          ${options(lessons, planned, now, proposed)}
+        </select>
+        <p id="move-says" role="status">
+          <b>${facts}</b>${" "}${offer?.summary ?? t("No steps, no goals and no predictions.")}${" "}
+          <strong>${title && t("It is graded in “{title}”, so the class would see the answers.", { title })}</strong>
+        </p>
+      </div>
+      <h3>${t("What happens")}</h3>
+      <ul aria-label="${t("What happens")}">${consequences(known).map((says) => html`<li>${says}</li>`)}</ul>
+    `;
+  }
+  return { fields, place: () => placeOf(chosen) };
 }
 
 /** Return a course's published material. A student who was made a presenter may not list it. @param {string|null|undefined} course */
@@ -140,11 +137,11 @@ export async function openMove(id, known) {
     fetchSheet("class_move"),
   ]);
   const lessons = /** @type {Offered[]} */ ([...all, ...own]).filter(({ broken }) => !broken);
-  const { fields, pick } = createFields(id, known, lessons, assignments);
+  const { fields, place } = createFields(id, known, lessons, assignments);
   showFormDialog(t("Take the class to another scenario"), {
     fields,
     cancel: t("Stay here"),
     submit: t("Take the class there"),
-    onSubmit: () => ask("POST", ofClass(id, "/room"), placeOf(pick.value)),
+    onSubmit: () => ask("POST", ofClass(id, "/room"), place()),
   });
 }

@@ -2,9 +2,9 @@
 
 /** @import { ListedCourse } from "../shared/documents.js" */
 
+import { html } from "../../page/html.js";
 import { shownDay } from "../../words/dates.js";
 import { at } from "../../page/base.js";
-import { el } from "../../page/elements.js";
 import { STAFF_ROLES } from "./labels.js";
 import { t } from "../../words/translate.js";
 
@@ -16,15 +16,16 @@ function courseLink({ id, title, role, students, assignments, expires_at, expire
     t("{n:student|students}", { n: students }),
     t("{n:assignment|assignments}", { n: assignments }),
   ].join(" · ");
-  return el(
-    "a",
-    { class: "card", href: at(`/courses/${id}${isStudent ? "/me" : ""}`) },
-    el("b", {}, title),
-    el("span", { class: "muted" }, facts),
-    expires_soon && el("span", { class: "chip fault" }, t("Will be deleted on {date}", { date: shownDay(expires_at) })),
-  );
+  const deletion = expires_soon && t("Will be deleted on {date}", { date: shownDay(expires_at) });
+  return html`
+    <li>
+      <a class="card" href="${at(`/courses/${id}${isStudent ? "/me" : ""}`)}">
+        <b>${title}</b><span class="muted">${facts}</span>
+        ${deletion && html`<span class="chip fault">${deletion}</span>`}
+      </a>
+    </li>
+  `;
 }
 
 /** @param {ListedCourse[]} courses */
-export const courseLinks = (courses) =>
-  el("ul", { class: "course-links" }, ...courses.map((course) => el("li", {}, courseLink(course))));
+export const courseLinks = (courses) => html`<ul class="course-links">${courses.map(courseLink)}</ul>`;

@@ -6,7 +6,7 @@ import { listenToForm } from "../shared/form.js";
 import { el } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
 import { button, muted } from "../shared/parts.js";
-import { showDialog } from "../shared/dialog.js";
+import { showDialog } from "../../page/dialog.js";
 
 let lastId = 0;
 const createId = () => `field-${++lastId}`;

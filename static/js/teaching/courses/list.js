@@ -3,19 +3,20 @@
 /** @import { CourseList, ListedCourse, RosterPreview } from "../shared/documents.js" */
 
 import { ApiError, ask } from "../../api/client.js";
-import { byId } from "../shared/form.js";
+import { html, mount, render } from "../../page/html.js";
+import { field } from "../shared/fields.js";
+import { byId, createForm } from "../shared/form.js";
 import { at } from "../../page/base.js";
-import { el } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
-import { courseFields } from "./course_fields.js";
+import { muted } from "../shared/templates.js";
+import { courseFields, courseState, courseValues } from "./course_fields.js";
 import { courseLinks } from "./course_links.js";
-import { createForm, field, textArea, textInput } from "./forms.js";
 import { tableChooser } from "../shared/table_files.js";
 import { keepRoster } from "./pasted_roster.js";
-import { scheduleFields } from "./schedule.js";
-import { muted } from "../shared/parts.js";
+import { createSchedule } from "./schedule.js";
 
 const TERM_S = 120 * 86_400;
+const KEY_INPUT = { look: "mono", type: "password", required: true, autocomplete: "current-password" };
 
 const plans = JSON.parse(byId("new-course").dataset.plans ?? "[]");
 const copied = new URLSearchParams(location.hash.slice(1)).get("copy");
@@ -37,31 +38,41 @@ async function saveIfClear(id, text) {
 
 /** @param {boolean} hasKey @param {ListedCourse[]} courses */
 function creationForm(hasKey, courses) {
-  const course = courseFields({ title: "", ends: Date.now() / 1000 + TERM_S, asks: "name" });
-  const schedule = scheduleFields(plans, courses.filter(({ role }) => role !== "student"), copied, course.copy);
-  const owner = textInput({ required: true, maxlength: 40, autocomplete: "name" });
-  const students = textArea({ class: "input mono", placeholder: t("Name, ID, Email") });
-  const key = textInput({ class: "input mono", type: "password", required: true, autocomplete: "current-password" });
-  return createForm({
-    fields: [
-      el("h2", {}, t("Create a course")),
-      ...course.nodes,
-      field(t("Your name"), owner, t("Students see it in lectures and next to your comments.")),
-      field(
-        t("Roster (optional)"),
-        students,
-        t("Paste it from a spreadsheet, Canvas or Moodle. Without one, anyone with the link can join."),
-      ),
-      tableChooser(students),
-      ...schedule.nodes,
-      !hasKey && field(t("Instructor key"), key, t("The server printed the key the first time it started.")),
+  const state = { ...courseState({ title: "", ends: Date.now() / 1000 + TERM_S, asks: "name" }), owner: "", key: "" };
+  const schedule = createSchedule(plans, courses.filter(({ role }) => role !== "student"), copied, (course) => {
+    if (course) Object.assign(state, { title: state.title || course.title, asks: course.asks });
+    form.draw();
+  });
+  const roster = mount(field(t("Roster (optional)"), { text: "" }, "text", {
+    rows: 4,
+    look: "mono",
+    placeholder: t("Name, ID, Email"),
+    hint: t("Paste it from a spreadsheet, Canvas or Moodle. Without one, anyone with the link can join."),
+  }));
+  const students = /** @type {HTMLTextAreaElement} */ (roster.querySelector("textarea"));
+  const chooser = tableChooser(students);
+  const keyHint = t("The server printed the key the first time it started.");
+  const form = createForm({
+    fields: () => [
+      html`<h2>${t("Create a course")}</h2>`,
+      courseFields(state),
+      field(t("Your name"), state, "owner", {
+        required: true,
+        maxlength: 40,
+        autocomplete: "name",
+        hint: t("Students see it in lectures and next to your comments."),
+      }),
+      roster,
+      chooser,
+      schedule.fields(),
+      !hasKey && field(t("Instructor key"), state, "key", { ...KEY_INPUT, hint: keyHint }),
     ],
     submit: t("Create the course"),
     async onSubmit() {
-      if (!hasKey) await ask("POST", "/instructor", { key: key.value.trim() });
+      if (!hasKey) await ask("POST", "/instructor", { key: state.key.trim() });
       const { path, assignments, last } = await schedule.values();
-      const values = course.values();
-      const wanted = { ...values, ends: Math.max(values.ends ?? 0, last), owner: owner.value, assignments };
+      const values = courseValues(state);
+      const wanted = { ...values, ends: Math.max(values.ends ?? 0, last), owner: state.owner, assignments };
       const text = students.value;
       const { id } = await ask("POST", path, { ...wanted, self_enrol: !text.trim() });
       const isSaved = !text.trim() || await saveIfClear(id, text);
@@ -70,20 +81,21 @@ function creationForm(hasKey, courses) {
       location.assign(at(`/courses/${id}${isSaved ? "" : "#students"}`));
     },
   });
+  return form.node;
 }
 
 /** Create the form with which an instructor sees all courses in a new browser. */
 function keyForm() {
-  const key = textInput({ class: "input mono", type: "password", required: true, autocomplete: "current-password" });
+  const state = { key: "" };
   const form = createForm({
-    fields: [field(t("The key of this server"), key)],
+    fields: () => field(t("The key of this server"), state, "key", KEY_INPUT),
     submit: t("Show all courses"),
     async onSubmit() {
-      await ask("POST", "/instructor", { key: key.value.trim() });
+      await ask("POST", "/instructor", { key: state.key.trim() });
       await show();
     },
   });
-  return el("details", {}, el("summary", {}, t("I have the instructor key")), form);
+  return html`<details><summary>${t("I have the instructor key")}</summary>${form.node}</details>`;
 }
 
 async function show() {
@@ -94,13 +106,13 @@ async function show() {
         ? t("This server has no courses yet.")
         : t("This browser is not in any course. Open the link that your instructor gave you, or your personal link."),
     );
-    byId("my-courses").replaceChildren(el("h2", {}, t("Your courses")), list, ...(may_create ? [] : [keyForm()]));
+    render(html`<h2>${t("Your courses")}</h2>${list}${!may_create && keyForm()}`, byId("my-courses"));
     // Students and assistants come here only to find their courses.
     const offersForm = may_create || courses.length === 0 || copied !== null;
-    byId("new-course").replaceChildren(offersForm ? creationForm(may_create, courses) : "");
+    render(offersForm ? creationForm(may_create, courses) : null, byId("new-course"));
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    byId("my-courses").replaceChildren(el("p", { class: "trouble", role: "alert" }, error.whole));
+    render(html`<p class="trouble" role="alert">${error.whole}</p>`, byId("my-courses"));
   }
 }
 

@@ -3,10 +3,10 @@
 /** @import { MaterialSummary } from "../shared/material_types.js" */
 
 import { at } from "../../page/base.js";
+import { linkButton } from "../../page/buttons.js";
 import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { coursePath } from "./page.js";
-import { link } from "./templates.js";
 
 /** @param {MaterialSummary} summary */
 export function stateChip({ lesson, has_changes }) {
@@ -19,6 +19,6 @@ export function assignLinks({ lesson, has_changes }) {
   if (!lesson || has_changes) return [];
   const kinds = Object.entries({ homework: t("Assign as homework"), lecture: t("Use in a lecture") });
   return kinds.map(([kind, label]) =>
-    link(label, at(`${coursePath}#assignments/new/${kind}/${lesson.id}`), { subject: lesson.title })
+    linkButton(label, at(`${coursePath}#assignments/new/${kind}/${lesson.id}`), { subject: lesson.title })
   );
 }

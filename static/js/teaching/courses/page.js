@@ -1,14 +1,14 @@
 // The course's API, messages, polling and drawing, for both the staff's and the student's page.
 
 import { ApiError, ask, onRejection } from "../../api/client.js";
+import { linkButton } from "../../page/buttons.js";
 import { byId } from "../shared/form.js";
 import { showExplainedLink } from "../shared/link_dialog.js";
+import { emptyPage } from "../shared/templates.js";
 import { isFramed } from "../shared/way_back.js";
 import { at } from "../../page/base.js";
-import { el } from "../../page/elements.js";
-import { html, render } from "../../page/html.js";
+import { render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
-import { emptyPage } from "../shared/parts.js";
 
 /** A title and advice for each error code. @type {Record<string, [string, string]>} */
 const COURSE_ERRORS = {
@@ -94,17 +94,15 @@ export function drawPage(content) {
 /** Replace the page with a rejected request's message. @param {unknown} error */
 export function showError(error) {
   if (!(error instanceof ApiError)) throw error;
-  drawPage(
-    emptyPage(error.message, error.then, el("a", { class: "btn", href: at("/courses") }, t("All your courses"))),
-  );
+  drawPage(emptyPage(error.message, error.then, linkButton(t("All your courses"), at("/courses"))));
 }
 
 /** Return a link to a route that returns a page of its own, such as a report. @param {string} path @param {string} label @param {string} subject */
 export const pageLink = (path, label, subject) =>
-  html`
-    <a class="btn" href="${at(`/api${coursePath}${path}`)}" aria-label="${label}: ${subject}"
-      download="${isFramed() && `${label}.html`}" target="${!isFramed() && "_blank"}">${label}</a>
-  `;
+  linkButton(label, at(`/api${coursePath}${path}`), {
+    subject,
+    ...isFramed() ? { download: `${label}.html` } : { target: "_blank" },
+  });
 
 /** Show a link with its QR code. @param {string} title @param {string} text @param {string} path */
 export const showPath = (title, text, path) =>

@@ -4,14 +4,16 @@
 /** @import { Entry, Planned } from "./calendar.js" */
 
 import { ask } from "../../api/client.js";
+import { button } from "../../page/buttons.js";
+import { classes, html } from "../../page/html.js";
 import { addDays, dateIn, daysBetween, shownDate, shownWeekday, typedDate } from "../../words/dates.js";
-import { el } from "../../page/elements.js";
+import { checkbox, control, field, fieldId, fieldRow } from "../shared/fields.js";
+import { byId } from "../shared/form.js";
 import { KIND_LABELS } from "./labels.js";
 import { t } from "../../words/translate.js";
 import { count } from "../../words/numbers.js";
-import { button } from "../shared/parts.js";
 import { byDate, datePlanned, datesOf, isWeekend, mainDate, shift, weekday } from "./calendar.js";
-import { checkbox, field, fieldRow, numberIn, numberInput, select, textInput } from "./forms.js";
+import { factLine } from "./templates.js";
 
 /** @typedef {{title: string, assignments: (Planned & {hours: number|null})[]}} Plan */
 /** @typedef {{entryFrom: (firstDay: string) => Entry, hours: number|null}} Source what a row is made from */
@@ -30,91 +32,114 @@ function nextWeekday(wanted) {
   return typedDate(addDays(now, (wanted - weekday(now) + 6) % 7 + 1)).slice(0, 10);
 }
 
-/**
- * Create the row of one assignment. Its dates follow the first day until the instructor changes them.
- * @param {Source} source
- * @param {HTMLInputElement} firstDay
- * @param {(from: number, to: number) => void} moveLater
- */
-function scheduleRow({ entryFrom, hours }, firstDay, moveLater) {
-  /** The assignment before its date was typed. */
-  let entry = entryFrom(firstDay.value);
-  let isEdited = false;
-  const { kind, title } = entry;
-  const isLecture = kind === "lecture";
-  const included = checkbox(title, true);
-  const date = textInput({
-    type: "datetime-local",
-    required: mainDate(entry) !== null,
-    max: "2999-12-31T23:59",
-    "aria-label": isLecture ? t("Date of {title}", { title }) : t("Due date of {title}", { title }),
-    on: { input: () => void (isEdited = true) },
-  });
-  const points = numberInput(entry.weights.total, { min: 0.01, "aria-label": t("Points for {title}", { title }) });
-  const facts = el("span", { class: "faint" });
-  const day = el("span", { class: "schedule-day" });
-  const notice = el("span", { class: "field-h field-warning" });
-  const moveLabel = t("Move all later ones too");
-  const moveButton = button(moveLabel, () => {
-    const [from, to] = [Number(mainDate(entry)), Number(dateIn(date.value))];
-    show(typed());
-    moveLater(from, to);
-    date.focus();
-  }, { class: "btn sm", "aria-label": `${moveLabel}: ${title}` });
+/** The state of one assignment's row. Its dates follow the first day until the instructor changes them. */
+class Row {
+  isIncluded = true;
+  isEdited = false;
 
-  /** Return the assignment at the date in the field. Its other dates keep their distance. @returns {Entry} */
-  function typed() {
-    const [planned, chosen] = [mainDate(entry), dateIn(date.value)];
+  /** @param {Source} source @param {string} firstDay */
+  constructor(source, firstDay) {
+    this.source = source;
+    /** The assignment before its date was typed. */
+    this.entry = source.entryFrom(firstDay);
+    this.date = typedDate(mainDate(this.entry));
+    this.points = String(this.entry.weights.total ?? "");
+    this.needsDate = this.date !== "";
+  }
+
+  /** @param {Entry} entry */
+  reset(entry) {
+    this.entry = entry;
+    this.date = typedDate(mainDate(entry));
+  }
+
+  /** The assignment at the date in the field. Its other dates keep their distance. @returns {Entry} */
+  get typed() {
+    const { entry } = this;
+    const [planned, chosen] = [mainDate(entry), dateIn(this.date)];
     const moved = shift(entry, planned ?? chosen ?? 0, chosen ?? planned ?? 0);
-    if (isLecture) return { ...moved, options: { ...moved.options, starts: chosen } };
+    if (entry.kind === "lecture") return { ...moved, options: { ...moved.options, starts: chosen } };
     return { ...moved, due: chosen, closes: planned !== null && entry.closes === planned ? chosen : moved.closes };
   }
-  function value() {
+
+  /** The assignment as it is sent to the server. */
+  get value() {
+    const { entry, typed, points } = this;
     const { total: _, ...weights } = entry.weights;
-    const assignment = typed();
     return {
-      ...assignment,
-      accept_late: entry.due === null ? kind !== "quiz" || assignment.due === null : entry.closes !== entry.due,
-      weights: points.value === "" ? weights : { ...weights, total: points.valueAsNumber },
+      ...typed,
+      accept_late: entry.due === null ? entry.kind !== "quiz" || typed.due === null : entry.closes !== entry.due,
+      weights: points === "" ? weights : { ...weights, total: Number(points) },
     };
   }
-  function update() {
-    const [{ opens }, planned, chosen] = [typed(), mainDate(entry), dateIn(date.value)];
-    const opening = opens !== null && t("Opens {date}", { date: shownDate(opens) });
-    const trust = kind === "project" && entry.options.source !== "gradescope" &&
-      t("scores are unchecked until you test the code");
-    facts.textContent = [KIND_LABELS[kind], hours && describeHours(hours), opening, trust].filter(Boolean).join(" · ");
-    day.textContent = chosen === null ? "" : shownWeekday(chosen);
-    day.classList.toggle("weekend", chosen !== null && isWeekend(chosen));
-    date.disabled = points.disabled = !included.input.checked;
-    notice.textContent = chosen === null || date.disabled
-      ? ""
-      : chosen * 1000 < Date.now() && !isLecture
-      ? t("This date has passed, so everyone will be missing.")
-      : date.value < firstDay.value
-      ? t("This is before the first day.")
-      : "";
-    moveButton.hidden = planned === null || chosen === null || daysBetween(planned, chosen) === 0;
+}
+
+/** Move the later rows as far as a row was moved. When a gap is inserted, what opens before it stays. @param {Row} row @param {Row[]} later */
+function moveLater(row, later) {
+  const [from, to] = [Number(mainDate(row.entry)), Number(dateIn(row.date))];
+  row.reset(row.typed);
+  for (const each of later) {
+    each.isEdited = true;
+    each.reset(shift(each.typed, from, to, to > from ? new Date(from * 1000).setHours(0, 0, 0, 0) / 1000 : -Infinity));
   }
-  /** @param {Entry} next */
-  function show(next) {
-    entry = next;
-    date.value = typedDate(mainDate(entry));
-    update();
-  }
-  show(entry);
-  return {
-    node: el("li", { on: { input: update } }, included.node, facts, day, date, points, notice, moveButton),
-    values: () => (included.input.checked ? [value()] : []),
-    points: () => (included.input.checked ? numberIn(points) ?? 0 : 0),
-    hours: () => (included.input.checked ? hours ?? 0 : 0),
-    followFirstDay: () => (isEdited ? update() : show(entryFrom(firstDay.value))),
-    /** Move with an earlier row. When a gap is inserted, what opens before it stays. @param {number} from @param {number} to */
-    move(from, to) {
-      isEdited = true;
-      show(shift(typed(), from, to, to > from ? new Date(from * 1000).setHours(0, 0, 0, 0) / 1000 : -Infinity));
-    },
-  };
+  byId(fieldId(row, "date")).focus();
+}
+
+/** @param {Row} row @param {string} firstDay */
+function dateWarning({ entry, date, isIncluded }, firstDay) {
+  const chosen = dateIn(date);
+  if (chosen === null || !isIncluded) return null;
+  const isOverdue = chosen * 1000 < Date.now() && entry.kind !== "lecture";
+  if (isOverdue) return t("This date has passed, so everyone will be missing.");
+  return date < firstDay && t("This is before the first day.");
+}
+
+/** @param {Row} row @param {Row[]} later @param {string} firstDay */
+function scheduleRow(row, later, firstDay) {
+  const { typed: { kind, title, opens, options }, source: { hours } } = row;
+  const [planned, chosen] = [mainDate(row.entry), dateIn(row.date)];
+  const isMoved = planned !== null && chosen !== null && daysBetween(planned, chosen) !== 0;
+  const disabled = !row.isIncluded;
+  const facts = factLine([
+    KIND_LABELS[kind],
+    hours && describeHours(hours),
+    opens !== null && t("Opens {date}", { date: shownDate(opens) }),
+    kind === "project" && options.source !== "gradescope" && t("scores are unchecked until you test the code"),
+  ]);
+  const date = control(row, "date", {
+    type: "datetime-local",
+    required: row.needsDate,
+    disabled,
+    "aria-label": kind === "lecture" ? t("Date of {title}", { title }) : t("Due date of {title}", { title }),
+    onInput: () => row.isEdited = true,
+  });
+  const pointsLabel = t("Points for {title}", { title });
+  return html`
+    <li>
+      ${checkbox(title, row, "isIncluded")}
+      <span class="faint">${facts}</span>
+      <span class="${classes("schedule-day", chosen && isWeekend(chosen) && "weekend")}">
+        ${chosen && shownWeekday(chosen)}
+      </span>
+      ${date}${control(row, "points", { type: "number", min: 0.01, disabled, "aria-label": pointsLabel })}
+      <span class="field-h field-warning">${dateWarning(row, firstDay)}</span>
+      ${isMoved && button(t("Move all later ones too"), () => moveLater(row, later), { look: "sm", subject: title })}
+    </li>
+  `;
+}
+
+/** @param {Row[]} rows those that are included */
+function summarize(rows) {
+  const points = rows.reduce((sum, row) => sum + Number(row.points), 0);
+  const hours = rows.reduce((sum, row) => sum + (row.source.hours ?? 0), 0);
+  const size = t("{n:assignment|assignments}, {points}. Each row has a lecture's date or a due date, and the points.", {
+    n: rows.length,
+    points: t("{n:point|points}", { n: Math.round(points * 100) / 100 }),
+  });
+  const work = t("Besides the lectures, expect {time} of work for each student. No students have been timed.", {
+    time: describeHours(hours),
+  });
+  return hours > 0 ? `${size} ${work}` : size;
 }
 
 /**
@@ -122,87 +147,77 @@ function scheduleRow({ entryFrom, hours }, firstDay, moveLater) {
  * @param {Plan[]} plans
  * @param {ListedCourse[]} courses those that can be copied
  * @param {string|null} copied the ID of the course to select
- * @param {(course: Course) => void} onCopy called when a course is selected
+ * @param {(course: Course|null) => void} onLoad called when the course to copy has been fetched, or with null if that failed
  */
-export function scheduleFields(plans, courses, copied, onCopy) {
-  const source = select([
+export function createSchedule(plans, courses, copied, onLoad) {
+  const choices = [
     ...plans.map(({ title }, index) => [`plan/${index}`, title]),
     ...courses.map(({ id, title }) => [`copy/${id}`, t("A copy of “{title}”", { title })]),
     ["empty", t("An empty course")],
-  ], `copy/${copied}`);
-  const firstDay = textInput({ type: "date", max: "2999-12-31" });
-  const dayField = field(t("First day"), firstDay, t("The dates move with it, except those that you have changed."));
-  const list = el("ul", { class: "schedule", "aria-label": t("Schedule") });
-  const summary = el("p", { class: "field-h", role: "status" });
-  /** @type {ReturnType<typeof scheduleRow>[]} */
+  ];
+  const state = { source: courses.some(({ id }) => id === copied) ? `copy/${copied}` : choices[0][0], firstDay: "" };
+  /** @type {Row[]} */
   let rows = [];
+  let hasDates = false;
+  let failure = "";
+  const included = () => rows.filter((row) => row.isIncluded);
+  const rowsFrom = (/** @type {Source[]} */ sources) =>
+    sources.map((source) => new Row(source, state.firstDay)).sort((a, b) => byDate(a.entry, b.entry));
 
-  function summarize() {
-    const points = t("{n:point|points}", {
-      n: Math.round((rows.reduce((sum, row) => sum + row.points(), 0)) * 100) / 100,
-    });
-    summary.textContent = rows.length === 0 ? "" : t(
-      "{n:assignment|assignments}, {points}. Each row has a lecture's date or a due date, and the points.",
-      { n: rows.flatMap((row) => row.values()).length, points },
-    );
-    const hours = rows.reduce((sum, row) => sum + row.hours(), 0);
-    if (hours > 0) {
-      summary.append(
-        " ",
-        t("Besides the lectures, expect {time} of work for each student. No students have been timed.", {
-          time: describeHours(hours),
-        }),
-      );
-    }
-  }
-  /** @param {Source[]} sources */
-  function draw(sources) {
-    rows = sources
-      .toSorted((a, b) => byDate(a.entryFrom(firstDay.value), b.entryFrom(firstDay.value)))
-      .map((each, at) =>
-        scheduleRow(each, firstDay, (from, to) => rows.slice(at + 1).forEach((row) => row.move(from, to)))
-      );
-    list.replaceChildren(...rows.map(({ node }) => node));
-    summarize();
-  }
   async function load() {
-    const chosen = source.value;
+    const chosen = state.source;
     const [type, id] = chosen.split("/");
     const planned = type === "plan" ? plans[Number(id)].assignments : [];
-    firstDay.value ||= nextWeekday(MONDAY);
-    dayField.hidden = type !== "plan";
-    draw(planned.map((each) => ({ entryFrom: (day) => datePlanned(each, day), hours: each.hours })));
+    state.firstDay ||= nextWeekday(MONDAY);
+    hasDates = type === "plan";
+    rows = rowsFrom(planned.map((each) => ({ entryFrom: (day) => datePlanned(each, day), hours: each.hours })));
     if (type !== "copy") return;
     const course = /** @type {Course} */ (await ask("GET", `/courses/${id}`));
-    if (source.value !== chosen) return;
+    if (state.source !== chosen) return;
     const first = Math.min(...course.assignments.flatMap(datesOf));
-    dayField.hidden = first === Infinity;
-    if (!dayField.hidden) firstDay.value = nextWeekday(weekday(first));
-    onCopy(course);
-    draw(
-      course.assignments.map((each) => ({
-        entryFrom: (day) => shift(each, first, Number(dateIn(`${day}T12:00`))),
-        hours: null,
-      })),
-    );
+    hasDates = first !== Infinity;
+    if (hasDates) state.firstDay = nextWeekday(weekday(first));
+    rows = rowsFrom(course.assignments.map((each) => ({
+      entryFrom: (day) => shift(each, first, Number(dateIn(`${day}T12:00`))),
+      hours: null,
+    })));
+    onLoad(course);
   }
   /** @type {Promise<void>} */
   let loading;
   function reload() {
+    failure = "";
     loading = load();
-    loading.catch((error) => void (summary.textContent = error.message));
+    loading.catch((error) => {
+      failure = error.message;
+      onLoad(null);
+    });
   }
-  source.addEventListener("change", reload);
-  firstDay.addEventListener("change", () => firstDay.value && rows.forEach((row) => row.followFirstDay()));
-  list.addEventListener("input", summarize);
+  function followFirstDay() {
+    for (const row of rows) if (state.firstDay && !row.isEdited) row.reset(row.source.entryFrom(state.firstDay));
+  }
   reload();
+  const hint = t("The dates move with it, except those that you have changed.");
   return {
-    nodes: [fieldRow(field(t("Start with"), source), dayField), el("div", {}, list, summary)],
+    fields: () => [
+      fieldRow(
+        field(t("Start with"), state, "source", { choices, onInput: reload }),
+        hasDates && field(t("First day"), state, "firstDay", { type: "date", hint, onChange: followFirstDay }),
+      ),
+      html`
+        <div>
+          <ul class="schedule" aria-label="${t("Schedule")}">
+            ${rows.map((row, at) => scheduleRow(row, rows.slice(at + 1), state.firstDay))}
+          </ul>
+          <p class="field-h" role="status">${rows.length > 0 ? summarize(included()) : failure}</p>
+        </div>
+      `,
+    ],
     /** Return the route that creates the course, its assignments, and their last date. */
     async values() {
       await loading;
-      const [type, id] = source.value.split("/");
-      const assignments = rows.flatMap((row) => row.values());
+      const [type, id] = state.source.split("/");
+      const assignments = included().map((row) => row.value);
       const path = type === "copy" ? `/courses/${id}/copy` : "/courses";
       return { path, assignments, last: Math.max(0, ...assignments.flatMap(datesOf)) };
     },

@@ -1,6 +1,7 @@
 // Entry point for the home page, which lists the user's courses if there are any.
 
 import { ask } from "../../api/client.js";
+import { render } from "../../page/html.js";
 import { byId } from "../shared/form.js";
 import { courseLinks } from "./course_links.js";
 
@@ -8,5 +9,5 @@ const MAX_SHOWN = 4;
 
 const { courses = [] } = await ask("GET", "/courses").catch(() => ({}));
 const section = byId("my-courses");
-section.append(courseLinks(courses.slice(0, MAX_SHOWN)));
+render(courseLinks(courses.slice(0, MAX_SHOWN)), section);
 section.hidden = courses.length === 0;

@@ -3,10 +3,10 @@
 /** @import { Draft, DraftButton, DraftStep, LessonFolder } from "../shared/material_types.js" */
 /** @import { Editing } from "./fields.js" */
 
-import { confirmAction } from "../courses/forms.js";
-import { button } from "../courses/templates.js";
+import { button } from "../../page/buttons.js";
 import { html, repeat } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
+import { confirmAction } from "../shared/dialog.js";
 import { addButton, checkedField, conditionField, idOf, problemsAt, removeButton, textField } from "./fields.js";
 import { questionFields, waitButton } from "./question_form.js";
 

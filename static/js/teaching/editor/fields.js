@@ -3,9 +3,10 @@
 /** @import { Condition, FieldProblem, Review } from "../shared/material_types.js" */
 /** @import { Template } from "../../page/html.js" */
 
-import { menuEntries } from "../courses/templates.js";
-import { classes, html, icon, live, render } from "../../page/html.js";
+import { button, iconButton } from "../../page/buttons.js";
+import { html, icon, live, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
+import { control, menuEntries } from "../shared/fields.js";
 
 const CUSTOM = "custom";
 /** The goals and answers whose author has chosen to type a predicate. @type {WeakSet<object>} */
@@ -39,24 +40,10 @@ export const checkedField = (path, label, control) =>
  */
 export function textField(editing, prefix, owner, key, label, options = {}) {
   const { rows, maxlength = rows ? 2_000 : 300, placeholder, isCode } = options;
-  const [id, look] = [idOf(prefix + key), classes("input", isCode && "mono")];
-  /** @param {{target: HTMLInputElement}} event */
-  function edit({ target }) {
-    owner[key] = target.value;
-    editing.changed();
-  }
-  const control = rows
-    ? html`
-      <textarea class="${look}" id="${id}" aria-describedby="${id}-problems"
-        maxlength="${maxlength}" rows="${rows}" spellcheck="${isCode && "false"}"
-        .value="${live(owner[key])}" @input="${edit}"></textarea>
-    `
-    : html`
-      <input class="${look}" id="${id}" aria-describedby="${id}-problems" autocomplete="off"
-        maxlength="${maxlength}" placeholder="${placeholder}" spellcheck="${isCode && "false"}"
-        .value="${live(owner[key])}" @input="${edit}">
-    `;
-  return checkedField(prefix + key, label, control);
+  const id = idOf(prefix + key);
+  const code = isCode && { look: "mono", spellcheck: "false" };
+  const all = { id, rows, maxlength, placeholder, "aria-describedby": `${id}-problems`, ...code };
+  return checkedField(prefix + key, label, control(owner, key, { ...all, onInput: () => editing.changed() }));
 }
 
 /**
@@ -99,15 +86,10 @@ export function conditionField(editing, prefix, owner, label, offered, onChoice)
 }
 
 /** @param {string} label @param {() => void} click */
-export const removeButton = (label, click) =>
-  html`
-    <button class="btn ghost icon remove" type="button" aria-label="${label}" title="${label}"
-      @click="${click}">${icon("cross")}</button>
-  `;
+export const removeButton = (label, click) => iconButton("cross", label, click, { look: "remove" });
 
 /** @param {string} label @param {() => void} click */
-export const addButton = (label, click) =>
-  html`<button class="btn add" type="button" @click="${click}">${icon("plus")}${label}</button>`;
+export const addButton = (label, click) => button(label, click, { look: "add", icon: "plus" });
 
 /** Show each problem at its field, or at the empty path if the form has no such field. @param {Element} root @param {FieldProblem[]} problems */
 export function showProblems(root, problems) {

@@ -2,9 +2,9 @@
 
 /** @import { Seat } from "../../room/session.js" */
 
+import { html, keyed, mount, render } from "../../page/html.js";
 import { coursePath } from "../courses/page.js";
 import { at } from "../../page/base.js";
-import { el } from "../../page/elements.js";
 import { releaseRoom, seatIn } from "../../room/session.js";
 
 /** In a narrower window the lesson would cover the cluster, so the lab is scaled down instead. Phones have a layout of their own. */
@@ -12,15 +12,13 @@ const LAB_WIDTH = 1080;
 const PHONE_WIDTH = 640;
 
 export class LabFrame {
-  node = el("div", { class: "editor-frame" });
+  node = mount(html`<div class="editor-frame"></div>`);
   /** What the room was made from, so that it is only replaced when that changes. @type {string|null} */
   source = null;
   #title;
   #restart;
   /** @type {Seat|null} */
   #opened = null;
-  /** @type {HTMLIFrameElement|null} */
-  #frame = null;
   #openings = 0;
 
   /** @param {string} title @param {() => unknown} restart called when the author starts over inside the lab */
@@ -35,6 +33,10 @@ export class LabFrame {
     }
     addEventListener("focusout", () => this.#frame?.removeAttribute("inert"));
     addEventListener("pagehide", () => this.#release());
+  }
+
+  get #frame() {
+    return this.node.querySelector("iframe");
   }
 
   /** The room on show. It changes if the author sets up another cluster in the lab. */
@@ -57,20 +59,17 @@ export class LabFrame {
     this.#opened = seat;
     // A lab that is loading takes the focus, unless it is inert.
     const inert = document.activeElement?.matches("input, textarea, select");
-    const frame = this.#frame = el("iframe", {
-      title: this.#title,
-      inert,
-      on: { restart: this.#restart },
-      src: at(`${coursePath}/lab#${new URLSearchParams({ room: seat.room, key: seat.key })}`),
-    });
-    frame.addEventListener("load", () => frame.contentDocument?.addEventListener("click", keepInLab));
-    this.node.replaceChildren(frame);
+    const src = at(`${coursePath}/lab#${new URLSearchParams({ room: seat.room, key: seat.key })}`);
+    const onLoad = () => this.#frame?.contentDocument?.addEventListener("click", keepInLab);
+    const frame =
+      html`<iframe title="${this.#title}" ?inert="${inert}" src="${src}" @restart="${this.#restart}" @load="${onLoad}"></iframe>`;
+    render(keyed(own, frame), this.node);
   }
 
   close() {
     this.#release();
-    this.source = this.#frame = null;
-    this.node.replaceChildren();
+    this.source = null;
+    render(null, this.node);
   }
 
   #release() {

@@ -4,15 +4,17 @@
 /** @import { Autosave } from "./autosave.js" */
 
 import { ApiError } from "../../api/client.js";
-import { confirmAction, select } from "../courses/forms.js";
+import { button } from "../../page/buttons.js";
+import { html, mount, render } from "../../page/html.js";
 import { api, reporting, say } from "../courses/page.js";
 import { at } from "../../page/base.js";
-import { el } from "../../page/elements.js";
 import { NoRoom, openRoom } from "../../room/session.js";
 import { t } from "../../words/translate.js";
+import { confirmAction } from "../shared/dialog.js";
+import { control } from "../shared/fields.js";
+import { muted } from "../shared/templates.js";
 import { MAX_BUTTONS } from "./draft_form.js";
 import { LabFrame } from "./lab_frame.js";
-import { button } from "../shared/parts.js";
 
 const REPLACE_DIALOG = {
   title: t("Replace the buttons?"),
@@ -27,7 +29,7 @@ const openScript = (script) =>
   });
 
 export class LabPane {
-  node = el("section", { class: "editor-lab", "aria-label": t("What the lab shows") });
+  node = mount(html`<section class="editor-lab" aria-label="${t("What the lab shows")}"></section>`);
   #path;
   #autosave;
   #onRecorded;
@@ -40,13 +42,8 @@ export class LabPane {
   #isPlaying;
   /** The script of the draft's run, from the latest review. */
   #script = "";
-  #scenario;
-  #hint = el("p", { class: "muted" });
-  #modes = [
-    button(t("Play the situation"), () => this.#switchTo(true), { class: null }),
-    button(t("Preview"), () => this.#switchTo(false), { class: null }),
-  ];
-  #use = button(t("Use this run"), reporting(() => this.#record()), { class: "btn primary" });
+  /** The scenarios of an uploaded lesson, and the one in the preview. */
+  #scenarios;
 
   /** @param {string} path of the material's route @param {Autosave} autosave @param {() => void} onRecorded */
   constructor(path, autosave, onRecorded) {
@@ -59,20 +56,7 @@ export class LabPane {
     const scenarios = Object.keys("files" in content ? content.files : {}).sort().flatMap((name) =>
       /^\d+-(.+)\/scenario\.md$/.exec(name)?.[1] ?? []
     );
-    this.#scenario = select(scenarios.map((id) => [id, id]), undefined, {
-      "aria-label": t("Scenario"),
-      on: { change: reporting(() => this.#openPreview()) },
-    });
-    const startOver = button(t("Start over"), this.#startOver);
-    const bar = el(
-      "div",
-      { class: "editor-tools" },
-      this.#draft ? el("div", { class: "seg" }, ...this.#modes) : this.#scenario,
-      this.#hint,
-      startOver,
-      this.#use,
-    );
-    this.node.append(bar, this.#play.node, this.#preview.node);
+    this.#scenarios = { choices: scenarios.map((id) => [id, id]), chosen: scenarios.at(0) };
     this.#draw();
   }
 
@@ -89,11 +73,27 @@ export class LabPane {
 
   #draw() {
     const isPlaying = this.#isPlaying;
-    this.#modes.forEach((mode, number) => mode.setAttribute("aria-pressed", String(isPlaying === (number === 0))));
-    this.#hint.textContent = isPlaying
+    const mode = (/** @type {string} */ label, /** @type {boolean} */ plays) =>
+      button(label, () => this.#switchTo(plays), { class: null, "aria-pressed": String(isPlaying === plays) });
+    const picker = this.#draft
+      ? html`<div class="seg">${mode(t("Play the situation"), true)}${mode(t("Preview"), false)}</div>`
+      : control(this.#scenarios, "chosen", {
+        choices: this.#scenarios.choices,
+        "aria-label": t("Scenario"),
+        onChange: reporting(() => this.#openPreview()),
+      });
+    const hint = isPlaying
       ? t("What you do here becomes the students' buttons.")
       : t("This is what students see. It follows your changes.");
-    this.#use.hidden = this.#play.node.hidden = !isPlaying;
+    const content = html`
+      <div class="editor-tools">
+        ${picker}${muted(hint)}${button(t("Start over"), this.#startOver)}
+        ${isPlaying && button(t("Use this run"), reporting(() => this.#record()), { look: "primary" })}
+      </div>
+      ${this.#play.node}${this.#preview.node}
+    `;
+    render(content, this.node);
+    this.#play.node.hidden = !isPlaying;
     this.#preview.node.hidden = isPlaying;
   }
 
@@ -111,7 +111,7 @@ export class LabPane {
   }
 
   #openPreview() {
-    const query = this.#scenario.value ? `?${new URLSearchParams({ scenario: this.#scenario.value })}` : "";
+    const query = this.#scenarios.chosen ? `?${new URLSearchParams({ scenario: this.#scenarios.chosen })}` : "";
     return this.#preview.show(this.#autosave.version, () => api("POST", `${this.#path}/preview${query}`));
   }
 

@@ -4,12 +4,12 @@
 /** @import { Editing } from "./fields.js" */
 
 import { saveFile } from "../../api/client.js";
+import { button } from "../../page/buttons.js";
 import { assignLinks, stateChip } from "../courses/material_state.js";
 import { api, coursePath, draw, drawPage, main, reporting, say, showError } from "../courses/page.js";
-import { backLink, button } from "../courses/templates.js";
+import { backLink } from "../courses/templates.js";
 import { at } from "../../page/base.js";
-import { el } from "../../page/elements.js";
-import { html, render } from "../../page/html.js";
+import { html, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { Autosave } from "./autosave.js";
 import { draftFields, fileFields } from "./draft_form.js";
@@ -29,10 +29,10 @@ function isFilledIn(field) {
 class Editor {
   #autosave;
   #lab;
-  #header = el("header", { class: "editor-head" });
-  #form = el("div", { class: "course-form" });
-  #saveState = el("span", { class: "muted editor-saved" });
-  #status = el("div", { class: "editor-status" });
+  #header = mount(html`<header class="editor-head"></header>`);
+  #form = mount(html`<div class="course-form"></div>`);
+  #saveState = mount(html`<span class="muted editor-saved"></span>`);
+  #status = mount(html`<div class="editor-status"></div>`);
   /** @type {Review} */
   review = { problems: [], conditions: [], steps: [], script: "" };
   #isReviewing = false;
@@ -44,12 +44,11 @@ class Editor {
     this.#isStrict = stored.version !== stored.summary.id || !("steps" in stored.content);
     this.#autosave = new Autosave(path, stored, {
       saved: (summary) => {
-        if (!this.#autosave.isDirty) this.#saveState.textContent = t("Saved.");
+        if (!this.#autosave.isDirty) render(t("Saved."), this.#saveState);
         this.#drawHeader(summary);
         this.#refresh();
       },
-      failed: (error) =>
-        void this.#saveState.replaceChildren(el("b", { role: "alert" }, `${t("Not saved")}: ${error.whole}`)),
+      failed: (error) => void render(html`<b role="alert">${t("Not saved")}: ${error.whole}</b>`, this.#saveState),
     });
     this.#lab = new LabPane(path, this.#autosave, () => this.restructured());
     this.#drawHeader(stored.summary);
@@ -61,7 +60,7 @@ class Editor {
   }
 
   changed() {
-    this.#saveState.textContent = t("Saving…");
+    render(t("Saving…"), this.#saveState);
     this.#autosave.changed();
   }
 

@@ -3,9 +3,9 @@
 /** @import { DraftOption, DraftQuestion, DraftStep } from "../shared/material_types.js" */
 /** @import { Editing } from "./fields.js" */
 
-import { menuEntries } from "../courses/templates.js";
 import { html, live, repeat } from "../../page/html.js";
 import { t } from "../../words/translate.js";
+import { menuEntries } from "../shared/fields.js";
 import { addButton, conditionField, problemsAt, removeButton, textField } from "./fields.js";
 
 const JUDGE_LABELS = {

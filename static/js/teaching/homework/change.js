@@ -3,7 +3,6 @@
 /** @import { Results } from "./documents.js" */
 
 import { fetchSheet } from "../../page/load_stylesheet.js";
-import { el } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
 import { dateIn, typedDate } from "../../words/dates.js";
 import { dialogField, showFormDialog } from "../shared/dialog.js";
@@ -12,25 +11,21 @@ import { changedValues } from "../shared/form.js";
 /** @param {Results} known @param {(changes: Record<string, unknown>) => Promise<void>} change */
 export async function openChange(known, change) {
   await fetchSheet("class_move");
-  const input = (/** @type {string} */ name, /** @type {Record<string, string|number>} */ attributes) =>
-    el("input", { class: "input", id: `change-${name}`, ...attributes });
-  const title = input("title", { value: known.title, maxlength: 80 });
-  const due = input("due", { value: typedDate(known.due), type: "datetime-local" });
-  const late = input("late", { value: known.late_per_day, type: "number", min: 0, max: 100 });
-  const unsigned = input("unsigned", { value: known.unsigned, type: "number", min: 0, max: 100 });
+  const state = { ...known, due: typedDate(known.due) };
   const values = () => ({
-    title: title.value,
-    due: dateIn(due.value),
-    late_per_day: +late.value,
-    unsigned: +unsigned.value,
+    title: state.title,
+    due: dateIn(state.due),
+    late_per_day: Number(state.late_per_day),
+    unsigned: Number(state.unsigned),
   });
   const initial = values();
+  const percent = { type: "number", max: 100 };
   showFormDialog(t("Change the homework"), {
-    fields: [
-      dialogField(t("Name"), title),
-      dialogField(t("Due"), due),
-      dialogField(t("Points lost for each day late, in percent"), late),
-      dialogField(t("Value of a recording that this server did not sign, in percent"), unsigned),
+    fields: () => [
+      dialogField(t("Name"), state, "title", { maxlength: 80 }),
+      dialogField(t("Due"), state, "due", { type: "datetime-local" }),
+      dialogField(t("Points lost for each day late, in percent"), state, "late_per_day", percent),
+      dialogField(t("Value of a recording that this server did not sign, in percent"), state, "unsigned", percent),
     ],
     submit: t("Save"),
     onSubmit: () => change(changedValues(initial, values())),

@@ -4,21 +4,21 @@
 
 import { at } from "../../page/base.js";
 import { ApiError, ask as askServer, hasInstructorKey, withErrorIn } from "../../api/client.js";
+import { button, iconButton, linkButton } from "../../page/buttons.js";
 import { showExplainedLink, showLink } from "../shared/link_dialog.js";
 import { byId } from "../shared/form.js";
 import { openGrades } from "../shared/grades_dialog.js";
 import { deletionNotice } from "../shared/retention.js";
-import { createConfirmButton } from "../shared/confirm_button.js";
+import { confirmButton } from "../shared/confirm_button.js";
+import { emptyPage, muted, renderPage, strip } from "../shared/templates.js";
 import { courseUrl, linkToCourse } from "../shared/way_back.js";
-import { el, setText } from "../../page/elements.js";
-import { classes, html, icon, render, repeat } from "../../page/html.js";
+import { classes, html, mount, render, repeat } from "../../page/html.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { clauses, list } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { openChange } from "./change.js";
 import { shownDate } from "../../words/dates.js";
-import { emptyPage } from "../shared/parts.js";
 import { openMenu } from "../shared/member_menu.js";
 
 /** @type {Record<string, string>} */
@@ -37,8 +37,8 @@ const id = decodeURIComponent(location.hash.slice(1));
 /** The autograder contains the server's signing key, so a course's staff get it only with the instructor key. */
 let hasKey = false;
 const path = `/homework/${encodeURIComponent(id)}`;
-const trouble = el("div", { class: "trouble", role: "alert" });
-const say = (/** @type {string} */ says) => setText(byId("polite"), says);
+const trouble = mount(html`<div class="trouble" role="alert"></div>`);
+const say = (/** @type {string} */ says) => void render(says, byId("polite"));
 
 /** @param {"GET"|"POST"|"PATCH"|"DELETE"} method @param {string} more @param {Record<string, unknown>} [body] */
 const ask = (method, more, body) => askServer(method, path + more, body, HOMEWORK_ERRORS);
@@ -46,26 +46,14 @@ const ask = (method, more, body) => askServer(method, path + more, body, HOMEWOR
 /** Run an action, and show a rejected request at the top of the page. @param {() => Promise<unknown>} action */
 const tried = (action) => withErrorIn(trouble, action);
 
-/** @param {string} text */
-const muted = (text) => html`<p class="muted">${text}</p>`;
-
-/** @param {string} title @param {string} text */
-const strip = (title, text) => html`<p class="strip"><b>${title}</b><span>${text}</span></p>`;
-
-/** @param {string} label @param {() => unknown} click */
-const button = (label, click, look = "btn") =>
-  html`<button class="${look}" type="button" @click="${click}">${label}</button>`;
-
 /** @param {string} label @param {string} name of the route @param {string} title */
-const download = (label, name, title, look = "btn") =>
-  html`<a class="${look}" href="${at(`/api${path}/${name}`)}" title="${title}" download>${
-    icon("download")
-  }${label}</a>`;
+const download = (label, name, title, look = "") =>
+  linkButton(label, at(`/api${path}/${name}`), { look, title, icon: "download", download: true });
 
 /** @param {Results} known */
 function showCode({ code }) {
   const link = `${location.origin}${at("/homework")}#${code}`;
-  showLink("/qr", t("Open this link"), [el("p", { class: "link" }, link.replace(/^https?:\/\//, ""))], link, say);
+  showLink("/qr", t("Open this link"), html`<p class="link">${link.replace(/^https?:\/\//, "")}</p>`, link, say);
 }
 
 /** Create the menu for a student of stand-alone homework. @param {Row} row */
@@ -88,10 +76,7 @@ function actionsFor({ id: member, name }) {
       ],
     ]);
   const label = tc("results actions", "Actions for {name}", { name });
-  return html`
-    <button class="btn ghost icon" type="button" aria-haspopup="menu" aria-label="${label}" title="${label}"
-      @click="${open}">${icon("dots")}</button>
-  `;
+  return iconButton("dots", label, open, { "aria-haspopup": "menu" });
 }
 
 /** Return whether a student has done more than open the homework's page. @param {Row} row */
@@ -247,7 +232,7 @@ function drawStudents(known) {
   `;
 }
 
-const erase = createConfirmButton(
+const erase = confirmButton(
   t("Delete the homework"),
   t("Click again to delete it with all work"),
   () => tried(() => ask("DELETE", "").then(() => location.replace(at("/classroom")))),
@@ -262,14 +247,14 @@ function drawActions(known) {
     t("Autograder for Gradescope"),
     "autograder",
     t("Grades goals and questions, but not generated problems. Contains the server's key: keep it from students"),
-    "btn wide",
+    "wide",
   );
   // A course manages the settings, students and grades of its homework.
   if (course) {
-    return html`<a class="btn" href="${courseUrl(course, true)}#gradebook">${t("Gradebook")}</a>${traces}${autograder}`;
+    return html`${linkButton(t("Gradebook"), `${courseUrl(course, true)}#gradebook`)}${traces}${autograder}`;
   }
   return html`
-    ${button(t("Show the link"), () => showCode(known), "btn primary")}
+    ${button(t("Show the link"), () => showCode(known), { look: "primary" })}
     ${button(t("Grades"), () => openGrades(path, known.has_problems))}
     ${traces}
     ${autograder}
@@ -323,16 +308,14 @@ function draw(known) {
     ${trouble}
     <div class="hw-t">${drawStudents(known)}</div>
   `;
-  // The page arrives with a placeholder for its heading.
-  page.querySelector(":scope > h1")?.remove();
-  render(content, page);
+  renderPage(content, page);
 }
 
 const look = async () => draw(await ask("GET", "/results"));
 
 /** @param {string} title @param {string} says */
 const showError = (title, says) =>
-  page.replaceChildren(emptyPage(title, says, el("a", { class: "btn primary", href: at("/courses") }, t("Teach"))));
+  renderPage(emptyPage(title, says, linkButton(t("Teach"), at("/courses"), { look: "primary" })), page);
 
 async function poll() {
   while (true) {

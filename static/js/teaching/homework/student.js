@@ -4,10 +4,13 @@
 
 import { at } from "../../page/base.js";
 import { ApiError, ask as askServer, onRejection, readText, withErrorIn } from "../../api/client.js";
-import { byId, listenToForm } from "../shared/form.js";
-import { createConfirmButton } from "../shared/confirm_button.js";
+import { button, linkButton } from "../../page/buttons.js";
+import { html, keyed } from "../../page/html.js";
+import { field } from "../shared/fields.js";
+import { byId, input } from "../shared/form.js";
+import { confirmButton } from "../shared/confirm_button.js";
+import { emptyPage, hint, muted, renderPage } from "../shared/templates.js";
 import { enterThroughCourse, linkToCourse } from "../shared/way_back.js";
-import { el } from "../../page/elements.js";
 import { drawExercise } from "../../practice/exercises.js";
 import { forgetAssigned, rememberAssigned } from "../../room/assigned.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
@@ -15,7 +18,6 @@ import { count, shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { shownDate } from "../../words/dates.js";
 import { drawWeights } from "./weights.js";
-import { button, emptyPage, hint, muted } from "../shared/parts.js";
 import { identityForm } from "../shared/identity_form.js";
 
 const IDENTITY_HINTS = {
@@ -27,11 +29,22 @@ const IDENTITY_HINTS = {
 const BACK = "back=";
 const page = byId("homework");
 
+/**
+ * The state of the page: the student's work, and what its buttons have reported.
+ * @typedef {Own & {isHandingIn?: boolean, scoreNote?: string, linkNote?: unknown, deletionNote?: string}} State
+ * @typedef {(changes: Partial<State>) => void} Update
+ */
+/** @type {State|null} */
+let shown = null;
+
 /** @param {"GET"|"POST"|"PUT"} method @param {string} path @param {Record<string, unknown>} [body] */
 const ask = (method, path, body) => askServer(method, `/homework${path}`, body, HOMEWORK_ERRORS);
 
 /** @param {string} title @param {string} says */
-const showError = (title, says) => page.replaceChildren(emptyPage(title, says));
+function showError(title, says) {
+  shown = null;
+  renderPage(emptyPage(title, says), page);
+}
 
 /** Create the page header and set the document title. @param {Task} task */
 function head({ title, lesson, due, open, late_per_day }) {
@@ -42,13 +55,8 @@ function head({ title, lesson, due, open, late_per_day }) {
       : "",
   ];
   document.title = `${title} | Orbital Raft`;
-  return el(
-    "header",
-    {},
-    el("p", { class: "eyebrow" }, lesson.title),
-    el("h1", {}, title),
-    muted(open ? facts.filter(Boolean).join(". ") : t("This homework is closed.")),
-  );
+  const lead = open ? facts.filter(Boolean).join(". ") : t("This homework is closed.");
+  return html`<header><p class="eyebrow">${lesson.title}</p><h1>${title}</h1>${muted(lead)}</header>`;
 }
 
 /**
@@ -57,7 +65,11 @@ function head({ title, lesson, due, open, late_per_day }) {
  */
 function askWho(task, code) {
   const { asks, names, you } = task;
+  const renaming = you !== null &&
+    t("The name {identity} becomes free again. Your work so far moves to the name that you choose.", { identity: you });
   const form = identityForm({
+    header: html`${head(task)}${renaming && html`<p>${renaming}</p>`}`,
+    footer: renaming && button(t("Cancel"), start),
     asks,
     names,
     says: IDENTITY_HINTS[asks],
@@ -71,15 +83,8 @@ function askWho(task, code) {
     onDone: showOwn,
   });
   form.id = "begin";
-  if (you !== null) {
-    const says = t("The name {identity} becomes free again. Your work so far moves to the name that you choose.", {
-      identity: you,
-    });
-    form.prepend(el("p", {}, says));
-    form.append(button(t("Cancel"), start));
-  }
-  form.prepend(head(task));
-  page.replaceChildren(form);
+  shown = null;
+  renderPage(form, page);
 }
 
 /** @param {Own} own */
@@ -93,166 +98,120 @@ function scenarios({ homework, scenarios: all, taken, exercises }) {
     const problems = exercises.filter(({ scenario }) => scenario === id).map((each) =>
       drawExercise(at(`/homework/${homework}/problems`), each)
     );
-    const row = el(
-      "div",
-      { class: "hw-r" },
-      el("div", {}, el("b", {}, title), el("span", { class: "faint" }, state)),
-      el("a", {
-        class: known ? "btn" : "btn primary",
-        href,
-        "aria-label": `${known ? t("Continue") : t("Start")}: ${title}`,
-      }, known ? t("Continue") : t("Start")),
-    );
-    return el("li", {}, row, ...problems);
+    const link = linkButton(known ? t("Continue") : t("Start"), href, { look: !known && "primary", subject: title });
+    return html`
+      <li>
+        <div class="hw-r"><div><b>${title}</b><span class="faint">${state}</span></div>${link}</div>
+        ${problems}
+      </li>
+    `;
   });
-  return el("section", { "aria-label": t("Scenarios") }, el("ol", { class: "hw-s" }, ...items));
+  return html`
+    <section aria-label="${t("Scenarios")}">
+      <ol class="hw-s">${items}</ol>
+    </section>
+  `;
 }
 
-/** Create the line with the score, and fetch the score if it is not computed yet. @param {Own} own */
-function score({ homework, points }) {
-  const line = el("p", { class: "hw-p", role: "status" }, t("Computing your score…"));
-  const report = el("a", { href: at(`/api/homework/${homework}/report`) }, t("See your report"));
-  const show = (/** @type {Own["points"]} */ known) =>
-    line.replaceChildren(
-      ...(known
-        ? [
-          el(
-            "b",
-            {},
-            t("Your score: {points} of {possible}", {
-              points: shownPoints(known.points),
-              possible: shownPoints(known.possible),
-            }),
-          ),
-          report,
-        ]
-        : []),
-    );
-  if (points) show(points);
-  else ask("GET", `/${homework}/score`).then((own) => show(own.points), (error) => line.replaceChildren(error.message));
-  return line;
+/** @param {State} state */
+function score({ homework, points, scoreNote = t("Computing your score…") }) {
+  if (!points) return scoreNote;
+  const values = { points: shownPoints(points.points), possible: shownPoints(points.possible) };
+  return html`
+    <b>${t("Your score: {points} of {possible}", values)}</b>
+    <a href="${at(`/api/homework/${homework}/report`)}">${t("See your report")}</a>
+  `;
 }
 
-/** @param {Own} own */
-function handingIn(own) {
-  const { homework, handed_in, ahead, files, due, open } = own;
-  const begun = Object.keys(own.taken).length > 0 || own.exercises.some(({ results }) => results.length > 0);
-  const state = handed_in === null
+/** @param {State} state @param {Update} update */
+function handingIn(state, update) {
+  const { homework, handed_in, ahead, files, due, open, isHandingIn } = state;
+  const begun = Object.keys(state.taken).length > 0 || state.exercises.some(({ results }) => results.length > 0);
+  const status = handed_in === null
     ? t("Nothing is handed in yet.")
-    : [t("Handed in {date}.", { date: shownDate(handed_in) }), ahead ? t("You have done more since then.") : ""].filter(
-      Boolean,
-    ).join(
-      " ",
-    );
-  const trouble = el("div", { class: "trouble", role: "alert" });
-  const submit = el(
-    "button",
-    { class: ahead ? "btn primary big" : "btn big", type: "submit" },
-    handed_in === null ? t("Hand in") : t("Hand in again"),
-  );
+    : t("Handed in {date}.", { date: shownDate(handed_in) }) + (ahead ? ` ${t("You have done more since then.")}` : "");
   const advice = handed_in === null && due !== null
     ? t("Whatever you have done by the due date is handed in automatically.")
     : t("Everything you have done is handed in together. You can hand in again.");
-  const form = el(
-    "form",
-    { class: "hw-h", id: "hand-in" },
-    el(
-      "p",
-      { role: "status" },
-      el("b", {}, state),
-      " ",
-      files > 0 && t("{n:recording|recordings} handed in as a file.", { n: files }),
-    ),
-    handed_in !== null && score(own),
-    hint(advice),
-    trouble,
-    submit,
-  );
-  listenToForm(form, t("Handing in"), {}, async () => showOwn(await ask("POST", `/${homework}/hand-in`, {})));
-  submit.disabled = !begun || !open;
-  return form;
+  const label = isHandingIn ? t("Handing in") : handed_in === null ? t("Hand in") : t("Hand in again");
+  async function handIn() {
+    if (isHandingIn) return;
+    update({ isHandingIn: true });
+    await withErrorIn(byId("hand-in-error"), async () => showOwn(await ask("POST", `/${homework}/hand-in`, {})));
+    update({ isHandingIn: false });
+  }
+  return html`
+    <div class="hw-h" id="hand-in">
+      <p role="status">
+        <b>${status}</b>${" "}${files > 0 && t("{n:recording|recordings} handed in as a file.", { n: files })}
+      </p>
+      ${handed_in !== null && html`<p class="hw-p" role="status">${score(state)}</p>`}
+      ${hint(advice)}
+      <div class="trouble" id="hand-in-error" role="alert"></div>
+      ${button(label, handIn, { look: ahead ? "primary big" : "big", disabled: !begun || !open })}
+    </div>
+  `;
 }
 
 /** @param {Own} own */
-function otherWays({ homework, open, course }) {
-  const trouble = el("div", { class: "trouble", role: "alert" });
-  const file = el("input", {
+function otherWays({ homework, open }) {
+  /** @type {{file: File|null}} */
+  const chosen = { file: null };
+  const upload = async () =>
+    chosen.file && showOwn(await ask("POST", `/${homework}/files`, { text: await readText(chosen.file) }));
+  const chooser = field(t("Hand in a recording from another computer"), chosen, "file", {
     type: "file",
     id: "file",
     accept: ".jsonl,.json,.html,.txt",
-    "aria-describedby": "file-says",
     disabled: !open,
+    hint: t("A file that ends in .trace.jsonl, or a page that the lab saved. It counts as not signed."),
+    onInput: () => withErrorIn(byId("file-error"), upload).then(() => input("file").value = ""),
   });
-  file.addEventListener("change", async () => {
-    const chosen = file.files?.[0];
-    if (!chosen) return;
-    await withErrorIn(
-      trouble,
-      async () => showOwn(await ask("POST", `/${homework}/files`, { text: await readText(chosen) })),
-    );
-    file.value = "";
-  });
-  const copied = el("p", { class: "field-h", role: "status" });
-  const copy = async () => {
+  return html`
+    <details class="hw-o">
+      <summary>${t("Other ways to hand in")}</summary>
+      <p>${t("For Gradescope, download your signed work and upload it there.")}</p>
+      ${linkButton(t("Download my work"), at(`/api/homework/${homework}/traces`), { download: true })}${chooser}
+      <div class="trouble" id="file-error" role="alert"></div>
+    </details>
+  `;
+}
+
+/** Return the personal link and the deletion of work. In a course, the student's own page has these. @param {State} state @param {Update} update */
+function account({ homework, linkNote, deletionNote }, update) {
+  async function copy() {
     const { token } = await ask("GET", `/${homework}/link`);
     const link = `${location.origin}${at("/homework")}#${BACK}${homework}.${token}`;
-    const done = await navigator.clipboard.writeText(link).then(() => true, () => false);
-    copied.replaceChildren(
-      done
-        ? t("The link is copied.")
-        : el("span", {}, t("This browser blocks copying. Here is the link:"), " ", el("code", {}, link)),
-    );
-  };
-  const erasing = el("p", { class: "field-h", role: "status" }, t("Once you have begun, your instructor must agree."));
+    const blocked = html`${t("This browser blocks copying. Here is the link:")}${" "}<code>${link}</code>`;
+    update({ linkNote: await navigator.clipboard.writeText(link).then(() => t("The link is copied."), () => blocked) });
+  }
   async function forget() {
     if ((await ask("POST", `/${homework}/forget`, {})).requested) {
-      erasing.textContent = t("You have asked your instructor to delete your work. It counts until they agree.");
-      return;
+      return update({
+        deletionNote: t("You have asked your instructor to delete your work. It counts until they agree."),
+      });
     }
     forgetAssigned(homework);
     showError(t("Your work is deleted."), "");
   }
-  const tryToForget = () => onRejection(forget, (error) => erasing.textContent = error.whole);
-  const erase = createConfirmButton(t("Delete my work"), t("Click again to delete everything"), tryToForget);
-  return [
-    el(
-      "details",
-      { class: "hw-o" },
-      el("summary", {}, t("Other ways to hand in")),
-      el("p", {}, t("For Gradescope, download your signed work and upload it there.")),
-      el("a", { class: "btn", href: at(`/api/homework/${homework}/traces`), download: "" }, t("Download my work")),
-      el(
-        "div",
-        { class: "field" },
-        el("label", { for: "file" }, t("Hand in a recording from another computer")),
-        file,
-        el(
-          "p",
-          { class: "field-h", id: "file-says" },
-          t("A file that ends in .trace.jsonl, or a page that the lab saved. It counts as not signed."),
-        ),
-      ),
-      trouble,
-    ),
-    // In a course, the student's own page has these.
-    course ? "" : el(
-      "details",
-      { class: "hw-o" },
-      el("summary", {}, t("Continue on another device")),
-      el("p", {}, t("Your personal link opens your work anywhere. Keep it to yourself.")),
-      button(t("Copy my personal link"), copy),
-      copied,
-      erase,
-      erasing,
-    ),
-  ];
+  const tryToForget = () => onRejection(forget, (error) => update({ deletionNote: error.whole }));
+  return html`
+    <details class="hw-o">
+      <summary>${t("Continue on another device")}</summary>
+      <p>${t("Your personal link opens your work anywhere. Keep it to yourself.")}</p>
+      ${button(t("Copy my personal link"), copy)}
+      <p class="field-h" role="status">${linkNote}</p>
+      ${confirmButton(t("Delete my work"), t("Click again to delete everything"), tryToForget)}
+      <p class="field-h" role="status">${deletionNote ?? t("Once you have begun, your instructor must agree.")}</p>
+    </details>
+  `;
 }
 
 /** Create the line with the student's name, which they can correct until they hand in. @param {Own} own */
 function identityLine({ you, code, open, course, handed_in }) {
   const correct = () => ask("POST", "/look", { code }).then((task) => askWho(task, code), start);
-  const notMe = open && !course && handed_in === null && button(t("This is not me"), correct, { class: "btn sm" });
-  return el("p", { class: "hw-you" }, t("You are {identity}.", { identity: you }), " ", notMe);
+  const notMe = open && !course && handed_in === null && button(t("This is not me"), correct, { look: "sm" });
+  return html`<p class="hw-you">${t("You are {identity}.", { identity: you })}${" "}${notMe}</p>`;
 }
 
 /** @param {Own} own */
@@ -260,14 +219,22 @@ function showOwn(own) {
   // Put the public code in the URL, so that the page can be reloaded and its link shared.
   history.replaceState(null, "", `#${own.code}`);
   linkToCourse(own.course, false);
-  page.replaceChildren(
-    head(own),
-    identityLine(own),
-    scenarios(own),
-    handingIn(own),
-    own.shares ? drawWeights(own.shares) : "",
-    ...otherWays(own),
-  );
+  shown = own;
+  /** @type {Update} */
+  function update(changes) {
+    if (shown !== own) return;
+    Object.assign(own, changes);
+    const content = html`
+      ${head(own)}${identityLine(own)}${scenarios(own)}${handingIn(own, update)}
+      ${own.shares && drawWeights(own.shares)}${otherWays(own)}${!own.course && account(own, update)}
+    `;
+    renderPage(keyed(own, content), page);
+  }
+  update({});
+  if (own.handed_in !== null && !own.points) {
+    ask("GET", `/${own.homework}/score`)
+      .then(({ points }) => update({ points, scoreNote: "" }), (error) => update({ scoreNote: error.message }));
+  }
   const { homework: id, title, lesson, due } = own;
   if (own.open) {
     rememberAssigned({

@@ -1,9 +1,9 @@
 // The weights of a homework, as students see them.
 
-import { el } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { hint } from "../shared/parts.js";
+import { hint } from "../shared/templates.js";
 
 const WEIGHT_LABELS = {
   problems: t("Your own challenges and practice problems"),
@@ -17,7 +17,12 @@ const PARTS = /** @type {const} */ (["problems", "questions", "goals", "particip
 /** @param {import("./documents.js").Shares} shares */
 export function drawWeights(shares) {
   const row = (/** @type {string} */ title, /** @type {string} */ value) =>
-    el("div", {}, el("dt", {}, title), el("dd", { class: "num" }, value));
+    html`
+      <div>
+        <dt>${title}</dt>
+        <dd class="num">${value}</dd>
+      </div>
+    `;
   const parts = PARTS.filter((part) => shares[part] > 0).map((part) =>
     row(
       WEIGHT_LABELS[part],
@@ -27,12 +32,12 @@ export function drawWeights(shares) {
       }),
     )
   );
-  return el(
-    "section",
-    { class: "hw-w", "aria-labelledby": "weights-h" },
-    el("h2", { id: "weights-h" }, t("What counts")),
-    el("dl", {}, ...parts, row(t("Total points"), shownPoints(shares.total))),
-    shares.problems > 0 &&
-      hint(t("The first answer to a question counts. Answers to problems count at once, without handing in.")),
-  );
+  return html`
+    <section class="hw-w" aria-labelledby="weights-h">
+      <h2 id="weights-h">${t("What counts")}</h2>
+      <dl>${parts}${row(t("Total points"), shownPoints(shares.total))}</dl>
+      ${shares.problems > 0 &&
+        hint(t("The first answer to a question counts. Answers to problems count at once, without handing in."))}
+    </section>
+  `;
 }

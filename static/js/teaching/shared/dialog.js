@@ -1,46 +1,33 @@
-// Modal dialogs, and the forms in the dialogs of classes and homework.
+// Forms in modal dialogs.
 
-/** @import { Child } from "../../page/elements.js" */
-
-import { el } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { showDialog } from "../../page/dialog.js";
 import { t } from "../../words/translate.js";
-import { html, render } from "../../page/html.js";
-import { parts } from "./fields.js";
-import { createForm, listenToForm } from "./form.js";
+import { html } from "../../page/html.js";
+import { field, parts } from "./fields.js";
+import { createForm, createLiveForm } from "./form.js";
 import { muted } from "./templates.js";
-import { button } from "./parts.js";
 
-/** Show a dialog that removes itself when it closes. Its heading names it. @param {string} className @param {...unknown} children */
-export function showDialog(className, ...children) {
-  const dialog = Object.assign(document.createElement("dialog"), { className, onclose: () => dialog.remove() });
-  render(parts(children), dialog);
-  dialog.ariaLabel = dialog.querySelector("h2")?.textContent ?? null;
-  // Keep the lab's shortcuts from firing.
-  dialog.addEventListener("keydown", (event) => event.stopPropagation());
-  document.body.append(dialog);
-  dialog.showModal();
-  return dialog;
-}
-
-/** Put a label above a control, which must have an ID. @param {string} label @param {HTMLElement} control @param {...Child} more */
-export const dialogField = (label, control, ...more) =>
-  el("div", { class: "move-f" }, el("label", { for: control.id }, label), control, ...more);
+/** Return a field for `showFormDialog`. @type {typeof field} */
+export const dialogField = (label, state, key, options) =>
+  field(label, state, key, { fieldClass: "move-f", ...options });
 
 /**
- * Show a form in a dialog, unless one is open. It closes when `onSubmit` succeeds, and otherwise shows the error.
+ * Show a form of a class or homework in a dialog, unless one is open. It closes when `onSubmit` succeeds, and otherwise shows the error.
  * @param {string} title
- * @param {{fields: Child[], submit: string, onSubmit: () => Promise<unknown>, cancel?: string, className?: string}} options
+ * @param {{fields: () => unknown, submit: string, onSubmit: () => Promise<unknown>, cancel?: string, className?: string}} options
  */
 export function showFormDialog(title, { fields, submit, onSubmit, cancel = t("Cancel"), className = "" }) {
   if (document.querySelector(".movec")) return;
-  const buttons = [
-    button(cancel, () => dialog.close()),
-    el("button", { class: "btn primary", type: "submit" }, submit),
-  ];
-  const trouble = el("p", { class: "move-t", role: "alert" });
-  const form = el("form", {}, el("h2", {}, title), ...fields, trouble, el("div", { class: "ways" }, ...buttons));
-  listenToForm(form, "", {}, () => onSubmit().then(() => dialog.close()));
-  const dialog = showDialog(`movec ${className}`, form);
+  const close = () => dialog.close();
+  const content = () =>
+    html`
+      <h2>${title}</h2>
+      ${parts(fields())}
+      <p class="move-t" role="alert"></p>
+      <div class="ways">${button(cancel, close)}${button(submit, null, { look: "primary", type: "submit" })}</div>
+    `;
+  const dialog = showDialog(`movec ${className}`, createLiveForm("", content, () => onSubmit().then(close)).node);
 }
 
 /**
@@ -53,9 +40,7 @@ export function openDialog(title, { fields, onSubmit, onDone, ...options }) {
   const { node, draw } = createForm({
     ...options,
     fields: (draw) => [html`<h2>${title}</h2>`, fields(draw)],
-    buttons: html`<button class="btn" type="button" ?autofocus="${options.destructive}" @click="${close}">${
-      t("Cancel")
-    }</button>`,
+    buttons: button(t("Cancel"), close, { autofocus: options.destructive }),
     async onSubmit() {
       if (await onSubmit() === false) return;
       close();

@@ -34,7 +34,7 @@ export function showFormError(form, error) {
 }
 
 /**
- * @param {HTMLFormElement} form
+ * @param {HTMLElement} form
  * @param {string} busy the button's label during the request; empty to keep the label
  * @param {Record<string, string>} fields field IDs by error code
  * @param {() => Promise<void>} does

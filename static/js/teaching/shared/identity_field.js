@@ -1,97 +1,74 @@
 // The identity field: a picker if there is a class list, or else a text field.
 
-import { el } from "../../page/elements.js";
 import { ApiError } from "../../api/client.js";
+import { html, mount, render } from "../../page/html.js";
+import { t } from "../../words/translate.js";
+import { control, field } from "./fields.js";
 
 /**
  * @typedef {object} Asked
  * @property {string} label
  * @property {string} says
  * @property {string[]} names the unclaimed names on the class list; empty for a text field
- * @property {string} pick
- * @property {string} notThere
- * @property {{type?: string, autocomplete?: string, maxlength?: number}} [field]
+ * @property {{type?: string, autocomplete?: string, maxlength?: number}} [attributes]
  */
 
-/** Create the field in which one of several namesakes enters their identifier. It is hidden until the server asks. */
-function createProofField() {
-  const input = el("input", { class: "input", id: "who-proof", maxlength: 190, autocomplete: "off" });
-  const label = el("label", { for: input.id });
-  const node = el("div", { class: "field", hidden: true }, label, input);
-  return {
-    node,
-    reset() {
-      node.hidden = true;
-      input.value = "";
-    },
-    /** @param {string} name */
-    addTo: (name) => name && input.value.trim() ? `${name} (${input.value.trim()})` : name,
-    /** Return a request's response, or null if the student must first say which namesake they are. @param {Promise<any>} request */
-    async answer(request) {
-      try {
-        return await request;
-      } catch (error) {
-        if (!(error instanceof ApiError)) throw error;
-        if (error.code !== "namesake" || !node.hidden) {
-          if (!node.hidden) input.focus();
-          throw error;
-        }
-        label.textContent = error.message;
-        node.hidden = false;
-        input.focus();
-        return null;
-      }
-    },
-  };
-}
+const UNLISTED = "\n";
 
 /**
  * Create a field with the ID `who`. `picked` returns whether the name was chosen from the list.
  * Pass the request that sends its `value` through `answer`, which asks namesakes for their identifier.
  * @param {Asked} asked
  */
-export function createIdentityField({ label, says, names, pick, notThere, field = {} }) {
-  const input = el("input", {
-    class: "input",
-    id: "who",
-    name: "who",
-    maxlength: 60,
-    autocomplete: "name",
-    "aria-describedby": "who-says",
-    ...field,
-  });
-  const hint = el("p", { class: "field-h", id: "who-says" }, says);
-  const nameField = el("div", { class: "field" }, el("label", { for: "who" }, label));
-  const proof = createProofField();
-  const node = el("div", { class: "who-fields" }, nameField, proof.node);
-  nameField.addEventListener("input", proof.reset);
-  if (names.length === 0) {
-    nameField.append(input, hint);
-    return { node, value: () => proof.addTo(input.value.trim()), picked: () => false, answer: proof.answer };
+export function createIdentityField({ label, says, names, attributes }) {
+  const node = mount(html`<div class="who-fields"></div>`);
+  const state = { picked: names.length > 0 ? "" : UNLISTED, typed: "", proof: "" };
+  /** The server's request to one of several namesakes, once it has made one. */
+  let proofLabel = "";
+  const choices = [
+    ["", t("Choose your name")],
+    ...names.toSorted(new Intl.Collator(undefined, { numeric: true }).compare).map((name) => [name, name]),
+    [UNLISTED, t("My name is not on the list")],
+  ];
+  const focus = (/** @type {string} */ id) => document.getElementById(id)?.focus();
+  function onInput() {
+    proofLabel = state.proof = "";
+    draw();
   }
-  const options = [...names].sort(new Intl.Collator(undefined, { numeric: true }).compare).map((name) =>
-    el("option", { value: name }, name)
-  );
-  const list = el(
-    "select",
-    { class: "input", id: "who", "aria-describedby": "who-says" },
-    el("option", { value: "" }, pick),
-    ...options,
-    el("option", { value: "\n" }, notThere),
-  );
-  // The text field for unlisted names needs its own ID, because the picker uses `who`.
-  input.id = "who-else";
-  input.hidden = true;
-  input.setAttribute("aria-label", label);
-  list.addEventListener("change", () => {
-    input.hidden = list.value !== "\n";
-    if (!input.hidden) input.focus();
-  });
-  nameField.append(list, input, hint);
+
+  function draw() {
+    const common = { id: "who", "aria-describedby": "who-says", onInput };
+    const besidePicker = names.length > 0 && { id: "who-else", "aria-label": label };
+    const text = { ...common, name: "who", maxlength: 60, autocomplete: "name", ...attributes, ...besidePicker };
+    const content = html`
+      <div class="field">
+        <label for="who">${label}</label>
+        ${names.length > 0 && control(state, "picked", { ...common, choices, onChange: () => focus("who-else") })}
+        ${state.picked === UNLISTED && control(state, "typed", text)}
+        <p class="field-h" id="who-says">${says}</p>
+      </div>
+      ${proofLabel && field(proofLabel, state, "proof", { id: "who-proof", maxlength: 190 })}
+    `;
+    render(content, node);
+  }
+
+  draw();
   return {
     node,
-    value: () => proof.addTo(input.hidden ? list.value : input.value.trim()),
-    answer: proof.answer,
-    picked: () => input.hidden && list.value !== "",
+    picked: () => state.picked !== UNLISTED && state.picked !== "",
+    value() {
+      const name = state.picked === UNLISTED ? state.typed.trim() : state.picked;
+      return name && state.proof.trim() ? `${name} (${state.proof.trim()})` : name;
+    },
+    /** Return a request's response, or null if the student must first say which namesake they are. @param {Promise<any>} request */
+    answer: (request) =>
+      request.catch((error) => {
+        const asksForProof = error instanceof ApiError && error.code === "namesake" && !proofLabel;
+        if (asksForProof) proofLabel = error.message;
+        draw();
+        focus("who-proof");
+        if (!asksForProof) throw error;
+        return null;
+      }),
   };
 }

@@ -1,6 +1,7 @@
 // The form in which a student says who they are, in a course or in stand-alone homework.
 
-import { el } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { html, mount } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { ApiError } from "../../api/client.js";
 import { FieldError, listenToForm } from "./form.js";
@@ -21,24 +22,23 @@ const REFUSALS = ["not_listed", "not_on_roster", "identity_taken", "identity_res
  * @property {string[]} names the unclaimed names on the roster
  * @property {string} says
  * @property {string} submit
+ * @property {unknown} header
+ * @property {unknown} footer
  * @property {(identity: string) => string} confirmation how to continue under an identity that is not on the roster
  * @property {(identity: string, isConfirmed: boolean, isPicked: boolean) => Promise<any>} send
  * @property {(response: any) => unknown} onDone
  */
 
 /** @param {Options} options */
-export function identityForm({ asks, names, says, submit, confirmation, send, onDone }) {
-  const who = createIdentityField({
-    label: IDENTITY_LABELS[asks],
-    says,
-    names,
-    pick: t("Choose your name"),
-    notThere: t("My name is not on the list"),
-    field: ATTRIBUTES[asks],
-  });
-  const trouble = el("div", { class: "trouble", role: "alert" });
-  const button = el("button", { class: "btn primary big", type: "submit" }, submit);
-  const form = el("form", { class: "cl-form", novalidate: true }, who.node, trouble, button);
+export function identityForm({ asks, names, says, submit, header, footer, confirmation, send, onDone }) {
+  const who = createIdentityField({ label: IDENTITY_LABELS[asks], says, names, attributes: ATTRIBUTES[asks] });
+  const form = mount(html`
+    <form class="cl-form" novalidate>
+      ${header}${who.node}
+      <div class="trouble" role="alert"></div>
+      ${button(submit, null, { look: "primary big", type: "submit" })}${footer}
+    </form>
+  `);
   /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
   let warned = "";
   listenToForm(form, "", Object.fromEntries(REFUSALS.map((code) => [code, "who"])), async () => {

@@ -1,77 +1,71 @@
 // A dialog that shows a join code or link in large type, with a QR code.
 
-import { el, svg } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { showDialog } from "../../page/dialog.js";
+import { html, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { ask } from "../../api/client.js";
 import { ofClass } from "./addresses.js";
-import { button, muted } from "./parts.js";
-import { showDialog } from "./dialog.js";
+import { muted } from "./templates.js";
 
 /** The width of a QR code's quiet zone, in modules. It must be light in both themes for scanners to work. */
 const QUIET = 4;
 /** Addresses that work only on this machine. */
 const LOCAL = /^(127\.|localhost$|\[::1\]$)/;
 
-/**
- * Create a QR code for a link. It is removed if the request fails.
- * @param {string} draws the API path that renders it @param {string} link
- */
-function qrOf(draws, link) {
-  const path = svg("path", { "shape-rendering": "crispEdges" });
-  const node = svg("svg", { class: "qr", role: "img", "aria-label": t("QR code of the link") }, path);
-  /** @param {{rows: string[]}} answer */
-  const draw = ({ rows }) => {
-    const size = rows.length + 2 * QUIET;
-    node.setAttribute("viewBox", `0 0 ${size} ${size}`);
-    path.setAttribute(
-      "d",
-      rows.map((row, y) => [...row].map((is, x) => (is === "1" ? `M${x + QUIET} ${y + QUIET}h1v1h-1z` : "")).join(""))
-        .join(""),
-    );
-  };
-  ask("POST", draws, { link }).then(draw, () => node.remove());
-  return node;
+/** @param {string[]} rows the modules of the code, as "0" and "1" */
+function qrCode(rows) {
+  const size = rows.length + 2 * QUIET;
+  const squares = rows.flatMap((row, y) =>
+    [...row].map((is, x) => is === "1" ? `M${x + QUIET} ${y + QUIET}h1v1h-1z` : "")
+  );
+  return html`
+    <svg class="qr" role="img" aria-label="${t("QR code of the link")}" viewBox="0 0 ${size} ${size}">
+      <path shape-rendering="crispEdges" d="${squares.join("") || null}"></path>
+    </svg>
+  `;
 }
 
 /**
  * @param {string} draws the API path that renders the QR code
  * @param {string} title
- * @param {(Node|string)[]} body
+ * @param {unknown} body
  * @param {string} link
  * @param {(says: string) => void} say
  */
 export function showLink(draws, title, body, link, say) {
-  const copied = el("p", { class: "faint" });
-  const copy = async () => {
+  /** The QR code, which is empty while it loads and null if that fails. @type {string[]|null} */
+  let rows = [];
+  let copied = "";
+  async function copy() {
     const done = await navigator.clipboard.writeText(link).then(() => true, () => false);
-    copied.textContent = done
-      ? t("The link is copied.")
-      : t("This browser blocks copying. Select the link and copy it.");
-    say(copied.textContent);
-  };
-  const close = button(t("Close"), () => dialog.close(), { class: "btn primary" });
-  const ways = el("div", { class: "ways" }, button(t("Copy the link"), copy), close);
-  const local = LOCAL.test(location.hostname) &&
-    el(
-      "p",
-      { class: "strip err" },
-      el("span", {}, t("Only this computer can open this link. Start the lab with: orbital-raft serve --class")),
-    );
-  const dialog = showDialog("codebig", el("h2", {}, title), ...body, qrOf(draws, link), local, copied, ways);
-  dialog.addEventListener("click", ({ target }) => target === dialog && dialog.close());
-  close.focus();
+    copied = done ? t("The link is copied.") : t("This browser blocks copying. Select the link and copy it.");
+    draw();
+    say(copied);
+  }
+  const close = () => dialog.close();
+  const onlyHere = t("Only this computer can open this link. Start the lab with: orbital-raft serve --class");
+  const content = () =>
+    html`
+      <h2>${title}</h2>
+      ${body}${rows && qrCode(rows)}
+      ${LOCAL.test(location.hostname) && html`<p class="strip err"><span>${onlyHere}</span></p>`}
+      <p class="faint">${copied}</p>
+      <div class="ways">
+        ${button(t("Copy the link"), copy)}${button(t("Close"), close, { look: "primary", autofocus: true })}
+      </div>
+    `;
+  const dialog = showDialog("codebig", content());
+  const draw = () => render(content(), dialog);
+  dialog.addEventListener("click", ({ target }) => target === dialog && close());
+  ask("POST", draws, { link }).then((code) => rows = code.rows, () => rows = null).then(draw);
 }
 
 /** Show a class's join code and link. @param {string} id @param {string} code @param {string} link @param {(says: string) => void} say */
 export function showCode(id, code, link, say) {
   const plain = link.replace(/^https?:\/\//, "");
-  showLink(
-    ofClass(id, "/qr"),
-    t("Join this class"),
-    [el("span", { class: "code" }, code), el("p", { class: "link" }, plain)],
-    link,
-    say,
-  );
+  const body = html`<span class="code">${code}</span><p class="link">${plain}</p>`;
+  showLink(ofClass(id, "/qr"), t("Join this class"), body, link, say);
 }
 
 /**
@@ -79,4 +73,4 @@ export function showCode(id, code, link, say) {
  * @param {string} draws @param {string} title @param {string} text @param {string} link @param {(says: string) => void} [say]
  */
 export const showExplainedLink = (draws, title, text, link, say = () => {}) =>
-  showLink(draws, title, [el("p", { class: "link small" }, link), muted(text)], link, say);
+  showLink(draws, title, html`<p class="link small">${link}</p>${muted(text)}`, link, say);

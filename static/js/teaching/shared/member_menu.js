@@ -1,7 +1,8 @@
 // The menu of actions for one student, in the tables of a class and of homework.
 
-import { el, icon } from "../../page/elements.js";
+import { html, icon } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";
+import { onSecondClick } from "./confirm_button.js";
 
 /** @typedef {[icon: string, label: string, action: () => unknown, confirmation?: string]} Item With a `confirmation`, it needs a second click. */
 
@@ -10,16 +11,23 @@ export function openMenu(button, name, items) {
   const popup = createPopup(button, "memberm", button.closest("main") ?? document.body);
   /** @param {Item} item */
   function drawItem([sign, label, action, confirmation]) {
-    const text = el("span", {}, label);
-    function click(/** @type {MouseEvent} */ { detail }) {
-      if (confirmation && (text.textContent === label || detail > 1)) return void (text.textContent = confirmation);
+    function choose() {
       popup.close();
       action();
     }
-    return el("li", { role: "menuitem", tabindex: -1, on: { click } }, icon(sign), text);
+    const click = confirmation ? onSecondClick(label, confirmation, choose) : choose;
+    return html`<li role="menuitem" tabindex="-1" @click="${click}">${
+      icon(sign)
+    }<span .textContent="${label}"></span></li>`;
   }
-  const list = el("ul", { role: "none" }, ...items.map((item) => item && drawItem(item)));
-  popup.fill(name, el("p", { class: "menu-h" }, el("b", {}, name)), list);
+  const rows = items.map((item) => item ? drawItem(item) : null);
+  popup.fill(
+    name,
+    html`
+      <p class="menu-h"><b>${name}</b></p>
+      <ul role="none">${rows}</ul>
+    `,
+  );
   popup.open();
   // The menu is rebuilt each time, because the student's state may have changed.
   button.addEventListener("focus", () => popup.node.remove(), { once: true });

@@ -2,7 +2,7 @@
 
 /** @import { DashView } from "../class/dashboard/view_types.js" */
 
-import { el, setText } from "../../page/elements.js";
+import { html, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { ask } from "../../api/client.js";
 import { ofClass } from "./addresses.js";
@@ -20,12 +20,12 @@ export const deletionLabel = (expires_at) => t("kept until {date}", { date: show
 
 /** Append the deletion date of a class to the dashboard. @param {Element} root @param {string} id @returns {DashView} */
 export function createDeletionNotice(root, id) {
-  const node = root.appendChild(el("span", { class: "muted" }));
+  const node = mount(html`<span class="muted"></span>`, root);
   let fetchedAt = -Infinity;
   function refresh() {
     fetchedAt = Date.now();
     // The dashboard reports a lost connection itself.
-    ask("GET", ofClass(id, "/retention")).then(({ expires_at }) => setText(node, deletionNotice(expires_at)), () => {});
+    ask("GET", ofClass(id, "/retention")).then(({ expires_at }) => render(deletionNotice(expires_at), node), () => {});
   }
   return { update: () => void (Date.now() - fetchedAt > REFRESH_MS && refresh()) };
 }

@@ -1,14 +1,13 @@
 // The status bar for a class or homework. It has its own row below the top bar, so that it does not cover the cluster.
 
-import { el, setHidden } from "../../page/elements.js";
-import { classes, html, render } from "../../page/html.js";
+import { button, linkButton } from "../../page/buttons.js";
+import { classes, html, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 /** @typedef {{key: string, title: string, text: string, button?: {says: string, does: () => void}, more?: {says: string, does: () => void, on: boolean}}} Status */
 
 /** @param {{says: string, does: () => void, on?: boolean}} action */
-const actionButton = ({ says, does, on }) =>
-  html`<button class="${classes("btn sm", on && "primary")}" type="button" @click="${() => does()}">${says}</button>`;
+const actionButton = ({ says, does, on }) => button(says, () => does(), { look: classes("sm", on && "primary") });
 
 /** @param {Status} status @param {{href: string, says: string}|null} link */
 const content = ({ title, text, button, more }, link) =>
@@ -16,14 +15,14 @@ const content = ({ title, text, button, more }, link) =>
     <i class="livedot"></i>
     <b>${title}</b>
     <span>${text}</span>
-    ${link && html`<a class="btn sm ghost" href="${link.href}">${link.says}</a>`}
+    ${link && linkButton(link.says, link.href, { look: "sm ghost" })}
     ${more && actionButton(more)}
     ${button && actionButton(button)}
   `;
 
 /** @param {HTMLElement} top @param {string} [label] */
 export function createBar(top, label = t("Your place in the class")) {
-  const node = top.appendChild(el("div", { class: "klassbar", role: "group", "aria-label": label, hidden: true }));
+  const node = mount(html`<div class="klassbar" role="group" aria-label="${label}" hidden></div>`, top);
   /** @type {string|undefined} */
   let key;
   return {
@@ -33,7 +32,7 @@ export function createBar(top, label = t("Your place in the class")) {
       key = status?.key;
       if (status === null) delete document.body.dataset.standing;
       else document.body.dataset.standing = status.key.split(" ")[0];
-      setHidden(node, status === null);
+      node.hidden = status === null;
       render(status && content(status, link), node);
       return isNew;
     },

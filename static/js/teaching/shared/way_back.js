@@ -1,7 +1,7 @@
 // The way back from a lecture or homework to its course.
 
 import { at } from "../../page/base.js";
-import { el, icon } from "../../page/elements.js";
+import { html, icon, mount } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 /** Return whether a learning platform frames this page. Its cookies are then not sent from a new tab. */
@@ -22,13 +22,8 @@ export function linkToCourse(id, forStaff) {
   if (!id || !brand || document.querySelector(".to-course")) return;
   const href = courseUrl(id, forStaff);
   document.querySelector(".mainnav")?.remove();
-  brand.after(
-    el(
-      "nav",
-      { class: "mainnav", "aria-label": t("Course") },
-      el("a", { class: "to-course", href }, icon("chevl"), t("Back to the course")),
-    ),
-  );
+  const link = html`<a class="to-course" href="${href}">${icon("chevl")}${t("Back to the course")}</a>`;
+  brand.after(mount(html`<nav class="mainnav" aria-label="${t("Course")}">${link}</nav>`));
   if (brand instanceof HTMLAnchorElement) brand.href = href;
 }
 

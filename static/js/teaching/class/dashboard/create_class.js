@@ -1,7 +1,7 @@
 // The page for creating a class. It also lists existing classes, and homework outside a course.
 
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
+import { html, render } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { count } from "../../../words/numbers.js";
 import { ask } from "../../../api/client.js";
@@ -28,39 +28,44 @@ async function checkInstructor() {
   void offerLists();
   const classes = /** @type {Listed[]} */ (await ask("GET", "/classes").catch(() => []));
   const newest = classes.sort((a, b) => b.opened - a.opened);
-  const list = (/** @type {boolean} */ over) =>
-    el("ul", {}, ...newest.filter(({ ended }) => ended === over).map(listed));
-  const [open, over] = [list(false), list(true)];
+  const [open, over] = [false, true].map((isOver) => newest.filter(({ ended }) => ended === isOver).map(classRow));
   const node = byId("mine");
   const allHomework = /** @type {Homework[]} */ (await ask("GET", "/homework").catch(() => []));
   const homework = allHomework.filter(({ course }) => course === null);
   node.hidden = newest.length + homework.length === 0;
-  node.replaceChildren(...(newest.length > 0 ? [el("h2", {}, t("Your classes")), open] : []));
   // Ended classes are listed because their grades and traces can still be downloaded.
-  if (over.children.length > 0) {
-    node.append(
-      el("details", {}, el("summary", {}, t("{n:class is|classes are} over", { n: over.children.length })), over),
-    );
-  }
-  if (homework.length > 0) {
-    node.append(el("h2", {}, t("Homework outside a course")), el("ul", {}, ...homework.map(set)));
-  }
+  const summary = t("{n:class is|classes are} over", { n: over.length });
+  const content = html`
+    ${newest.length > 0 && html`
+      <h2>${t("Your classes")}</h2>
+      <ul>${open}</ul>
+    `}
+    ${over.length > 0 && html`
+      <details>
+        <summary>${summary}</summary>
+        <ul>${over}</ul>
+      </details>
+    `}
+    ${homework.length > 0 && html`
+      <h2>${t("Homework outside a course")}</h2>
+      <ul>${homework.map(homeworkRow)}</ul>
+    `}
+  `;
+  render(content, node);
 }
 
+/** @param {string} href @param {string} title @param {unknown[]} facts */
+const row = (href, title, facts) =>
+  html`<li><a href="${href}">${title}</a><span class="faint">${facts.filter(Boolean).join(", ")}</span></li>`;
+
+/** @param {Listed} one */
+const classRow = ({ class: id, code, title, members: n, ended, expires_at }) =>
+  row(dashboardOf(id), title || code, [!ended && code, t("{n:student|students}", { n }), deletionLabel(expires_at)]);
+
 /** @param {Homework} one */
-function set({ homework, title, students, handed_in, expires_at }) {
-  return el(
-    "li",
-    {},
-    el("a", { href: at(`/homework/results#${homework}`) }, title),
-    el(
-      "span",
-      { class: "faint" },
-      `${t("{n} of {of:student|students} handed in", { n: count(handed_in), of: students })}, ${
-        deletionLabel(expires_at)
-      }`,
-    ),
-  );
+function homeworkRow({ homework, title, students, handed_in, expires_at }) {
+  const progress = t("{n} of {of:student|students} handed in", { n: count(handed_in), of: students });
+  return row(at(`/homework/results#${homework}`), title, [progress, deletionLabel(expires_at)]);
 }
 
 /** Authenticate with the instructor key and list the classes. */
@@ -69,13 +74,6 @@ async function show() {
   if (!key) throw new FieldError("show-key", t("Enter the instructor key."));
   await ask("POST", "/instructor", { key });
   await checkInstructor();
-}
-
-/** @param {Listed} one */
-function listed({ class: id, code, title, members, ended, expires_at }) {
-  const says = [ended ? "" : code, t("{n:student|students}", { n: members }), deletionLabel(expires_at)].filter(Boolean)
-    .join(", ");
-  return el("li", {}, el("a", { href: dashboardOf(id) }, title || code), el("span", { class: "faint" }, says));
 }
 
 async function open() {

@@ -2,6 +2,7 @@
 
 /** @import { Ask, Dash, DashView, GoalMark, Student, Verdict } from "./view_types.js" */
 
+import { iconButton } from "../../../page/buttons.js";
 import { classes, html, icon, render, repeat } from "../../../page/html.js";
 import { t, tc } from "../../../words/translate.js";
 import { openMemberMenu } from "./member_menu.js";
@@ -72,10 +73,7 @@ function menuButton(student, dash, ask) {
   const label = t("Actions for {name}", { name: student.name });
   const open = (/** @type {{currentTarget: HTMLElement}} */ event) =>
     openMemberMenu(event.currentTarget, student, dash, ask);
-  return html`
-    <button class="btn ghost icon" type="button" aria-haspopup="menu" aria-label="${label}" title="${label}"
-      @click="${open}">${icon("dots")}</button>
-  `;
+  return iconButton("dots", label, open, { "aria-haspopup": "menu" });
 }
 
 /** @param {Student} student @param {Student|undefined} before the student in the previous update @param {Dash} dash @param {Ask} ask */

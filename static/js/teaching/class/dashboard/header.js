@@ -2,11 +2,13 @@
 
 /** @import { Ask, Dash, DashView } from "./view_types.js" */
 
+import { button, linkButton } from "../../../page/buttons.js";
 import { classes, html, icon, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { clauses, list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
-import { createConfirmButton } from "../../shared/confirm_button.js";
+import { confirmButton } from "../../shared/confirm_button.js";
+import { strip, warning } from "../../shared/templates.js";
 import { isFramed } from "../../shared/way_back.js";
 
 /** @param {number} follow @param {number} all @param {number} alone @param {number} away */
@@ -26,7 +28,7 @@ function describeAudience({ students, follow }) {
   return describeCounts(many("following"), students.length, many("exploring"), many("away"));
 }
 
-/** Draw the switch that makes the class follow the presenter. @param {Dash} dash @param {Ask} ask @param {Element} call */
+/** Draw the switch that makes the class follow the presenter. @param {Dash} dash @param {Ask} ask @param {unknown} call */
 function broadcast(dash, ask, call) {
   const on = dash.follow;
   const toggle = () => ask({ type: "follow", on: !on });
@@ -49,17 +51,10 @@ function broadcast(dash, ask, call) {
   `;
 }
 
-/** @param {string} title @param {string} text @param {unknown} [action] */
-const strip = (title, text, action) => html`<p class="strip"><b>${title}</b><span>${text}</span>${action}</p>`;
-
-/** @param {string} title @param {string} text */
-const warning = (title, text) => html`<p class="strip err"><b>${title}</b><span>${text}</span></p>`;
-
 /** Draw a banner for each unusual state of the class, such as frozen or locked. @param {Dash} dash @param {Ask} ask */
 function strips(dash, ask) {
   /** @param {string} label @param {Parameters<Ask>[0]} action */
-  const undo = (label, action) =>
-    html`<button class="btn sm" type="button" @click="${() => ask(action)}">${label}</button>`;
+  const undo = (label, action) => button(label, () => ask(action), { look: "sm" });
   const holder = dash.students.find(({ control }) => control);
   if (dash.over) return [strip(t("The class is over"), t("You can still save the traces of the class."))];
   return [
@@ -102,42 +97,43 @@ function strips(dash, ask) {
  * @returns {DashView}
  */
 export function createHead(root, ask, { lab, projector, traces }) {
-  const call = createConfirmButton(t("Bring back"), t("Click again to bring back"), () => ask({ type: "call" }));
-  call.title = t("Brings back everyone who explores alone. Their runs are saved.");
-  call.className = "btn sm";
-  const end = createConfirmButton(
+  const call = confirmButton(t("Bring back"), t("Click again to bring back"), () => ask({ type: "call" }), {
+    look: "sm",
+    title: t("Brings back everyone who explores alone. Their runs are saved."),
+  });
+  const end = confirmButton(
     t("End the class"),
     t("Click again to end it for everybody"),
     () => ask({ type: "end" }),
   );
-  const erase = createConfirmButton(
+  const erase = confirmButton(
     t("Delete the class"),
     t("Click again to delete it with everything in it"),
     () => ask({ type: "delete" }),
   );
 
-  /** @param {unknown} label @param {string} title @param {Parameters<Ask>[0]} action @param {"dialog"} [opens] */
-  const button = (label, title, action, opens) =>
-    html`
-      <button class="btn" type="button" title="${title}" aria-haspopup="${opens}"
-        @click="${() => ask(action)}">${label}</button>
-    `;
-  const move = button([icon("nexti"), t("Next scenario")], t("Take the class to another scenario or lesson"), {
-    type: "move",
-  }, "dialog");
-  const grades = button(t("Grades"), t("Totals, files for Canvas and Moodle, reports, and the class list"), {
-    type: "grades",
-  }, "dialog");
-  const freeze = button([icon("pause"), t("Freeze")], t("Pauses all runs; nobody can act"), {
-    type: "freeze",
-    on: true,
+  const move = button(t("Next scenario"), () => ask({ type: "move" }), {
+    icon: "nexti",
+    title: t("Take the class to another scenario or lesson"),
+    "aria-haspopup": "dialog",
   });
-  const lock = button([icon("lock"), t("Lock")], t("Nobody new can join"), { type: "lock", on: true });
-  const whileOpen = html`
-    <a class="btn primary" href="${lab}" target="${!isFramed() && "_blank"}">${icon("play")}${t("Open the lab")}</a>
-    ${move}
-    <a class="btn" href="${projector}" target="_blank">${icon("cast")}${t("Open on projector")}</a>
-  `;
+  const grades = button(t("Grades"), () => ask({ type: "grades" }), {
+    title: t("Totals, files for Canvas and Moodle, reports, and the class list"),
+    "aria-haspopup": "dialog",
+  });
+  const freeze = button(t("Freeze"), () => ask({ type: "freeze", on: true }), {
+    icon: "pause",
+    title: t("Pauses all runs; nobody can act"),
+  });
+  const lock = button(t("Lock"), () => ask({ type: "lock", on: true }), {
+    icon: "lock",
+    title: t("Nobody new can join"),
+  });
+  const whileOpen = [
+    linkButton(t("Open the lab"), lab, { look: "primary", icon: "play", target: !isFramed() && "_blank" }),
+    move,
+    linkButton(t("Open on projector"), projector, { icon: "cast", target: "_blank" }),
+  ];
   /** @param {string} label @param {string} href @param {string} [title] */
   const download = (label, href, title) =>
     html`<a href="${href}" title="${title}" download>${icon("download")}${label}</a>`;

@@ -4,11 +4,13 @@
 /** @import { Dash, DashView, DashAction } from "./view_types.js" */
 
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
+import { linkButton } from "../../../page/buttons.js";
+import { html, mount, render } from "../../../page/html.js";
 import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { ApiError, ask, withErrorIn } from "../../../api/client.js";
 import { dashboardOf, labOf, ofClass } from "../../shared/addresses.js";
+import { emptyPage, renderPage } from "../../shared/templates.js";
 import { setClock } from "../countdown.js";
 import { showCode, showExplainedLink } from "../../shared/link_dialog.js";
 import { dashOf } from "./model.js";
@@ -27,7 +29,6 @@ import { createDeletionNotice } from "../../shared/retention.js";
 import { linkToCourse } from "../../shared/way_back.js";
 import { applyFrame, presents, scenarioTitle } from "../document.js";
 import { createTools } from "./toolbar.js";
-import { button, emptyPage } from "../../shared/parts.js";
 
 const MEMBERS_GONE = new Set([4401, 4404]);
 const SAY_MS = 1500;
@@ -40,8 +41,8 @@ const id = decodeURIComponent(location.hash.slice(1));
 
 /** Replace the dashboard with the reason why it cannot be shown. @param {string} title @param {string} says */
 function showError(title, says) {
-  const open = el("a", { class: "btn primary", href: at("/classroom") }, t("Open a class"));
-  page.replaceChildren(emptyPage(title, says, open, el("a", { class: "btn", href: at("/join") }, t("Join a class"))));
+  const open = linkButton(t("Open a class"), at("/classroom"), { look: "primary" });
+  renderPage(emptyPage(title, says, [open, linkButton(t("Join a class"), at("/join"))]), page);
 }
 
 const showGone = () => showError(t("There is no such class"), t("It may have ended, or been deleted."));
@@ -64,29 +65,21 @@ const say = (() => {
 
 /** Create the button that shows the join code and the number of members. */
 function createCode() {
-  const place = document.getElementById("session");
-  /** @type {Dash|null} */
-  let last = null;
-  const code = el("span", { class: "code" });
-  const many = el("b", { class: "num" });
-  const open = () => last && showCode(id, last.code, last.link, say);
-  const label = el("span", { class: "faint", "aria-hidden": "true" }, t("Join"));
-  const control = button([label, code, many], open, { class: "codeb" });
-  const node = el("div", { class: "session" }, control);
-  place?.replaceWith(node);
+  const node = mount(html`<div class="session"></div>`);
+  document.getElementById("session")?.replaceWith(node);
   return {
     /** @param {Dash} dash */
-    update(dash) {
-      last = dash;
-      node.hidden = dash.over;
-      code.textContent = dash.code;
-      many.textContent = String(dash.students.length);
-      control.setAttribute(
-        "aria-label",
-        `${t("Show the code {code} large", { code: dash.code })}, ${
-          t("{n:student|students} in the class", { n: dash.students.length })
-        }`,
-      );
+    update({ over, code, link, students: { length: n } }) {
+      const label = `${t("Show the code {code} large", { code })}, ${t("{n:student|students} in the class", { n })}`;
+      const content = html`
+        <button class="codeb" type="button" aria-label="${label}" @click="${() => showCode(id, code, link, say)}">
+          <span class="faint" aria-hidden="true">${t(
+            "Join",
+          )}</span><span class="code">${code}</span><b class="num">${n}</b>
+        </button>
+      `;
+      node.hidden = over;
+      render(content, node);
     },
   };
 }
@@ -138,7 +131,7 @@ async function runAction(action) {
   await withErrorIn(trouble, async () => await handlers[action.type]());
 }
 
-const trouble = el("div", { class: "trouble", role: "alert" });
+const trouble = mount(html`<div class="trouble" role="alert"></div>`);
 
 /** The earlier scenario that is shown instead of the current one, if any. @type {Pick<ClassDocument, "lesson"|"rows"|"splits">|null} */
 let earlier = null;
@@ -154,19 +147,25 @@ async function showRound(round) {
 
 /** @returns {DashView[]} */
 function createViews() {
-  const head = el("div");
-  const pace = el("section", { class: "pace", "aria-label": t("Where the class is") });
-  const polls = el("section", { class: "dist", "aria-label": t("Prediction") });
-  const top = el("div", { class: "cl-top" }, pace, polls);
-  const plan = el("details", { class: "notes lecture-notes", open: true, hidden: true });
-  const notes = el("section", { class: "notes", "aria-label": t("Notes"), hidden: true });
-  const grid = el("section", { class: "gridsec", id: "students", "aria-label": t("Students and goals"), tabindex: 0 });
-  const bar = el("div", { class: "sg-tools" });
+  const layout = html`
+    <div></div>
+    ${trouble}
+    <section class="dashboard-problem" aria-label="${t("Practice problem")}" hidden></section>
+    <details class="notes lecture-notes" open hidden></details>
+    <section class="notes" aria-label="${t("Notes")}" hidden></section>
+    <div class="cl-top">
+      <section class="pace" aria-label="${t("Where the class is")}"></section>
+      <section class="dist" aria-label="${t("Prediction")}"></section>
+    </div>
+    <div class="sg-tools"></div>
+    <section class="gridsec" id="students" aria-label="${t("Students and goals")}" tabindex="0"></section>
+  `;
+  renderPage(layout, page);
+  const part = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (page.querySelector(selector));
+  const [head, problem, pace] = ["div", ".dashboard-problem", ".pace"].map(part);
   const panel = createProblemPanel(id, { isPrivate: true });
-  const problem = el("section", { class: "dashboard-problem", "aria-label": t("Practice problem"), hidden: true });
-  page.replaceChildren(head, trouble, problem, plan, notes, top, bar, grid);
-  const tools = createTools(bar, draw, (round) => void showRound(round));
-  const [answers, table] = [createPolls(polls, runAction), createGrid(grid, runAction)];
+  const selectStudents = createTools(part(".sg-tools"), draw, (round) => void showRound(round));
+  const [answers, table] = [createPolls(part(".dist"), runAction), createGrid(part("#students"), runAction)];
   return [
     createCode(),
     { update: ({ course }) => linkToCourse(course, true) },
@@ -181,18 +180,16 @@ function createViews() {
     {
       update() {
         problem.hidden = !known || !panel.update(known);
-        if (problem.hidden) panel.node.remove();
-        else if (!panel.node.isConnected) problem.append(panel.node);
+        render(problem.hidden ? null : panel.node, problem);
       },
     },
-    createLectureNotes(plan, id),
-    createNotes(notes),
-    tools,
+    createLectureNotes(part(".lecture-notes"), id),
+    createNotes(part("section.notes")),
     {
       update: (dash) => {
         const shown = earlier && known ? { ...dashOf({ ...known, ...earlier }, lineState, ""), over: true } : dash;
         answers.update(shown);
-        table.update(tools.apply(shown));
+        table.update(selectStudents(shown));
       },
     },
   ];

@@ -4,7 +4,6 @@
 /** @import { Course } from "../../shared/documents.js" */
 
 import { ask } from "../../../api/client.js";
-import { el } from "../../../page/elements.js";
 import { html, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
@@ -15,7 +14,13 @@ export function createLectureNotes(root, id) {
   /** @param {Course} course */
   function draw({ assignments }) {
     const notes = String(assignments.find(({ target }) => target === id)?.options.notes ?? "");
-    root.replaceChildren(el("summary", {}, t("Notes for this lecture")), el("p", {}, notes));
+    render(
+      html`
+        <summary>${t("Notes for this lecture")}</summary>
+        <p>${notes}</p>
+      `,
+      root,
+    );
     root.hidden = !notes;
   }
   return {

@@ -2,11 +2,12 @@
 
 /** @import { Ask, Dash, DashView, Poll } from "./view_types.js" */
 
+import { button } from "../../../page/buttons.js";
 import { drawBar } from "../answer_bar.js";
-import { classes, html, render } from "../../../page/html.js";
+import { html, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { createClosedVote, createVote } from "../vote.js";
+import { closedVote, openVote } from "../vote.js";
 
 /** @param {Poll|undefined} poll */
 function drawChart(poll) {
@@ -28,35 +29,29 @@ function drawChart(poll) {
 function drawReveal({ id, revealed, closed, isHeld }, ask) {
   // Revealing the results of an open vote would influence the remaining answers.
   const isEarly = !closed && !revealed;
-  return html`
-    <button
-      class="${classes("btn", !revealed && !isHeld && "primary")}"
-      type="button"
-      title="${isEarly && t("Close the vote first")}"
-      ?disabled="${isEarly}"
-      @click="${() => ask({ type: "reveal", question: id, on: !revealed })}"
-    >
-      ${revealed ? t("Hide from class") : t("Reveal to class")}
-    </button>
-  `;
+  const toggle = () => ask({ type: "reveal", question: id, on: !revealed });
+  return button(revealed ? t("Hide from class") : t("Reveal to class"), toggle, {
+    look: !revealed && !isHeld && "primary",
+    title: isEarly && t("Close the vote first"),
+    disabled: isEarly,
+  });
+}
+
+/** @param {Poll} poll @param {boolean} over @param {Ask} ask */
+function drawVote(poll, over, ask) {
+  const { id: question, closed, isHeld, own } = poll;
+  if (!closed) return openVote({ ...poll, teaches: true }, (seconds) => ask({ type: "close", question, seconds }));
+  return !over && (isHeld || own) && closedVote({ isHeld }, (path) => ask({ type: "closed_vote", question, path }));
 }
 
 /** Draw the buttons that ask the class something new. @param {Ask} ask */
-const drawAsking = (ask) =>
-  html`
-    <button
-      class="btn"
-      type="button"
-      title="${t("Ask the class something that is not in the lesson")}"
-      aria-haspopup="dialog"
-      @click="${() => ask({ type: "invent" })}"
-    >
-      ${t("Ask a question")}
-    </button>
-    <button class="btn" type="button" aria-haspopup="dialog" @click="${() => ask({ type: "pose" })}">
-      ${t("Pose a problem")}
-    </button>
-  `;
+const drawAsking = (ask) => [
+  button(t("Ask a question"), () => ask({ type: "invent" }), {
+    title: t("Ask the class something that is not in the lesson"),
+    "aria-haspopup": "dialog",
+  }),
+  button(t("Pose a problem"), () => ask({ type: "pose" }), { "aria-haspopup": "dialog" }),
+];
 
 /** @param {HTMLElement} root @param {Ask} ask @returns {DashView} */
 export function createPolls(root, ask) {
@@ -64,8 +59,6 @@ export function createPolls(root, ask) {
   let picked = null;
   /** @type {Poll|undefined} */
   let poll;
-  const vote = createVote((seconds) => poll && ask({ type: "close", question: poll.id, seconds }));
-  const closed = createClosedVote((path) => poll && ask({ type: "closed_vote", question: poll.id, path }));
 
   /** @param {Dash} dash */
   function drawPicker(dash) {
@@ -84,19 +77,14 @@ export function createPolls(root, ask) {
   function update(dash) {
     const { polls, over, hidden } = dash;
     poll = polls.find(({ id }) => id === picked) ?? polls.at(-1);
-    const isHeld = Boolean(poll?.isHeld) && !over;
-    closed.update({ isHeld, mayRepeat: isHeld || Boolean(poll?.own && poll.closed && !over) });
-    if (poll) vote.update({ answered: poll.answered, of: poll.of, until_ms: poll.until_ms, teaches: true });
+    const toggleNames = () => ask({ type: "hide_names", on: !hidden });
     const content = html`
       ${drawChart(poll)}
-      ${poll && !poll.closed && vote.node}
-      ${closed.node}
+      ${poll && drawVote(poll, over, ask)}
       <div class="dist-f">
         ${poll && !over && drawReveal(poll, ask)}
         ${!over && drawAsking(ask)}
-        <button class="btn ghost" type="button" @click="${() => ask({ type: "hide_names", on: !hidden })}">
-          ${hidden ? t("Show names") : t("Hide names")}
-        </button>
+        ${button(hidden ? t("Show names") : t("Hide names"), toggleNames, { look: "ghost" })}
         ${polls.length > 1 && drawPicker(dash)}
       </div>
     `;

@@ -3,8 +3,7 @@
 /** @import { Dash, DashView, Student } from "./view_types.js" */
 
 import { onPhone } from "../../../page/shell.js";
-import { el, setProperty } from "../../../page/elements.js";
-import { classes, html, render } from "../../../page/html.js";
+import { classes, html, mount, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
@@ -49,16 +48,12 @@ function column(at, here, you, most) {
 
 /** @param {HTMLElement} root @returns {DashView} */
 export function createPace(root) {
-  const list = el("ol");
+  const list = mount(html`<ol></ol>`);
   return {
     update({ steps, step, students }) {
-      render(
-        html`<h2>${t("Where the class is")}${" "}<span class="faint">${
-          t("{of:step|steps}", { of: steps })
-        }</span></h2>${list}`,
-        root,
-      );
-      setProperty(list, "--steps", String(steps));
+      const length = t("{of:step|steps}", { of: steps });
+      render(html`<h2>${t("Where the class is")}${" "}<span class="faint">${length}</span></h2>${list}`, root);
+      list.style.setProperty("--steps", String(steps));
       const most = fitting(list.clientWidth, steps);
       const studentsAt = (/** @type {number} */ at) =>
         students.filter((one) => !one.earlier && Math.max(1, one.step) === at);

@@ -1,12 +1,13 @@
 // The toolbar above the table of students: search, filters, sorting and the scenario picker.
 
-/** @import { Dash, DashView } from "./view_types.js" */
+/** @import { Dash } from "./view_types.js" */
 /** @import { Filter, Order } from "./sorting.js" */
 
-import { el, setText } from "../../../page/elements.js";
-import { html, keyed, render } from "../../../page/html.js";
+import { button } from "../../../page/buttons.js";
+import { html, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
+import { control, numberIn } from "../../shared/fields.js";
 import { chosen, counts } from "./sorting.js";
 
 const ORDER_LABELS = {
@@ -29,75 +30,58 @@ const FILTER_LABELS = {
 const FEW = 8;
 
 /**
+ * Return a function that draws the toolbar, and narrows the dashboard to the students that it selects.
  * @param {HTMLElement} root
  * @param {() => void} changed
  * @param {(round: number|null) => void} look show an earlier scenario, or the current one for null
- * @returns {DashView & {apply: (dash: Dash) => Dash}}
+ * @returns {(dash: Dash) => Dash}
  */
 export function createTools(root, changed, look) {
-  const text = el("input", {
-    class: "input",
-    type: "search",
-    placeholder: t("Find a student"),
-    "aria-label": t("Find a student"),
-    on: { input: changed },
-  });
-  const order = el(
-    "select",
-    { class: "input", "aria-label": t("Order"), on: { change: changed } },
-    ...Object.entries(ORDER_LABELS).map(([value, says]) => el("option", { value }, says)),
-  );
-  const rounds = el("select", { class: "input", "aria-label": t("Scenario") });
-  /** @type {Filter} */
-  let filter = "all";
-  const filters = /** @type {Filter[]} */ (Object.keys(FILTER_LABELS)).map((name) => {
-    const press = () => {
-      filter = name;
+  /** @type {{text: string, filter: Filter, order: Order, round: string}} */
+  const state = { text: "", filter: "all", order: "first", round: "" };
+  const onRound = () => look(numberIn(state.round));
+  const search = { type: "search", placeholder: t("Find a student"), "aria-label": t("Find a student") };
+
+  /** @param {Filter} name @param {number} matches @param {boolean} many */
+  function filterButton(name, matches, many) {
+    const isOn = name === state.filter;
+    const isUseful = name === "all" || (matches > 0 && (many || name === "hands"));
+    function press() {
+      state.filter = name;
       changed();
-    };
-    return { name, button: el("button", { class: "btn sm", type: "button", on: { click: press } }) };
-  });
-  const nobody = el("p", { class: "muted", role: "status" });
-  rounds.addEventListener("change", () => look(rounds.value === "" ? null : Number(rounds.value)));
-  const group = el(
-    "div",
-    { class: "tools-f", role: "group", "aria-label": t("Who is shown") },
-    ...filters.map(({ button }) => button),
-  );
-  root.append(text, group, order, rounds, nobody);
-  return {
-    update({ students, rounds: titles }) {
-      const many = students.length >= FEW;
-      text.hidden = order.hidden = !many;
-      rounds.hidden = titles.length < 2;
-      root.hidden = students.length === 0;
-      const option = (/** @type {number|""} */ value, /** @type {string} */ says) =>
-        html`<option value="${value}">${says}</option>`;
-      const options = [
-        option("", t("Now: {title}", { title: titles.at(-1) ?? "" })),
-        ...titles.slice(0, -1).map((title, i) => option(i, t("Earlier: {title}", { title }))),
-      ];
-      // A new scenario selects "Now" again.
-      render(keyed(titles.length, options), rounds);
-    },
-    apply(dash) {
-      const number = counts(dash);
-      const many = dash.students.length >= FEW;
-      for (const { name, button } of filters) {
-        setText(button, FILTER_LABELS[name](number[name]));
-        button.setAttribute("aria-pressed", String(name === filter));
-        // Hide a filter that matches no students, unless it is active.
-        button.hidden = name !== filter && (number[name] === 0 || !many) && !(name === "hands" && number.hands > 0) &&
-          name !== "all";
-      }
-      group.hidden = !many && number.hands === 0;
-      const students = chosen(dash, {
-        text: many ? text.value : "",
-        filter: group.hidden ? "all" : filter,
-        order: /** @type {Order} */ (order.value),
-      });
-      setText(nobody, students.length === 0 && dash.students.length > 0 ? t("No student matches.") : "");
-      return { ...dash, students, everybody: dash.students };
-    },
+    }
+    return isOn || isUseful
+      ? button(FILTER_LABELS[name](matches), press, { look: "sm", "aria-pressed": String(isOn) })
+      : null;
+  }
+
+  return (dash) => {
+    const number = counts(dash);
+    const many = dash.students.length >= FEW;
+    const hasFilters = many || number.hands > 0;
+    const students = chosen(dash, {
+      ...state,
+      text: many ? state.text : "",
+      filter: hasFilters ? state.filter : "all",
+    });
+    const filters = /** @type {Filter[]} */ (Object.keys(FILTER_LABELS)).map((name) =>
+      filterButton(name, number[name], many)
+    );
+    const rounds = [
+      ["", t("Now: {title}", { title: dash.rounds.at(-1) ?? "" })],
+      ...dash.rounds.slice(0, -1).map((title, i) => [String(i), t("Earlier: {title}", { title })]),
+    ];
+    const content = html`
+      ${many && control(state, "text", { ...search, onInput: changed })}
+      ${hasFilters && html`<div class="tools-f" role="group" aria-label="${t("Who is shown")}">${filters}</div>`}
+      ${many && control(state, "order", { choices: ORDER_LABELS, "aria-label": t("Order"), onInput: changed })}
+      ${rounds.length > 1 &&
+        control(state, "round", { choices: rounds, "aria-label": t("Scenario"), onInput: onRound })}
+      <p class="muted" role="status">${students.length === 0 && dash.students.length > 0 &&
+        t("No student matches.")}</p>
+    `;
+    root.hidden = dash.students.length === 0 && state.round === "";
+    render(content, root);
+    return { ...dash, students, everybody: dash.students };
   };
 }

@@ -1,11 +1,11 @@
 // The join page: with a code and a name, a link that contains the code, or a ticket for another device.
 
-import { el } from "../../../page/elements.js";
+import { html, mount } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { ask, onRejection, withErrorIn } from "../../../api/client.js";
 import { labOf, ofClass } from "../../shared/addresses.js";
 import { byId, FieldError, input, listenToForm } from "../../shared/form.js";
-import { createConfirmButton } from "../../shared/confirm_button.js";
+import { confirmButton } from "../../shared/confirm_button.js";
 import { createIdentityField } from "../../shared/identity_field.js";
 import { enterThroughCourse } from "../../shared/way_back.js";
 
@@ -23,8 +23,6 @@ function offerNames(names) {
       label: t("Your name"),
       says: t("If you were in the class before, ask your instructor to let you back in."),
       names,
-      pick: t("Choose your name"),
-      notThere: t("My name is not on the list"),
     })
     : null;
   if (who) typed.before(who.node);
@@ -39,33 +37,31 @@ function codeOf(typed) {
 /** @param {string} id */
 const enter = (id) => location.assign(labOf(id));
 
+/** Replace the hint below the code. @param {unknown} content */
+const say = (content) => byId("code-says").replaceChildren(mount(html`<span>${content}</span>`));
+
 /** Look up the typed code and show its class. Existing members get a link back to it. */
 async function look() {
   const code = codeOf(input("code").value);
-  const says = byId("code-says");
   const found = code.length === LETTERS + 1 ? await ask("POST", "/classes/look", { code }).catch(() => null) : null;
   if (!found || codeOf(input("code").value) !== code) return;
   if (found.course) {
     return found.you ? location.replace(labOf(found.class)) : enterThroughCourse(found.course, found.class);
   }
-  says.replaceChildren(t("{title}, with {presenter}.", { title: found.title, presenter: found.presenter }));
+  const about = t("{title}, with {presenter}.", { title: found.title, presenter: found.presenter });
   offerNames(found.you ? [] : found.names);
-  if (found.locked && !found.you) says.append(" ", t("It is locked. Nobody new can join."));
-  if (!found.you) return;
+  if (!found.you) return say(found.locked ? `${about} ${t("It is locked. Nobody new can join.")}` : about);
   async function forget() {
     const { requested } = await ask("POST", ofClass(found.class, "/forget"), {});
-    says.textContent = requested
-      ? t("You have asked your instructor to delete your work. It counts until they agree.")
-      : t("You have left the class. Your work in it is deleted.");
+    if (requested) say(t("You have asked your instructor to delete your work. It counts until they agree."));
+    else say(t("You have left the class. Your work in it is deleted."));
   }
-  const leave = () => onRejection(forget, (error) => says.textContent = error.whole);
-  says.append(
-    " ",
-    t("You joined as {name}.", { name: found.you }),
-    " ",
-    el("a", { href: labOf(found.class) }, t("Go back to it")),
-    createConfirmButton(t("Leave it and delete my work"), t("Click again to delete it"), leave),
-  );
+  const leave = () => onRejection(forget, (error) => say(error.whole));
+  say(html`
+    ${about}${" "}${t("You joined as {name}.", { name: found.you })}${" "}
+    <a href="${labOf(found.class)}">${t("Go back to it")}</a>
+    ${confirmButton(t("Leave it and delete my work"), t("Click again to delete it"), leave)}
+  `);
   if (!input("name").value) input("name").value = found.you;
 }
 
@@ -102,7 +98,7 @@ function begin() {
 
 input("code").addEventListener("input", () => void look());
 addEventListener("hashchange", begin);
-listenToForm(/** @type {HTMLFormElement} */ (byId("join")), t("Joining"), {
+listenToForm(byId("join"), t("Joining"), {
   unknown_code: "code",
   class_locked: "code",
   class_full: "code",

@@ -6,7 +6,7 @@
 /** @import { Move, Situation } from "./moves.js" */
 
 import { ApiError } from "../../../api/client.js";
-import { el, setHidden, setText } from "../../../page/elements.js";
+import { html, mount, render } from "../../../page/html.js";
 import { viewModel } from "../../../state/view_model.js";
 import { t } from "../../../words/translate.js";
 import { backward, forward, wait } from "./moves.js";
@@ -27,9 +27,8 @@ const DUE_MS = { close: 2000, outcome: 1000 };
  */
 
 export class Clicker {
-  #says = el("span");
   /** A line in the presenter's lab that says what the next press does. */
-  node = el("p", { class: "clicker", hidden: true }, el("kbd", {}, t("Page Down")), this.#says);
+  node = mount(html`<p class="clicker" hidden></p>`);
   #pressed_ms = 0;
   /** The next move, and the time since which it has been that. */
   #due = { key: "", since_ms: 0 };
@@ -48,10 +47,10 @@ export class Clicker {
 
   /** @param {ViewModel} vm */
   update(vm) {
-    setHidden(this.node, !this.lecture.isPresenting() || !vm.lesson);
+    this.node.toggleAttribute("hidden", !this.lecture.isPresenting() || !vm.lesson);
     const { kind, says } = this.#next(vm);
-    setText(this.#says, says);
-    this.node.dataset.move = kind;
+    render(html`<kbd>${t("Page Down")}</kbd><span>${says}</span>`, this.node);
+    if (this.node.dataset.move !== kind) this.node.dataset.move = kind;
   }
 
   /** @param {ViewModel} vm @returns {Situation} */

@@ -10,7 +10,8 @@ import { Conclusions, ifLeft, isUnderWay, verdictMoment } from "../../../views/l
 import { keepEquations } from "../../../views/lesson/reading.js";
 import { count, seconds } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { createCountdown } from "../countdown.js";
+import { countdown } from "../countdown.js";
+import { render } from "../../../page/html.js";
 import { shownResults } from "./moves.js";
 import { isReached, rendered, stepsOf } from "./script.js";
 
@@ -130,9 +131,9 @@ function statusOf({ head: { voting, asks }, splits }, vm, asked) {
 export function createSlide() {
   const title = el("h2");
   const status = el("span");
-  const countdown = createCountdown();
+  const timer = el("span");
   const body = el("div", { class: "slide-body" });
-  const node = el("div", { class: "slide" }, el("header", {}, title, el("p", {}, status, countdown.node)), body);
+  const node = el("div", { class: "slide" }, el("header", {}, title, el("p", {}, status, timer)), body);
   new ResizeObserver(() => fit(body)).observe(body);
   void document.fonts.ready.then(() => fit(body));
   const conclusions = new Conclusions();
@@ -152,7 +153,7 @@ export function createSlide() {
       const content = asideContent(known) ?? (steps[at] ? stepContent(steps[at], vm, known.splits, conclusions) : null);
       setText(status, statusOf(known, vm, steps[at]?.question));
       const closes_ms = known.head.closing?.until_ms ?? null;
-      if (closes_ms !== until_ms) countdown.update(until_ms = closes_ms);
+      if (closes_ms !== until_ms) render(countdown(until_ms = closes_ms), timer);
       const key = JSON.stringify(content);
       if (key === drawn) return;
       drawn = key;

@@ -1,11 +1,12 @@
 // The dialog in which a presenter chooses the type and level of a practice problem.
 
 import { ask } from "../../../api/client.js";
+import { html } from "../../../page/html.js";
 import { ofClass } from "../../shared/addresses.js";
-import { el, setText } from "../../../page/elements.js";
 import { fetchSheet } from "../../../page/load_stylesheet.js";
 import { t, tc } from "../../../words/translate.js";
 import { dialogField, showFormDialog } from "../../shared/dialog.js";
+import { checkbox } from "../../shared/fields.js";
 
 /** @typedef {{name: string, title: string, summary: string, levels: {summary: string}[]}} ProblemType */
 
@@ -19,15 +20,15 @@ export async function openProblemChooser(id) {
     ask("GET", ofClass(id, "/problems")),
     fetchSheet("class_move"),
   ]);
-  const select = (/** @type {string} */ name) =>
-    el("select", { class: "input", id: name, "aria-describedby": `${name}-summary`, on: { change: describe } });
-  const [type, level] = [select("problem-type"), select("problem-level")];
-  type.append(...types.map(({ name, title }) => el("option", { value: name }, title)));
-  level.append(...[1, 2, 3].map((number) => el("option", { value: number }, t("Level {number}", { number }))));
-  const [typeSummary, levelSummary] = [type, level].map((each) =>
-    el("span", { class: "muted", id: `${each.id}-summary` })
-  );
-  const graded = el("input", { type: "checkbox", checked: can_grade });
+  const state = { type: types[0].name, level: "1", graded: can_grade };
+  const levels = [1, 2, 3].map((number) => [String(number), t("Level {number}", { number })]);
+  /** @param {string} label @param {"type"|"level"} key @param {string[][]} choices @param {string} summary */
+  const menu = (label, key, choices, summary) =>
+    dialogField(label, state, key, {
+      choices,
+      "aria-describedby": `problem-${key}-summary`,
+      after: html`<span class="muted" id="problem-${key}-summary">${summary}</span>`,
+    });
   const notes = [
     can_grade
       ? t("If it counts, students who do not answer get no points for it.")
@@ -36,23 +37,19 @@ export async function openProblemChooser(id) {
     t("Of a problem with several parts, the class gets the first."),
     ...unavailable,
   ];
-
-  function describe() {
-    const chosen = types[type.selectedIndex];
-    setText(typeSummary, chosen.summary);
-    setText(levelSummary, chosen.levels[level.selectedIndex].summary);
-  }
-
-  describe();
   showFormDialog(t("Pose a problem"), {
     className: "problem-chooser",
-    fields: [
-      dialogField(t("Type of problem"), type, typeSummary),
-      dialogField(tc("problem", "Level"), level, levelSummary),
-      can_grade && el("label", { class: "move-check" }, graded, t("Count it in the grade, like one question")),
-      el("ul", {}, ...notes.map((says) => el("li", {}, says))),
-    ],
+    fields() {
+      const chosen = types.find(({ name }) => name === state.type) ?? types[0];
+      return html`
+        ${menu(t("Type of problem"), "type", types.map(({ name, title }) => [name, title]), chosen.summary)}
+        ${menu(tc("problem", "Level"), "level", levels, chosen.levels[Number(state.level) - 1].summary)}
+        ${can_grade &&
+          checkbox(t("Count it in the grade, like one question"), state, "graded", { fieldClass: "move-check" })}
+        <ul>${notes.map((says) => html`<li>${says}</li>`)}</ul>
+      `;
+    },
     submit: t("Show it to the class"),
-    onSubmit: () => poseProblem(id, type.value, Number(level.value), graded.checked),
+    onSubmit: () => poseProblem(id, state.type, Number(state.level), state.graded),
   });
 }

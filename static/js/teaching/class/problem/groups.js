@@ -1,5 +1,6 @@
 // The class's answers to a practice problem, grouped by misconception.
 
+import { button } from "../../../page/buttons.js";
 import { html, icon, repeat } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 
@@ -25,9 +26,7 @@ export function drawGroups(groups, selected, select, play) {
     const { name, title, count, verdict, demonstrations } = group;
     const share = total > 0 ? count / total : 0;
     const demonstration = (/** @type {string} */ says, /** @type {number} */ number) =>
-      html`<button class="btn" type="button" data-does="play" @click="${() => play?.(group, number)}">${
-        icon("play")
-      }${says}</button>`;
+      button(says, () => play?.(group, number), { icon: "play", "data-does": "play" });
     return html`
       <li data-group="${name}" data-correct="${String(verdict.correct)}">
         <button class="group-choice" type="button" aria-pressed="${String(

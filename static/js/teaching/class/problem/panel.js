@@ -5,16 +5,16 @@
 /** @import { Part, Response, Verdict } from "../../../practice/types.js" */
 
 import { ApiError, ask, onRejection } from "../../../api/client.js";
+import { button } from "../../../page/buttons.js";
 import { ofClass } from "../../shared/addresses.js";
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
-import { html, render } from "../../../page/html.js";
+import { html, mount, render } from "../../../page/html.js";
 import { fetchProblemSheets, fetchSheet } from "../../../page/load_stylesheet.js";
 import { mountProblem } from "../../../practice/problem.js";
 import { count } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { presents } from "../document.js";
-import { createVote } from "../vote.js";
+import { openVote } from "../vote.js";
 import { requestAutoplay } from "./autoplay.js";
 import { openProblemChooser, poseProblem } from "./chooser.js";
 import { drawGroups, firstToDiscuss } from "./groups.js";
@@ -37,7 +37,7 @@ function contentVersion(known, { question, closed, revealed, answered }) {
 
 /**
  * @param {string} id of the class
- * @param {{isPrivate: boolean, onDraw?: () => void, extra?: Node}} options A private panel is not on the projector, so it shows the groups
+ * @param {{isPrivate: boolean, onDraw?: () => void, extra?: unknown}} options A private panel is not on the projector, so it shows the groups
  *   before the reveal. `extra` is added to the header.
  */
 export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
@@ -56,15 +56,13 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
   let error = "";
 
   const path = (rest = "") => ofClass(id, `/problems/${question}${rest}`);
-  const node = el("div", { class: "class-problem" });
-  const body = el("div", {
-    class: "class-problem-body",
-    tabindex: 0,
-    role: "group",
-    "aria-labelledby": "class-problem-title",
-  });
-  const place = el("div", { class: "class-problem-place" });
-  const vote = createVote((seconds) => run(() => ask("POST", ofClass(id, "/vote"), { question, seconds })));
+  const node = mount(html`<div class="class-problem"></div>`);
+  const body = mount(
+    html`<div class="class-problem-body" tabindex="0" role="group" aria-labelledby="class-problem-title"></div>`,
+  );
+  const place = mount(html`<div class="class-problem-place"></div>`);
+  /** @param {number|null} seconds */
+  const close = (seconds) => run(() => ask("POST", ofClass(id, "/vote"), { question, seconds }));
 
   /** Run a presenter's action, and show why it failed. A double click runs it once. @param {() => Promise<unknown>} action */
   async function run(action) {
@@ -91,7 +89,7 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
       if (wanted !== version) return;
       content = loaded;
       error = "";
-      mount();
+      showProblem();
     } catch (failure) {
       if (!(failure instanceof ApiError)) throw failure;
       if (wanted !== version) return;
@@ -109,7 +107,7 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
   /** @param {Group} group */
   function select({ name }) {
     selectedGroup = name;
-    mount();
+    showProblem();
   }
 
   /** @param {Group} group @param {number} number */
@@ -125,7 +123,7 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
   }
 
   /** Redraw the problem, which discards an answer that has not been sent. */
-  function mount() {
+  function showProblem() {
     const problem = known?.head.problem;
     if (!known || !problem || !content) return;
     const { part, response, verdict } = content;
@@ -161,7 +159,6 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
       ? t("{n} of {of} answered", { n: count(answered), of: count(head.members) })
       : waiting;
     const until_ms = head.closing?.question === question ? head.closing.until_ms : null;
-    vote.update({ answered, of: head.members, until_ms, teaches });
     const groupList = groups && group && drawGroups(groups, group, select, revealed ? play : null);
     render(html`${place}<div class="class-problem-groups" ?hidden="${!group}">${groupList}</div>`, body);
     render(
@@ -175,7 +172,7 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
         <footer>
           <span class="chip">${graded ? tc("problem", "Graded") : tc("problem", "Not graded")}</span>
           <p class="class-problem-status num" role="status" .textContent="${status}"></p>
-          ${!closed && vote.node}
+          ${!closed && openVote({ answered, of: head.members, until_ms, teaches }, close)}
           <p class="problem-error" role="alert" .textContent="${error}"></p>
           ${teaches && controls(problem, Boolean(head.demonstration))}
         </footer>
@@ -186,19 +183,19 @@ export function createProblemPanel(id, { isPrivate, onDraw, extra }) {
 
   /** Draw the presenter's buttons. @param {ShownProblem} problem @param {boolean} isDemonstrating */
   function controls({ closed, revealed, graded }, isDemonstrating) {
-    const button = (/** @type {string} */ says, /** @type {() => Promise<unknown>} */ action, look = "btn") =>
-      html`<button class="${look}" type="button" @click="${() => run(action)}">${says}</button>`;
+    const command = (/** @type {string} */ says, /** @type {() => Promise<unknown>} */ action, look = "") =>
+      button(says, () => run(action), { look });
     const reveal = () => ask("POST", ofClass(id, "/reveal"), { question });
     const stop = () => ask("DELETE", ofClass(id, "/demonstration"));
     const poseAnother = async () =>
       content && await poseProblem(id, content.part.type, content.part.level, Boolean(graded));
     return html`
       <div class="class-problem-controls">
-        ${closed && !revealed && button(t("Reveal to class"), reveal, "btn primary")}
-        ${isDemonstrating && button(t("Back to the answers"), stop, "btn primary")}
-        ${closed && button(t("Another like this"), poseAnother)}
-        ${closed && button(t("Choose another"), () => openProblemChooser(id))}
-        ${button(t("Back to the scenario"), () => ask("POST", path("/dismiss"), {}))}
+        ${closed && !revealed && command(t("Reveal to class"), reveal, "primary")}
+        ${isDemonstrating && command(t("Back to the answers"), stop, "primary")}
+        ${closed && command(t("Another like this"), poseAnother)}
+        ${closed && command(t("Choose another"), () => openProblemChooser(id))}
+        ${command(t("Back to the scenario"), () => ask("POST", path("/dismiss"), {}))}
       </div>
     `;
   }

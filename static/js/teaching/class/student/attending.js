@@ -26,7 +26,7 @@ import { createCustomQuestion } from "./custom_question.js";
 import { createClassDemonstration } from "./demonstration.js";
 import { createProblemOverlay } from "./problem_overlay.js";
 import { openProblemChooser } from "../problem/chooser.js";
-import { createLessonVote } from "./lesson_vote.js";
+import { lessonVote } from "./lesson_vote.js";
 import { Clicker } from "../presenting/clicker.js";
 import { shownResults } from "../presenting/moves.js";
 import { stepsOf } from "../presenting/script.js";
@@ -80,7 +80,6 @@ export class Attending {
   #demonstration = null;
   /** The number of scenarios that the class had begun when this page was loaded. */
   #rounds;
-  #vote = createLessonVote((path, body) => void this.#ask(path, body));
 
   /**
    * @param {string} id
@@ -350,7 +349,7 @@ export class Attending {
       whyNot: this.#whyNot,
       begins: t("Waiting for {name} to press play.", { name: head.presenter }),
       splits: this.alone ? new Map() : this.#splits(splits),
-      vote: this.alone ? null : this.#vote.update(this.known, asked?.kind === "design"),
+      vote: this.alone ? null : lessonVote(this.known, asked?.kind === "design", (path, body) => this.#ask(path, body)),
       goOn: teaches && !head.ended ? this.#actions.goOn : null,
       parents: head.course ? courseCrumbs(head.course, teaches) : undefined,
     };

@@ -3,14 +3,13 @@
 
 /** @import { ClassDocument } from "../frames.js" */
 
+import { button } from "../../../page/buttons.js";
 import { presents } from "../document.js";
-import { el, setHidden } from "../../../page/elements.js";
 import { html, icon, render } from "../../../page/html.js";
 import { count as formatCount } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { dashboardOf } from "../../shared/addresses.js";
 import { initials } from "../initials.js";
-import { button } from "../../shared/parts.js";
 
 const OTHERS = 2;
 
@@ -45,15 +44,16 @@ function badge(known, id) {
 
 /** @param {HTMLElement} top the bar @param {string} id of the class @param {() => void} chooseProblem */
 export function createBadge(top, id, chooseProblem) {
-  const node = el("div", { class: "session klass", role: "group", "aria-label": tc("inLab presence", "Class") });
-  const pose = button(t("Pose a problem"), chooseProblem, { class: "btn sm pose-problem", "aria-haspopup": "dialog" });
-  for (const each of [pose, node]) top.insertBefore(each, top.querySelector(".tools"));
+  const renderBefore = top.insertBefore(new Comment(), top.querySelector(".tools"));
+  const pose = button(t("Pose a problem"), chooseProblem, { look: "sm pose-problem", "aria-haspopup": "dialog" });
   return {
     /** @param {ClassDocument} known */
     update(known) {
-      render(badge(known, id), node);
-      setHidden(node, known.head.ended);
-      setHidden(pose, !presents(known) || known.head.ended);
+      const content = html`
+        ${presents(known) && pose}
+        <div class="session klass" role="group" aria-label="${tc("inLab presence", "Class")}">${badge(known, id)}</div>
+      `;
+      render(known.head.ended ? null : content, top, { renderBefore });
     },
   };
 }

@@ -2,12 +2,12 @@
 
 /** @import { ClassDocument, Split } from "../frames.js" */
 
+import { button } from "../../../page/buttons.js";
 import { drawBar } from "../answer_bar.js";
 import { presents } from "../document.js";
-import { el } from "../../../page/elements.js";
-import { classes, html, render } from "../../../page/html.js";
+import { html, mount, render } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
-import { createVote } from "../vote.js";
+import { openVote } from "../vote.js";
 
 /**
  * @param {(question: string, choice: string) => void} answer
@@ -15,12 +15,10 @@ import { createVote } from "../vote.js";
  * @param {() => void} hide remove the results from all screens, if the user presents
  */
 export function createCustomQuestion(answer, close, hide) {
-  const node = el("section", { class: "quick", "aria-label": t("The presenter's question"), hidden: true });
-  document.body.append(node);
-  let asked = "";
+  const label = t("The presenter's question");
+  const node = mount(html`<section class="quick" aria-label="${label}" hidden></section>`, document.body);
   /** The question whose results the user has dismissed. */
   let away = "";
-  const vote = createVote((seconds) => close(asked, seconds));
 
   /** Render the revealed results. @param {Split} split */
   const result = ({ question, prompt, bars, answered, first_answered }) => {
@@ -32,7 +30,7 @@ export function createCustomQuestion(answer, close, hide) {
     return html`
       <h2>${prompt}</h2>
       <ul class="dist">${bars.map((bar) => drawBar({ ...bar, right: false }, answered, false, first_answered))}</ul>
-      <button class="btn sm" type="button" @click="${dismiss}">${t("Close")}</button>
+      ${button(t("Close"), dismiss, { look: "sm" })}
     `;
   };
 
@@ -46,29 +44,19 @@ export function createCustomQuestion(answer, close, hide) {
       const mine = known.me.ballots.find(({ question }) => question === asks?.question)?.choice ?? null;
       const teaches = presents(known);
       node.hidden = ended || (!asks && !told);
-      asked = asks?.question ?? "";
-      const options = asks?.options.map(({ id, says }) =>
-        html`
-          <button
-            class="${classes("btn", mine === id && "primary")}"
-            type="button"
-            aria-pressed="${String(mine === id)}"
-            ?disabled="${teaches || mine !== null}"
-            @click="${() => answer(asks.question, id)}"
-          >
-            ${says}
-          </button>
-        `
+      if (!asks) return void render(told && result(told), node);
+      const { question } = asks;
+      const options = asks.options.map(({ id, says }) =>
+        button(says, () => answer(question, id), {
+          look: mine === id && "primary",
+          "aria-pressed": String(mine === id),
+          disabled: teaches || mine !== null,
+        })
       );
-      const question = asks && html`<h2>${asks.prompt}</h2><div class="quick-o">${options}</div>${vote.node}`;
-      render(question ?? (told && result(told)), node);
-      const split = known.splits.find(({ question }) => question === asked);
-      vote.update({
-        answered: split?.answered ?? 0,
-        of: split?.of ?? 0,
-        until_ms: closing?.question === asked ? closing.until_ms : null,
-        teaches,
-      });
+      const { answered = 0, of = 0 } = known.splits.find((split) => split.question === question) ?? {};
+      const until_ms = closing?.question === question ? closing.until_ms : null;
+      const vote = openVote({ answered, of, until_ms, teaches }, (seconds) => close(question, seconds));
+      render(html`<h2>${asks.prompt}</h2><div class="quick-o">${options}</div>${vote}`, node);
     },
   };
 }

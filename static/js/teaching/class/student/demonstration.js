@@ -3,9 +3,10 @@
 /** @import { ClassDocument, Demonstration } from "../frames.js" */
 
 import { ask } from "../../../api/client.js";
+import { button } from "../../../page/buttons.js";
+import { mount } from "../../../page/html.js";
 import { ofClass } from "../../shared/addresses.js";
 import { landmark } from "../../../lab/main.js";
-import { el, icon } from "../../../page/elements.js";
 import { createDemonstration } from "../../../practice/show_me.js";
 import { t } from "../../../words/translate.js";
 import { presents } from "../document.js";
@@ -21,7 +22,7 @@ export function createClassDemonstration(known, { room, start, title, caption },
   const stop = () => ask("DELETE", ofClass(id, "/demonstration"));
   const dismiss = () => problem ? ask("POST", ofClass(id, `/problems/${problem.question}/dismiss`), {}) : stop();
   const exit = (/** @type {string} */ says, /** @type {() => Promise<void>} */ request) =>
-    el("button", { class: "btn", type: "button", on: { click: () => run(request) } }, icon("chevl"), says);
+    mount(button(says, () => run(request), { icon: "chevl" }));
   return createDemonstration(landmark("lesson"), room, start, {
     title,
     caption,

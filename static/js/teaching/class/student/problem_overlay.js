@@ -2,11 +2,11 @@
 
 /** @import { ClassDocument } from "../frames.js" */
 
-import { el, setHidden } from "../../../page/elements.js";
+import { button } from "../../../page/buttons.js";
+import { html, mount } from "../../../page/html.js";
 import { t, tc } from "../../../words/translate.js";
 import { presents } from "../document.js";
 import { createProblemPanel } from "../problem/panel.js";
-import { button } from "../../shared/parts.js";
 
 /** The text of a projected problem is at most this share of the window's height. */
 const MAX_TEXT_SHARE = 1 / 28;
@@ -25,14 +25,13 @@ function fits(body, withExplanation) {
 
 /** @param {string} id of the class */
 export function createProblemOverlay(id) {
-  const hide = button(tc("problem", "Hide"), () => dialog.close(), { class: "btn ghost" });
+  const hide = button(tc("problem", "Hide"), () => dialog.close(), { look: "ghost" });
   const panel = createProblemPanel(id, { isPrivate: false, onDraw: fit, extra: hide });
-  const dialog = el("dialog", {
-    class: "problem-overlay",
-    "aria-labelledby": "class-problem-title",
-    on: { close: offerReopening },
-  }, panel.node);
-  const reopen = button(t("Show the problem"), open, { class: "btn primary problem-reopen", hidden: true });
+  const dialog = /** @type {HTMLDialogElement} */ (mount(html`
+    <dialog class="problem-overlay" aria-labelledby="class-problem-title" @close="${offerReopening}">${panel
+      .node}</dialog>
+  `));
+  const reopen = mount(button(t("Show the problem"), open, { look: "primary problem-reopen", hidden: true }));
   addEventListener("resize", fit);
   /** The problem and whether it is revealed, or "" if there is none. A hidden overlay opens again when this changes. */
   let stage = "";
@@ -46,7 +45,7 @@ export function createProblemOverlay(id) {
   }
 
   function offerReopening() {
-    setHidden(reopen, stage === "" || dialog.open);
+    reopen.hidden = stage === "" || dialog.open;
   }
 
   /** Choose the largest text with which a projected problem fits, with its fields below the picture or beside it. */

@@ -3,6 +3,7 @@
 /** @import { AssignmentSummary } from "../../shared/documents.js" */
 /** @import { Context } from "./view.js" */
 
+import { button, linkButton } from "../../../page/buttons.js";
 import { lectureDate, shownDate } from "../../../words/dates.js";
 import { html, icon, repeat } from "../../../page/html.js";
 import { KIND_LABELS, KIND_SUMMARIES } from "../labels.js";
@@ -10,7 +11,7 @@ import { count, shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { follow, reporting } from "../page.js";
 import { byDate } from "../calendar.js";
-import { button, emptyList, factLine, link, rowTitle } from "../templates.js";
+import { emptyList, factLine, rowTitle } from "../templates.js";
 import { checkScores, importScores } from "./project_scores.js";
 import { meter, viewHead } from "./view.js";
 
@@ -61,7 +62,7 @@ function assignmentRow(context, assignment) {
       <div class="course-actions">
         ${mainButton(context, assignment)}
         ${button(t("View as a student"), reporting(() => follow(`/assignments/${id}/preview`)), { subject: title })}
-        ${link(t("Edit"), `#assignments/${id}`, { subject: title })}
+        ${linkButton(t("Edit"), `#assignments/${id}`, { subject: title })}
       </div>
     </li>
   `;

@@ -4,15 +4,16 @@
 /** @import { Context, View } from "./view.js" */
 
 import { ApiError } from "../../../api/client.js";
+import { button, linkButton } from "../../../page/buttons.js";
 import { shownDay } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
-import { html, keyed } from "../../../page/html.js";
+import { html, keyed, mount } from "../../../page/html.js";
+import { emptyPage, warning } from "../../shared/templates.js";
 import { STAFF_ROLES } from "../labels.js";
 import { t } from "../../../words/translate.js";
 import { count } from "../../../words/numbers.js";
 import { api, coursePath, draw, drawPage, poll, showError, showPath, signInFromLink } from "../page.js";
-import { button, factLine, warning } from "../templates.js";
+import { factLine } from "../templates.js";
 import { assignmentView } from "./assignment_form.js";
 import { assignmentsView } from "./assignments.js";
 import { changesView } from "./changes.js";
@@ -25,7 +26,6 @@ import { settingsView } from "./settings.js";
 import { staffView } from "./staff.js";
 import { studentView } from "./student.js";
 import { understandingView } from "./understanding.js";
-import { emptyPage } from "../../shared/parts.js";
 
 /** @type {Record<string, string>} */
 const VIEW_LABELS = {
@@ -51,8 +51,8 @@ const VIEWS = {
   settings: settingsView,
 };
 
-const header = el("div");
-const content = el("div", { class: "course-view" });
+const header = mount(html`<div></div>`);
+const content = mount(html`<div class="course-view"></div>`);
 /** Counts the redraws, so that a slow response cannot replace a newer view. */
 let generation = 0;
 
@@ -124,14 +124,11 @@ async function start() {
     const { is_staff, you } = /** @type {Welcome} */ (await api("GET", "/welcome"));
     if (!is_staff && you !== null) return location.replace(at(`${coursePath}/me`));
     if (!is_staff) {
-      const links = [[`${coursePath}/me`, t("I am a student")], ["/courses", t("All your courses")]].map((
-        [path, label],
-      ) => el("a", { class: "btn", href: at(path) }, label));
       return drawPage(
         emptyPage(
           t("This page is for the course's staff"),
           t("Open your invitation link, or enter the instructor key on the list of courses."),
-          ...links,
+          [linkButton(t("I am a student"), at(`${coursePath}/me`)), linkButton(t("All your courses"), at("/courses"))],
         ),
       );
     }

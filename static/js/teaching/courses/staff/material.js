@@ -3,16 +3,17 @@
 /** @import { MaterialSummary } from "../../shared/material_types.js" */
 /** @import { Context } from "./view.js" */
 
+import { button, linkButton } from "../../../page/buttons.js";
 import { shownDate } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { base64Of } from "../../../input/base64.js";
-import { el } from "../../../page/elements.js";
 import { html, repeat } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
-import { confirmAction, field, openDialog } from "../forms.js";
+import { confirmAction, openDialog } from "../../shared/dialog.js";
+import { field } from "../../shared/fields.js";
 import { assignLinks, stateChip } from "../material_state.js";
 import { api, coursePath, reporting } from "../page.js";
-import { button, emptyList, link, rowTitle } from "../templates.js";
+import { emptyList, rowTitle } from "../templates.js";
 import { viewHead } from "./view.js";
 
 /** @param {string} id */
@@ -22,14 +23,12 @@ const editorUrl = (id) => at(`${coursePath}/material/${id}`);
 const add = async (body) => location.assign(editorUrl((await api("POST", "/material", body)).id));
 
 function upload() {
-  const input = el("input", { type: "file", accept: ".zip,application/zip", required: true });
-  async function onSubmit() {
-    await add({ archive: await base64Of(/** @type {FileList} */ (input.files)[0]) });
-  }
+  const state = { file: new Blob() };
+  const options = { type: "file", accept: ".zip,application/zip", required: true };
   openDialog(t("Upload a lesson"), {
-    fields: [field(t("ZIP file of the lesson's folder"), input)],
+    fields: () => field(t("ZIP file of the lesson's folder"), state, "file", options),
     submit: t("Upload a lesson"),
-    onSubmit,
+    onSubmit: async () => add({ archive: await base64Of(state.file) }),
   });
 }
 
@@ -50,7 +49,7 @@ function materialRow({ isOwner, refresh }, summary) {
       ${rowTitle(html`${title}${" "}${stateChip(summary)}`, [t("Edited {date}", { date: shownDate(updated) }), by])}
       <div class="course-actions">
         ${assignLinks(summary)}
-        ${link(t("Edit"), editorUrl(id), { subject: title })}
+        ${linkButton(t("Edit"), editorUrl(id), { subject: title })}
         ${isOwner && button(t("Delete"), remove, { subject: title })}
       </div>
     </li>

@@ -3,8 +3,8 @@
 /** @import { LinkStatus, PlatformStatus } from "../../lti/documents.js" */
 
 import { ApiError } from "../../../api/client.js";
-import { el } from "../../../page/elements.js";
-import { html } from "../../../page/html.js";
+import { button } from "../../../page/buttons.js";
+import { html, mount } from "../../../page/html.js";
 import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { api, draw, reporting } from "../page.js";
@@ -103,7 +103,7 @@ function linkNotices({ title, edited, warnings, retrying, error, refused }, butt
 
 /** Create the notices, which update themselves. @param {() => Promise<void>} refresh redraws the page after a change */
 export function platformNotices(refresh) {
-  const root = el("section", { class: "lti-notices", "aria-label": t("Learning platform"), hidden: true });
+  const root = mount(html`<section class="lti-notices" aria-label="${t("Learning platform")}" hidden></section>`);
 
   /** @param {PlatformStatus} status */
   function show({ links }) {
@@ -113,7 +113,7 @@ export function platformNotices(refresh) {
           show(await api("POST", `/assignments/${link.assignment}/platform/${action}`, body));
           await refresh();
         });
-        return html`<button class="btn sm" type="button" @click="${click}">${label}</button>`;
+        return button(label, click, { look: "sm" });
       })
     );
     draw(notices, root);

@@ -2,11 +2,11 @@
 
 /** @import { Course, Student } from "../../shared/documents.js" */
 
+import { button, linkButton } from "../../../page/buttons.js";
 import { html, repeat } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
-import { confirmAction } from "../forms.js";
+import { confirmAction } from "../../shared/dialog.js";
 import { api, reporting } from "../page.js";
-import { button, link } from "../templates.js";
 
 const MAX_SHOWN = 3;
 
@@ -34,7 +34,7 @@ function requestStrip({ assignments, you }, { id, label: name, request }, refres
     <div class="strip course-request" role="group" aria-label="${t("Request from {name}", { name })}">
       <span>${text}</span>
       <div class="course-actions">
-        ${link(t("See the work"), `#students/${id}`, { look: "ghost" })}
+        ${linkButton(t("See the work"), `#students/${id}`, { look: "ghost" })}
         ${you.role === "owner" && button(t("Approve"), approve)}
         ${button(t("Decline"), decline)}
       </div>

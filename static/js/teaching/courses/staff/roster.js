@@ -4,13 +4,15 @@
 /** @import { Column, Filters } from "./student_table.js" */
 /** @import { Context } from "./view.js" */
 
+import { button } from "../../../page/buttons.js";
 import { html } from "../../../page/html.js";
+import { openDialog } from "../../shared/dialog.js";
+import { field, fieldRow } from "../../shared/fields.js";
 import { IDENTIFIER_LABELS } from "../labels.js";
 import { t, tc } from "../../../words/translate.js";
-import { field, fieldRow, openDialog, textInput } from "../forms.js";
 import { api } from "../page.js";
 import { takeRoster } from "../pasted_roster.js";
-import { button, emptyList, factLine } from "../templates.js";
+import { emptyList, factLine } from "../templates.js";
 import { uploadRoster } from "./roster_upload.js";
 import { createStudentTable } from "./student_table.js";
 import { viewHead } from "./view.js";
@@ -37,26 +39,22 @@ export const standingOf = ({ dropped, joined, listed }) =>
 /** @param {string} title @param {(student: Student) => string} text @returns {Column} */
 const textColumn = (title, text) => ({ title, cell: (row) => html`<td>${text(row)}</td>`, sortKey: text });
 
-/** Create the fields of a roster entry. @param {Partial<Student>} student */
-export function studentFields(student) {
-  const name = textInput({ value: student.name, required: true, maxlength: 200 });
-  const inputs = IDENTIFIERS.map((key) => textInput({ value: student[key], maxlength: 200 }));
-  return {
-    nodes: [
-      field(tc("person", "Name"), name),
-      fieldRow(...IDENTIFIERS.map((key, i) => field(IDENTIFIER_LABELS[key], inputs[i]))),
-    ],
-    values: () => ({ name: name.value, ...Object.fromEntries(IDENTIFIERS.map((key, i) => [key, inputs[i].value])) }),
-  };
-}
+/** Return the editable part of a roster entry. @param {Partial<Student>} student */
+export const studentState = ({ name = "", sis_id = "", login = "", email = "" }) => ({ name, sis_id, login, email });
+
+/** @param {ReturnType<typeof studentState>} state */
+export const studentFields = (state) => [
+  field(tc("person", "Name"), state, "name", { required: true, maxlength: 200 }),
+  fieldRow(IDENTIFIERS.map((key) => field(IDENTIFIER_LABELS[key], state, key, { maxlength: 200 }))),
+];
 
 /** @param {Context} context */
 function addStudent({ refresh }) {
-  const { nodes, values } = studentFields({});
+  const state = studentState({});
   openDialog(t("Add a student"), {
-    fields: nodes,
+    fields: () => studentFields(state),
     submit: t("Save"),
-    onSubmit: () => api("POST", "/students", values()),
+    onSubmit: () => api("POST", "/students", state),
     onDone: refresh,
   });
 }

@@ -4,16 +4,17 @@
 /** @import { Context } from "./view.js" */
 
 import { hasInstructorKey } from "../../../api/client.js";
+import { button, linkButton } from "../../../page/buttons.js";
 import { shownDay } from "../../../words/dates.js";
-import { changedValues } from "../../shared/form.js";
+import { confirmAction, openDialog } from "../../shared/dialog.js";
+import { checkbox, field } from "../../shared/fields.js";
+import { changedValues, createForm } from "../../shared/form.js";
 import { at } from "../../../page/base.js";
 import { guard, html } from "../../../page/html.js";
 import { KIND_LABELS } from "../labels.js";
 import { t } from "../../../words/translate.js";
-import { courseFields } from "../course_fields.js";
-import { checkbox, confirmAction, createForm, field, openDialog, select } from "../forms.js";
+import { courseFields, courseState, courseValues } from "../course_fields.js";
 import { api, main, say } from "../page.js";
-import { button, link } from "../templates.js";
 import { viewHead } from "./view.js";
 
 /** @param {Movable[]} movable */
@@ -21,30 +22,31 @@ function moveIn(movable) {
   const labels = movable.map(({ kind, title, created, students }) =>
     `${title} (${KIND_LABELS[kind]}, ${shownDay(created)}, ${t("{n:student|students}", { n: students })})`
   );
-  const choice = select(Object.entries(labels));
+  const state = { index: 0 };
   openDialog(t("Move in a class or homework"), {
-    fields: [
-      field(
-        t("Class or homework"),
-        choice,
-        t("It keeps its grades and links. Its students are matched to the roster, and the others are added. Students of the course who did not take part will be missing. This cannot be undone."),
-      ),
-    ],
+    fields: () =>
+      field(t("Class or homework"), state, "index", {
+        choices: Object.entries(labels),
+        hint: t(
+          "It keeps its grades and links. Its students are matched to the roster, and the others are added. Students of the course who did not take part will be missing. This cannot be undone.",
+        ),
+      }),
     submit: t("Move it into the course"),
-    onSubmit: () =>
-      api("POST", "/moves", { kind: movable[choice.selectedIndex].kind, target: movable[choice.selectedIndex].target }),
+    onSubmit: () => api("POST", "/moves", { kind: movable[state.index].kind, target: movable[state.index].target }),
     onDone: () => void (location.hash = "assignments"),
   });
 }
 
 /** @param {Context} context */
 function settingsForm({ course, isOwner, refresh }) {
-  const { nodes, values } = courseFields(course, isOwner);
-  const selfEnrol = checkbox(t("Let students join who are not on the roster"), course.self_enrol);
-  const allValues = () => ({ ...values(), self_enrol: selfEnrol.input.checked });
+  const state = { ...courseState(course), self_enrol: course.self_enrol };
+  const allValues = () => ({ ...courseValues(state), self_enrol: state.self_enrol });
   const initial = allValues();
   return createForm({
-    fields: [...nodes, selfEnrol.node],
+    fields: () => [
+      courseFields(state, isOwner),
+      checkbox(t("Let students join who are not on the roster"), state, "self_enrol"),
+    ],
     submit: t("Save"),
     async onSubmit() {
       await api("PATCH", "", changedValues(initial, allValues()));
@@ -84,7 +86,7 @@ export async function settingsView(context) {
     "next-term",
     t("Teach it again"),
     t("A copy has the assignments with new dates, and your material. It has no students, staff or grades."),
-    link(t("Copy for a new term"), at(`/courses#copy=${course.id}`)),
+    linkButton(t("Copy for a new term"), at(`/courses#copy=${course.id}`)),
   );
   const moving = section(
     "outside",
@@ -98,6 +100,9 @@ export async function settingsView(context) {
     t("The date follows from the course's last day. Export the gradebook before then."),
     isOwner && button(t("Delete the course now"), deleteCourse),
   );
-  const form = guard([course.title, course.ends, course.asks, course.self_enrol, isOwner], () => settingsForm(context));
+  const form = guard(
+    [course.title, course.ends, course.asks, course.self_enrol, isOwner],
+    () => settingsForm(context).node,
+  );
   return html`${viewHead(t("Settings"))}${form}${isOwner && copying}${movable.length > 0 && moving}${retention}`;
 }

@@ -3,13 +3,15 @@
 /** @import { Invitation, Staff } from "../../shared/documents.js" */
 /** @import { Context } from "./view.js" */
 
+import { button } from "../../../page/buttons.js";
+import { confirmAction, openDialog } from "../../shared/dialog.js";
+import { field } from "../../shared/fields.js";
 import { changedValues } from "../../shared/form.js";
 import { html, repeat } from "../../../page/html.js";
 import { STAFF_ROLES } from "../labels.js";
 import { t, tc } from "../../../words/translate.js";
-import { confirmAction, field, openDialog, select, textInput } from "../forms.js";
 import { api, reporting, showPath } from "../page.js";
-import { button, rowTitle } from "../templates.js";
+import { rowTitle } from "../templates.js";
 import { viewHead } from "./view.js";
 
 const RENEWAL_DIALOG = {
@@ -28,22 +30,26 @@ const showInvitation = ({ staff, path }) =>
 
 /** Open the form for a staff member, or for a new one. @param {Context} context @param {Staff} [member] */
 function edit({ course, refresh }, member) {
-  const name = textInput({ value: member?.name, required: true, maxlength: 40 });
-  const role = select(STAFF_ROLES, member?.role ?? "assistant");
-  const login = textInput({ value: member?.login, maxlength: 200 });
+  const state = { name: member?.name ?? "", role: member?.role ?? "assistant", login: member?.login ?? "" };
   /** @type {Invitation|null} */
   let invitation = null;
   openDialog(member?.name ?? t("Invite someone"), {
-    fields: [
-      field(tc("person", "Name"), name),
-      field(t("Role"), role, t("Assistants teach and grade. Only owners delete anything or manage staff.")),
-      course.sign_on && field(t("Login"), login, t("The name that your university's sign-on reports for them.")),
+    fields: () => [
+      field(tc("person", "Name"), state, "name", { required: true, maxlength: 40 }),
+      field(t("Role"), state, "role", {
+        choices: STAFF_ROLES,
+        hint: t("Assistants teach and grade. Only owners delete anything or manage staff."),
+      }),
+      course.sign_on &&
+      field(t("Login"), state, "login", {
+        maxlength: 200,
+        hint: t("The name that your university's sign-on reports for them."),
+      }),
     ],
     submit: member ? t("Save") : t("Create the invitation"),
     async onSubmit() {
-      const body = { name: name.value, role: role.value, login: login.value };
-      if (member) await api("PATCH", `/staff/${member.id}`, changedValues(member, body));
-      else invitation = await api("POST", "/staff", body);
+      if (member) await api("PATCH", `/staff/${member.id}`, changedValues(member, state));
+      else invitation = await api("POST", "/staff", state);
     },
     onDone: () => refresh().then(() => invitation && showInvitation(invitation)),
   });

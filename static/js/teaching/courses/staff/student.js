@@ -4,21 +4,22 @@
 /** @import { Context } from "./view.js" */
 
 import { ApiError } from "../../../api/client.js";
+import { button, linkButton } from "../../../page/buttons.js";
+import { confirmAction, openDialog } from "../../shared/dialog.js";
+import { checkbox, field, fieldId, numberIn } from "../../shared/fields.js";
 import { changedValues, FieldError } from "../../shared/form.js";
 import { dateIn, inAWeek, shownDate, typedDate } from "../../../words/dates.js";
-import { el } from "../../../page/elements.js";
 import { html, repeat } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
-import { checkbox, confirmAction, field, numberIn, numberInput, openDialog, textArea, textInput } from "../forms.js";
+import { hint, muted, warning } from "../../shared/templates.js";
 import { gradeCard } from "../grade_card.js";
 import { api, reporting, say, showPath } from "../page.js";
-import { backLink, button, factLine, link, warning } from "../templates.js";
-import { standingOf, studentFields } from "./roster.js";
+import { backLink, factLine } from "../templates.js";
+import { standingOf, studentFields, studentState } from "./roster.js";
 import { viewHead } from "./view.js";
 import { workOf } from "./work.js";
-import { hint, muted } from "../../shared/parts.js";
 
 /** @typedef {{put: (part: string, body: object) => Promise<unknown>, onDone: () => void}} Saving */
 
@@ -46,49 +47,52 @@ const ERASE_DIALOG = {
   submit: t("Erase the student"),
 };
 
+/** @param {{reason: string}} state */
+const reasonField = (state) =>
+  field(t("Reason"), state, "reason", { maxlength: 400, hint: t("The student sees this.") });
+
 /** @param {Grade} grade @param {Saving} saving */
 function extend({ assignment, extension, due }, { put, onDone }) {
   const suggested = extension?.due ?? inAWeek(Math.max(Date.now(), (due ?? 0) * 1000));
-  const date = textInput({ type: "datetime-local", value: typedDate(suggested), max: "2999-12-31T23:59" });
-  const reason = textInput({ value: extension?.reason, maxlength: 400 });
+  const state = { due: typedDate(suggested), reason: extension?.reason ?? "" };
   openDialog(`${t("Extend")}: ${assignment.title}`, {
-    fields: [
-      field(t("New due date"), date, t("Clear it to remove the extension.")),
-      field(t("Reason"), reason, t("The student sees this.")),
+    fields: () => [
+      field(t("New due date"), state, "due", { type: "datetime-local", hint: t("Clear it to remove the extension.") }),
+      reasonField(state),
     ],
     submit: t("Save"),
-    onSubmit: () => put("extension", { due: dateIn(date.value), reason: reason.value }),
+    onSubmit: () => put("extension", { due: dateIn(state.due), reason: state.reason }),
     onDone,
   });
 }
 
 /** @param {Grade} grade @param {Saving} saving */
 function correct({ assignment, correction, computed, possible }, { put, onDone }) {
-  const points = numberInput(correction?.points, { placeholder: computed === null ? "" : shownPoints(computed) });
-  const comment = textArea({ maxlength: 4_000 }, correction?.comment);
-  const extra = checkbox(t("Give more than the maximum"), (correction?.points ?? 0) > possible);
-  const question = el("div", { hidden: !extra.input.checked }, extra.node);
-  // The permission is for one score, so that a later slip is caught too.
-  points.addEventListener("input", () => void (extra.input.checked = false));
+  let asksForExtra = (correction?.points ?? 0) > possible;
+  const state = { points: correction?.points, comment: correction?.comment ?? "", allow_extra: asksForExtra };
   openDialog(`${t("Correct or comment")}: ${assignment.title}`, {
-    fields: [
-      field(
-        t("Points, out of {possible}", { possible: shownPoints(possible) }),
-        points,
-        t("Leave it empty to keep the computed score."),
-      ),
-      question,
-      field(t("Comment"), comment, t("The student sees this.")),
+    fields: () => [
+      field(t("Points, out of {possible}", { possible: shownPoints(possible) }), state, "points", {
+        type: "number",
+        placeholder: computed === null ? "" : shownPoints(computed),
+        hint: t("Leave it empty to keep the computed score."),
+        // The permission is for one score, so that a later slip is caught too.
+        onInput: () => state.allow_extra = false,
+      }),
+      asksForExtra && checkbox(t("Give more than the maximum"), state, "allow_extra"),
+      field(t("Comment"), state, "comment", { rows: 4, maxlength: 4_000, hint: t("The student sees this.") }),
     ],
     submit: t("Save"),
     async onSubmit() {
-      const body = { points: numberIn(points), comment: comment.value, allow_extra: extra.input.checked };
       try {
-        await put("correction", body);
+        await put("correction", { ...state, points: numberIn(state.points) });
       } catch (error) {
         if (!(error instanceof ApiError) || error.code !== "above_maximum") throw error;
-        question.hidden = false;
-        throw new FieldError(points.id, `${error.message} ${t("Change it, or tick the box to confirm it.")}`);
+        asksForExtra = true;
+        throw new FieldError(
+          fieldId(state, "points"),
+          `${error.message} ${t("Change it, or tick the box to confirm it.")}`,
+        );
       }
     },
     onDone,
@@ -97,13 +101,13 @@ function correct({ assignment, correction, computed, possible }, { put, onDone }
 
 /** @param {Context} context @param {Student} student @param {Grade[]} grades */
 function excuse({ course, refresh }, student, grades) {
-  const reason = textInput({ maxlength: 400 });
+  const state = { reason: "" };
   openDialog(t("Excuse {name}", { name: student.label }), {
-    fields: [
+    fields: () => [
       muted(t("This will not count in their total or in exports: {titles}. Their work is kept.", {
         titles: list(grades.map(({ assignment }) => assignment.title)),
       })),
-      field(t("Reason"), reason, t("The student sees this.")),
+      reasonField(state),
       course.platform &&
       hint(
         t("No more scores are sent for it. {platform} cannot be told why, so excuse the student there too.", {
@@ -114,7 +118,7 @@ function excuse({ course, refresh }, student, grades) {
     submit: t("Excuse"),
     async onSubmit() {
       for (const { assignment } of grades) {
-        await api("PUT", `/assignments/${assignment.id}/students/${student.id}/excuse`, { reason: reason.value });
+        await api("PUT", `/assignments/${assignment.id}/students/${student.id}/excuse`, { reason: state.reason });
       }
     },
     onDone: () => refresh().then(() => say(t("Saved."))),
@@ -167,11 +171,10 @@ function card(context, student, grade) {
 
 /** @param {Student} student @param {() => Promise<void>} onDone */
 function edit(student, onDone) {
-  const { nodes, values } = studentFields(student);
-  const dropped = checkbox(t("Dropped the course"), student.dropped);
-  const onSubmit = () =>
-    api("PATCH", `/students/${student.id}`, changedValues(student, { ...values(), dropped: dropped.input.checked }));
-  openDialog(student.label, { fields: [...nodes, dropped.node], submit: t("Save"), onSubmit, onDone });
+  const state = { ...studentState(student), dropped: student.dropped };
+  const fields = () => [studentFields(state), checkbox(t("Dropped the course"), state, "dropped")];
+  const onSubmit = () => api("PATCH", `/students/${student.id}`, changedValues(student, state));
+  openDialog(student.label, { fields, submit: t("Save"), onSubmit, onDone });
 }
 
 /** Return the buttons for what is rarely needed and cannot be undone. @param {Context} context @param {Student} student */
@@ -185,7 +188,7 @@ function rareActions({ isOwner, refresh }, { id, joined }) {
   ) => button(texts.submit, () => confirmAction(texts, () => api(method, route), onDone), { look: "ghost" });
   return html`
     <div class="course-actions course-foot">
-      ${link(t("Changes for this student"), `#changes/${id}`, { look: "ghost" })}
+      ${linkButton(t("Changes for this student"), `#changes/${id}`, { look: "ghost" })}
       ${joined && action(RELEASE_DIALOG, "POST", `${path}/release`)}
       ${isOwner && action(DELETE_WORK_DIALOG, "DELETE", `${path}/work`)}
       ${isOwner && action(ERASE_DIALOG, "DELETE", path, () => location.replace("#students"))}

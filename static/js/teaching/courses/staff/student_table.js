@@ -3,12 +3,12 @@
 /** @import { Row } from "../../shared/documents.js" */
 /** @import { Template } from "../../../page/html.js" */
 
-import { el } from "../../../page/elements.js";
-import { html, live, repeat } from "../../../page/html.js";
+import { button } from "../../../page/buttons.js";
+import { html, mount, repeat } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
+import { control } from "../../shared/fields.js";
 import { draw } from "../page.js";
-import { menuEntries } from "../templates.js";
 import { scrollBox } from "./view.js";
 
 const PAGE_SIZE = 100;
@@ -91,26 +91,22 @@ function table(rows, columns, state, choose) {
 }
 
 /** @param {number} n the number of students found @param {Filters} filters @param {TableState} state @param {Choose} choose */
-function tools(n, filters, { query, filter, page }, choose) {
+function tools(n, filters, state, choose) {
+  const { page } = state;
   const [first, last] = [page * PAGE_SIZE + 1, Math.min(n, (page + 1) * PAGE_SIZE)];
   const status = n > PAGE_SIZE
     ? t("{first}–{last} of {n:student|students}", { first: count(first), last: count(last), n })
     : t("{n:student|students}", { n });
-  const search = (/** @type {{target: HTMLInputElement}} */ { target }) => choose({ query: target.value, page: 0 });
-  const narrow = (/** @type {{target: HTMLSelectElement}} */ { target }) => choose({ filter: target.value, page: 0 });
+  const onInput = () => choose({ page: 0 });
+  const search = t("Find a student");
+  const choices = Object.entries(filters).map(([name, { label }]) => [name, label]);
   // A button with the attribute `disabled` would lose the focus.
   const turn = (/** @type {string} */ label, /** @type {number} */ to, /** @type {boolean} */ isDisabled) =>
-    html`
-      <button class="btn" type="button" aria-disabled="${String(isDisabled)}"
-        @click="${() => choose({ page: to })}">${label}</button>
-    `;
+    button(label, () => choose({ page: to }), { "aria-disabled": String(isDisabled) });
   return html`
     <div class="table-tools">
-      <input class="input" type="search" id="search" autocomplete="off" placeholder="${t("Find a student")}"
-        aria-label="${t("Find a student")}" .value="${live(query)}" @input="${search}">
-      <select class="input" id="filter" aria-label="${t("Students to show")}" @change="${narrow}">
-        ${menuEntries(Object.entries(filters).map(([name, { label }]) => [name, label]), filter)}
-      </select>
+      ${control(state, "query", { id: "search", type: "search", placeholder: search, "aria-label": search, onInput })}
+      ${control(state, "filter", { id: "filter", choices, "aria-label": t("Students to show"), onInput })}
       <p class="muted" role="status">${status}</p>
       ${n > PAGE_SIZE && [turn(t("Previous page"), page - 1, page === 0), turn(t("Next page"), page + 1, last === n)]}
     </div>
@@ -123,7 +119,7 @@ function tools(n, filters, { query, filter, page }, choose) {
  * @param {string} [footer] the heading of a last row, which has the columns' footers
  */
 export function createStudentTable(label, filters, footer) {
-  const root = el("div");
+  const root = mount(html`<div></div>`);
   /** @type {TableState} */
   const state = { query: "", filter: "all", column: 0, descending: false, page: 0 };
 

@@ -3,11 +3,12 @@
 /** @import { MisconceptionSummary, NamedStudent, OutcomeSummary, Understanding } from "../../shared/documents.js" */
 
 import { at } from "../../../page/base.js";
+import { button } from "../../../page/buttons.js";
 import { html, repeat } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { api, reporting } from "../page.js";
-import { button, emptyList } from "../templates.js";
+import { emptyList } from "../templates.js";
 import { showAnswer } from "./answer.js";
 import { meter, viewHead } from "./view.js";
 

@@ -2,14 +2,13 @@
 
 /** @import { AnsweredExercise, RunSummary, Work } from "../../shared/documents.js" */
 
+import { iconButton } from "../../../page/buttons.js";
 import { shownDate } from "../../../words/dates.js";
-import { el } from "../../../page/elements.js";
-import { guard, html } from "../../../page/html.js";
+import { guard, html, keyed, mount, render } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { api, pageLink, reporting } from "../page.js";
 import { factLine } from "../templates.js";
 import { showAnswer } from "./answer.js";
-import { iconButton } from "../../shared/parts.js";
 
 const RUN_SOURCES = {
   own: t("their own run"),
@@ -34,28 +33,35 @@ const attemptLabel = (n, isRight) =>
 
 /** @param {string} path @param {AnsweredExercise} exercise */
 function exerciseRow(path, { id, title, level, results }) {
-  const place = el("div", { class: "course-example" });
-  const buttons = results.map((isRight, index) => {
-    const click = reporting(async () => {
-      const wasShown = button.ariaPressed === "true";
-      for (const each of buttons) each.ariaPressed = String(each === button && !wasShown);
-      place.replaceChildren();
-      if (wasShown) return;
-      const { part, results } = await api("GET", `${path}/problems/${encodeURIComponent(id)}/${index + 1}`);
-      if (button.ariaPressed === "true") await showAnswer(place, part, results);
-    });
-    const label = attemptLabel(index + 1, Boolean(isRight));
-    const look = { class: `btn icon ${isRight ? "right" : "wrong"}`, "aria-pressed": "false" };
-    const button = iconButton(isRight ? "check" : "cross", label, click, look);
-    return button;
-  });
-  return el(
-    "li",
-    {},
-    el("span", {}, t("{title} (level {level})", { title, level })),
-    el("div", { class: "course-actions" }, ...buttons),
-    place,
-  );
+  const row = mount(html`<li></li>`);
+  /** The number of the problem that is shown, or 0. */
+  let shown = 0;
+  /** @param {number} number */
+  async function toggle(number) {
+    shown = shown === number ? 0 : number;
+    draw();
+    if (!shown) return;
+    const { part, results } = await api("GET", `${path}/problems/${encodeURIComponent(id)}/${number}`);
+    if (shown === number) await showAnswer(/** @type {HTMLElement} */ (row.lastElementChild), part, results);
+  }
+  function draw() {
+    const buttons = results.map((isRight, index) =>
+      iconButton(
+        isRight ? "check" : "cross",
+        attemptLabel(index + 1, Boolean(isRight)),
+        reporting(() => toggle(index + 1)),
+        {
+          class: `btn icon ${isRight ? "right" : "wrong"}`,
+          "aria-pressed": String(shown === index + 1),
+        },
+      )
+    );
+    const name = t("{title} (level {level})", { title, level });
+    const example = keyed(shown, html`<div class="course-example"></div>`);
+    render(html`<span>${name}</span><div class="course-actions">${buttons}</div>${example}`, row);
+  }
+  draw();
+  return row;
 }
 
 /** Fetch and list the work. @param {string} path the grade's route within the course */

@@ -2,11 +2,11 @@
 
 /** @import { StudentPage } from "../../shared/documents.js" */
 
+import { button } from "../../../page/buttons.js";
 import { html } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
-import { confirmAction } from "../forms.js";
+import { confirmAction } from "../../shared/dialog.js";
 import { api, reporting, say, showPath } from "../page.js";
-import { button } from "../templates.js";
 
 /** Undo a wrong choice of name. If the server finds work under it, offer to ask the staff. @param {string} name @param {boolean} hasWork @param {() => Promise<void>} reload */
 function giveUpName(name, hasWork, reload) {

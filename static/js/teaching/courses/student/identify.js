@@ -2,10 +2,10 @@
 
 /** @import { Welcome } from "../../shared/documents.js" */
 
-import { el } from "../../../page/elements.js";
+import { html } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
+import { emptyPage, muted } from "../../shared/templates.js";
 import { api } from "../page.js";
-import { emptyPage, muted } from "../../shared/parts.js";
 import { identityForm } from "../../shared/identity_form.js";
 
 /** @param {Welcome} welcome @param {() => Promise<void>} onIdentified */
@@ -26,11 +26,16 @@ export function identifyForm({ title, asks, names, self_enrol, sign_on, user, pl
     confirmation: (identity) => t("Press the button again to join as {identity}.", { identity }),
     send: (identity, sure) => api("POST", "/me", { identity, sure }),
     onDone: onIdentified,
+    header: html`
+      <header>
+        <p class="eyebrow">${t("Welcome to the course")}</p>
+        <h1>${title}</h1>
+      </header>
+    `,
+    footer: muted(
+      t("Already joined on another device? Choose “Continue on another device” there, or ask your instructor for your personal link."),
+    ),
   });
   form.classList.add("course-door");
-  form.prepend(el("header", {}, el("p", { class: "eyebrow" }, t("Welcome to the course")), el("h1", {}, title)));
-  form.append(muted(
-    t("Already joined on another device? Choose “Continue on another device” there, or ask your instructor for your personal link."),
-  ));
   return form;
 }

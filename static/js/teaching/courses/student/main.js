@@ -2,14 +2,16 @@
 
 /** @import { Grade, StudentPage, Welcome } from "../../shared/documents.js" */
 
+import { button, linkButton } from "../../../page/buttons.js";
 import { shownDay } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { html, keyed, repeat } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
+import { warning } from "../../shared/templates.js";
 import { gradeCard, isUnfinished } from "../grade_card.js";
 import { api, coursePath, drawPage, follow, main, poll, reporting, say, showError, signInFromLink } from "../page.js";
-import { button, emptyList, link, warning } from "../templates.js";
+import { emptyList } from "../templates.js";
 import { accountButtons, identityLine } from "./account.js";
 import { handInProject } from "./hand_in.js";
 import { identifyForm } from "./identify.js";
@@ -61,7 +63,7 @@ const previewNotice = (course) =>
     <p class="strip course-preview">
       <b>${t("You are viewing this as a student.")}</b>
       <span>${t("Nothing that you do here reaches the course or its gradebook.")}</span>
-      ${link(t("Leave the student view"), at(`/courses/${course}`))}
+      ${linkButton(t("Leave the student view"), at(`/courses/${course}`))}
     </p>
   `;
 
@@ -69,7 +71,7 @@ const staffNotice = () =>
   html`
     <p class="strip">
       <span>${t("You teach this course. This is the page that your students see first.")}</span>
-      ${link(t("Go to the course"), at(coursePath))}
+      ${linkButton(t("Go to the course"), at(coursePath))}
     </p>
   `;
 

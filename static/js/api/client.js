@@ -2,7 +2,7 @@
 
 import { textOf } from "../input/text_of_file.js";
 import { at } from "../page/base.js";
-import { el } from "../page/elements.js";
+import { saveFile as saveBlob } from "../page/download.js";
 import { html, render } from "../page/html.js";
 import { t } from "../words/translate.js";
 
@@ -105,7 +105,5 @@ export async function readText(file) {
 /** Download a file whose content is in base64. @param {{name: string, content: string}} file */
 export function saveFile({ name, content }) {
   const bytes = Uint8Array.from(atob(content), (letter) => letter.charCodeAt(0));
-  const href = URL.createObjectURL(new Blob([bytes]));
-  el("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  saveBlob(name, new Blob([bytes]));
 }

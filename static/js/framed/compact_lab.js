@@ -2,7 +2,8 @@
 
 import { openLab } from "../lab/main.js";
 import { at } from "../page/base.js";
-import { el, icon } from "../page/elements.js";
+import { linkButton } from "../page/buttons.js";
+import { html } from "../page/html.js";
 import { downloadUrl, fetchRules, socketUrl } from "../room/session.js";
 import { setRulesLoader } from "../raft/rulebook.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
@@ -62,6 +63,6 @@ export function arrange(lab, { views, targets }) {
 
 /** Create the link that opens a figure's run in the full lab. @param {string} fragment the fragment of a share link */
 export function linkToLab(fragment) {
-  const attributes = { class: "btn sm ghost", href: at("/lab") + fragment, target: "_blank", rel: "noopener" };
-  return el("a", attributes, icon("export"), el("span", {}, t("Open in the lab")));
+  const options = { look: "sm ghost", icon: "export", target: "_blank", rel: "noopener" };
+  return linkButton(html`<span>${t("Open in the lab")}</span>`, at("/lab") + fragment, options);
 }

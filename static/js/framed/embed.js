@@ -1,7 +1,8 @@
 // Entry point of a figure in another site. Its URL fragment has the run, and each reader gets a room of their own.
 
 import { landmark } from "../lab/main.js";
-import { el, icon, setHidden } from "../page/elements.js";
+import { button } from "../page/buttons.js";
+import { guard, html, mount, render } from "../page/html.js";
 import { parseFigure } from "../room/figure.js";
 import { NoRoom, openRoom, releaseRoom } from "../room/session.js";
 import { BadLink, fragmentOf, LINK_ERRORS, sharedIn } from "../room/share.js";
@@ -13,18 +14,27 @@ import { arrange, linkToLab, openCompactLab } from "./compact_lab.js";
  * @import { Seat } from "../room/session.js"
  */
 
-/** @param {Seat} seat @param {Figure} figure */
-function showFigure(seat, figure) {
+/**
+ * Draw the bar above the figure.
+ * @param {Figure} figure @param {string} [fragment] of the link to the lab @param {(() => void)|null} [step] shows the next event
+ */
+function drawBar({ title }, fragment, step) {
+  const reload = () => location.reload();
+  const bar = () =>
+    html`
+      <h1>${title || "Orbital Raft"}</h1>
+      ${step && button(html`<span>${tc("puzzle", "Next event")}</span>`, step, { look: "sm primary", icon: "stepf" })}
+      ${button(html`<span>${tc("puzzle", "Start again")}</span>`, reload, { look: "sm ghost", icon: "restart" })}
+      ${fragment && linkToLab(fragment)}
+    `;
+  render(guard([fragment, step], bar), landmark("bar"));
+}
+
+/** @param {Seat} seat @param {Figure} figure @param {string} fragment */
+function showFigure(seat, figure, fragment) {
   let isReady = false;
   let hasEnded = false;
-  const next = el(
-    "button",
-    { class: "btn sm primary", type: "button", hidden: true },
-    icon("stepf"),
-    el("span", {}, tc("puzzle", "Next event")),
-  );
-  next.addEventListener("click", () => lab.send({ type: "step", by: 1 }));
-  landmark("bar").querySelector("h1")?.after(next);
+  const step = () => lab.send({ type: "step", by: 1 });
   const lab = openCompactLab(seat, [{
     update({ state, edge, position, playing, branch }) {
       if (!state || (!isReady && (lab.requestedPosition !== null || edge.position < lab.joined))) return;
@@ -36,7 +46,7 @@ function showFigure(seat, figure) {
         hasEnded = position >= Math.min(figure.to, lab.joined);
       }
       // Messages that were delivered by hand take no time, so Play would show them all at once.
-      setHidden(next, state.settings.network !== "manual" || position >= edge.position);
+      drawBar(figure, fragment, state.settings.network === "manual" && position < edge.position ? step : null);
       if (hasEnded || branch !== "main") return;
       // Pause once at the end of the figure. After that, Play lets the cluster run on.
       if (playing) lab.resumeAtEdge = false;
@@ -49,22 +59,17 @@ function showFigure(seat, figure) {
 
 async function start() {
   const figure = parseFigure(location.hash);
-  const again = el(
-    "button",
-    { class: "btn sm ghost", type: "button", on: { click: () => location.reload() } },
-    icon("restart"),
-    el("span", {}, tc("puzzle", "Start again")),
-  );
-  landmark("bar").append(el("h1", {}, figure.title || "Orbital Raft"), again);
+  drawBar(figure);
   const shared = await sharedIn(location.hash);
   if (!shared) throw new NoRoom(t("This address has no figure. Get one with Embed in the lab."));
   const { script, edition } = shared;
-  landmark("bar").append(linkToLab(await fragmentOf(script, edition, shared.at)));
+  const fragment = await fragmentOf(script, edition, shared.at);
+  drawBar(figure, fragment);
   const seat = await openRoom({ script, edition });
   addEventListener("pagehide", () => releaseRoom(seat));
   // A page that Back restores has lost its room.
   addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
-  showFigure({ ...seat, at: shared.at }, figure);
+  showFigure({ ...seat, at: shared.at }, figure, fragment);
 }
 
 addEventListener("hashchange", () => location.reload());
@@ -73,12 +78,6 @@ try {
 } catch (error) {
   if (!(error instanceof NoRoom || error instanceof BadLink)) throw error;
   const says = error instanceof BadLink ? LINK_ERRORS[error.why] : error.message;
-  landmark("stage").append(
-    el(
-      "div",
-      { class: "empty noroom", role: "alert" },
-      el("b", {}, t("This lab could not be opened")),
-      el("span", {}, says),
-    ),
-  );
+  const title = t("This lab could not be opened");
+  mount(html`<div class="empty noroom" role="alert"><b>${title}</b><span>${says}</span></div>`, landmark("stage"));
 }

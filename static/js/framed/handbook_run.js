@@ -3,7 +3,7 @@
 import { landmark, openLab } from "../lab/main.js";
 import { Recording } from "../offline/recording.js";
 import { at } from "../page/base.js";
-import { el } from "../page/elements.js";
+import { html, mount } from "../page/html.js";
 import { fragmentOf } from "../room/share.js";
 import { t } from "../words/translate.js";
 import { arrange, linkToLab } from "./compact_lab.js";
@@ -28,13 +28,13 @@ async function show({ script, edition, decides, recording: lines }) {
     }, { threshold: 0.5 });
     observer.observe(document.body);
   }
-  landmark("bar").append(linkToLab(await fragmentOf(script, edition, decides)));
+  mount(linkToLab(await fragmentOf(script, edition, decides)), landmark("bar"));
 }
 
-landmark("bar").append(el("h1", {}, document.body.dataset.title ?? ""));
+mount(html`<h1>${document.body.dataset.title}</h1>`, landmark("bar"));
 const response = await fetch(at(`/api/handbook/runs/${document.body.dataset.run}`)).catch(() => null);
 if (response?.ok) await show(await response.json());
 else {
   const says = t("The figure could not be loaded. Reload the page to try again.");
-  landmark("stage").append(el("div", { class: "empty noroom", role: "alert" }, says));
+  mount(html`<div class="empty noroom" role="alert">${says}</div>`, landmark("stage"));
 }

@@ -1,12 +1,15 @@
 // The controls of a puzzle in the lab: a bar with the goal and the score, and a bar with the allowed moves.
 
 import { MOVE_ICONS } from "../input/move_menus.js";
-import { el, icon, setAttribute, setText } from "../page/elements.js";
+import { button, iconButton } from "../page/buttons.js";
+import { html, mount, render } from "../page/html.js";
+import { setData } from "../page/shell.js";
 import { createHints } from "../practice/hints.js";
 import { describeTimerRule, MOVE_LABELS } from "../raft/puzzles.js";
 import { t, tc } from "../words/translate.js";
 
 /**
+ * @import { Click } from "../page/buttons.js"
  * @import { PuzzleHost } from "../practice/fields/moves.js"
  * @import { Send } from "../types/view.js"
  */
@@ -34,15 +37,18 @@ const STATUS_TEXTS = {
     hasTimers ? t("Paused. No message is in flight.") : t("Nothing happens until you make a move."),
 };
 
-/** @param {string} does @param {string} symbol @param {string} label @param {() => void} click */
-function button(does, symbol, label, click) {
-  const node = el("button", { class: "btn", type: "button", "data-does": does }, icon(symbol), el("span", {}, label));
-  node.addEventListener("click", () => node.ariaDisabled || click());
-  return node;
-}
-
-/** @param {HTMLElement} node @param {boolean} disabled */
-const setDisabled = (node, disabled) => setAttribute(node, "aria-disabled", disabled ? "true" : null);
+/**
+ * Return a button that keeps the focus when it is disabled.
+ * @param {string} does @param {string} icon @param {string} label @param {Click} click
+ */
+const control = (does, icon, label, click, { isDisabled = false, isPrimary = false, opensMenu = false }) =>
+  button(html`<span>${label}</span>`, isDisabled ? null : click, {
+    icon,
+    look: isPrimary && "primary",
+    "data-does": does,
+    "aria-disabled": isDisabled && "true",
+    "aria-haspopup": opensMenu && "menu",
+  });
 
 /**
  * @param {{bar: HTMLElement, moves: HTMLElement}} roots
@@ -51,73 +57,63 @@ const setDisabled = (node, disabled) => setAttribute(node, "aria-disabled", disa
  * @param {() => void} check
  */
 export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, hasTimers, hints, close }, send, check) {
-  const title = el("h1", { tabindex: -1 }, goal);
-  const used = el("b", { class: "num" });
-  const status = el("p", { class: "puzzle-status", role: "status" });
-  const undoButton = button("undo", "stepb", tc("puzzle", "Undo"), () => send({ type: "undo" }));
-  const againButton = button("again", "restart", tc("puzzle", "Start again"), () => send({ type: "begin_anew" }));
-  const checkButton = button("check", "check", t("Submit my answer"), check);
-  const closeButton = el("button", {
-    class: "btn ghost icon",
-    type: "button",
-    "data-does": "close",
-    "aria-label": t("Back to the problem"),
-    title: t("Back to the problem"),
-    on: { click: close },
-  }, icon("cross"));
-  const error = el("p", { class: "puzzle-error", role: "alert" });
+  const error = mount(html`<p class="puzzle-error" role="alert"></p>`);
   const help = hints && createHints(hints, error, false);
-  roots.bar.append(
-    el(
-      "div",
-      { class: "puzzle-goal" },
-      title,
-      el("p", { class: "muted" }, describeTimerRule(hasTimers)),
-      help?.list,
-      help && error,
-    ),
-    el(
-      "div",
-      { class: "puzzle-tools" },
-      el("p", { class: "puzzle-score" }, used, " ", el("span", { class: "muted" }, t("par {par}", { par }))),
-      undoButton,
-      againButton,
-      help?.button,
-      checkButton,
-    ),
-    closeButton,
-  );
+  const undo = () => send({ type: "undo" });
+  const restart = () => send({ type: "begin_anew" });
 
-  const moveButtons = verbs.map((id) => {
-    const node = button(id, MOVE_ICONS[id], MOVE_LABELS[id], () => {
-      const { left, bottom } = node.getBoundingClientRect();
-      // The menu lists the messages of this moment.
-      if (["drop", "delay", "deliver", "duplicate"].includes(id)) send({ type: "pause" });
-      send({ type: "menu", target: { kind: "move", id }, at: { x: left, y: bottom + 4 } });
-    });
-    node.ariaHasPopup = "menu";
-    return node;
-  });
-  const timeButton = hasTimers
-    ? button("run", "stepf", tc("puzzle", "Next event"), () => send({ type: "step", by: 1 }))
-    : button("run", "play", t("Let messages arrive"), () => send({ type: "play" }));
-  roots.moves.ariaLabel = t("Allowed moves");
-  roots.moves.append(...moveButtons, timeButton, status);
+  /** @param {Partial<Situation>} situation */
+  const goalBar = ({ moves = 0, state, hasBegun, canUndo }) =>
+    html`
+      <div class="puzzle-goal">
+        <h1 tabindex="-1">${goal}</h1>
+        <p class="muted">${describeTimerRule(hasTimers)}</p>
+        ${help && [help.list, error]}
+      </div>
+      <div class="puzzle-tools">
+        <p class="puzzle-score">
+          <b class="num">${state && t("{used} of {limit:move|moves}", { used: moves, limit })}</b>${" "}
+          <span class="muted">${t("par {par}", { par })}</span>
+        </p>
+        ${control("undo", "stepb", tc("puzzle", "Undo"), undo, { isDisabled: !canUndo })}
+        ${control("again", "restart", tc("puzzle", "Start again"), restart, { isDisabled: !hasBegun })}
+        ${help?.button}
+        ${control("check", "check", t("Submit my answer"), check, { isPrimary: state === "solved" })}
+      </div>
+      ${iconButton("cross", t("Back to the problem"), close, { "data-does": "close" })}
+    `;
 
-  return {
-    focus: () => title.focus(),
-    /** @param {Situation} situation */
-    update({ moves, inFlight, state, hasBegun, canUndo }) {
-      const isOver = state === "solved" || state === "lost";
-      setText(used, t("{used} of {limit:move|moves}", { used: moves, limit }));
-      setText(status, STATUS_TEXTS[state]({ moves, inFlight, hasTimers }));
-      setAttribute(document.body, "data-puzzle", state);
-      for (const node of moveButtons) setDisabled(node, isOver || moves >= limit);
-      setDisabled(timeButton, isOver || (!hasTimers && state !== "waiting"));
-      setDisabled(undoButton, !canUndo);
-      setDisabled(againButton, !hasBegun);
-      timeButton.classList.toggle("primary", state === "waiting");
-      checkButton.classList.toggle("primary", state === "solved");
-    },
+  /** @param {typeof verbs[number]} id @returns {Click} */
+  const openMenu = (id) => ({ currentTarget }) => {
+    const { left, bottom } = currentTarget.getBoundingClientRect();
+    // The menu lists the messages of this moment.
+    if (["drop", "delay", "deliver", "duplicate"].includes(id)) send({ type: "pause" });
+    send({ type: "menu", target: { kind: "move", id }, at: { x: left, y: bottom + 4 } });
   };
+
+  /** @param {Partial<Situation>} situation */
+  function moveBar({ moves = 0, inFlight = 0, state }) {
+    const isOver = state === "solved" || state === "lost";
+    const move = { isDisabled: isOver || moves >= limit, opensMenu: true };
+    const time = { isDisabled: isOver || (!hasTimers && state !== "waiting"), isPrimary: state === "waiting" };
+    const run = hasTimers
+      ? control("run", "stepf", tc("puzzle", "Next event"), () => send({ type: "step", by: 1 }), time)
+      : control("run", "play", t("Let messages arrive"), () => send({ type: "play" }), time);
+    return html`
+      ${verbs.map((id) => control(id, MOVE_ICONS[id], MOVE_LABELS[id], openMenu(id), move))}
+      ${run}
+      <p class="puzzle-status" role="status">${state && STATUS_TEXTS[state]({ moves, inFlight, hasTimers })}</p>
+    `;
+  }
+
+  /** @param {Partial<Situation>} situation empty until the run has loaded */
+  function update(situation) {
+    setData(document.body, "puzzle", situation.state ?? null);
+    render(goalBar(situation), roots.bar);
+    render(moveBar(situation), roots.moves);
+  }
+
+  roots.moves.ariaLabel = t("Allowed moves");
+  update({});
+  return { update, focus: () => roots.bar.querySelector("h1")?.focus() };
 }

@@ -4,7 +4,7 @@
 
 import { t } from "../words/translate.js";
 import { staticSite } from "../page/base.js";
-import { el } from "../page/elements.js";
+import { html, mount } from "../page/html.js";
 import { textOf } from "./text_of_file.js";
 
 /** Maximum file sizes that the server accepts. */
@@ -88,12 +88,9 @@ export async function openFiles(files, send) {
 
 /** @param {Send} send */
 export function pickFile(send) {
-  const input = el("input", {
-    type: "file",
-    accept: ".raft,.jsonl,.ndjson,.json,.log,.txt",
-    multiple: true,
-    hidden: true,
-  });
+  const input = /** @type {HTMLInputElement} */ (mount(
+    html`<input type="file" accept=".raft,.jsonl,.ndjson,.json,.log,.txt" multiple hidden>`,
+  ));
   input.addEventListener("change", () => {
     openFiles([...input.files ?? []], send);
     input.remove();
@@ -105,14 +102,10 @@ export function pickFile(send) {
 /** Open files that are dropped anywhere on the page. @param {Send} send */
 export function listenToDrops(send) {
   const carriesFile = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes("Files") === true;
-  const sign = el(
-    "div",
-    { class: "dropsign", hidden: true },
-    staticSite()
-      ? t("Drop a Raft script or a trace to open it")
-      : t("Drop a Raft script, a trace or the log of your own Raft to open it"),
-  );
-  document.body.append(sign);
+  const says = staticSite()
+    ? t("Drop a Raft script or a trace to open it")
+    : t("Drop a Raft script, a trace or the log of your own Raft to open it");
+  const sign = mount(html`<div class="dropsign" hidden>${says}</div>`, document.body);
   addEventListener("dragover", (event) => {
     if (!carriesFile(event)) return;
     event.preventDefault();

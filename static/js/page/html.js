@@ -58,6 +58,15 @@ export function mount(template, parent) {
   return node;
 }
 
+/**
+ * Return a function that renders at what is now the end of `parent`. Use it where several views share a parent.
+ * @param {Element} parent @returns {(content: unknown) => void}
+ */
+export function createRenderer(parent) {
+  const renderBefore = parent.appendChild(document.createComment(""));
+  return (content) => void render(content, parent, { renderBefore });
+}
+
 class AttributesDirective extends Directive {
   /** @type {Record<string, unknown>} */
   #previous = {};

@@ -3,7 +3,7 @@
 /** @import { Anchor } from "../types/view.js" */
 
 import { scale } from "./projector.js";
-import { html, mount, render } from "./html.js";
+import { attributes, html, mount, render } from "./html.js";
 
 const MARGIN = 8;
 
@@ -95,6 +95,18 @@ export class Popup {
   fill(label, ...children) {
     render(children, this.node);
     this.setLabel(label);
+  }
+
+  /**
+   * Return a menu item that closes the popup and calls `choose`.
+   * @param {unknown} content @param {() => void} choose @param {Record<string, unknown>} [more] attributes
+   */
+  item(content, choose, more = {}) {
+    const click = () => {
+      this.close();
+      choose();
+    };
+    return html`<li ${attributes({ role: "menuitem", ...more })} tabindex="-1" @click="${click}">${content}</li>`;
   }
 
   /** Name the popup, after its content has changed. @param {string} label */

@@ -2,9 +2,16 @@
 
 /** @import { Layout, Panel } from "../types/view.js" */
 
-import { setAttribute } from "./elements.js";
-
 const root = () => document.documentElement;
+
+/**
+ * Set a data attribute of an element that no template draws. An unchanged value is not written, because that would restyle the element.
+ * @param {HTMLElement} node @param {string} name @param {string|null} value null removes the attribute
+ */
+export function setData({ dataset }, name, value) {
+  if (value === null) delete dataset[name];
+  else if (dataset[name] !== value) dataset[name] = value;
+}
 
 /**
  * Set a preference as an attribute of the page and save it for the next visit; null restores the default.
@@ -13,8 +20,7 @@ const root = () => document.documentElement;
  * @param {string|null} value
  */
 export function remember(name, value) {
-  if (value === null) delete root().dataset[name];
-  else root().dataset[name] = value;
+  setData(root(), name, value);
   save(name, value);
 }
 
@@ -74,21 +80,20 @@ export function partsShown() {
  * @param {string[]|null} parts
  */
 export function showParts(parts) {
-  if (parts) document.body.dataset.shown = parts.join(" ");
-  else delete document.body.dataset.shown;
+  setData(document.body, "shown", parts?.join(" ") ?? null);
 }
 
 /** Apply a layout to the page. @param {Layout} layout */
 export function showLayout({ folded, main, picture, full }) {
-  setAttribute(document.body, "data-folded", folded.join(" "));
-  setAttribute(document.body, "data-main", main);
-  setAttribute(document.body, "data-pictured", picture);
-  setAttribute(document.body, "data-full", full ? "" : null);
+  setData(document.body, "folded", folded.join(" "));
+  setData(document.body, "main", main);
+  setData(document.body, "pictured", picture);
+  setData(document.body, "full", full ? "" : null);
 }
 
 /** Fold the lesson panel to a rail, or unfold it. By default, switch between the two. @param {boolean} [folded] */
 export function foldLesson(folded = !document.body.dataset.fold) {
-  setAttribute(document.body, "data-fold", folded ? "lesson" : null);
+  setData(document.body, "fold", folded ? "lesson" : null);
 }
 
 /** Return whether the phone layout, which shows one panel at a time, is active. */

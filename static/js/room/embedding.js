@@ -1,7 +1,9 @@
 // The Embed dialog, which gives the HTML of a live figure for another site.
 
 import { at, staticSite } from "../page/base.js";
-import { el, icon } from "../page/elements.js";
+import { button, iconButton, linkButton } from "../page/buttons.js";
+import { showDialog } from "../page/dialog.js";
+import { html, icon, render } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { t, tc } from "../words/translate.js";
 import { figureFragment, snippetOf } from "./figure.js";
@@ -43,23 +45,20 @@ function listChoices({ uiState: { lesson, needs, began, title, pace }, playhead 
 
 /** Say which sites may show the figure. */
 function drawSites() {
-  if (staticSite()) return el("p", { class: "muted" }, t("Any site may show it."));
+  if (staticSite()) return html`<p class="muted">${t("Any site may show it.")}</p>`;
   const sites = document.body.dataset.embedOrigins?.split(" ").filter(Boolean) ?? [];
   if (sites.length > 0) {
-    return el("p", { class: "muted" }, t("These sites may show it: {sites}", { sites: sites.join(", ") }));
+    return html`<p class="muted">${t("These sites may show it: {sites}", { sites: sites.join(", ") })}</p>`;
   }
-  return el(
-    "p",
-    { class: "embed-warning", role: "note" },
-    icon("alert"),
-    el(
-      "span",
-      {},
-      t("No site may show the figure yet, so browsers will refuse to load it. Ask the server's operator to list yours, for example:"),
-      " ",
-      el("code", {}, "orbital-raft serve --embed-origins SITE"),
-    ),
+  const warning = t(
+    "No site may show the figure yet, so browsers will refuse to load it. Ask the server's operator to list yours, for example:",
   );
+  return html`
+    <p class="embed-warning" role="note">
+      ${icon("alert")}
+      <span>${warning}${" "}<code>${"orbital-raft serve --embed-origins SITE"}</code></span>
+    </p>
+  `;
 }
 
 /** @param {Lab} lab @param {string} script the current branch */
@@ -71,74 +70,61 @@ export async function showEmbedDialog(lab, script) {
     ),
   );
   if (!document.querySelector("link[href$='/embed_dialog.css']")) await fetchSheet("embed_dialog");
-  const code = el("textarea", {
-    class: "input mono",
-    readonly: true,
-    rows: 5,
-    "aria-label": t("The HTML of the figure"),
-    on: { focus: () => code.select() },
-  });
-  const preview = el("a", { class: "btn", target: "_blank", rel: "noopener" }, tc("embed", "Preview"));
-  const status = el("span", { class: "muted", role: "status" });
-  const note = el("p", { class: "muted" });
-
-  /** @param {number} index */
-  function choose(index) {
-    const { title, from, to } = choices[index].figure;
-    code.value = snippetOf(urls[index], title);
-    preview.href = urls[index];
-    note.textContent = to > from
-      ? t("It replays {count:event|events}, and then the reader can go on.", { count: to - from })
-      : t("It starts here, with nothing to replay. To include more, play it before you embed it.");
-    status.textContent = "";
-  }
+  const introduction = t(
+    "Paste this HTML into a course page or slides. Each reader gets their own cluster. The figure has only the run, and nothing about you or a class.",
+  );
+  const selectAll = (/** @type {{target: HTMLTextAreaElement}} */ { target }) => target.select();
+  let chosen = 0;
+  const snippet = () => snippetOf(urls[chosen], choices[chosen].figure.title);
 
   async function copy() {
     try {
-      await navigator.clipboard.writeText(code.value);
-      status.textContent = tc("embed", "Copied.");
+      await navigator.clipboard.writeText(snippet());
+      render(content(tc("embed", "Copied.")), dialog);
     } catch {
       // Pages without HTTPS have no clipboard.
-      code.focus();
-      status.textContent = t("Copy the selected text.");
+      dialog.querySelector("textarea")?.focus();
+      render(content(t("Copy the selected text.")), dialog);
     }
   }
 
-  const options = choices.map(({ label }, index) =>
-    el(
-      "label",
-      {},
-      el("input", { type: "radio", name: "embed", checked: index === 0, on: { change: () => choose(index) } }),
-      label,
-    )
-  );
-  const close = el("button", {
-    class: "btn ghost icon",
-    type: "button",
-    "aria-label": tc("embed", "Close"),
-    on: { click: () => dialog.close() },
-  }, icon("cross"));
-  const dialog = el(
-    "dialog",
-    { class: "embed-dialog", "aria-labelledby": "embed-title", on: { close: () => dialog.remove() } },
-    el("header", {}, el("h2", { id: "embed-title" }, t("Embed a live figure")), close),
-    el(
-      "p",
-      {},
-      t("Paste this HTML into a course page or slides. Each reader gets their own cluster. The figure has only the run, and nothing about you or a class."),
-    ),
-    drawSites(),
-    el("fieldset", {}, el("legend", {}, t("What it shows")), ...options, note),
-    code,
-    el(
-      "footer",
-      {},
-      el("button", { class: "btn primary", type: "button", on: { click: copy } }, icon("copy"), t("Copy the HTML")),
-      preview,
-      status,
-    ),
-  );
-  choose(0);
-  document.body.append(dialog);
-  dialog.showModal();
+  /** @param {Choice} choice @param {number} index */
+  function option({ label }, index) {
+    const choose = () => {
+      chosen = index;
+      render(content(), dialog);
+    };
+    return html`<label><input type="radio" name="embed" .checked="${
+      index === chosen
+    }" @change="${choose}">${label}</label>`;
+  }
+
+  function content(status = "") {
+    const { from, to } = choices[chosen].figure;
+    const note = to > from
+      ? t("It replays {count:event|events}, and then the reader can go on.", { count: to - from })
+      : t("It starts here, with nothing to replay. To include more, play it before you embed it.");
+    return html`
+      <header>
+        <h2>${t("Embed a live figure")}</h2>
+        ${iconButton("cross", tc("embed", "Close"), () => dialog.close())}
+      </header>
+      <p>${introduction}</p>
+      ${drawSites()}
+      <fieldset>
+        <legend>${t("What it shows")}</legend>
+        ${choices.map(option)}
+        <p class="muted">${note}</p>
+      </fieldset>
+      <textarea class="input mono" readonly rows="5" aria-label="${t("The HTML of the figure")}" .value="${snippet()}"
+        @focus="${selectAll}"></textarea>
+      <footer>
+        ${button(t("Copy the HTML"), copy, { look: "primary", icon: "copy" })}
+        ${linkButton(tc("embed", "Preview"), urls[chosen], { target: "_blank", rel: "noopener" })}
+        <span class="muted" role="status">${status}</span>
+      </footer>
+    `;
+  }
+
+  const dialog = showDialog("embed-dialog", content());
 }

@@ -5,8 +5,9 @@
 
 import { count, seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
-import { el, setHidden } from "../page/elements.js";
-import { html, icon, render } from "../page/html.js";
+import { button } from "../page/buttons.js";
+import { saveFile } from "../page/download.js";
+import { classes, createRenderer, html } from "../page/html.js";
 
 const RECONNECTED_MS = 3000;
 
@@ -15,18 +16,8 @@ const RECONNECTED_MS = 3000;
  * @property {"spin"|"dot"|"fault"|"none"} mark
  * @property {string} title
  * @property {string} text
- * @property {{says: string, icon?: string, does: () => void}} [button]
+ * @property {{says: string, icon?: string, does: () => void}} [action]
  */
-
-/** @param {string} script */
-function save(script) {
-  const link = el("a", {
-    href: URL.createObjectURL(new Blob([script], { type: "text/plain" })),
-    download: "fault.raft",
-  });
-  link.click();
-  URL.revokeObjectURL(link.href);
-}
 
 /** @param {ViewModel["ending"]} ending @returns {Line} */
 function ended(ending) {
@@ -38,12 +29,16 @@ function ended(ending) {
       text: ending?.says ?? t("What has loaded is still here."),
     };
   }
-  const button = { says: t("Save script"), icon: "download", does: () => save(script) };
+  const action = {
+    says: t("Save script"),
+    icon: "download",
+    does: () => saveFile("fault.raft", new Blob([script], { type: "text/plain" })),
+  };
   return {
     mark: "fault",
     title: t("Orbital Raft failed, not Raft."),
     text: t("What has loaded is still here."),
-    button,
+    action,
   };
 }
 
@@ -66,7 +61,8 @@ function readOnlyReason({ reason, engine, kept_engine, position }) {
 }
 
 class Banner {
-  #node = el("div", { class: "banner", hidden: true });
+  #root;
+  #render;
   #backUntil = 0;
   #closed = false;
   /** @type {number|null} */
@@ -79,7 +75,8 @@ class Banner {
   /** @param {HTMLElement} root @param {Send} send */
   constructor(root, send) {
     this.send = send;
-    root.append(this.#node);
+    this.#root = root;
+    this.#render = createRenderer(root);
   }
 
   /** @param {ViewModel} vm */
@@ -88,10 +85,12 @@ class Banner {
     clearTimeout(this.#timer);
     const line = vm.state || vm.connection.state === "lost" ? this.#line(vm) : null;
     if (vm.connection.state === "lost") this.#scheduleUpdate(500);
-    setHidden(this.#node, !line);
-    this.#node.parentElement?.classList.toggle("with-banner", line !== null);
-    this.#node.classList.toggle("err", line?.mark === "fault");
-    render(line && draw(line), this.#node);
+    this.#root.classList.toggle("with-banner", line !== null);
+    this.#render(
+      html`<div class="${classes("banner", line?.mark === "fault" && "err")}" ?hidden="${!line}">${
+        line && draw(line)
+      }</div>`,
+    );
   }
 
   /** Dismiss the warning that a recording is not verified. The top bar still shows it. @param {ViewModel} vm */
@@ -111,18 +110,18 @@ class Banner {
   #line(vm) {
     const differs = this.#closed ? null : vm.recorded?.difference;
     if (differs) {
-      const button = { says: t("Close"), does: () => this.#close(vm) };
+      const action = { says: t("Close"), does: () => this.#close(vm) };
       return {
         mark: "fault",
         title: t("Not verified: the replay differs at event {position}", { position: count(differs.position) }),
         text: differs.says,
-        button,
+        action,
       };
     }
     const { state, retry_at_ms, caught_up, restarting } = vm.connection;
     if (state === "lost") {
       const wait = Math.max(0, Math.ceil(((retry_at_ms ?? 0) - Date.now()) / 1000));
-      const button = { says: t("Try now"), does: () => this.send({ type: "retry" }) };
+      const action = { says: t("Try now"), does: () => this.send({ type: "retry" }) };
       const title = restarting
         ? t("The server is restarting")
         : vm.state
@@ -131,7 +130,7 @@ class Banner {
       const text = vm.state
         ? t("What has loaded is still here. Retrying in {s} s.", { s: wait })
         : t("Retrying in {s} s.", { s: wait });
-      return { mark: "spin", title, text, button };
+      return { mark: "spin", title, text, action };
     }
     if (state === "ended") return ended(vm.ending);
     if (vm.standing) {
@@ -158,30 +157,25 @@ class Banner {
       };
     }
     if (vm.behind === 0) return null;
-    const button = { says: t("Latest"), icon: "live", does: () => this.send({ type: "live" }) };
+    const action = { says: t("Latest"), icon: "live", does: () => this.send({ type: "live" }) };
     const text = t("You are looking at {seconds} s.", { seconds: seconds(vm.time_us) });
     return {
       mark: "none",
       title: t("{n:new event|new events}", { n: vm.behind }),
       text,
-      button,
+      action,
     };
   }
 }
 
 /** @param {Line} line */
-function draw({ mark, title, text, button }) {
-  const action = button && html`
-    <button class="btn sm" type="button" @click="${button.does}">
-      ${button.icon && icon(button.icon)}${button.says}
-    </button>
-  `;
+function draw({ mark, title, text, action }) {
   return html`
     ${mark === "spin" && html`<i class="spin"></i>`}
     ${mark === "dot" && html`<i class="livedot"></i>`}
     <b>${title}</b>
     <span>${text}</span>
-    ${action}
+    ${action && button(action.says, action.does, { look: "sm", icon: action.icon })}
   `;
 }
 

@@ -2,9 +2,9 @@
 
 /** @import { View } from "../types/view.js" */
 
-import { el, setAttribute } from "../page/elements.js";
+import { html, mount } from "../page/html.js";
 import { scale } from "../page/projector.js";
-import { showLayout } from "../page/shell.js";
+import { setData, showLayout } from "../page/shell.js";
 import { t } from "../words/translate.js";
 
 const MIN_COLUMN_PX = 320;
@@ -13,13 +13,11 @@ const KEY_PX = 24;
 
 /** @param {HTMLElement} column */
 function createSplitter(column) {
-  const node = el("div", {
-    class: "split",
-    role: "separator",
-    tabindex: 0,
-    "aria-orientation": "vertical",
-    "aria-label": t("Width of the logs"),
-  });
+  const node = mount(
+    html`<div class="split" role="separator" tabindex="0" aria-orientation="vertical" aria-label="${
+      t("Width of the logs")
+    }"></div>`,
+  );
   let from = { x: 0, width: 0 };
 
   const maxWidth = () =>
@@ -27,9 +25,9 @@ function createSplitter(column) {
 
   function updateAria() {
     const now = column.offsetWidth;
-    setAttribute(node, "aria-valuemin", String(Math.min(now, MIN_COLUMN_PX)));
-    setAttribute(node, "aria-valuemax", String(Math.max(now, maxWidth())));
-    setAttribute(node, "aria-valuenow", String(now));
+    node.setAttribute("aria-valuemin", String(Math.min(now, MIN_COLUMN_PX)));
+    node.setAttribute("aria-valuemax", String(Math.max(now, maxWidth())));
+    node.setAttribute("aria-valuenow", String(now));
   }
 
   /** @param {number|null} wanted the width, or null for the default */
@@ -65,7 +63,7 @@ export function createColumn(column) {
       // Until the step is known, keep the layout that the page was served with.
       if (!layout || !state || (lesson && !targets && document.body.id !== "compact")) return;
       showLayout(layout);
-      setAttribute(document.body, "data-lesson", lesson || recorded ? null : "none");
+      setData(document.body, "lesson", lesson || recorded ? null : "none");
     },
   };
 }

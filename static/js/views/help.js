@@ -4,7 +4,8 @@
 
 import { isMotionReduced, shortcutsEnabled, soundEnabled, systemReducesMotion } from "../page/shell.js";
 import { t } from "../words/translate.js";
-import { el, icon, setText } from "../page/elements.js";
+import { iconButton } from "../page/buttons.js";
+import { html, live, mount, render } from "../page/html.js";
 import { pictureKey } from "./picture_key.js";
 
 const KEYS = /** @type {{title: string, keys: [string, string, "acts"?][]}[]} */ ([
@@ -78,118 +79,105 @@ const KEYS = /** @type {{title: string, keys: [string, string, "acts"?][]}[]} */
   },
 ]);
 
-/** Create the list of gestures. */
-function gestures() {
-  const rows = [
-    [t("Click a server"), t("crash it, cut it off, or choose More")],
-    [t("Drag a server"), t("away to cut it off, or up to other servers to join them")],
-    [t("Click a link"), t("cut it, or heal it")],
-    [t("Click a message"), t("open it, and drop, delay or duplicate it")],
-    [t("Right-click, long press"), t("all actions on a server or link")],
-    [t("Ctrl and wheel, pinch"), t("zoom")],
-  ];
-  const list = el("dl", {}, ...rows.map(([does, says]) => el("div", {}, el("dt", {}, does), el("dd", {}, says))));
-  return el("section", {}, el("h3", {}, t("Gestures")), list);
-}
+const GESTURES = [
+  [t("Click a server"), t("crash it, cut it off, or choose More")],
+  [t("Drag a server"), t("away to cut it off, or up to other servers to join them")],
+  [t("Click a link"), t("cut it, or heal it")],
+  [t("Click a message"), t("open it, and drop, delay or duplicate it")],
+  [t("Right-click, long press"), t("all actions on a server or link")],
+  [t("Ctrl and wheel, pinch"), t("zoom")],
+];
+
+/** @param {string} title @param {unknown} content */
+const section = (title, content) => html`<section><h3>${title}</h3>${content}</section>`;
+
+/** @param {unknown[][]} rows */
+const definitions = (rows) =>
+  html`<dl>${
+    rows.map(([term, says]) =>
+      html`
+        <div>
+          <dt>${term}</dt>
+          <dd>${says}</dd>
+        </div>
+      `
+    )
+  }</dl>`;
 
 /** @param {string} keys alternative keys, separated by spaces */
-const keycaps = (keys) => el("dt", {}, ...keys.split(" ").map((key) => el("kbd", { class: "kbd" }, key)));
+const keycaps = (keys) => keys.split(" ").map((key) => html`<kbd class="kbd">${key}</kbd>`);
 
-/** @param {string} says @param {string} more @param {(on: boolean) => void} changed */
-function setting(says, more, changed) {
-  const input = el("input", { type: "checkbox" });
-  const note = el("span", { class: "faint" }, more);
-  input.addEventListener("change", () => changed(input.checked));
-  return { input, note, node: el("label", { class: "setting" }, input, el("span", {}, says), note) };
+/** @param {boolean} acts */
+const shortcuts = (acts) =>
+  KEYS.map(({ title, keys }) => {
+    const rows = keys.filter(([, , needs]) => acts || !needs).map(([key, does]) => [keycaps(key), does]);
+    return rows.length > 0 && section(title, definitions(rows));
+  });
+
+/** @param {string} says @param {string} note @param {boolean} isOn @param {(on: boolean) => void} set */
+function setting(says, note, isOn, set, isFixed = false) {
+  const change = (/** @type {{target: HTMLInputElement}} */ { target }) => set(target.checked);
+  return html`
+    <label class="setting">
+      <input type="checkbox" .checked="${live(isOn)}" ?disabled="${isFixed}" @change="${change}">
+      <span>${says}</span>
+      <span class="faint">${note}</span>
+    </label>
+  `;
 }
 
-/** @param {Send} send @param {boolean} acts whether the user can act on the cluster; false for a recording */
-function makeDialog(send, acts) {
-  const close = el("button", { class: "btn ghost icon", type: "button", "aria-label": t("Close") }, icon("cross"));
-  const shown = KEYS.map(({ title, keys }) => ({
-    title,
-    keys: keys.filter(([, , does]) => acts || does !== "acts"),
-  }));
-  const groups = shown.filter(({ keys }) => keys.length > 0).map(({ title, keys }) =>
-    el(
-      "section",
-      {},
-      el("h3", {}, title),
-      el("dl", {}, ...keys.map(([key, does]) => el("div", {}, keycaps(key), el("dd", {}, does)))),
-    )
-  );
-  const keys = setting(
+/** @param {Send} send */
+const settings = (send) => [
+  setting(
     t("Keys work everywhere"),
     t("When off, only Tab, Enter, Esc, Ctrl+K and the focused item's keys work"),
+    shortcutsEnabled(),
     (on) => send({ type: "keys", on }),
-  );
-  const motion = setting(
+  ),
+  setting(
     t("Reduce motion"),
-    t("No gliding or pulsing; messages jump between five positions"),
+    systemReducesMotion() ? t("Set by your system") : t("No gliding or pulsing; messages jump between five positions"),
+    isMotionReduced(),
     (calm) => send({ type: "motion", calm }),
-  );
-  const sound = setting(
+    systemReducesMotion(),
+  ),
+  setting(
     t("Sound"),
     t("A click for each commit, a low tone for each election"),
+    soundEnabled(),
     (on) => send({ type: "sound", on }),
-  );
-  const head = el("header", {}, el("h2", { id: "help-title" }, t("Help")), close);
-  const settings = el(
-    "section",
-    { class: "settings", "aria-label": t("Settings") },
-    keys.node,
-    motion.node,
-    sound.node,
-  );
-  const foot = el(
-    "p",
-    { class: "help-f" },
-    acts
-      ? t("Every action is a line of Raft script, which its menu shows. Ctrl+Z undoes it.")
-      : t("Click selects. Double-click plays to the item's next event."),
-  );
-  const picture = pictureKey().map(({ title, node }) => el("section", {}, el("h3", {}, title), node));
-  const body = el("div", { class: "help-b", tabindex: 0, role: "group", "aria-label": t("Help") }, ...groups);
-  const node = el(
-    "dialog",
-    { class: "help", "aria-labelledby": "help-title" },
-    head,
-    el("div", { class: "help-b" }, acts && gestures(), ...picture),
-    el("h2", { class: "help-keys" }, t("Keys")),
-    settings,
-    body,
-    foot,
-  );
-  close.addEventListener("click", () => node.close());
-  node.addEventListener("click", (event) => {
-    if (event.target === node) node.close();
-  });
-  return {
-    node,
-    refresh() {
-      keys.input.checked = shortcutsEnabled();
-      motion.input.checked = isMotionReduced();
-      sound.input.checked = soundEnabled();
-      motion.input.disabled = systemReducesMotion();
-      setText(
-        motion.note,
-        systemReducesMotion()
-          ? t("Set by your system")
-          : t("No gliding or pulsing; messages jump between five positions"),
-      );
-    },
-  };
-}
+  ),
+];
 
-/** @param {HTMLElement} root @param {Send} send @param {boolean} acts */
+/** @param {HTMLElement} root @param {Send} send @param {boolean} acts whether the user can act on the cluster; false for a recording */
 export function createHelp(root, send, acts) {
-  /** @type {ReturnType<typeof makeDialog>|null} */
-  let dialog = null;
+  const dialog =
+    /** @type {HTMLDialogElement} */ (mount(html`<dialog class="help" aria-labelledby="help-title"></dialog>`));
+  dialog.addEventListener("click", ({ target }) => target === dialog && dialog.close());
+  const tip = acts
+    ? t("Every action is a line of Raft script, which its menu shows. Ctrl+Z undoes it.")
+    : t("Click selects. Double-click plays to the item's next event.");
+  const content = () =>
+    html`
+      <header>
+        <h2 id="help-title">${t("Help")}</h2>
+        ${iconButton("cross", t("Close"), () => dialog.close())}
+      </header>
+      <div class="help-b">
+        ${acts && section(t("Gestures"), definitions(GESTURES))}
+        ${pictureKey().map(({ title, content }) => section(title, content))}
+      </div>
+      <h2 class="help-keys">${t("Keys")}</h2>
+      <section class="settings" aria-label="${t("Settings")}">${settings(send)}</section>
+      <div class="help-b" tabindex="0" role="group" aria-label="${t("Help")}">${shortcuts(acts)}</div>
+      <p class="help-f">${tip}</p>
+    `;
   return {
     open() {
-      if (!dialog) root.append((dialog = makeDialog(send, acts)).node);
-      dialog.refresh();
-      if (!dialog.node.open) dialog.node.showModal();
+      if (dialog.open) return;
+      render(content(), dialog);
+      root.append(dialog);
+      dialog.showModal();
     },
   };
 }

@@ -4,14 +4,13 @@
 
 import { scale } from "../page/projector.js";
 import { isTyping, shortcutsEnabled } from "../page/shell.js";
-import { el } from "../page/elements.js";
+import { html, mount } from "../page/html.js";
 
 const KEY = ".";
 
 /** @param {HTMLElement} root */
 export function createLaser(root) {
-  const ring = el("div", { class: "laser", "aria-hidden": "true", hidden: true });
-  root.append(ring);
+  const ring = mount(html`<div class="laser" aria-hidden="true" hidden></div>`, root);
   const pointer = { x: innerWidth / 2, y: innerHeight / 2 };
   let allowed = false;
   /** The physical key being held. `event.key` is unreliable here, because Shift can change it before the release. */

@@ -2,7 +2,8 @@
 
 import { at } from "../page/base.js";
 import { t } from "../words/translate.js";
-import { el } from "../page/elements.js";
+import { linkButton } from "../page/buttons.js";
+import { html, mount } from "../page/html.js";
 
 /** Return the page's URL without the fragment that identifies the room. Opening it creates a new room. */
 const freshAddress = () => location.pathname + location.search;
@@ -15,29 +16,21 @@ const freshAddress = () => location.pathname + location.search;
  */
 export function showNoRoom(root, says, address, instead = t("Open a new one")) {
   const [why, ...mistakes] = says.split("\n");
-  const again = el(
-    "a",
-    { class: "btn primary", href: address ?? freshAddress() },
-    mistakes.length > 0 ? t("Try again") : instead,
-  );
+  const content = html`
+    <div class="empty noroom">
+      <b>${t("This lab could not be opened")}</b>
+      <span>${why}</span>
+      ${mistakes.length > 0 && html`<ul class="mistakes mono">${mistakes.map((one) => html`<li>${one}</li>`)}</ul>`}
+      <div class="ways">
+        ${linkButton(mistakes.length > 0 ? t("Try again") : instead, address ?? freshAddress(), { look: "primary" })}
+        ${linkButton(t("All lessons"), at("/"))}
+      </div>
+    </div>
+  `;
   // Browsers do not reload when only the fragment changes.
-  again.addEventListener("click", (event) => {
+  mount(content, root).querySelector(".primary")?.addEventListener("click", (event) => {
     event.preventDefault();
     history.replaceState(null, "", address ?? freshAddress());
     location.reload();
   });
-  const ways = el("div", { class: "ways" }, again, el("a", { class: "btn", href: at("/") }, t("All lessons")));
-  const list = mistakes.length > 0
-    ? el("ul", { class: "mistakes mono" }, ...mistakes.map((mistake) => el("li", {}, mistake)))
-    : null;
-  root.append(
-    el(
-      "div",
-      { class: "empty noroom" },
-      el("b", {}, t("This lab could not be opened")),
-      el("span", {}, why),
-      list,
-      ways,
-    ),
-  );
 }

@@ -1,132 +1,95 @@
 // The command palette: one line of Raft script, with autocompletion.
 
+/** @import { Completion } from "../input/completions.js" */
 /** @import { Send, ViewModel } from "../types/view.js" */
 
 import { completions, PAGE_WORDS } from "../input/completions.js";
 import { seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
-import { el, setAttribute } from "../page/elements.js";
+import { html, live, mount, render } from "../page/html.js";
 
 const MAX_COMPLETIONS = 8;
 
-const INPUT = {
-  class: "mono",
-  "aria-label": t("Command palette"),
-  placeholder: t("cut S1-S2"),
-  autocomplete: "off",
-  spellcheck: "false",
-  role: "combobox",
-  "aria-expanded": "true",
-  "aria-controls": "palette-list",
-};
-
-class Palette {
-  #input = el("input", INPUT);
-  #list = el("ul", { id: "palette-list", role: "listbox", "aria-label": t("Command palette") });
-  #foot = el("p", { class: "palf" });
-  #dialog = el(
-    "dialog",
-    { class: "palette", "aria-label": t("Command palette") },
-    el("div", { class: "palin" }, this.#input),
-    this.#list,
-    this.#foot,
-  );
+/** @param {HTMLElement} root @param {Send} send */
+export function createPalette(root, send) {
+  const label = t("Command palette");
+  const dialog =
+    /** @type {HTMLDialogElement} */ (mount(html`<dialog class="palette" aria-label="${label}"></dialog>`, root));
+  dialog.addEventListener("click", ({ target }) => target === dialog && dialog.close());
   /** @type {ViewModel|null} */
-  #last = null;
-  /** @type {import("../input/completions.js").Completion[]} */
-  #completions = [];
-  #picked = 0;
+  let last = null;
+  /** @type {Completion[]} */
+  let offers = [];
+  let typed = "";
+  let picked = 0;
 
-  /** @param {HTMLElement} root @param {Send} send */
-  constructor(root, send) {
-    this.send = send;
-    root.append(this.#dialog);
-    this.#input.addEventListener("input", () => {
-      this.#picked = 0;
-      this.#draw();
-    });
-    this.#input.addEventListener("keydown", (event) => this.#onKey(event));
-    this.#dialog.addEventListener("click", (event) => {
-      if (event.target === this.#dialog) this.#dialog.close();
-    });
+  /** @param {string} text */
+  function type(text) {
+    [typed, picked] = [text, 0];
+    offers = last?.state ? completions(text, last.state).slice(0, MAX_COMPLETIONS) : [];
+    draw();
   }
 
-  open() {
-    if (this.#dialog.open) return;
-    this.#input.value = "";
-    this.#picked = 0;
-    const [tab, enter] = ["Tab", "Enter"].map((key) => el("kbd", { class: "kbd" }, key));
-    this.#foot.replaceChildren(
-      tab,
-      t("complete"),
-      enter,
-      t("do it at {at} s", { at: this.#last ? seconds(this.#last.time_us) : "" }),
-    );
-    this.#draw();
-    this.#dialog.showModal();
-    this.#input.focus();
+  /** @param {Completion|undefined} offer */
+  function complete(offer) {
+    if (offer) type(offer.whole ? offer.line : `${offer.line} `);
+    dialog.querySelector("input")?.focus();
   }
 
-  /** @param {ViewModel} vm */
-  update(vm) {
-    this.#last = vm;
-  }
-
-  #draw() {
-    this.#completions = this.#last?.state
-      ? completions(this.#input.value, this.#last.state).slice(0, MAX_COMPLETIONS)
-      : [];
-    this.#picked = Math.max(0, Math.min(this.#picked, this.#completions.length - 1));
-    this.#list.replaceChildren(...this.#completions.map(({ line, does }, i) => {
-      const chosen = i === this.#picked;
-      const node = el("li", {
-        id: `palette-${i}`,
-        role: "option",
-        class: chosen ? "on" : null,
-        "aria-selected": String(chosen),
-      });
-      node.append(el("b", { class: "mono" }, line), el("span", {}, does));
-      node.addEventListener("click", () => this.#complete(i));
-      return node;
-    }));
-    setAttribute(this.#input, "aria-activedescendant", this.#completions.length ? `palette-${this.#picked}` : null);
-  }
-
-  /** @param {number} i */
-  #complete(i) {
-    const offer = this.#completions[i];
-    if (!offer) return;
-    this.#input.value = offer.whole ? offer.line : `${offer.line} `;
-    this.#picked = 0;
-    this.#input.focus();
-    this.#draw();
-  }
-
-  #run() {
-    const line = this.#input.value.trim();
+  function run() {
+    const line = typed.trim();
     if (!line) return;
-    this.#dialog.close();
-    this.send(PAGE_WORDS[line] ?? { type: "directive", text: line });
+    dialog.close();
+    send(PAGE_WORDS[line] ?? { type: "directive", text: line });
   }
 
   /** @param {KeyboardEvent} event */
-  #onKey(event) {
-    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key] ?? 0;
-    if (event.key === "Enter") {
-      // Closing returns focus to a button, which this same key press would then activate.
-      event.preventDefault();
-      return this.#run();
-    }
-    if (event.key === "Tab") this.#complete(this.#picked);
-    else if (by) this.#picked = (this.#picked + by + this.#completions.length) % Math.max(1, this.#completions.length);
+  function onKey(event) {
+    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (event.key === "Enter") run();
+    else if (event.key === "Tab") complete(offers[picked]);
+    else if (by) picked = (picked + by + offers.length) % Math.max(1, offers.length);
     else return;
+    // Closing returns focus to a button, which the same Enter would otherwise activate.
     event.preventDefault();
-    this.#draw();
+    draw();
   }
-}
 
-/**
- * @param {HTMLElement} root
- * @param {Send} send
- */
-export const createPalette = (root, send) => new Palette(root, send);
+  /** @param {Completion} offer @param {number} i */
+  const option = (offer, i) =>
+    html`
+      <li id="palette-${i}" role="option" class="${i === picked && "on"}" aria-selected="${String(
+        i === picked,
+      )}" @click="${() => complete(offer)}">
+        <b class="mono">${offer.line}</b>
+        <span>${offer.does}</span>
+      </li>
+    `;
+
+  function draw() {
+    const onInput = (/** @type {{target: HTMLInputElement}} */ { target }) => type(target.value);
+    const content = html`
+      <div class="palin">
+        <input class="mono" role="combobox" aria-label="${label}" placeholder="${t("cut S1-S2")}" autocomplete="off"
+          spellcheck="false" aria-expanded="true" aria-controls="palette-list" aria-activedescendant="${offers.length >
+              0 && `palette-${picked}`}"
+          .value="${live(typed)}" @input="${onInput}" @keydown="${onKey}">
+      </div>
+      <ul id="palette-list" role="listbox" aria-label="${label}">${offers.map(option)}</ul>
+      <p class="palf">
+        <kbd class="kbd">Tab</kbd>${t("complete")}
+        <kbd class="kbd">Enter</kbd>${t("do it at {at} s", { at: seconds(last?.time_us ?? 0) })}
+      </p>
+    `;
+    render(content, dialog);
+  }
+
+  return {
+    open() {
+      if (dialog.open) return;
+      type("");
+      dialog.showModal();
+    },
+    update: (/** @type {ViewModel} */ vm) => void (last = vm),
+  };
+}

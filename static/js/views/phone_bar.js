@@ -4,7 +4,7 @@
 
 import { showPanel } from "../page/shell.js";
 import { t } from "../words/translate.js";
-import { el, setAttribute, setHidden } from "../page/elements.js";
+import { guard, html, render } from "../page/html.js";
 
 const NAMES = {
   lesson: t("Lesson"),
@@ -21,10 +21,6 @@ const PANELS = /** @type {Panel[]} */ (["lesson", "logs", "state", "why", "safet
  * @param {Send} send
  */
 export function createPhoneBar(root, send) {
-  const buttons = PANELS.map((panel) =>
-    el("button", { type: "button", on: { click: () => send({ type: "panel", panel }) } }, NAMES[panel])
-  );
-  root.append(...buttons);
   let begun = false;
 
   return {
@@ -38,15 +34,18 @@ export function createPhoneBar(root, send) {
       const hasLesson = Boolean(
         vm.lesson || vm.recorded || vm.side || document.body.dataset.demonstration !== undefined,
       );
-      setHidden(buttons[0], !hasLesson);
       if (begun && !hasLesson && document.body.dataset.panel === "lesson") showPanel("logs");
       // Follow when another view switches the inspector tab.
       const shown = document.body.dataset.panel;
       const tab = vm.tab === "compare" ? "state" : vm.tab;
       if (shown !== "lesson" && shown !== "logs" && tab !== shown) showPanel(tab);
-      PANELS.forEach((panel, i) =>
-        setAttribute(buttons[i], "aria-pressed", String(panel === document.body.dataset.panel))
-      );
+      const current = document.body.dataset.panel;
+      const drawTab = (/** @type {Panel} */ panel) =>
+        html`
+          <button type="button" aria-pressed="${String(panel === current)}" ?hidden="${panel === "lesson" &&
+            !hasLesson}" @click="${() => send({ type: "panel", panel })}">${NAMES[panel]}</button>
+        `;
+      render(guard([current, hasLesson], () => PANELS.map(drawTab)), root);
     },
   };
 }

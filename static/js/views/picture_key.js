@@ -3,7 +3,8 @@
 /** @import { Message, Server } from "../types/state.js" */
 
 import { t, tc } from "../words/translate.js";
-import { el, roleGlyph, svg } from "../page/elements.js";
+import { html } from "../page/html.js";
+import { logCell, roleGlyph } from "../page/symbols.js";
 import { classOf, shapeParts } from "./stage/shapes.js";
 
 const words = {
@@ -49,28 +50,28 @@ const server = (role, up = true) =>
   roleGlyph(/** @type {Server} */ (/** @type {unknown} */ ({ role, up, term: TERM })));
 
 /** @param {string} look */
-const box = (look) => el("span", { class: `cell mini ${look} tk${TERM}` });
+const box = (look) => logCell(TERM, `mini ${look}`, null);
 
 /** @param {Partial<Message>} fields */
 function message(fields) {
   const sent = /** @type {Message} */ ({ id: 0, from: "S1", to: "S2", term: TERM, ...fields });
-  return svg(
-    "svg",
-    { class: "keymsg", viewBox: "-30 -23 60 40" },
-    svg("g", { class: `msg ${classOf(sent)} tk${TERM}` }, ...shapeParts(sent, false)),
-  );
+  return html`
+    <svg class="keymsg" viewBox="-30 -23 60 40">
+      <g class="msg ${classOf(sent)} tk${TERM}">${shapeParts(sent, false)}</g>
+    </svg>
+  `;
 }
 
 /** Create an election timer ring with three quarters remaining. */
 const ring = () =>
-  svg(
-    "svg",
-    { class: "keymsg", viewBox: "-20 -20 40 40" },
-    svg("circle", { class: "timer-track", r: 16 }),
-    svg("path", { class: "timer", d: "M0,-16A16,16 0 1 1 -16,0" }),
-  );
+  html`
+    <svg class="keymsg" viewBox="-20 -20 40 40">
+      <circle class="timer-track" r="16" />
+      <path class="timer" d="M0,-16A16,16 0 1 1 -16,0" />
+    </svg>
+  `;
 
-/** @returns {Record<keyof typeof words.servers, Element>} */
+/** @returns {Record<keyof typeof words.servers, unknown>} */
 const servers = () => ({
   follower: server("follower"),
   candidate: server("candidate"),
@@ -79,7 +80,7 @@ const servers = () => ({
   ring: ring(),
 });
 
-/** @returns {Record<keyof typeof words.messages, Element>} */
+/** @returns {Record<keyof typeof words.messages, unknown>} */
 const messages = () => ({
   vote: message({ type: "RequestVote" }),
   entries: message({ type: "AppendEntries", entries: [{ index: 1, term: TERM, kind: "noop", data: null }] }),
@@ -88,9 +89,9 @@ const messages = () => ({
   no: message({ type: "RequestVoteReply", vote_granted: false }),
 });
 
-/** @returns {Record<keyof typeof words.logs, Element>} */
+/** @returns {Record<keyof typeof words.logs, unknown>} */
 const logs = () => ({
-  band: el("span", { class: "bandkey" }),
+  band: html`<span class="bandkey"></span>`,
   writing: box("writing"),
   stored: box("stored"),
   committed: box("committed"),
@@ -100,28 +101,31 @@ const logs = () => ({
   overwritten: box("committed overwritten"),
   configuration: box("applied cfg"),
   repeat: box("committed repeat"),
-  snapshot: el("span", { class: "snap mini" }),
+  snapshot: html`<span class="snap mini"></span>`,
   noop: box("applied noop"),
-  term: el("b", { class: "num" }, String(TERM)),
-  frontier: el("span", { class: "frontkey" }),
+  term: html`<b class="num">${TERM}</b>`,
+  frontier: html`<span class="frontkey"></span>`,
 });
 
-/** @param {Record<string, Element>} samples @param {Record<string, string>} says */
-const list = (samples, says) =>
-  el(
-    "dl",
-    { class: "picturekey" },
-    ...Object.entries(says).map(([name, text]) =>
-      el("div", { "data-sign": name }, el("dt", { "aria-hidden": "true" }, samples[name]), el("dd", {}, text))
-    ),
+/** @param {Record<string, unknown>} samples @param {Record<string, string>} says */
+function list(samples, says) {
+  const rows = Object.entries(says).map(([name, text]) =>
+    html`
+      <div data-sign="${name}">
+        <dt aria-hidden="true">${samples[name]}</dt>
+        <dd>${text}</dd>
+      </div>
+    `
   );
+  return html`<dl class="picturekey">${rows}</dl>`;
+}
 
 /** Create the legend for log entries. */
 export const logKey = () => list(logs(), words.logs);
 
-/** Create all sections of the legend. @returns {{title: string, node: HTMLElement}[]} */
+/** Create all sections of the legend. */
 export const pictureKey = () => [
-  { title: t("Servers"), node: list(servers(), words.servers) },
-  { title: t("Messages"), node: list(messages(), words.messages) },
-  { title: t("Logs"), node: logKey() },
+  { title: t("Servers"), content: list(servers(), words.servers) },
+  { title: t("Messages"), content: list(messages(), words.messages) },
+  { title: t("Logs"), content: logKey() },
 ];

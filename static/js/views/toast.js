@@ -4,7 +4,8 @@
 /** @import { Notice } from "../room/lab.js" */
 
 import { t } from "../words/translate.js";
-import { el, icon, setProperty } from "../page/elements.js";
+import { button, iconButton } from "../page/buttons.js";
+import { classes, html, mount, render, repeat } from "../page/html.js";
 import { placeBeside } from "../page/popup.js";
 import { scale } from "../page/projector.js";
 
@@ -24,79 +25,80 @@ function fitIntoTopBar(list) {
   const titleEnd = Math.max(0, ...boxes("#top .brand, #top .crumbs li").map(({ right }) => right));
   const right = buttons?.left ?? innerWidth;
   const left = right - titleEnd >= MIN_GAP_PX ? titleEnd : 0;
-  setProperty(list, "--gap-left", `${left / scale()}px`);
-  setProperty(list, "--gap-right", `${right >= MIN_GAP_PX ? (innerWidth - right) / scale() : 0}px`);
+  list.style.setProperty("--gap-left", `${left / scale()}px`);
+  list.style.setProperty("--gap-right", `${right >= MIN_GAP_PX ? (innerWidth - right) / scale() : 0}px`);
 }
+
+/** @typedef {Notice & {isLeaving?: boolean, timer?: ReturnType<typeof setTimeout>}} Toast */
+
+/** Return whether a new notice takes the place of an earlier one. @param {Notice} notice @param {Notice} earlier */
+const replaces = ({ says, about, stays }, earlier) =>
+  earlier.says === says || (about && earlier.about === about) || (stays && earlier.stays) || earlier.at;
 
 /** @param {HTMLElement} root */
 export function createToasts(root) {
-  const list = el("ol", { class: "toasts", "aria-label": t("Notices") });
-  root.append(list);
+  const list = mount(html`<ol class="toasts" aria-label="${t("Notices")}"></ol>`, root);
+  /** @type {Toast[]} */
+  let toasts = [];
 
-  /** @param {HTMLElement} toast */
-  function leave(toast) {
-    toast.classList.add("leaving");
-    toast.addEventListener("animationend", () => toast.remove(), { once: true });
-    setTimeout(() => toast.remove(), 500);
+  /** @param {Toast[]} shown */
+  function show(shown) {
+    toasts = shown;
+    render(repeat(toasts, (toast) => toast, item), list);
   }
 
-  /** @param {HTMLElement} toast @param {number} after_ms */
+  /** @param {Toast} toast */
+  const remove = (toast) => show(toasts.filter((other) => other !== toast));
+
+  /** @param {Toast} toast */
+  function leave(toast) {
+    toast.isLeaving = true;
+    show(toasts);
+    // A hidden toast has no animation that could end.
+    setTimeout(() => remove(toast), 500);
+  }
+
+  /** @param {Toast} toast @param {number} after_ms */
   function leaveLater(toast, after_ms) {
-    let timer = setTimeout(() => leave(toast), after_ms);
-    const stay = () => clearTimeout(timer);
-    const go = () => {
-      clearTimeout(timer);
-      timer = setTimeout(() => leave(toast), STAY_MS / 2);
+    clearTimeout(toast.timer);
+    if (!toast.stays) toast.timer = setTimeout(() => leave(toast), after_ms);
+  }
+
+  /** @param {Toast} toast */
+  function item(toast) {
+    const { says, rule, action, about, stays, at, isLeaving } = toast;
+    const hold = () => clearTimeout(toast.timer);
+    const release = () => leaveLater(toast, STAY_MS / 2);
+    const act = () => {
+      action?.does();
+      leave(toast);
     };
-    for (const name of ["pointerenter", "focusin"]) toast.addEventListener(name, stay);
-    for (const name of ["pointerleave", "focusout"]) toast.addEventListener(name, go);
+    return html`
+      <li class="${classes(
+        "toast",
+        stays && "stays",
+        at && "beside",
+        isLeaving && "leaving",
+      )}" data-about="${about}" @pointerenter="${hold}" @focusin="${hold}"
+        @pointerleave="${release}" @focusout="${release}" @animationend="${() => isLeaving && remove(toast)}">
+        <span>${says}</span>
+        ${rule && html`<span class="faint">${rule}</span>`}
+        ${action && button(action.says, act, { look: "sm" })}
+        ${iconButton("cross", t("Close"), () => leave(toast), { look: "sm" })}
+      </li>
+    `;
   }
 
   return {
     /** Close the toasts on a topic, or else the persistent ones, for example when the lesson page changes. @param {string} [about] */
-    dismiss(about) {
-      for (const one of /** @type {NodeListOf<HTMLElement>} */ (list.querySelectorAll(".toast"))) {
-        if (about ? one.dataset.about === about : one.classList.contains("stays")) leave(one);
-      }
-    },
+    dismiss: (about) => toasts.filter((toast) => about ? toast.about === about : toast.stays).forEach(leave),
     /** @param {Notice} notice */
-    say({ says, rule, action, about, stays, at }) {
-      for (const one of list.querySelectorAll(".toast")) {
-        if (!(one instanceof HTMLElement)) continue;
-        const { says: said, about: of } = one.dataset;
-        if (said === says || (about && of === about) || (stays && one.matches(".stays")) || one.matches(".beside")) {
-          one.remove();
-        }
-      }
-      const toast = el(
-        "li",
-        { class: stays ? "toast stays" : "toast", "data-about": about ?? null, "data-says": says },
-        el("span", {}, says),
-      );
-      if (rule) toast.append(el("span", { class: "faint" }, rule));
-      if (action) {
-        const once = () => {
-          action.does();
-          leave(toast);
-        };
-        toast.append(el("button", { class: "btn sm", type: "button", on: { click: once } }, action.says));
-      }
-      const close = { click: () => leave(toast) };
-      toast.append(
-        el(
-          "button",
-          { class: "btn ghost icon sm", type: "button", "aria-label": t("Close"), on: close },
-          icon("cross"),
-        ),
-      );
+    say(notice) {
+      const toast = { ...notice };
       fitIntoTopBar(list);
-      list.append(toast);
-      if (at) {
-        toast.classList.add("beside");
-        placeBeside(toast, at);
-      }
-      while (list.children.length > MAX_TOASTS) list.firstElementChild?.remove();
-      if (!stays) leaveLater(toast, action ? ACTION_STAY_MS : STAY_MS);
+      show([...toasts.filter((earlier) => !replaces(notice, earlier)), toast].slice(-MAX_TOASTS));
+      if (toast.at) placeBeside(/** @type {HTMLElement} */ (list.lastElementChild), toast.at);
+      leaveLater(toast, toast.action ? ACTION_STAY_MS : STAY_MS);
     },
   };
 }

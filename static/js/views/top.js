@@ -1,31 +1,18 @@
 // The top bar: breadcrumbs, connection status, and the menus for setting up, sharing and viewing.
 
-/** @import { FileFormat, Recorded, Send, ViewModel } from "../types/view.js" */
+/** @import { Recorded, Send, ViewModel } from "../types/view.js" */
 
 import { at } from "../page/base.js";
 import { shownTimestamp } from "../words/dates.js";
 import { seconds } from "../words/numbers.js";
 import { clauses } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
-import { el, icon, setAttribute, setHidden } from "../page/elements.js";
-import { guard, html, icon as mark, render } from "../page/html.js";
-import { ENDINGS, FOR_TOOLS, FROM_OFFLINE, OF_PROGRAMS, SAVED } from "./formats.js";
-import { createPopup } from "../page/popup.js";
+import { button } from "../page/buttons.js";
+import { createRenderer, guard, html, icon, mount, render } from "../page/html.js";
+import { createShareMenu } from "./share_menu.js";
 import { createViewMenu } from "./view_menu.js";
 
-const FORMAT_NAMES = {
-  trace: t("Trace"),
-  script: t("Script"),
-  offline: t("Offline page"),
-  scenario: t("Record as a lesson"),
-  log: t("Log of your program"),
-  svg: t("Space-time diagram"),
-  shiviz: t("ShiViz"),
-  tla: t("TLA+"),
-  mermaid: t("Mermaid"),
-  perfetto: t("Perfetto"),
-  jsonl: t("All events"),
-};
+const OPENS_MENU = { "aria-haspopup": "menu", "aria-expanded": "false" };
 const CONNECTION_STATES = { open: t("Connected"), lost: t("Reconnecting"), ended: t("Ended") };
 
 /**
@@ -33,15 +20,10 @@ const CONNECTION_STATES = { open: t("Connected"), lost: t("Reconnecting"), ended
  * @param {string} name the icon
  * @param {string} label
  * @param {() => void} does
+ * @param {Record<string, unknown>} [more] attributes
  */
-function tool(name, label, does) {
-  return el(
-    "button",
-    { class: "btn ghost tool", type: "button", on: { click: does } },
-    icon(name),
-    el("span", { class: "lbl" }, label),
-  );
-}
+const tool = (name, label, does, more) =>
+  button(html`<span class="lbl">${label}</span>`, does, { look: "ghost tool", icon: name, ...more });
 
 /**
  * Return the breadcrumbs. A class or assignment never links to the catalogue, whose copy of the lesson does not count.
@@ -84,7 +66,7 @@ function drawRecording(recorded, length_us) {
     <b>${imported && !imported.program ? t("Log") : t("Recording")}</b>
     <span class="rec-of">${source}</span>
     <span class="rec-ok">
-      ${mark(isFlawed(recorded) ? "alert" : "check")}
+      ${icon(isFlawed(recorded) ? "alert" : "check")}
       <span>${recordingStatus(recorded)}</span>
     </span>
     <span class="rec-at faint">${when}</span>
@@ -143,7 +125,7 @@ function drawStatus(vm) {
   const edition = own !== newest &&
     html`<span class="chip" title="${why}">${t("Edition {edition}", { edition: own })}</span>`;
   const verified = vm.replay?.verified && html`
-    <span class="chip ok" title="${describeReplay(vm.replay)}">${mark("check")}<span>${t(
+    <span class="chip ok" title="${describeReplay(vm.replay)}">${icon("check")}<span>${t(
       "Replay verified",
     )}</span></span>
   `;
@@ -158,69 +140,29 @@ export function createTop(root, send) {
   const trail = /** @type {HTMLElement} */ (root.querySelector(".crumbs"));
   const brand = root.querySelector("a.brand");
   const language = root.querySelector(".language");
-  const setupButton = tool("dials", t("Set up"), () => send({ type: "side", side: "setup" }));
-  const rulesButton = tool("shield", t("Break a rule"), () => send({ type: "side", side: "rules" }));
-  const exportButton = tool("export", t("Save or share"), () => popup.toggle());
-  const viewButton = tool("eye", t("View"), () => viewMenu.toggle());
-  const helpButton = tool("help", t("Help"), () => send({ type: "help" }));
-  for (const button of [exportButton, viewButton]) {
-    Object.assign(button, { ariaHasPopup: "menu", ariaExpanded: "false" });
-  }
-  const tools = el("div", { class: "tools" }, setupButton, rulesButton, exportButton, viewButton, helpButton, language);
-  root.append(tools);
+  const tools = mount(html`<div class="tools"></div>`, root);
+  const renderTools = createRenderer(tools);
 
-  const popup = createPopup(exportButton, "exportm");
+  /** @param {Partial<ViewModel>} vm */
+  function drawTools({ recorded, projector, shown, lesson, inClass }) {
+    // Beginners meet the rules together with the inspector, which explains them.
+    const hidesRules = Boolean(recorded || projector || (shown && !shown.has("inspector")));
+    const hidesSetup = hidesRules || Boolean(lesson || inClass);
+    const hidesSharing = Boolean(recorded?.imported || (shown && !shown.has("tools")));
+    renderTools(guard([hidesRules, hidesSetup, hidesSharing], () => [
+      tool("dials", t("Set up"), () => send({ type: "side", side: "setup" }), { hidden: hidesSetup }),
+      tool("shield", t("Break a rule"), () => send({ type: "side", side: "rules" }), { hidden: hidesRules }),
+      tool("export", t("Save or share"), () => shareMenu.toggle(), { ...OPENS_MENU, hidden: hidesSharing }),
+      tool("eye", t("View"), () => viewMenu.toggle(), OPENS_MENU),
+      tool("help", t("Help"), () => send({ type: "help" })),
+      language,
+    ]));
+  }
+
+  drawTools({});
+  const [shareButton, viewButton] = /** @type {NodeListOf<HTMLElement>} */ (tools.querySelectorAll("[aria-haspopup]"));
+  const shareMenu = createShareMenu(shareButton, send, () => last);
   const viewMenu = createViewMenu(viewButton, send, () => last);
-
-  /** Create the item that unfolds the formats for other programs in its place. @param {() => HTMLElement[]} items */
-  function more(items) {
-    const unfold = () => {
-      const shown = items();
-      node.replaceWith(...shown);
-      shown[0].focus();
-    };
-    const node = el("li", { role: "menuitem", tabindex: -1, on: { click: unfold } });
-    node.append(icon("dots"), el("span", {}, t("More formats…")));
-    return node;
-  }
-
-  /** @param {number} steps @param {boolean} offline @param {boolean} played */
-  function fillExport(steps, offline, played) {
-    /** @param {string} name @param {string} says @param {string} ending @param {import("../types/view.js").Action} action */
-    const entry = (name, says, ending, action) => {
-      const does = () => {
-        popup.close();
-        send(action);
-      };
-      const item = el("li", { role: "menuitem", tabindex: -1, on: { click: does } });
-      item.append(icon(name), el("span", {}, says), el("span", { class: "faint mono" }, ending));
-      return item;
-    };
-    const entries = (/** @type {readonly FileFormat[]} */ formats) =>
-      formats.map((format) => entry("download", FORMAT_NAMES[format], ENDINGS[format], { type: "export", format }));
-    const items = [
-      ...entries(played ? OF_PROGRAMS : offline ? FROM_OFFLINE : SAVED),
-      ...(offline ? [] : [
-        entry("copy", t("Copy as script"), "", { type: "copy_script" }),
-        entry("link", t("Copy a link to this moment"), "", { type: "copy_link" }),
-      ]),
-      ...(offline || played ? [] : [entry("cast", t("Embed in a page or slides…"), "", { type: "embed" })]),
-    ];
-    const head = el(
-      "p",
-      { class: "menu-h" },
-      el("b", {}, t("Save or share")),
-      el("span", { class: "faint" }, t("{n:step|steps}", { n: steps })),
-    );
-    const lists = [
-      el("ul", { role: "none" }, ...items),
-      offline || played
-        ? null
-        : el("ul", { role: "group", "aria-label": t("For other programs") }, more(() => entries(FOR_TOOLS))),
-    ];
-    popup.fill(t("Save or share"), head, ...lists.filter((list) => list !== null));
-  }
-  popup.onopen = () => fillExport(last?.edge.position ?? 0, Boolean(last?.recorded), Boolean(last?.played));
   /** @type {ViewModel|null} */
   let last = null;
 
@@ -233,14 +175,11 @@ export function createTop(root, send) {
       const parts = crumbs(vm);
       render(parts.map((crumb, at) => drawCrumb(crumb, at === parts.length - 1)), trail);
       render(drawStatus(vm), root, { renderBefore: tools });
-      if (vm.inClass?.parents && brand) setAttribute(brand, "href", vm.inClass.parents[0].href);
+      const home = vm.inClass?.parents?.[0].href;
+      if (home && brand?.getAttribute("href") !== home) brand?.setAttribute("href", home);
       const title = `${parts.at(-1)?.title} | Orbital Raft`;
       if (document.title !== title) document.title = title;
-      setHidden(exportButton, Boolean(vm.recorded?.imported || (vm.shown && !vm.shown.has("tools"))));
-      // Beginners meet the rules together with the inspector, which explains them.
-      const hidesRules = Boolean(vm.recorded || vm.projector || (vm.shown && !vm.shown.has("inspector")));
-      setHidden(rulesButton, hidesRules);
-      setHidden(setupButton, hidesRules || Boolean(vm.lesson || vm.inClass));
+      drawTools(vm);
     },
   };
 }

@@ -2,7 +2,7 @@
 
 /** @import { Send, ViewModel } from "../types/view.js" */
 
-import { el, icon } from "../page/elements.js";
+import { html, icon } from "../page/html.js";
 import { createPopup } from "../page/popup.js";
 import { mayProject } from "../page/projector.js";
 import { t } from "../words/translate.js";
@@ -51,24 +51,15 @@ export function createViewMenu(button, send, current) {
 
   /** @param {Choice} choice */
   function item({ says, isOn, key, does }) {
-    const click = () => {
-      popup.close();
-      does();
-    };
-    const role = isOn === undefined ? { role: "menuitem" } : { role: "menuitemcheckbox", "aria-checked": String(isOn) };
-    return el(
-      "li",
-      { ...role, tabindex: -1, "aria-keyshortcuts": key, on: { click } },
-      icon("check"),
-      el("span", {}, says),
-      key && el("span", { class: "kbd", "aria-hidden": "true" }, key),
-    );
+    const role = isOn !== undefined && { role: "menuitemcheckbox", "aria-checked": String(isOn) };
+    const keycap = key && html`<span class="kbd" aria-hidden="true">${key}</span>`;
+    return popup.item(html`${icon("check")}<span>${says}</span>${keycap}`, does, { ...role, "aria-keyshortcuts": key });
   }
 
   popup.onopen = () => {
     const vm = current();
     const offered = vm ? choices(vm, send).filter(({ isOffered }) => isOffered) : [];
-    popup.fill(t("View"), el("ul", { role: "none" }, ...offered.map(item)));
+    popup.fill(t("View"), html`<ul role="none">${offered.map(item)}</ul>`);
   };
   return popup;
 }

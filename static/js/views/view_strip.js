@@ -2,7 +2,7 @@
 
 /** @import { Send, View, ViewModel } from "../types/view.js" */
 
-import { el, icon, setAttribute, setHidden } from "../page/elements.js";
+import { html, icon, render } from "../page/html.js";
 import { t } from "../words/translate.js";
 
 const NAMES = { stage: t("Cluster"), clients: t("Clients"), logs: t("Logs"), timeline: t("Timeline") };
@@ -12,28 +12,19 @@ function isOffered(panel, { layout, shown }) {
   return Boolean(layout?.optional.includes(panel)) && (panel === "stage" || !shown || shown.has(panel));
 }
 
-/**
- * @param {HTMLElement} root
- * @param {Send} send
- * @returns {View}
- */
-export function createViewStrip(root, send) {
-  const buttons = new Map(
-    Object.entries(NAMES).map(([panel, name]) => {
-      const button = el("button", { type: "button", "data-opens": panel, hidden: true }, name, icon("chevd"));
-      button.addEventListener("click", () => send({ type: "unfold", panel, open: button.ariaExpanded !== "true" }));
-      return [panel, button];
-    }),
-  );
-  root.setAttribute("aria-label", t("More views"));
-  root.append(...buttons.values());
+/** @param {ViewModel} vm @param {Send} send */
+const toggles = (vm, send) =>
+  Object.entries(NAMES).map(([panel, name]) => {
+    const isOpen = !vm.layout?.folded.includes(panel);
+    const toggle = () => send({ type: "unfold", panel, open: !isOpen });
+    return html`
+      <button type="button" data-opens="${panel}" aria-expanded="${String(isOpen)}" ?hidden="${!isOffered(panel, vm)}"
+        @click="${toggle}">${name}${icon("chevd")}</button>
+    `;
+  });
 
-  return {
-    update(vm) {
-      for (const [panel, button] of buttons) {
-        setHidden(button, !isOffered(panel, vm));
-        setAttribute(button, "aria-expanded", String(!vm.layout?.folded.includes(panel)));
-      }
-    },
-  };
+/** @param {HTMLElement} root @param {Send} send @returns {View} */
+export function createViewStrip(root, send) {
+  root.setAttribute("aria-label", t("More views"));
+  return { update: (vm) => void render(toggles(vm, send), root) };
 }

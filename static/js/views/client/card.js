@@ -2,37 +2,24 @@
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
 /** @import { Send, ViewModel } from "../../types/view.js" */
+/** @import { Draft } from "./form.js" */
 
 import { isOffered } from "../../input/gestures.js";
-import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
+import { button, iconButton } from "../../page/buttons.js";
+import { classes, html, render } from "../../page/html.js";
 import { outcomesOf, stepOf } from "../../raft/outcomes.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t } from "../../words/translate.js";
-import { quoted, RequestForm } from "./form.js";
+import { advance, FIRST_DRAFT, hasNumber, keyOf, operationOf, quoted, requestFields } from "./form.js";
 import { isWaiting, nextValue, UnseenRequests } from "./next_request.js";
-import { createOutcomeList } from "./outcomes.js";
+import { outcomeList } from "./outcomes.js";
 
 const MAX_OUTCOMES = 6;
 
 class ClientCard {
-  #write = el("button", { class: "btn primary write", type: "button" });
-  #read = el("button", { class: "btn", type: "button" }, t("Read"));
-  #more = el(
-    "button",
-    {
-      class: "btn ghost icon",
-      type: "button",
-      "aria-label": t("Other requests"),
-      title: t("Other requests"),
-      "aria-expanded": "false",
-    },
-    icon("dots"),
-  );
-  #buttons = el("div", { class: "cbuttons" }, this.#write, this.#read, this.#more);
-  #list = createOutcomeList((outcome) => this.#showStep(outcome));
-  #card = el("div", { class: "ccard" });
-  /** @type {RequestForm} */
-  #form;
+  #draft = { ...FIRST_DRAFT };
+  #isOpen = false;
+  #canRequest = false;
   #root;
   #unseen = new UnseenRequests();
   /** The element that had the focus when the form opened. @type {Element|null} */
@@ -46,53 +33,56 @@ class ClientCard {
   constructor(root, send) {
     this.send = send;
     this.#root = root;
-    this.#form = new RequestForm(send, (client, operation) => this.#request(client, operation, this.#form.node));
-    this.#card.append(el("b", { class: "ctitle" }, t("Client")), this.#buttons, this.#form.node, this.#list.node);
-    root.append(this.#card);
     root.dataset.keepClear = "";
-    this.#write.addEventListener("click", () => this.#press("put"));
-    this.#read.addEventListener("click", () => this.#press("get"));
-    this.#more.addEventListener("click", () => this.#setOpen(Boolean(this.#form.node.hidden)));
-    this.#form.node.addEventListener("input", () => this.#last && this.update(this.#last));
     root.addEventListener("wanted", () => this.#setOpen(true));
     root.addEventListener("keydown", (event) => {
-      if (event.key !== "Escape" || this.#form.node.hidden) return;
+      if (event.key !== "Escape" || !this.#isOpen) return;
       event.preventDefault();
       this.#setOpen(false);
       if (this.#opener instanceof HTMLElement || this.#opener instanceof SVGElement) this.#opener.focus();
-      if (this.#form.node.contains(document.activeElement) && event.target instanceof HTMLElement) event.target.blur();
     });
     // The open form covers part of the cluster, so a press there closes it.
     document.addEventListener("pointerdown", ({ target }) => {
-      if (target instanceof Element && target.closest(".stage-svg")) this.#setOpen(false);
+      if (this.#isOpen && target instanceof Element && target.closest(".stage-svg")) this.#setOpen(false);
     });
   }
 
   /** @param {boolean} wanted */
   #setOpen(wanted) {
-    const isOpen = wanted && !this.#buttons.hidden;
-    if (isOpen && this.#form.node.hidden) this.#opener = document.activeElement;
-    setHidden(this.#form.node, !isOpen);
-    setAttribute(this.#more, "aria-expanded", String(isOpen));
-    this.#card.classList.toggle("open", isOpen);
-    if (isOpen && this.#last?.state) this.#form.focus(nextValue(this.#last.state, this.#form.key));
+    const state = this.#last?.state;
+    if (!this.#isOpen) this.#opener = document.activeElement;
+    this.#isOpen = wanted && this.#canRequest;
+    if (this.#isOpen && state && hasNumber(this.#draft)) this.#draft.value = nextValue(state, keyOf(this.#draft));
+    this.#draw();
+    const key = this.#isOpen ? this.#root.querySelector("input") : null;
+    key?.focus();
+    key?.select();
   }
 
-  /** @param {"put"|"get"} op */
-  #press(op) {
+  /** @param {Partial<Draft>} changes */
+  #change = (changes) => {
+    Object.assign(this.#draft, changes);
+    if (changes.client) this.send({ type: "client", client: changes.client });
+    this.#draw();
+  };
+
+  /** @param {SubmitEvent & {target: Element}} event */
+  #submit = (event) => {
+    event.preventDefault();
+    const { client, to } = this.#draft;
+    if (this.#request(client, operationOf(this.#draft) + (to && ` to=${to}`), event.target)) advance(this.#draft);
+    this.#draw();
+  };
+
+  /** @param {"put"|"get"} op @param {Element} pressed */
+  #press(op, pressed) {
     const { state, client: chosen = "" } = this.#last ?? {};
     if (!state) return;
-    const { key } = this.#form;
+    const key = keyOf(this.#draft);
     const { client, value, cancel } = this.#unseen.add(state, chosen, key, op === "put");
     const operation = op === "put" ? `put ${quoted(key)} ${value}` : `get ${quoted(key)}`;
-    if (!this.#request(client, operation, this.#buttons, cancel)) cancel();
-    this.#labelWrite(state);
-  }
-
-  /** @param {import("../../types/state.js").State} state */
-  #labelWrite(state) {
-    const { key } = this.#form;
-    setText(this.#write, t("Write {key} = {value}", { key, value: String(this.#unseen.value(state, key)) }));
+    if (!this.#request(client, operation, pressed.parentElement ?? pressed, cancel)) cancel();
+    this.#draw();
   }
 
   /**
@@ -119,22 +109,45 @@ class ClientCard {
   update(vm) {
     this.#last = vm;
     const { state, shown } = vm;
-    if (!state) return setHidden(this.#card, true);
+    if (!state) return;
     this.#unseen.update(state);
     // Beginners send requests with the lesson's buttons until it introduces the inspector, which explains them.
     const canRequest = isOffered(vm, "client c1 get x") && (shown?.has("inspector") ?? true);
-    const now = [state.clients, changeMarker(state.servers), vm.client, this.#form.key, canRequest];
+    const now = [state.clients, changeMarker(state.servers), vm.client, canRequest];
     if (now.every((one, i) => one === this.#shown[i])) return;
     this.#shown = now;
-    const outcomes = outcomesOf(state, MAX_OUTCOMES);
+    this.#canRequest = canRequest;
+    this.#isOpen &&= canRequest;
+    this.#draft.client = vm.client;
+    // After a rewind, the chosen server may not exist yet.
+    if (!state.servers[this.#draft.to]) this.#draft.to = "";
     // Imported server logs contain no client requests.
-    setHidden(this.#root, Boolean(vm.recorded?.imported || vm.verbs));
-    setHidden(this.#card, !canRequest && outcomes.length === 0);
-    setHidden(this.#buttons, !canRequest);
-    if (!canRequest) this.#setOpen(false);
-    this.#labelWrite(state);
-    this.#form.update(state, vm.client);
-    this.#list.update(outcomes);
+    this.#root.toggleAttribute("hidden", Boolean(vm.recorded?.imported || vm.verbs));
+    this.#draw();
+  }
+
+  #draw() {
+    const [state, draft, isOpen] = [this.#last?.state, this.#draft, this.#isOpen];
+    if (!state) return;
+    const outcomes = outcomesOf(state, MAX_OUTCOMES);
+    const key = keyOf(draft);
+    const write = t("Write {key} = {value}", { key, value: String(this.#unseen.value(state, key)) });
+    const card = html`
+      <div class="${classes("ccard", isOpen && "open")}" ?hidden="${!this.#canRequest && outcomes.length === 0}">
+        <b class="ctitle">${t("Client")}</b>
+        <div class="cbuttons" ?hidden="${!this.#canRequest}">
+          ${button(write, (event) => this.#press("put", event.currentTarget), { look: "primary write" })}
+          ${button(t("Read"), (event) => this.#press("get", event.currentTarget))}
+          ${iconButton("dots", t("Other requests"), () => this.#setOpen(!isOpen), { "aria-expanded": String(isOpen) })}
+        </div>
+        <form class="cform" data-kind="${draft.kind}" data-how="${draft.how}" ?hidden="${!isOpen}" @submit="${this
+          .#submit}">
+          ${isOpen && requestFields(draft, state, this.#change)}
+        </form>
+        ${outcomeList(outcomes, (outcome) => this.#showStep(outcome))}
+      </div>
+    `;
+    render(card, this.#root);
   }
 }
 

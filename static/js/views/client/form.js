@@ -1,137 +1,103 @@
 // The form for any request: another client, key or value, compare-and-set, each kind of read, and a chosen server.
 
 /** @import { State } from "../../types/state.js" */
-/** @import { Send } from "../../types/view.js" */
 
-import { el, setAttribute } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { html, live } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { clientNames } from "./next_request.js";
 
-/** @typedef {"write"|"cas"|"read"} Kind */
+const KINDS = [
+  ["write", t("Write")],
+  ["cas", t("CAS"), t("Compare and set: write the new value only if the old one is as expected")],
+  ["read", t("Read")],
+];
+const WRITES = [["put", "="], ["append", "+="], ["delete", t("delete")]];
+const READS = [["index", t("By read index")], ["lease", t("Under the lease")], ["log", t("Through the log")], [
+  "local",
+  t("Local, may be stale"),
+]];
+
+/** The values of the form's fields, by name. @typedef {typeof FIRST_DRAFT} Draft */
+export const FIRST_DRAFT = {
+  client: "c1",
+  kind: "write",
+  key: "x",
+  how: "put",
+  expected: "1",
+  value: "1",
+  read: "index",
+  to: "",
+};
 
 /** Quote a script argument if it contains spaces or special characters. @param {string} word */
 export function quoted(word) {
   return /^[\w.+-]+$/.test(word) ? word : `"${word.replace(/[\\"]/g, "\\$&")}"`;
 }
 
-/** @param {string} name @param {string} label @param {string} value */
-function field(name, label, value) {
-  return el("input", {
-    class: "input mono",
-    name,
-    "aria-label": label,
-    value,
-    autocomplete: "off",
-    spellcheck: "false",
-    maxlength: 40,
-  });
+/** Return the key that the form names. The buttons of the card use it too. @param {Draft} draft */
+export const keyOf = ({ key }) => key.trim() || "x";
+
+/** Return a request in Raft script, without its client and server. @param {Draft} draft */
+export function operationOf(draft) {
+  const [key, value] = [quoted(keyOf(draft)), quoted(draft.value.trim() || "1")];
+  if (draft.kind === "read") return `get ${key} read=${draft.read}`;
+  if (draft.kind === "cas") return `cas ${key} ${quoted(draft.expected.trim() || "0")} ${value}`;
+  return draft.how === "delete" ? `delete ${key}` : `${draft.how} ${key} ${value}`;
 }
 
-/** @param {string} name @param {string} label @param {readonly (readonly [string, string])[]} options */
-function choice(name, label, options) {
-  const made = options.map(([value, says]) => el("option", { value }, says));
-  return el("select", { class: "input", name, "aria-label": label }, ...made);
+/** @param {Draft} draft */
+export const hasNumber = ({ value }) => /^\d+$/.test(value);
+
+/** Increment the value, so that the next request's log entry differs from the last one. @param {Draft} draft */
+export function advance(draft) {
+  if (draft.kind === "read" || !hasNumber(draft)) return;
+  if (draft.kind === "cas") draft.expected = draft.value;
+  draft.value = String(Number(draft.value) + 1);
 }
 
-/** Replace the options of a select if they differ, and keep its choice. @param {HTMLSelectElement} select @param {[string, string][]} options */
-function setOptions(select, options) {
-  if (select.dataset.options === String(options)) return;
-  select.dataset.options = String(options);
-  const { value } = select;
-  select.replaceChildren(...options.map(([one, says]) => el("option", { value: one, selected: one === value }, says)));
-}
+/** @param {Draft} draft @param {State} state @param {(changes: Partial<Draft>) => void} change */
+export function requestFields(draft, state, change) {
+  const edit = (/** @type {{target: HTMLInputElement}} */ { target }) => change({ [target.name]: target.value });
 
-export class RequestForm {
-  #client = choice("client", t("Client"), []);
-  #kinds = /** @type {const} */ ([["write", t("Write")], ["cas", t("CAS")], ["read", t("Read")]]).map(([kind, says]) =>
-    el("button", {
-      type: "button",
-      value: kind,
-      title: kind === "cas" ? t("Compare and set: write the new value only if the old one is as expected") : null,
-      on: { click: () => this.#pick(kind) },
-    }, says)
+  /** @param {keyof Draft} name @param {string} label */
+  const field = (name, label) =>
+    html`
+      <input class="input mono" name="${name}" aria-label="${label}" autocomplete="off" spellcheck="false"
+        maxlength="40" .value="${live(draft[name])}" @input="${edit}">
+    `;
+
+  /** @param {keyof Draft} name @param {string} label @param {string[][]} choices */
+  function select(name, label, choices) {
+    const options = choices.map(([value, says]) =>
+      html`<option value="${value}" .selected="${value === draft[name]}">${says}</option>`
+    );
+    return html`<select class="input" name="${name}" aria-label="${label}" @change="${edit}">${options}</select>`;
+  }
+
+  const kinds = KINDS.map(([kind, says, title]) =>
+    html`
+      <button type="button" value="${kind}" title="${title}" aria-pressed="${String(kind === draft.kind)}"
+        @click="${() => change({ kind })}">${says}</button>
+    `
   );
-  #key = field("key", t("Key"), "x");
-  #value = field("value", t("Value"), "1");
-  #how = choice("how", t("How to write"), [["put", "="], ["append", "+="], ["delete", t("delete")]]);
-  #expected = field("expected", t("Expected value"), "1");
-  #mode = choice("read", t("How to read"), [
-    ["index", t("By read index")],
-    ["lease", t("Under the lease")],
-    ["log", t("Through the log")],
-    ["local", t("Local, may be stale")],
-  ]);
-  #target = choice("to", t("Server"), []);
-  node = el(
-    "form",
-    { class: "cform", hidden: true },
-    el(
-      "div",
-      {},
-      this.#client,
-      el("div", { class: "seg opseg", role: "group", "aria-label": t("Operation") }, ...this.#kinds),
-    ),
-    el("div", { class: "kv" }, this.#key, this.#how, this.#expected, el("span", {}, "→"), this.#value, this.#mode),
-    el("div", {}, this.#target, el("button", { class: "btn go", type: "submit" }, t("Send"))),
-  );
-  /** @type {Kind} */
-  #kind = "write";
-
-  /** @param {Send} send @param {(client: string, operation: string) => boolean} submit returns whether the request was sent */
-  constructor(send, submit) {
-    this.#how.addEventListener("change", () => this.#pick(this.#kind));
-    this.#client.addEventListener("change", () => send({ type: "client", client: this.#client.value }));
-    this.node.addEventListener("submit", (event) => {
-      event.preventDefault();
-      const to = this.#target.value ? ` to=${this.#target.value}` : "";
-      if (submit(this.#client.value, this.#operation() + to)) this.#advance();
-    });
-    this.#pick("write");
-  }
-
-  /** The key that the form names. The buttons of the card use it too. */
-  get key() {
-    return this.#key.value.trim() || "x";
-  }
-
-  /** @param {string} value the value to propose */
-  focus(value) {
-    if (/^\d+$/.test(this.#value.value)) this.#value.value = value;
-    this.#key.focus();
-    this.#key.select();
-  }
-
-  /** @param {Kind} kind */
-  #pick(kind) {
-    this.#kind = kind;
-    Object.assign(this.node.dataset, { kind, how: this.#how.value });
-    for (const button of this.#kinds) setAttribute(button, "aria-pressed", String(button.value === kind));
-  }
-
-  #operation() {
-    const key = quoted(this.key);
-    const value = quoted(this.#value.value.trim() || "1");
-    if (this.#kind === "read") return `get ${key} read=${this.#mode.value}`;
-    if (this.#kind === "cas") return `cas ${key} ${quoted(this.#expected.value.trim() || "0")} ${value}`;
-    return this.#how.value === "delete" ? `delete ${key}` : `${this.#how.value} ${key} ${value}`;
-  }
-
-  /** Increment the value, so that the next request's log entry differs from the last one. */
-  #advance() {
-    if (this.#kind === "read" || !/^\d+$/.test(this.#value.value)) return;
-    if (this.#kind === "cas") this.#expected.value = this.#value.value;
-    this.#value.value = String(Number(this.#value.value) + 1);
-  }
-
-  /** @param {State} state @param {string} client */
-  update(state, client) {
-    setOptions(this.#client, clientNames(state).map((id) => [id, id]));
-    if (this.#client.value !== client) this.#client.value = client;
-    setOptions(this.#target, [
-      ["", t("Find the leader")],
-      ...Object.keys(state.servers).map((
-        id,
-      ) => /** @type {[string, string]} */ ([id, t("Only {id}, no redirect", { id })])),
-    ]);
-  }
+  const servers = Object.keys(state.servers).map((id) => [id, t("Only {id}, no redirect", { id })]);
+  return html`
+    <div>
+      ${select("client", t("Client"), clientNames(state).map((id) => [id, id]))}
+      <div class="seg opseg" role="group" aria-label="${t("Operation")}">${kinds}</div>
+    </div>
+    <div class="kv">
+      ${field("key", t("Key"))}
+      ${select("how", t("How to write"), WRITES)}
+      ${field("expected", t("Expected value"))}
+      <span>→</span>
+      ${field("value", t("Value"))}
+      ${select("read", t("How to read"), READS)}
+    </div>
+    <div>
+      ${select("to", t("Server"), [["", t("Find the leader")], ...servers])}
+      ${button(t("Send"), null, { look: "go", type: "submit" })}
+    </div>
+  `;
 }

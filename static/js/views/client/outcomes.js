@@ -2,8 +2,7 @@
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
 
-import { el } from "../../page/elements.js";
-import { html, icon, render, repeat } from "../../page/html.js";
+import { html, icon, repeat } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 /** @param {Outcome} outcome */
@@ -30,12 +29,10 @@ function item(outcome, choose) {
   `;
 }
 
-/** @param {(outcome: Outcome) => void} choose */
-export function createOutcomeList(choose) {
-  const node = el("ol", { class: "outcomes", "aria-label": t("Latest outcomes") });
-  return {
-    node,
-    /** @param {Outcome[]} outcomes */
-    update: (outcomes) => render(repeat(outcomes, ({ key }) => key, (outcome) => item(outcome, choose)), node),
-  };
-}
+/** @param {Outcome[]} outcomes @param {(outcome: Outcome) => void} choose */
+export const outcomeList = (outcomes, choose) =>
+  html`
+    <ol class="outcomes" aria-label="${t("Latest outcomes")}">
+      ${repeat(outcomes, ({ key }) => key, (outcome) => item(outcome, choose))}
+    </ol>
+  `;

@@ -10,8 +10,9 @@ import { branchName } from "../timeline/branches.js";
 import { count, seconds } from "../../words/numbers.js";
 import { enumeration } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
-import { termClass } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
 import { guard, html, render } from "../../page/html.js";
+import { termChip } from "../../page/symbols.js";
 import { firstDifference, sharedSteps } from "../spacetime/compare.js";
 import { branchStats, changesIn } from "./outcomes_model.js";
 
@@ -33,7 +34,7 @@ function sidesOf(vm) {
 
 /** @param {BranchStats} one */
 function leader({ leader: id, term }) {
-  return id === null ? t("nobody") : html`${id}${" "}<span class="chip term ${termClass(term)}">T${term}</span>`;
+  return id === null ? t("nobody") : html`${id}${" "}${termChip(term)}`;
 }
 
 /** @param {number|undefined} us */
@@ -167,8 +168,8 @@ function drawComparison(vm, send) {
   return html`
     ${results}
     <div class="why-f">
-      <button class="btn" type="button" @click="${change}">${t("Switch to {branch}", { branch: other.name })}</button>
-      <button class="btn ghost" type="button" @click="${close}">${t("Close compare")}</button>
+      ${button(t("Switch to {branch}", { branch: other.name }), change)}
+      ${button(t("Close compare"), close, { look: "ghost" })}
     </div>
   `;
 }

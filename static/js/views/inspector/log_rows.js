@@ -1,6 +1,6 @@
 // A figure that compares a few cells of several logs, one row for each.
 
-import { el, termClass } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 
 export const COLUMNS = 5;
 
@@ -8,46 +8,33 @@ export const COLUMNS = 5;
  * @typedef {object} Row
  * @property {string} server
  * @property {string} does
- * @property {(index: number) => HTMLElement|null} cell
+ * @property {(index: number) => unknown} cell
  */
-
-/**
- * @param {number} term
- * @param {string} look
- */
-export function plainCell(term, look) {
-  return el(
-    "span",
-    { class: `cell ${look} ${termClass(term)}` },
-    el("b", { class: "num" }, term > 0 ? String(term) : ""),
-  );
-}
 
 /**
  * @param {number} first the index of the first column
  * @param {Row[]} rows
- * @param {(Node|string)[]} caption
+ * @param {unknown} caption
  */
 export function drawLogRows(first, rows, caption) {
   const indices = Array.from({ length: COLUMNS }, (_, i) => first + i);
-  const head = el(
-    "div",
-    { class: "cmprow hd" },
-    el("span", { class: "cmpl" }),
-    ...indices.map((index) => el("span", { class: "num" }, String(index))),
-  );
-  const drawn = rows.map((row) =>
-    el(
-      "div",
-      { class: "cmprow" },
-      el("span", { class: "cmpl" }, el("b", {}, row.server), el("span", { class: "faint" }, row.does)),
-      ...indices.map((index) => row.cell(index) ?? el("span")),
-    )
-  );
-  return el(
-    "figure",
-    { class: "cmp" },
-    el("div", { class: "tails", "aria-hidden": "true" }, head, ...drawn),
-    el("figcaption", {}, ...caption),
-  );
+  const row = (/** @type {Row} */ { server, does, cell }) =>
+    html`
+      <div class="cmprow">
+        <span class="cmpl"><b>${server}</b><span class="faint">${does}</span></span>
+        ${indices.map((index) => cell(index) ?? html`<span></span>`)}
+      </div>
+    `;
+  return html`
+    <figure class="cmp">
+      <div class="tails" aria-hidden="true">
+        <div class="cmprow hd">
+          <span class="cmpl"></span>
+          ${indices.map((index) => html`<span class="num">${index}</span>`)}
+        </div>
+        ${rows.map(row)}
+      </div>
+      <figcaption>${caption}</figcaption>
+    </figure>
+  `;
 }

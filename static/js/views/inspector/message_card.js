@@ -2,8 +2,9 @@
 // It needs no view model, so any page that loads inspector.css and logs.css can show it.
 
 import { t, tc } from "../../words/translate.js";
-import { el, icon } from "../../page/elements.js";
-import { drawLogRows, plainCell } from "./log_rows.js";
+import { html, icon } from "../../page/html.js";
+import { logCell } from "../../page/symbols.js";
+import { drawLogRows } from "./log_rows.js";
 import { ruleItem } from "./rule_item.js";
 
 /**
@@ -81,12 +82,12 @@ function termIn({ snapshot, entries }, index) {
   return entries.find((entry) => entry.index === index)?.term ?? null;
 }
 
-/** @param {Log} log @param {number} marked @returns {(index: number) => HTMLElement|null} */
+/** @param {Log} log @param {number} marked @returns {(index: number) => unknown} */
 const cellsOf = (log, marked) => (index) => {
   const term = termIn(log, index);
   const mark = index === marked ? " lastc" : "";
-  if (term === null) return mark ? plainCell(0, `missing${mark}`) : null;
-  return plainCell(term, `${term === 0 ? "gone" : "stored"}${mark}`);
+  if (term === null) return mark ? logCell(0, `missing${mark}`) : null;
+  return logCell(term, `${term === 0 ? "gone" : "stored"}${mark}`);
 };
 
 /** State what the receiver has at prevLogIndex. @param {string} id @param {Log} log @param {number} index @param {number} wanted */
@@ -108,33 +109,29 @@ function caption(id, log, index, wanted) {
 function drawLogs({ from, to, prev_log_index: index, prev_log_term: term, entries }, sender, receiver) {
   if (index === undefined || term === undefined || !entries) return null;
   const carried = (/** @type {number} */ at) => {
-    if (at === index) return plainCell(term, "missing lastc");
+    if (at === index) return logCell(term, "missing lastc");
     const entry = entries.find((each) => each.index === at);
-    return entry ? plainCell(entry.term, "stored") : null;
+    return entry ? logCell(entry.term, "stored") : null;
   };
   const rows = [
     { server: from, does: tc("message row", "sender"), cell: cellsOf(sender, index) },
     { server: "", does: tc("message row", "message"), cell: carried },
     { server: to, does: tc("message row", "receiver"), cell: cellsOf(receiver, index) },
   ];
-  return drawLogRows(Math.max(1, index - 1), rows, [caption(to, receiver, index, term)]);
+  return drawLogRows(Math.max(1, index - 1), rows, caption(to, receiver, index, term));
 }
 
 /** @param {string} receiver @param {Verdict} check */
 function drawCheck(receiver, check) {
-  return el(
-    "div",
-    { class: "msgcheck" },
-    el(
-      "p",
-      { class: check.holds ? "pass" : "fail" },
-      icon(check.holds ? "check" : "cross"),
-      check.holds
-        ? t("If it arrived now, {id} would accept it.", { id: receiver })
-        : t("If it arrived now, {id} would refuse it.", { id: receiver }),
-    ),
-    el("ol", { class: "rules" }, ...check.clauses.map((clause) => ruleItem(clause, check))),
-  );
+  const says = check.holds
+    ? t("If it arrived now, {id} would accept it.", { id: receiver })
+    : t("If it arrived now, {id} would refuse it.", { id: receiver });
+  return html`
+    <div class="msgcheck">
+      <p class="${check.holds ? "pass" : "fail"}">${icon(check.holds ? "check" : "cross")}${says}</p>
+      <ol class="rules">${check.clauses.map((clause) => ruleItem(clause, check))}</ol>
+    </div>
+  `;
 }
 
 /**
@@ -147,21 +144,22 @@ function drawCheck(receiver, check) {
  */
 export function drawMessage(message, sender, receiver, check = null, isExternal = false) {
   const { paper, added } = fieldsOf(message, isExternal);
-  return el(
-    "section",
-    {
-      class: "msgcard",
-      "aria-label": t("{type} from {from} to {to}", { type: message.type, from: message.from, to: message.to }),
-    },
-    el("dl", {}, ...paper.map(([name, value]) => el("div", {}, el("dt", {}, name), el("dd", { class: "num" }, value)))),
-    message.type === "AppendEntries" ? drawLogs(message, sender, receiver) : null,
-    check && drawCheck(message.to, check),
-    added.length > 0
-      ? el(
-        "p",
-        { class: "faint added" },
-        t("Additional fields: {fields}", { fields: added.map((pair) => pair.join(" ")).join(", ") }),
-      )
-      : null,
+  const { type, from, to } = message;
+  const rows = paper.map(([name, value]) =>
+    html`
+      <div>
+        <dt>${name}</dt>
+        <dd class="num">${value}</dd>
+      </div>
+    `
   );
+  const fields = added.map((pair) => pair.join(" ")).join(", ");
+  return html`
+    <section class="msgcard" aria-label="${t("{type} from {from} to {to}", { type, from, to })}">
+      <dl>${rows}</dl>
+      ${type === "AppendEntries" && drawLogs(message, sender, receiver)}
+      ${check && drawCheck(to, check)}
+      ${fields && html`<p class="faint added">${t("Additional fields: {fields}", { fields })}</p>`}
+    </section>
+  `;
 }

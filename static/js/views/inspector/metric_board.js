@@ -1,8 +1,8 @@
 // A table of metrics: the cluster's and each server's latest values, beside a healthy baseline.
 // It needs only readings and the style sheet `metrics`, so pages without a room use it too.
 
-import { el, roleGlyph } from "../../page/elements.js";
-import { classes, html, render } from "../../page/html.js";
+import { classes, html, mount, render } from "../../page/html.js";
+import { roleGlyph } from "../../page/symbols.js";
 import { ROLE_NAMES } from "../../raft/roles.js";
 import {
   CLUSTER_DESCRIPTIONS,
@@ -31,7 +31,7 @@ import { leaderBands, spanOf } from "./metric_model.js";
  * @property {string} [timeouts] the election timeout and heartbeat, shown below the round trip
  *
  * @typedef {{span: Span, changes_us: number[]}} Axis
- * @typedef {(name: ServerMetric) => Node} Toggles return the button that opens a metric's large chart
+ * @typedef {(name: ServerMetric) => unknown} Toggles return the button that opens a metric's large chart
  */
 
 /**
@@ -49,7 +49,7 @@ const CLUSTER_ROWS = [
 ];
 
 export class MetricBoard {
-  node = el("div", { class: "mboard" });
+  node = mount(html`<div class="mboard"></div>`);
   /** @type {Map<string, HTMLElement>} */
   #slots = new Map();
   #showsPast = false;
@@ -62,7 +62,7 @@ export class MetricBoard {
 
   /** Return an element in a server's column heading whose content is kept when the board is drawn again. @param {string} id */
   slot(id) {
-    const slot = this.#slots.get(id) ?? el("div");
+    const slot = this.#slots.get(id) ?? mount(html`<div></div>`);
     this.#slots.set(id, slot);
     return slot;
   }
@@ -135,7 +135,7 @@ const keyOf = ({ span, changes_us }, { healthy }) =>
 const row = (...cells) => html`<div role="row">${cells}</div>`;
 /** @param {unknown} content */
 const heading = (content) => html`<div role="columnheader">${content}</div>`;
-/** @param {Node|string} text @param {string} meaning */
+/** @param {unknown} text @param {string} meaning */
 const label = (text, meaning) => html`<div role="rowheader" title="${meaning}">${text}</div>`;
 /** @param {string} text */
 const healthyCell = (text) => html`<div role="cell" class="mwell">${number(text)}</div>`;
@@ -146,7 +146,7 @@ function number(text) {
   return html`<b>${value}${unit && html`<small>${` ${unit}`}</small>`}</b>`;
 }
 
-/** @param {string} name @param {string} text @param {string[]} marked @param {Node|null} [below] */
+/** @param {string} name @param {string} text @param {string[]} marked @param {unknown} [below] */
 function valueCell(name, text, marked, below) {
   const isMarked = marked.includes(name);
   return html`

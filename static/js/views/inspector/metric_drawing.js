@@ -1,6 +1,7 @@
 // The parts that the charts and the table of metrics share: formats, scales, lines and the bar of leaders.
 
-import { el, svg, termClass } from "../../page/elements.js";
+import { html, svg } from "../../page/html.js";
+import { termClass } from "../../page/term_hues.js";
 import { formatMilliseconds } from "./metric_labels.js";
 import { t } from "../../words/translate.js";
 import { leaderBands, pathsOf, SIZE, xOf, yOf } from "./metric_model.js";
@@ -81,24 +82,23 @@ export function serverScale(name, readings) {
  */
 export function chart(points, span, range, healthy, changes_us = []) {
   const { line, area } = pathsOf(points, span, range);
-  return svg(
-    "svg",
-    { class: "mchart", viewBox: `0 0 ${SIZE} ${SIZE}`, preserveAspectRatio: "none", "aria-hidden": "true" },
-    svg("path", { class: "area", d: area }),
-    healthy ? svg("path", { class: "well", d: `M0,${yOf(range, healthy)}H${SIZE}` }) : null,
-    svg("path", { class: "change", d: changes_us.map((time_us) => `M${xOf(span, time_us)},0V${SIZE}`).join("") }),
-    svg("path", { class: "line", d: line }),
-  );
+  const changes = changes_us.map((time_us) => `M${xOf(span, time_us)},0V${SIZE}`).join("");
+  return html`
+    <svg class="mchart" viewBox="0 0 ${SIZE} ${SIZE}" preserveAspectRatio="none" aria-hidden="true">
+      <path class="area" d="${area}" />
+      ${healthy ? svg`<path class="well" d="M0,${yOf(range, healthy)}H${SIZE}" />` : null}
+      <path class="change" d="${changes}" />
+      <path class="line" d="${line}" />
+    </svg>
+  `;
 }
 
 /** Draw who led when, in the colour of the term. @param {Reading[]} readings @param {Span} span */
 export function leaderBar(readings, span) {
-  const bar = el("div", { class: "bandbar", "aria-hidden": "true" });
-  for (const { from_us, to_us, server, term } of leaderBands(readings)) {
+  const bands = leaderBands(readings).map(({ from_us, to_us, server, term }) => {
     const [left, width] = [xOf(span, from_us), xOf(span, to_us) - xOf(span, from_us)];
-    const band = el("i", { class: server ? termClass(term) : "gap" }, server && width > LABELLED_BAND ? server : "");
-    Object.assign(band.style, { left: `${left}%`, width: `${width}%` });
-    bar.append(band);
-  }
-  return bar;
+    const look = server ? termClass(term) : "gap";
+    return html`<i class="${look}" .style="left: ${left}%; width: ${width}%">${width > LABELLED_BAND && server}</i>`;
+  });
+  return html`<div class="bandbar" aria-hidden="true">${bands}</div>`;
 }

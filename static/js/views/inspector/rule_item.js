@@ -2,7 +2,7 @@
 
 import { citation, citationTitle } from "../../raft/citations.js";
 import { t } from "../../words/translate.js";
-import { el, icon } from "../../page/elements.js";
+import { html, icon } from "../../page/html.js";
 
 /**
  * @import { Clause, Verdict } from "../../types/frames.js"
@@ -18,27 +18,13 @@ const describeOmittedRule = (holds, says) =>
  * @param {Clause} clause
  * @param {Verdict} verdict
  */
-export function ruleItem(clause, verdict) {
-  const cite = clause.section
-    ? el("span", { class: "cite", title: citationTitle(clause.section) }, citation(clause.section))
-    : null;
-  if (clause.left_out) {
-    const would = describeOmittedRule(clause.holds, clause.says);
-    return el(
-      "li",
-      { class: "cutrule" },
-      icon("scissors"),
-      el("span", {}, el("s", {}, clause.question), " ", el("em", {}, would), " ", cite),
-    );
-  }
-  if (verdict.value !== null) {
-    return el("li", { class: "choice" }, icon("chevr"), el("span", {}, el("em", {}, clause.says), " ", cite));
-  }
-  const sign = el("span", { class: "vh" }, clause.holds ? t("Yes: ") : t("No: "));
-  return el(
-    "li",
-    { class: clause.holds ? "pass" : "fail" },
-    icon(clause.holds ? "check" : "cross"),
-    el("span", {}, sign, clause.question, " ", el("em", {}, clause.says), " ", cite),
-  );
+export function ruleItem({ section, question, says, holds, left_out }, verdict) {
+  const cite = section && html`<span class="cite" title="${citationTitle(section)}">${citation(section)}</span>`;
+  /** @param {string} look @param {string} symbol @param {unknown} asked @param {string} answer */
+  const item = (look, symbol, asked, answer) =>
+    html`<li class="${look}">${icon(symbol)}<span>${asked}<em>${answer}</em>${" "}${cite}</span></li>`;
+  if (left_out) return item("cutrule", "scissors", html`<s>${question}</s>${" "}`, describeOmittedRule(holds, says));
+  if (verdict.value !== null) return item("choice", "chevr", null, says);
+  const asked = html`<span class="vh">${holds ? t("Yes: ") : t("No: ")}</span>${question}${" "}`;
+  return holds ? item("pass", "check", asked, says) : item("fail", "cross", asked, says);
 }

@@ -3,7 +3,6 @@
 import { propertyName, propertySummary } from "../../raft/properties.js";
 import { count, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { el } from "../../page/elements.js";
 import { html, icon, render } from "../../page/html.js";
 import { countUpTo, createFold } from "../fold.js";
 import { begin as beginWatch, closest, take as watchStep } from "./closest_model.js";
@@ -123,14 +122,14 @@ function amountOf(property, amounts, state) {
 }
 
 export class SafetyTab {
-  node = el("div", { class: "tabp safety", id: "tab-safety", role: "tabpanel", "aria-labelledby": "tab-of-safety" });
   #fold = createFold(begin, takeAmounts);
   /** @type {State|null} */
   #origin = null;
   #watch = createFold(() => beginWatch(this.#origin), watchStep);
 
-  /** @param {Send} send */
-  constructor(send) {
+  /** @param {HTMLElement} node @param {Send} send */
+  constructor(node, send) {
+    this.node = node;
     this.send = send;
   }
 

@@ -5,8 +5,8 @@ import { roleName } from "../../raft/roles.js";
 import { seconds } from "../../words/numbers.js";
 import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
-import { roleGlyph, termClass } from "../../page/elements.js";
-import { guard, html, render } from "../../page/html.js";
+import { html, render } from "../../page/html.js";
+import { roleGlyph } from "../../page/symbols.js";
 import { countUpTo, createFold } from "../fold.js";
 import {
   configurationBox,
@@ -137,7 +137,7 @@ export class StateTab {
     const known = server.leader_id === id ? { ...server, leader_id: null } : server;
     return html`
       <p class="st-h">
-        ${guard([server.up, server.role, termClass(server.term)], () => roleGlyph(server))}
+        ${roleGlyph(server)}
         <b>${[id, vm.names[id]].filter(Boolean).join(" ")}</b>
         <span class="muted">${describeRole(known, since, left)}</span>
       </p>

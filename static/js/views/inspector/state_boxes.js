@@ -2,8 +2,8 @@
 
 import { count, lasting, numberRange, seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
-import { termClass } from "../../page/elements.js";
 import { classes, html } from "../../page/html.js";
+import { termClass } from "../../page/term_hues.js";
 import { election, votersWho } from "../../raft/quorum.js";
 import { describeNextCommit, describeTally } from "../../raft/quorum_sentences.js";
 import { lastIndex } from "../logs/model.js";

@@ -3,8 +3,9 @@
 import { count, seconds } from "../../words/numbers.js";
 import { withoutFullStop } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
-import { el, svg, termClass } from "../../page/elements.js";
-import { guard, html, icon, render } from "../../page/html.js";
+import { button, iconButton } from "../../page/buttons.js";
+import { guard, html, render, svg } from "../../page/html.js";
+import { termClass } from "../../page/term_hues.js";
 import { stepAt } from "../fold.js";
 import { drawMessage } from "./message_card.js";
 import { drawPictures } from "./why_picture.js";
@@ -22,15 +23,15 @@ const CHAIN_SHOWN = 5;
 const LOG_POSITION = /(\(term \d+, index \d+\))/;
 
 export class WhyTab {
-  node = el("div", { class: "tabp why", id: "tab-why", role: "tabpanel", "aria-labelledby": "tab-of-why" });
   #requester;
   /** @type {Why|null} */
   #shown = null;
   /** The explanation whose long chain the user has expanded. @type {Why|null} */
   #unfolded = null;
 
-  /** @param {Send} send */
-  constructor(send) {
+  /** @param {HTMLElement} node @param {Send} send */
+  constructor(node, send) {
+    this.node = node;
     this.send = send;
     this.#requester = new ExplanationRequester(send);
     render(noSelection(), this.node);
@@ -70,9 +71,7 @@ export class WhyTab {
         to: message.to,
       })}</h2>
       ${guard([message, sender, receiver, check], () => drawMessage(message, sender, receiver, check, isExternal))}
-      <div class="why-f"><button class="btn" type="button" @click="${showSending}">${t(
-        "Why was it sent?",
-      )}</button></div>
+      <div class="why-f">${button(t("Why was it sent?"), showSending)}</div>
     `;
   }
 
@@ -84,8 +83,8 @@ export class WhyTab {
       "This page does not explain this event. In a long recording, only interesting events have explanations. The lab explains every event.",
     );
     const rules = () => [
-      ...decisions(why.verdicts, heading, why.source ?? ""),
-      ...(why.played ? drawPlayed(why.played, vm.recorded?.imported?.program ?? "", step) : []),
+      decisions(why.verdicts, heading, why.source ?? ""),
+      why.played && drawPlayed(why.played, vm.recorded?.imported?.program ?? "", step),
     ];
     return html`
       <div class="ev-h">
@@ -107,12 +106,8 @@ export class WhyTab {
 
   /** @param {number} position @param {string} look @param {string} label @param {ViewModel} vm */
   #arrow(position, look, label, vm) {
-    const isOutside = position < 1 || position > vm.edge.position;
-    const show = () => this.#show(position);
-    return html`
-      <button class="btn ghost icon sm" type="button" aria-label="${label}" ?disabled="${isOutside}"
-        @click="${show}">${icon(look)}</button>
-    `;
+    const disabled = position < 1 || position > vm.edge.position;
+    return iconButton(look, label, () => this.#show(position), { look: "sm", disabled });
   }
 
   /** @param {Why} why @param {ViewModel} vm */
@@ -158,8 +153,8 @@ export class WhyTab {
     };
     return html`
       <div class="why-f">
-        <button class="btn" type="button" @click="${showCause}">${icon("st")}${t("Show cause")}</button>
-        <button class="btn ghost" type="button" @click="${fork}">${icon("fork")}${t("Fork here")}</button>
+        ${button(t("Show cause"), showCause, { icon: "st" })}
+        ${button(t("Fork here"), fork, { look: "ghost", icon: "fork" })}
       </div>
     `;
   }
@@ -202,19 +197,9 @@ function chainGlyph(link, step) {
     if (event.kind === "MessageSent") sent = true;
   }
   const look = `${termClass(term)}${sent && link.kind === "message" ? " on" : ""}`;
-  const drawn = svg("svg", { viewBox: "0 0 16 16", class: look, "aria-hidden": "true" });
-  if (shape === "circle") drawn.append(svg("circle", { cx: 8, cy: 8, r: 5 }));
-  else {
-    drawn.append(
-      svg("rect", {
-        x: 3.5,
-        y: 3.5,
-        width: 9,
-        height: 9,
-        rx: 2,
-        transform: shape === "diamond" ? "rotate(45 8 8)" : null,
-      }),
-    );
-  }
-  return drawn;
+  const turn = shape === "diamond" && "rotate(45 8 8)";
+  const drawn = shape === "circle"
+    ? svg`<circle cx="8" cy="8" r="5" />`
+    : svg`<rect x="3.5" y="3.5" width="9" height="9" rx="2" transform="${turn}" />`;
+  return html`<svg viewBox="0 0 16 16" class="${look}" aria-hidden="true">${drawn}</svg>`;
 }

@@ -1,9 +1,10 @@
 // The illustration of a decision, drawn with log cells: both log tails for a vote, and the message that arrived.
 
 import { t } from "../../words/translate.js";
-import { termChip } from "../../page/elements.js";
+import { classes } from "../../page/html.js";
+import { logCell, termChip } from "../../page/symbols.js";
 import { cellAt, lastIndex, termAt } from "../logs/model.js";
-import { COLUMNS, drawLogRows, plainCell } from "./log_rows.js";
+import { COLUMNS, drawLogRows } from "./log_rows.js";
 import { drawMessage } from "./message_card.js";
 
 /**
@@ -16,10 +17,9 @@ import { drawMessage } from "./message_card.js";
  * @param {Why} why
  * @param {Step|null} step
  * @param {ViewModel} vm
- * @returns {HTMLElement[]}
  */
 export function drawPictures(why, step, vm) {
-  return step ? [drawArrived(why, step, vm), drawVote(why, step, vm)].filter((picture) => picture !== null) : [];
+  return step && [drawArrived(why, step, vm), drawVote(why, step, vm)];
 }
 
 /**
@@ -75,7 +75,7 @@ function end(why, term, index) {
  * @param {ViewModel} vm
  * @param {string} id
  * @param {{term: number, index: number}} at
- * @returns {(index: number) => HTMLElement|null}
+ * @returns {(index: number) => unknown}
  */
 function tail(vm, id, at) {
   const server = vm.state?.servers[id];
@@ -85,14 +85,12 @@ function tail(vm, id, at) {
     const cell = known ? cellAt(known, null, index) : null;
     if (!cell) {
       return index === at.index
-        ? plainCell(at.term, "stored lastc")
+        ? logCell(at.term, "stored lastc")
         : known && index <= known.log.snapshot.index
-        ? plainCell(0, "gone")
+        ? logCell(0, "gone")
         : null;
     }
-    const drawn = plainCell(cell.entry.term, cell.look.split(" ")[1]);
-    drawn.classList.toggle("lastc", index === at.index);
-    return drawn;
+    return logCell(cell.entry.term, classes(cell.look.split(" ")[1], index === at.index && "lastc"));
   };
 }
 

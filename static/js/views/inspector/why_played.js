@@ -1,7 +1,7 @@
 // Compares a decision of a student's program with what Figure 2 does for the same state and input.
 
 import { t } from "../../words/translate.js";
-import { el } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 import { decisions } from "./why_rules.js";
 
 /** @import { Compared, Played } from "../../types/frames.js" */
@@ -10,23 +10,22 @@ import { decisions } from "./why_rules.js";
 /** @param {Played} played @param {string} program its name, or "" for the learner's own @param {Step|null|undefined} step */
 export function drawPlayed(played, program, step) {
   const alone = played.compared.length === 0 && played.verdicts.length === 0;
-  const lines = [
-    ...line(t("It was told"), played.told),
-    ...line(t("It answered"), played.said),
-    ...line(t("It printed to stderr"), played.stderr),
-  ];
+  const note = (/** @type {string} */ says) => html`<p class="why-bare muted">${says}</p>`;
   // Expand the raw lines only for the program's author.
   const open = !program && !alone;
-  return [
-    ...compared(played.compared, program),
-    ...decisions(played.verdicts, t("How the paper decides"), ""),
-    ...(alone ? [el("p", { class: "why-bare muted" }, whyNotCompared(step))] : []),
-    el("h3", {}, program || t("Your program")),
-    ...(played.waits
-      ? [el("p", { class: "why-bare muted" }, t("This answer takes effect once the program's data is on disk."))]
-      : []),
-    el("details", { class: "playedlines", open }, el("summary", {}, t("What the program read and printed")), ...lines),
-  ];
+  return html`
+    ${played.compared.length > 0 && compared(played.compared, program)}
+    ${decisions(played.verdicts, t("How the paper decides"), "")}
+    ${alone && note(whyNotCompared(step))}
+    <h3>${program || t("Your program")}</h3>
+    ${played.waits && note(t("This answer takes effect once the program's data is on disk."))}
+    <details class="playedlines" ?open="${open}">
+      <summary>${t("What the program read and printed")}</summary>
+      ${line(t("It was told"), played.told)}
+      ${line(t("It answered"), played.said)}
+      ${line(t("It printed to stderr"), played.stderr)}
+    </details>
+  `;
 }
 
 /** Explain why a step has no comparison: the behaviour goes beyond Figure 2. @param {Step|null|undefined} step */
@@ -54,30 +53,30 @@ const isDifferent = ({ yours, reference }) => reference !== "" && yours !== refe
 
 /** @param {Compared[]} rows @param {string} program */
 function compared(rows, program) {
-  if (rows.length === 0) return [];
-  const heading = (/** @type {string} */ text) => el("th", { scope: "col" }, text);
-  const body = rows.map((row) => {
-    const differs = isDifferent(row);
-    const name = el("th", { scope: "row" }, row.what);
-    return el(
-      "tr",
-      { class: differs ? "differs" : "" },
-      name,
-      el("td", {}, row.yours),
-      el("td", {}, row.reference || t("not told")),
-    );
-  });
-  const head = el(
-    "thead",
-    {},
-    el("tr", {}, heading(t("After this")), heading(program || t("Your program")), heading(t("The paper"))),
+  const headings = [t("After this"), program || t("Your program"), t("The paper")];
+  const body = rows.map((row) =>
+    html`
+      <tr class="${isDifferent(row) && "differs"}">
+        <th scope="row">${row.what}</th>
+        <td>${row.yours}</td>
+        <td>${row.reference || t("not told")}</td>
+      </tr>
+    `
   );
   const way = rows.some(isDifferent) ? "differs" : "agrees";
   const verdict = {
     differs: program ? t("{program} and the paper differ", { program }) : t("Your program and the paper differ"),
     agrees: program ? t("{program} and the paper agree", { program }) : t("Your program and the paper agree"),
   }[way];
-  return [el("h3", {}, verdict), el("table", { class: "played" }, head, el("tbody", {}, ...body))];
+  return html`
+    <h3>${verdict}</h3>
+    <table class="played">
+      <thead>
+        <tr>${headings.map((text) => html`<th scope="col">${text}</th>`)}</tr>
+      </thead>
+      <tbody>${body}</tbody>
+    </table>
+  `;
 }
 
 /**
@@ -86,5 +85,8 @@ function compared(rows, program) {
  * @param {string} text
  */
 function line(name, text) {
-  return text ? [el("h4", { class: "ruleh" }, name), el("pre", { class: "said", tabindex: "0" }, text)] : [];
+  return text && html`
+    <h4 class="ruleh">${name}</h4>
+    <pre class="said" tabindex="0">${text}</pre>
+  `;
 }

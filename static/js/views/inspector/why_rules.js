@@ -1,6 +1,6 @@
 // The rules behind a decision, clause by clause.
 
-import { el } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 import { ruleItem } from "./rule_item.js";
 
 /** @import { Verdict } from "../../types/frames.js" */
@@ -13,19 +13,19 @@ import { ruleItem } from "./rule_item.js";
  */
 export function decisions(all, heading, source) {
   const verdicts = all.filter((verdict) => verdict.clauses.length > 0);
-  if (verdicts.length === 0) return [];
-  /** @type {HTMLElement[]} */
-  const nodes = [el("h3", {}, heading, " ", el("span", { class: "faint" }, source))];
+  if (verdicts.length === 0) return null;
   const rules = Map.groupBy(groupIdentical(verdicts), ({ verdict }) => verdict.title);
   // A rule that was applied to several followers has one heading.
-  for (const [title, uses] of rules) {
+  const lists = [...rules].map(([title, uses]) => {
     const [{ times }] = uses;
-    const repeated = uses.length === 1 && times > 1 && el("span", { class: "faint num" }, `×${times}`);
-    if (rules.size > 1 || uses.length > 1 || repeated) nodes.push(el("h4", { class: "ruleh" }, title, " ", repeated));
+    const repeated = uses.length === 1 && times > 1 && html`<span class="faint num">×${times}</span>`;
     const items = uses.flatMap(({ verdict }) => verdict.clauses.map((clause) => ruleItem(clause, verdict)));
-    nodes.push(el("ol", { class: "rules" }, ...items));
-  }
-  return nodes;
+    return html`
+      ${(rules.size > 1 || uses.length > 1 || repeated) && html`<h4 class="ruleh">${title}${" "}${repeated}</h4>`}
+      <ol class="rules">${items}</ol>
+    `;
+  });
+  return html`<h3>${heading}${" "}<span class="faint">${source}</span></h3>${lists}`;
 }
 
 /**

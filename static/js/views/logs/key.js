@@ -3,6 +3,7 @@
 import { partsShown } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
 import { el, icon, setAttribute } from "../../page/elements.js";
+import { render } from "../../page/html.js";
 import { logKey } from "../picture_key.js";
 
 const GAP = 6;
@@ -48,7 +49,7 @@ export function createLogKey() {
     "aria-describedby": "log-key",
   }, icon("help"));
   const show = () => {
-    if (!tip.firstChild) tip.append(logKey());
+    render(logKey(), tip);
     if (!tip.isConnected) document.body.append(tip);
     filterLegend(tip, button.closest("#logs"));
     tip.hidden = false;

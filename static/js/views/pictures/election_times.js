@@ -2,7 +2,7 @@
 
 /** @import { View } from "../../types/view.js" */
 
-import { el, setAttribute, setText, svg } from "../../page/elements.js";
+import { html, render, svg } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 /** @typedef {(minimum: number, spread: number) => Promise<any>} TrialsLoader resolves to null if it fails */
@@ -55,94 +55,101 @@ export function summarize(trials) {
     : t("{count} trials: median {median} ms, longest {longest} ms.", { ...values, longest: times[count - 1] });
 }
 
+/** @typedef {{curve?: string, earlier?: string, paper?: number[]|null}} Plot two paths, and the paper's time and share */
+
+/** @param {Plot} plot */
+function chart({ curve, earlier, paper }) {
+  const columns = TICKS_MS.map((ms) =>
+    svg`
+      <line x1="${xOf(ms)}%" x2="${xOf(ms)}%" y2="100%" />
+      <text x="${xOf(ms)}%" y="100%" dy="1.3em" text-anchor="middle">${ms}</text>
+    `
+  );
+  const rows = [0, 0.5, 1].map((share) =>
+    svg`
+      <line x2="100%" y1="${yOf(share)}%" y2="${yOf(share)}%" />
+      <text x="-6" y="${yOf(share)}%" dy=".3em" text-anchor="end">${`${share * 100}%`}</text>
+    `
+  );
+  return html`
+    <svg class="times-chart" aria-hidden="true">
+      ${columns}${rows}
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        <path class="times-earlier" d="${earlier}" />
+        <path class="times-curve" d="${curve}" />
+      </svg>
+      ${paper && svg`<circle class="times-paper" r="6" cx="${xOf(paper[0])}%" cy="${yOf(paper[1])}%" />`}
+    </svg>
+  `;
+}
+
 /** @param {HTMLElement} root @returns {View} */
 export function createElectionTimes(root) {
-  const slider = (/** @type {number[]} */ stops) =>
-    el("input", {
-      type: "range",
-      min: 0,
-      max: stops.length - 1,
-      value: stops.indexOf(150),
-      on: { input: showRange, change: load },
-    });
-  const minimum = slider(MINIMUMS_MS);
-  const spread = slider(SPREADS_MS);
-  const heading = el("b");
-  const result = el("p", { class: "times-result", role: "status" });
-  const earlier = svg("path", { class: "times-earlier" });
-  const curve = svg("path", { class: "times-curve" });
-  const ring = svg("circle", { class: "times-paper", r: 6, visibility: "hidden" });
-  const chart = svg(
-    "svg",
-    { class: "times-chart", "aria-hidden": "true" },
-    ...TICKS_MS.flatMap((ms) => [
-      svg("line", { x1: `${xOf(ms)}%`, x2: `${xOf(ms)}%`, y2: "100%" }),
-      svg("text", { x: `${xOf(ms)}%`, y: "100%", dy: "1.3em", "text-anchor": "middle" }, String(ms)),
-    ]),
-    ...[0, 0.5, 1].flatMap((share) => [
-      svg("line", { x2: "100%", y1: `${yOf(share)}%`, y2: `${yOf(share)}%` }),
-      svg("text", { x: -6, y: `${yOf(share)}%`, dy: ".3em", "text-anchor": "end" }, `${share * 100}%`),
-    ]),
-    svg("svg", { viewBox: "0 0 100 100", preserveAspectRatio: "none" }, earlier, curve),
-    ring,
-  );
-  root.append(el(
-    "div",
-    { class: "times" },
-    heading,
-    el("label", {}, el("span", {}, t("Shortest timeout")), minimum),
-    el("label", {}, el("span", {}, t("Random spread")), spread),
-    el("div", { class: "times-plot" }, chart),
-    el(
-      "small",
-      {},
-      t("Share of trials with a new leader, by milliseconds since the crash. Grey: your previous range."),
-    ),
-    result,
-  ));
-  let hasStarted = false;
+  const chosen = { minimum: 150, spread: 150 };
+  const range = () => `${chosen.minimum}–${chosen.minimum + chosen.spread}`;
+  /** @type {Plot} */
+  let plot = {};
+  let result = "";
   let isLoading = false;
+  let isOffline = false;
 
-  function chosen() {
-    const [from, width] = [MINIMUMS_MS[minimum.valueAsNumber], SPREADS_MS[spread.valueAsNumber]];
-    return { from, width, range: `${from}–${from + width}` };
+  /** @param {string} label @param {keyof typeof chosen} name @param {number[]} stops */
+  function slider(label, name, stops) {
+    const ms = chosen[name];
+    const move = (/** @type {{target: HTMLInputElement}} */ { target }) => {
+      chosen[name] = stops[target.valueAsNumber];
+      draw();
+    };
+    return html`
+      <label>
+        <span>${label}</span>
+        <input type="range" min="0" max="${stops.length - 1}" .value="${stops.indexOf(ms)}" aria-valuetext="${t(
+          "{ms} ms",
+          { ms },
+        )}"
+          ?disabled="${isOffline}" @input="${move}" @change="${load}">
+      </label>
+    `;
   }
 
-  function showRange() {
-    const { from, width, range } = chosen();
-    setText(heading, t("Election timeout: {range} ms", { range }));
-    setAttribute(minimum, "aria-valuetext", t("{ms} ms", { ms: from }));
-    setAttribute(spread, "aria-valuetext", t("{ms} ms", { ms: width }));
+  function draw() {
+    const caption = t("Share of trials with a new leader, by milliseconds since the crash. Grey: your previous range.");
+    const content = html`
+      <div class="times">
+        <b>${t("Election timeout: {range} ms", { range: range() })}</b>
+        ${slider(t("Shortest timeout"), "minimum", MINIMUMS_MS)}
+        ${slider(t("Random spread"), "spread", SPREADS_MS)}
+        <div class="times-plot">${chart(plot)}</div>
+        <small>${caption}</small>
+        <p class="times-result" role="status">${isLoading ? t("Running the elections…") : result}</p>
+      </div>
+    `;
+    root.ariaBusy = isLoading ? "true" : null;
+    render(content, root);
   }
 
   /** Load the chosen range. Only one request runs at a time, so that arrow keys do not queue up experiments. */
   async function load() {
     if (isLoading) return;
-    const { from, width, range } = chosen();
+    const requested = range();
     isLoading = true;
-    root.ariaBusy = "true";
-    setText(result, t("Running the elections…"));
-    const trials = await loadTrials(from, width);
+    draw();
+    const trials = await loadTrials(chosen.minimum, chosen.spread);
     isLoading = false;
-    if (chosen().range !== range) return load();
-    root.ariaBusy = null;
-    const [says, point] = PAPER[range] ?? ["", null];
-    if (curve.hasAttribute("d")) setAttribute(earlier, "d", curve.getAttribute("d"));
-    setAttribute(curve, "d", trials && curveOf(trials));
-    setAttribute(ring, "visibility", point ? null : "hidden");
-    setAttribute(ring, "cx", point && `${xOf(point[0])}%`);
-    setAttribute(ring, "cy", point && `${yOf(point[1])}%`);
-    setText(result, trials ? `${summarize(trials)} ${says}` : t("The server is busy. Move a slider to try again."));
+    if (range() !== requested) return load();
+    const [says, paper] = PAPER[requested] ?? ["", null];
+    plot = { curve: trials && curveOf(trials), earlier: plot.curve ?? plot.earlier, paper };
+    result = trials ? `${summarize(trials)} ${says}` : t("The server is busy. Move a slider to try again.");
+    draw();
   }
-  showRange();
 
   return {
     update({ recorded }) {
-      if (hasStarted) return;
-      hasStarted = true;
-      minimum.disabled = spread.disabled = Boolean(recorded);
-      if (recorded) setText(result, t("This experiment needs the server, so an offline page cannot run it."));
-      else load();
+      if (result) return;
+      if (!recorded) return void load();
+      isOffline = true;
+      result = t("This experiment needs the server, so an offline page cannot run it.");
+      draw();
     },
   };
 }

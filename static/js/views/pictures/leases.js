@@ -4,7 +4,7 @@ import { html, live, render } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
 import { leaseBars } from "./lease_bars.js";
 import { LEASE_RUNS } from "./lease_runs.js";
-import { createWhatIf } from "./what_if.js";
+import { whatIf } from "./what_if.js";
 
 const AXIS_MS = 8000;
 const DEFAULT_BOUND = 10;
@@ -19,7 +19,6 @@ export function createLeases(root) {
   /** The position of the slider for S2's real clock, or -1 if there is no run with it. */
   let real = -1;
   let chosen = 0;
-  const whatIf = createWhatIf(reset);
 
   function reset() {
     chosen = real >= 0 ? real : shown.runs.findIndex(([{ rate }]) => rate === 100);
@@ -33,7 +32,6 @@ export function createLeases(root) {
   }
 
   function draw() {
-    whatIf.update(chosen !== real);
     const { leader, other, runs } = shown;
     const [clock, elected_ms, read_ms, isStale] = runs[chosen];
     const pins = [
@@ -57,7 +55,7 @@ export function createLeases(root) {
           })}"
             .value="${live(String(chosen))}" @input="${slide}">
         </label>
-        ${whatIf.node}
+        ${whatIf(chosen !== real, reset)}
         <p class="lease-outcome" role="status" ?data-harm="${isStale}">${outcome}</p>
         <div>${leaseBars({ clocks: [leader, clock, other], is_real_time: true }, { axisMs: AXIS_MS, pins })}</div>
       </div>

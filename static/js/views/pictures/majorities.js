@@ -6,11 +6,11 @@
  * @import { Place } from "./majorities_model.js"
  */
 
-import { el, icon, setAttribute, setProperty, setText } from "../../page/elements.js";
+import { classes, html, icon, keyed, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { arrange, judge, PLACES, realGroups } from "./majorities_model.js";
 import { EXAMPLES } from "./majority_examples.js";
-import { createWhatIf } from "./what_if.js";
+import { whatIf } from "./what_if.js";
 
 const EXAMPLE_TITLES = {
   live: t("This cluster"),
@@ -55,86 +55,30 @@ export function createQuorumPicture(root, examples) {
   let quorums = [];
   /** @type {Map<string, Place>} */
   let places = new Map();
-  /** @type {Map<string, HTMLElement>} */
-  let sliders = new Map();
-
-  const choices = examples.map((value) => {
-    const change = () => {
-      example = value;
-      reset();
-    };
-    const input = el("input", {
-      class: "vh",
-      type: "radio",
-      name: "majorities",
-      value,
-      checked: value === example,
-      on: { change },
-    });
-    return el("label", {}, input, EXAMPLE_TITLES[value]);
-  });
-  const bands = GROUP_TITLES.map((_, i) => el("div", { class: "majorities-band", "data-group": i }));
-  const labels = GROUP_TITLES.map((_, i) => el("div", { class: "majorities-label", "data-group": i }));
-  const middle = el("span", { class: "majorities-shared", "aria-hidden": "true" }, PLACE_NAMES.both);
-  const columns = el("div", { class: "majorities-servers" });
-  const whatIf = createWhatIf(() => {
-    choices[0].click();
-    reset();
-  });
-  const result = el("p", { class: "majorities-result", role: "status" });
   root.classList.add("majorities-frame");
-  root.append(el(
-    "div",
-    { class: "majorities" },
-    el("div", { class: "majorities-examples", role: "radiogroup", "aria-label": t("The voters") }, ...choices),
-    el("div", { class: "majorities-board" }, ...bands, labels[0], middle, columns, labels[1]),
-    whatIf.node,
-    result,
-  ));
 
-  function reset() {
+  function reset(to = example) {
+    example = to;
     quorums = example === "live" ? live.quorums : EXAMPLES[example];
     places = example === "live" ? new Map(live.places) : arrange(quorums);
-    sliders = new Map([...places.keys()].map((id) => [id, createSlider(id)]));
-    columns.replaceChildren(...sliders.values());
     draw();
   }
 
-  /** Create a server that slides between the groups. A press anywhere in its column moves it there. @param {string} id */
-  function createSlider(id) {
-    const move = (/** @type {number} */ row) => {
-      places.set(id, PLACES[Math.max(0, Math.min(PLACES.length - 1, row))]);
-      draw();
-    };
-    const follow = (/** @type {PointerEvent} */ event) => {
-      const { top, height } = slider.getBoundingClientRect();
-      if (slider.hasPointerCapture(event.pointerId)) move(Math.floor((event.clientY - top) / height * PLACES.length));
-    };
-    const on = {
-      pointerdown(/** @type {PointerEvent} */ event) {
-        slider.setPointerCapture(event.pointerId);
-        follow(event);
-      },
-      pointermove: follow,
-      keydown(/** @type {KeyboardEvent} */ event) {
-        if (!(event.key in MOVES)) return;
-        // The lab uses the same keys to move through the run.
-        event.preventDefault();
-        event.stopPropagation();
-        move(rowOf(places.get(id)) + MOVES[event.key]);
-      },
-    };
-    const range = { "aria-orientation": "vertical", "aria-valuemin": 0, "aria-valuemax": PLACES.length - 1 };
-    const slider = el("div", {
-      class: "majorities-server",
-      role: "slider",
-      tabindex: 0,
-      "aria-label": id,
-      ...range,
-      on,
-    }, el("b", {}, id));
-    return slider;
+  /** @param {string} id @param {number} row */
+  function move(id, row) {
+    places.set(id, PLACES[Math.max(0, Math.min(PLACES.length - 1, row))]);
+    draw();
   }
+
+  /** @param {typeof example} value */
+  const choice = (value) =>
+    html`
+      <label>
+        <input class="vh" type="radio" name="majorities" value="${value}" .checked="${value ===
+          example}" @change="${() => reset(value)}">
+        ${EXAMPLE_TITLES[value]}
+      </label>
+    `;
 
   function draw() {
     const judged = judge(quorums, places);
@@ -143,29 +87,34 @@ export function createQuorumPicture(root, examples) {
     // The verdict on the run would give away the answer to the step's question.
     const isSecret = isReal && hasQuestion;
     const titles = isReal && live.sides.length > 0 ? live.sides.map(([id]) => t("{id}'s side", { id })) : GROUP_TITLES;
-    for (const [id, slider] of sliders) {
-      const place = places.get(id) ?? "both";
-      setProperty(slider, "--row", String(rowOf(place)));
-      setAttribute(slider, "data-place", place);
-      setAttribute(slider, "aria-valuenow", String(PLACES.length - 1 - rowOf(place)));
-      setAttribute(slider, "aria-valuetext", PLACE_NAMES[place]);
-    }
-    groups.forEach(({ counts, decides }, i) => {
-      bands[i].classList.toggle("decides", decides && !isSecret);
-      const lines = counts.map(({ voters, needed, count }) =>
-        isSecret ? el("span", {}, t("voters: {voters}", { voters: voters.join(" ") })) : el(
-          "span",
-          { class: count < needed ? "short" : null },
-          icon(count < needed ? "cross" : "check"),
-          t("needs {needed} of {voters}, has {count}", { needed, voters: voters.join(" "), count }),
-        )
-      );
-      labels[i].replaceChildren(el("b", {}, titles[i]), ...lines);
-    });
-    setAttribute(result, "data-outcome", isSecret ? null : outcome);
-    if (isSecret) setText(result, t("Which groups can elect a leader and commit? Drag servers up or down to try it."));
-    else setText(result, (isReal ? describeRun : describeGroups)(judged, titles));
-    whatIf.update(!isReal);
+    const bands = groups.map(({ decides }, i) =>
+      html`<div class="${classes("majorities-band", decides && !isSecret && "decides")}" data-group="${i}"></div>`
+    );
+    const [upper, lower] = groups.map(({ counts }, i) =>
+      html`
+        <div class="majorities-label" data-group="${i}">
+          <b>${titles[i]}</b>${counts.map((count) => quorumLine(count, isSecret))}
+        </div>
+      `
+    );
+    const sliders = [...places].map(([id, place]) => serverSlider(id, place, move));
+    const result = isSecret
+      ? t("Which groups can elect a leader and commit? Drag servers up or down to try it.")
+      : (isReal ? describeRun : describeGroups)(judged, titles);
+    const content = html`
+      <div class="majorities">
+        <div class="majorities-examples" role="radiogroup" aria-label="${t("The voters")}">${examples.map(choice)}</div>
+        <div class="majorities-board">
+          ${bands}${upper}
+          <span class="majorities-shared" aria-hidden="true">${PLACE_NAMES.both}</span>
+          <div class="majorities-servers">${keyed(example, sliders)}</div>
+          ${lower}
+        </div>
+        ${whatIf(!isReal, () => reset(examples[0]))}
+        <p class="majorities-result" role="status" data-outcome="${!isSecret && outcome}">${result}</p>
+      </div>
+    `;
+    render(content, root);
   }
   if (example !== "live") reset();
 
@@ -180,6 +129,44 @@ export function createQuorumPicture(root, examples) {
       else if (hasQuestion !== hadQuestion) draw();
     },
   };
+}
+
+/**
+ * Draw a server that slides between the groups. A press anywhere in its column moves it there.
+ * @param {string} id @param {Place} place @param {(id: string, row: number) => void} move
+ */
+function serverSlider(id, place, move) {
+  const [row, last] = [rowOf(place), PLACES.length - 1];
+
+  /** @param {PointerEvent & {currentTarget: Element}} event */
+  function follow({ type, currentTarget: slider, pointerId, clientY }) {
+    if (type === "pointerdown") slider.setPointerCapture(pointerId);
+    const { top, height } = slider.getBoundingClientRect();
+    if (slider.hasPointerCapture(pointerId)) move(id, Math.floor((clientY - top) / height * PLACES.length));
+  }
+
+  /** @param {KeyboardEvent} event */
+  function onKey(event) {
+    if (!(event.key in MOVES)) return;
+    // The lab uses the same keys to move through the run.
+    event.preventDefault();
+    event.stopPropagation();
+    move(id, row + MOVES[event.key]);
+  }
+
+  return html`
+    <div class="majorities-server" role="slider" tabindex="0" aria-label="${id}" aria-orientation="vertical"
+      aria-valuemin="0" aria-valuemax="${last}" aria-valuenow="${last - row}" aria-valuetext="${PLACE_NAMES[place]}"
+      data-place="${place}" .style="--row: ${row}" @pointerdown="${follow}" @pointermove="${follow}"
+      @keydown="${onKey}"><b>${id}</b></div>
+  `;
+}
+
+/** Draw how many of a configuration's voters a group has. @param {{voters: string[], needed: number, count: number}} quorum @param {boolean} isSecret */
+function quorumLine({ voters, needed, count }, isSecret) {
+  if (isSecret) return html`<span>${t("voters: {voters}", { voters: voters.join(" ") })}</span>`;
+  const says = t("needs {needed} of {voters}, has {count}", { needed, voters: voters.join(" "), count });
+  return html`<span class="${count < needed && "short"}">${icon(count < needed ? "cross" : "check")}${says}</span>`;
 }
 
 /** Say what the servers of the run can do. @param {ReturnType<typeof judge>} judged @param {string[]} titles */

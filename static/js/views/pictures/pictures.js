@@ -2,7 +2,7 @@
 
 /** @import { Send, View } from "../../types/view.js" */
 
-import { el, setHidden } from "../../page/elements.js";
+import { html, mount } from "../../page/html.js";
 import { createLazyView } from "../lazy.js";
 
 /**
@@ -38,9 +38,9 @@ export function createPictures(root, send) {
       const name = vm.layout?.picture ?? null;
       if (name !== shown) {
         shown = name;
-        const node = el("div", { "data-picture": name });
+        const node = mount(html`<div data-picture="${name}"></div>`);
         root.replaceChildren(node);
-        setHidden(root, name === null);
+        root.hidden = name === null;
         picture = name === null ? null : createLazyView(async () => (await PICTURES[name]())(node, send));
       }
       return picture?.update(vm);

@@ -5,7 +5,8 @@
 
 import { lasting } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { el, icon, setText } from "../../page/elements.js";
+import { button, iconButton } from "../../page/buttons.js";
+import { html, live, render } from "../../page/html.js";
 import { clusterLine, OPTIONS, sandbox, stability, TIMINGS } from "./cluster.js";
 
 /** @type {Record<string, [string, string]>} */
@@ -20,6 +21,7 @@ const OPTION_TEXTS = {
   parallel_disk: [t("Write in parallel"), t("The leader sends entries while it writes them. Dissertation 10.2.1")],
 };
 
+/** @type {Record<string, string>} */
 const TIMING_LABELS = {
   lan: t("Local network"),
   wan: t("Between regions"),
@@ -51,229 +53,165 @@ const LOWER_BOUND_RATIO = 0.4;
 /** @param {number} longest @returns {[number, number]} */
 const upTo = (longest) => [Math.round(longest * LOWER_BOUND_RATIO), longest];
 
-/**
- * Create a slider with fixed stops.
- * @param {string} label
- * @param {number[]} stops
- * @param {(value: number) => string} says
- * @param {(value: number) => void} chosen
- */
-function dial(label, stops, says, chosen) {
-  const input = el("input", { type: "range", class: "slider", min: 0, max: stops.length - 1, step: 1 });
-  // Not an <output>: the label would apply to it instead of the slider.
-  const now = el("span", { class: "num", "aria-hidden": "true" });
-  input.addEventListener("input", () => chosen(stops[Number(input.value)]));
-  return {
-    node: el("label", { class: "dial" }, el("span", {}, label), now, input),
-    /** @param {number} value */
-    show(value) {
-      const at = stops.reduce(
-        (best, stop, i) => (Math.abs(stop - value) < Math.abs(stops[best] - value) ? i : best),
-        0,
-      );
-      input.value = String(at);
-      input.setAttribute("aria-valuetext", says(value));
-      setText(now, says(value));
-    },
-  };
-}
+/** @typedef {(changes: Partial<Cluster>) => void} Change */
+
+/** Return a listener that passes on a field's value. @param {(value: string) => void} use */
+const withValue = (use) => (/** @type {{target: HTMLInputElement}} */ { target }) => use(target.value);
 
 /**
- * @param {string} key
- * @param {(on: boolean) => void} chosen
+ * Draw a slider with fixed stops, at the stop nearest to the value.
+ * @param {string} label @param {number[]} stops @param {number} value
+ * @param {(value: number) => string} format @param {(value: number) => void} choose
  */
-function option(key, chosen) {
-  const [title, hint] = OPTION_TEXTS[key];
-  const input = el("input", { type: "checkbox", "aria-describedby": `hint-${key}` });
-  input.addEventListener("change", () => chosen(input.checked));
-  const text = el("span", {}, title, el("span", { class: "faint", id: `hint-${key}` }, hint));
-  return {
-    node: el("label", { class: "optrow" }, input, text),
-    show: (/** @type {boolean} */ on) => void (input.checked = on),
-  };
+function dial(label, stops, value, format, choose) {
+  const distances = stops.map((stop) => Math.abs(stop - value));
+  const nearest = String(distances.indexOf(Math.min(...distances)));
+  // The value is not an <output>, because the label would apply to that instead of the slider.
+  return html`
+    <label class="dial">
+      <span>${label}</span>
+      <span class="num" aria-hidden="true">${format(value)}</span>
+      <input type="range" class="slider" min="0" max="${stops.length - 1}" step="1" .value="${live(nearest)}"
+        aria-valuetext="${format(value)}" @input="${withValue((at) => choose(stops[Number(at)]))}">
+    </label>
+  `;
 }
 
-class SetupPanel {
-  /** @type {Cluster} */
-  #cluster = sandbox();
-  #dials;
-  #pace = el(
-    "select",
-    { class: "input" },
-    ...Object.keys(TIMINGS).map((key) =>
-      el("option", { value: key }, TIMING_LABELS[/** @type {keyof typeof TIMING_LABELS} */ (key)])
-    ),
+/** @param {Cluster} cluster @param {Change} change */
+function timingFields({ timing, election_timeout: [least, longest], heartbeat, latency, fsync }, change) {
+  const spread = longest / least;
+  /** @param {number} from @param {number} times */
+  const setTimeouts = (from, times) => change({ election_timeout: [from, Math.round(from * times)] });
+  const setPace = withValue((timing) => change({ timing, ...TIMINGS[timing] }));
+  const paces = Object.keys(TIMINGS).map((key) =>
+    html`<option value="${key}" .selected="${key === timing}">${TIMING_LABELS[key]}</option>`
   );
-  #hint = el("div", { class: "stability", role: "status" });
-  #options = Object.keys(OPTIONS).map((key) => ({
-    key,
-    ...option(key, (on) => this.#change({ on: { ...this.#cluster.on, [key]: on } })),
-  }));
-  #seed = el("input", { class: "input num", type: "number", min: 0, max: 2 ** 31, step: 1 });
-  #script = el("textarea", { class: "input mono", rows: 6, spellcheck: "false", "aria-label": t("As Raft script") });
-  #error = el("p", { class: "wrong", role: "alert" });
-  #start = el("button", { class: "btn primary", type: "button" }, icon("play"), t("Start it"));
-
-  /** @param {HTMLElement} root @param {Send} send */
-  constructor(root, send) {
-    this.send = send;
-    this.#dials = this.#makeDials();
-    const another = el("button", {
-      class: "btn icon",
-      type: "button",
-      "aria-label": t("Another seed"),
-      title: t("Another seed"),
-    }, icon("restart"));
-    another.addEventListener("click", () => this.#change({ seed: sandbox().seed }));
-    this.#seed.addEventListener(
-      "change",
-      () => this.#change({ seed: Math.max(0, Math.floor(Number(this.#seed.value)) || 0) }),
-    );
-    this.#pace.addEventListener(
-      "change",
-      () => this.#change({ timing: this.#pace.value, ...TIMINGS[this.#pace.value] }),
-    );
-    const copy = el("button", {
-      class: "btn",
-      type: "button",
-      on: { click: () => send({ type: "copy", text: this.#script.value }) },
-    }, t("Copy script"));
-    const file = el(
-      "button",
-      { class: "btn ghost", type: "button", on: { click: () => send({ type: "pick_file" }) } },
-      t("Open a file"),
-    );
-    this.#start.addEventListener("click", () => this.#open());
-    root.append(
-      el("p", { class: "narr" }, t("Choose, and start. Your current cluster is kept. Use Back to return to it.")),
-      this.#dials.servers.node,
-      el("label", { class: "dial" }, el("span", {}, t("Pace")), this.#pace),
-      .../** @type {const} */ (["election", "spread", "heartbeat", "latency", "fsync"]).map((key) =>
-        this.#dials[key].node
-      ),
-      this.#hint,
-      el("h2", { class: "lh" }, t("Options")),
-      ...this.#options.map(({ node }) => node),
-      this.#dials.loss.node,
-      this.#dials.duplicate.node,
-      this.#dials.snapshot.node,
-      el("div", { class: "dial" }, el("label", { class: "seed" }, el("span", {}, t("Seed")), this.#seed), another),
-      el("h2", { class: "lh" }, t("As Raft script")),
-      this.#script,
-      el(
-        "p",
-        { class: "faint" },
-        t(
-          "Change it, or add lines such as “server S1 log=1,1,2”, which “Edit the logs” writes for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
-        ),
-      ),
-      this.#error,
-      el("div", { class: "sideacts start" }, this.#start, copy, file),
-    );
-    this.#show();
-  }
-
-  #makeDials() {
-    const spreadOf = () => this.#cluster.election_timeout[1] / this.#cluster.election_timeout[0];
-    return {
-      servers: dial(t("Servers"), STOPS.servers, String, (servers) => this.#change({ servers })),
-      election: dial(
-        t("Shortest election timeout"),
-        STOPS.election,
-        lasting,
-        (least) => this.#change({ election_timeout: [least, Math.round(least * spreadOf())] }),
-      ),
-      spread: dial(t("Longest, as a multiple"), STOPS.spread, (n) => `${n}×`, (times) => {
-        const [least] = this.#cluster.election_timeout;
-        this.#change({ election_timeout: [least, Math.round(least * times)] });
-      }),
-      heartbeat: dial(t("Heartbeat every"), STOPS.heartbeat, lasting, (heartbeat) => this.#change({ heartbeat })),
-      latency: dial(
-        t("A message takes up to"),
-        STOPS.latency,
-        lasting,
-        (longest) => this.#change({ latency: upTo(longest) }),
-      ),
-      fsync: dial(
-        t("A disk write takes up to"),
-        STOPS.fsync,
-        lasting,
-        (longest) => this.#change({ fsync: upTo(longest) }),
-      ),
-      loss: dial(t("Messages lost"), STOPS.percent, (n) => `${n}%`, (loss) => this.#change({ loss })),
-      duplicate: dial(t("Messages doubled"), STOPS.percent, (n) => `${n}%`, (duplicate) => this.#change({ duplicate })),
-      snapshot: dial(
-        t("Snapshot after entries"),
-        STOPS.snapshot,
-        (n) => (n > 0 ? String(n) : t("never")),
-        (snapshot_every) => this.#change({ snapshot_every }),
-      ),
-    };
-  }
-
-  /** @param {Partial<Cluster>} to */
-  #change(to) {
-    const before = clusterLine(this.#cluster);
-    this.#cluster = { ...this.#cluster, ...to };
-    const [first, ...rest] = this.#script.value.split("\n");
-    // Replace the `cluster` line, even if the user edited it, and keep any lines they added.
-    this.#script.value = [clusterLine(this.#cluster), ...(first === before || first.startsWith("cluster") ? rest : [])]
-      .join("\n");
-    this.#show();
-  }
-
-  #show() {
-    const cluster = this.#cluster;
-    const [least, longest] = cluster.election_timeout;
-    const shown = {
-      servers: cluster.servers,
-      election: least,
-      spread: Number((longest / least).toFixed(1)),
-      heartbeat: cluster.heartbeat,
-      latency: cluster.latency[1],
-      fsync: cluster.fsync[1],
-      loss: cluster.loss,
-      duplicate: cluster.duplicate,
-      snapshot: cluster.snapshot_every,
-    };
-    for (const [key, value] of Object.entries(shown)) this.#dials[/** @type {keyof typeof shown} */ (key)].show(value);
-    for (const { key, show } of this.#options) show(cluster.on[key]);
-    this.#pace.value = cluster.timing;
-    this.#seed.value = String(cluster.seed);
-    const { broadcast_us, ratio, verdict } = stability(cluster);
-    this.#hint.dataset.verdict = verdict;
-    this.#hint.replaceChildren(
-      el("b", {}, VERDICT_TEXTS[verdict]),
-      el(
-        "span",
-        {},
-        t("A round of messages takes about {duration}; the shortest timeout is {ratio} times that.", {
-          duration: lasting(broadcast_us),
-          ratio: Number(ratio.toFixed(1)),
-        }),
-      ),
-    );
-    if (this.#script.value === "") this.#script.value = `${clusterLine(cluster)}\n`;
-  }
-
-  #open() {
-    this.#start.disabled = true;
-    this.#error.textContent = "";
-    const failed = (/** @type {string} */ says) => {
-      this.#start.disabled = false;
-      this.#error.textContent = says;
-    };
-    this.send({ type: "open", wanted: { script: this.#script.value }, failed });
-  }
-
-  update() {
-    // The form does not depend on the current cluster.
-  }
+  return [
+    html`<label class="dial"><span>${
+      t("Pace")
+    }</span><select class="input" @change="${setPace}">${paces}</select></label>`,
+    dial(t("Shortest election timeout"), STOPS.election, least, lasting, (from) => setTimeouts(from, spread)),
+    dial(
+      t("Longest, as a multiple"),
+      STOPS.spread,
+      spread,
+      (n) => `${Number(n.toFixed(1))}×`,
+      (n) => setTimeouts(least, n),
+    ),
+    dial(t("Heartbeat every"), STOPS.heartbeat, heartbeat, lasting, (heartbeat) => change({ heartbeat })),
+    dial(t("A message takes up to"), STOPS.latency, latency[1], lasting, (us) => change({ latency: upTo(us) })),
+    dial(t("A disk write takes up to"), STOPS.fsync, fsync[1], lasting, (us) => change({ fsync: upTo(us) })),
+  ];
 }
 
-/**
- * @param {HTMLElement} root
- * @param {Send} send
- * @returns {View}
- */
-export const createSetup = (root, send) => new SetupPanel(root, send);
+/** @param {Cluster} cluster */
+function stabilityNote(cluster) {
+  const { broadcast_us, ratio, verdict } = stability(cluster);
+  const reason = t("A round of messages takes about {duration}; the shortest timeout is {ratio} times that.", {
+    duration: lasting(broadcast_us),
+    ratio: Number(ratio.toFixed(1)),
+  });
+  return html`
+    <div class="stability" role="status" data-verdict="${verdict}">
+      <b>${VERDICT_TEXTS[verdict]}</b><span>${reason}</span>
+    </div>
+  `;
+}
+
+/** @param {Cluster} cluster @param {Change} change */
+function optionFields({ on, loss, duplicate, snapshot_every, seed }, change) {
+  const checkboxes = Object.keys(OPTIONS).map((key) => {
+    const [title, hint] = OPTION_TEXTS[key];
+    const toggle = () => change({ on: { ...on, [key]: !on[key] } });
+    return html`
+      <label class="optrow">
+        <input type="checkbox" aria-describedby="hint-${key}" .checked="${on[key]}" @change="${toggle}">
+        <span>${title}<span class="faint" id="hint-${key}">${hint}</span></span>
+      </label>
+    `;
+  });
+  const dials = [
+    dial(t("Messages lost"), STOPS.percent, loss, (n) => `${n}%`, (loss) => change({ loss })),
+    dial(t("Messages doubled"), STOPS.percent, duplicate, (n) => `${n}%`, (duplicate) => change({ duplicate })),
+    dial(
+      t("Snapshot after entries"),
+      STOPS.snapshot,
+      snapshot_every,
+      (n) => n > 0 ? String(n) : t("never"),
+      (snapshot_every) => change({ snapshot_every }),
+    ),
+  ];
+  const setSeed = withValue((text) => change({ seed: Math.max(0, Math.floor(Number(text)) || 0) }));
+  return html`
+    ${checkboxes}${dials}
+    <div class="dial">
+      <label class="seed">
+        <span>${t("Seed")}</span>
+        <input class="input num" type="number" min="0" max="${2 ** 31}" step="1" .value="${live(
+          String(seed),
+        )}" @change="${setSeed}">
+      </label>
+      ${iconButton("restart", t("Another seed"), () => change({ seed: sandbox().seed }), { class: "btn icon" })}
+    </div>
+  `;
+}
+
+/** @param {HTMLElement} root @param {Send} send @returns {View} */
+export function createSetup(root, send) {
+  const cluster = sandbox();
+  let script = `${clusterLine(cluster)}\n`;
+  let isStarting = false;
+  let error = "";
+
+  /** @type {Change} */
+  function change(changes) {
+    Object.assign(cluster, changes);
+    const [first, ...rest] = script.split("\n");
+    // Replace the `cluster` line, even if the user edited it, and keep any lines they added.
+    script = [clusterLine(cluster), ...(first.startsWith("cluster") ? rest : [])].join("\n");
+    draw();
+  }
+
+  /** @param {string} says */
+  function failed(says) {
+    [isStarting, error] = [false, says];
+    draw();
+  }
+
+  function start() {
+    [isStarting, error] = [true, ""];
+    draw();
+    send({ type: "open", wanted: { script }, failed });
+  }
+
+  function draw() {
+    const tip = t(
+      "Change it, or add lines such as “server S1 log=1,1,2”, which “Edit the logs” writes for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
+    );
+    const form = html`
+      <p class="narr">${t("Choose, and start. Your current cluster is kept. Use Back to return to it.")}</p>
+      ${dial(t("Servers"), STOPS.servers, cluster.servers, String, (servers) => change({ servers }))}
+      ${timingFields(cluster, change)}
+      ${stabilityNote(cluster)}
+      <h2 class="lh">${t("Options")}</h2>
+      ${optionFields(cluster, change)}
+      <h2 class="lh">${t("As Raft script")}</h2>
+      <textarea class="input mono" rows="6" spellcheck="false" aria-label="${t("As Raft script")}" .value="${live(
+        script,
+      )}"
+        @input="${withValue((text) => script = text)}"></textarea>
+      <p class="faint">${tip}</p>
+      <p class="wrong" role="alert">${error || null}</p>
+      <div class="sideacts start">
+        ${button(t("Start it"), start, { look: "primary", icon: "play", disabled: isStarting })}
+        ${button(t("Copy script"), () => send({ type: "copy", text: script }))}
+        ${button(t("Open a file"), () => send({ type: "pick_file" }), { look: "ghost" })}
+      </div>
+    `;
+    render(form, root);
+  }
+
+  draw();
+  // The form does not depend on the current cluster.
+  return { update() {} };
+}

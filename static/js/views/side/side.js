@@ -4,7 +4,8 @@
 
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { t } from "../../words/translate.js";
-import { el, icon } from "../../page/elements.js";
+import { iconButton } from "../../page/buttons.js";
+import { html, mount, render } from "../../page/html.js";
 
 /** @type {Record<Side, {label: string, eyebrow: string, title: string, load: () => Promise<(root: HTMLElement, send: Send) => View>}>} */
 const PANELS = {
@@ -40,17 +41,15 @@ export function createSide(lesson, send) {
 
   /** @param {Side} side */
   function make(side) {
-    const { eyebrow, title: heading, load } = PANELS[side];
-    const close = el("button", {
-      class: "btn ghost icon",
-      type: "button",
-      "aria-label": t("Close this panel"),
-      on: { click: () => send({ type: "side", side: null }) },
-    }, icon("cross"));
-    const title = el("h1", { tabindex: -1 }, heading);
-    const body = el("div", { class: "lesson-body", tabindex: 0 });
-    const head = el("div", { class: "lesson-head" }, el("span", { class: "eyebrow" }, eyebrow), title);
-    const node = el("div", { class: "sidepanel", "data-side": side }, head, close, body);
+    const { eyebrow, title, load } = PANELS[side];
+    const frame = html`
+      <div class="sidepanel" data-side="${side}">
+        <div class="lesson-head"><span class="eyebrow">${eyebrow}</span><h1 tabindex="-1">${title}</h1></div>
+        ${iconButton("cross", t("Close this panel"), () => send({ type: "side", side: null }))}
+      </div>
+    `;
+    const node = mount(frame, lesson);
+    const body = mount(html`<div class="lesson-body" tabindex="0"></div>`, node);
     /** @type {{node: HTMLElement, view: View|null}} */
     const panel = { node, view: null };
     node.addEventListener("keydown", (event) => {
@@ -59,11 +58,10 @@ export function createSide(lesson, send) {
       send({ type: "side", side: null });
     });
     panels.set(side, panel);
-    lesson.append(node);
     Promise.all([load(), fetchSheet("side")]).then(([create]) => {
       panel.view = create(body, send);
       if (last) panel.view.update(last);
-    }, () => body.replaceChildren(el("p", {}, t("This panel could not be loaded. Close it and try again."))));
+    }, () => render(html`<p>${t("This panel could not be loaded. Close it and try again.")}</p>`, body));
     return panel;
   }
 

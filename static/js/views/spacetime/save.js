@@ -1,7 +1,8 @@
 // Exports the diagram as a self-contained SVG file, with its colours and fonts inlined.
 
 import { t } from "../../words/translate.js";
-import { el, svg } from "../../page/elements.js";
+import { saveFile } from "../../page/download.js";
+import { svg } from "../../page/elements.js";
 
 /** The style properties to inline. */
 const STYLES = [
@@ -55,10 +56,5 @@ export function standAlone(drawing, title) {
 
 /** @param {string} text @param {string} branch */
 export function download(text, branch) {
-  const url = URL.createObjectURL(new Blob([text], { type: "image/svg+xml" }));
-  const link = el("a", { href: url, download: t("space-time-{branch}.svg", { branch }) });
-  document.body.append(link);
-  link.click();
-  link.remove();
-  setTimeout(() => URL.revokeObjectURL(url), 1000);
+  saveFile(t("space-time-{branch}.svg", { branch }), new Blob([text], { type: "image/svg+xml" }));
 }

@@ -7,8 +7,7 @@
 import { narrate } from "../../raft/narrate.js";
 import { seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
-import { el } from "../../page/elements.js";
-import { guard, html, render, repeat } from "../../page/html.js";
+import { guard, html, mount, render, repeat } from "../../page/html.js";
 import { countUpTo, stepAt } from "../fold.js";
 import { isQuiet } from "./history.js";
 import { eventSelection } from "./pick.js";
@@ -30,7 +29,7 @@ export function happeningsIn({ happenings }, { from_us, to_us }, heartbeats) {
 
 /** @param {Send} send */
 export function createTable(send) {
-  const node = el("div", { class: "st-table", hidden: true });
+  const node = mount(html`<div class="st-table" hidden></div>`);
 
   /** @param {Happening} happening @param {Step[]} steps @param {number|null} selected */
   function row({ position, time_us, servers, arrived }, steps, selected) {

@@ -5,8 +5,8 @@
 import { branchName } from "../timeline/branches.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { el, svg } from "../../page/elements.js";
-import { html, icon, live, render } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
+import { guard, html, live, mount, render, svg } from "../../page/html.js";
 import { HALF } from "./scene.js";
 
 /**
@@ -30,17 +30,14 @@ const LEGEND = /** @type {const} */ (["follower", "candidate", "leader", "down"]
 
 function legend() {
   const items = LEGEND.map((look) => {
-    const mark = look === "down" ? svg("path", { class: "life down", d: "M0,10H26" }) : svg("rect", {
-      class: `life ${look} tk3`,
-      x: 1,
-      y: 10 - HALF[look] * .75,
-      width: 24,
-      height: 1.5 * HALF[look],
-      rx: 2,
-    });
-    return el("li", {}, svg("svg", { width: 26, height: 20, "aria-hidden": "true" }, mark), LEGEND_LABELS[look]);
+    const mark = look === "down"
+      ? svg`<path class="life down" d="M0,10H26" />`
+      : svg`<rect class="life ${look} tk3" x="1" y="${10 - HALF[look] * .75}" width="24" height="${
+        1.5 * HALF[look]
+      }" rx="2" />`;
+    return html`<li><svg width="26" height="20" aria-hidden="true">${mark}</svg>${LEGEND_LABELS[look]}</li>`;
   });
-  return el("ul", { class: "st-legend", "aria-label": t("Lifelines") }, ...items);
+  return html`<ul class="st-legend" aria-label="${t("Lifelines")}">${items}</ul>`;
 }
 
 /** Return the selector for the branch to compare with. @param {ViewModel} vm @param {Send} send */
@@ -70,9 +67,8 @@ function compareMenu({ branches, branch, compare }, send) {
  * @param {Send} send
  */
 export function createTools(settings, changed, save, send) {
-  const head = el("div", { class: "st-tools", role: "group", "aria-label": t("Space-time") });
-  const foot = el("div", { class: "st-foot" });
-  const key = legend();
+  const head = mount(html`<div class="st-tools" role="group" aria-label="${t("Space-time")}"></div>`);
+  const foot = mount(html`<div class="st-foot"></div>`);
 
   /** @param {Partial<Settings>} changes */
   function set(changes) {
@@ -107,22 +103,21 @@ export function createTools(settings, changed, save, send) {
     /** @param {ViewModel} vm @param {number} hidden the number of hidden heartbeats @param {boolean} selected whether an event is selected */
     update(vm, hidden, selected) {
       const back = () => send({ type: "view", view: "ring" });
+      const toggleTable = () => set({ table: !settings.table });
       const above = html`
         <div class="seg sm" role="group" aria-label="${t("Follow")}" title="${!selected && t("Select an event first")}">
           ${FOLLOWS.map(followButton)}
         </div>
         ${checkbox("fold")}
         ${checkbox("heartbeats", settings.heartbeats || hidden === 0 ? "" : t("({n} hidden)", { n: count(hidden) }))}
-        <button class="btn sm" type="button" @click="${back}">${icon("ring")}${t("Back to the cluster")}</button>
+        ${button(t("Back to the cluster"), back, { look: "sm", icon: "ring" })}
       `;
       const below = html`
-        ${key}
+        ${guard([], legend)}
         <span class="spacer"></span>
         ${compareMenu(vm, send)}
-        <button class="btn sm ghost" type="button" @click="${() => set({ table: !settings.table })}">
-          <span>${settings.table ? t("Show as drawing") : t("Show as table")}</span>
-        </button>
-        <button class="btn sm ghost" type="button" @click="${save}">${icon("download")}${t("Save as SVG")}</button>
+        ${button(settings.table ? t("Show as drawing") : t("Show as table"), toggleTable, { look: "sm ghost" })}
+        ${button(t("Save as SVG"), save, { look: "sm ghost", icon: "download" })}
       `;
       render(above, head);
       render(below, foot);

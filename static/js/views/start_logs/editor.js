@@ -5,7 +5,8 @@
 /** @import { Row } from "./draft.js" */
 
 import { at } from "../../page/base.js";
-import { html, icon, render } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
+import { html, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import {
   createRow,
@@ -153,20 +154,28 @@ export class StartEditor {
   #draw() {
     const rows = this.#rows;
     const contradiction = this.#checked?.contradiction;
-    const button = (/** @type {string} */ label, /** @type {() => Row[]} */ create, isDisabled = false) =>
-      html`<button class="btn sm" type="button" ?disabled=${isDisabled} @click=${() =>
-        this.#setRows(create())}>${label}</button>`;
+    const preset = (/** @type {string} */ label, /** @type {() => Row[]} */ create, disabled = false) =>
+      button(label, () => this.#setRows(create()), { look: "sm", disabled });
+    const start = button(
+      contradiction && this.#checked?.script ? t("Start anyway") : t("Start from here"),
+      () => this.#start(),
+      {
+        look: "primary",
+        icon: "play",
+        disabled: this.#isStarting || this.#isTextWrong || this.#checked?.script === null,
+      },
+    );
     const template = html`
       <div class="start-bar">
         <h2 tabindex="-1">${t("Start from any logs")}</h2>
-        ${button(t("Figure 7"), figure7)}${button(t("Figure 8 (c)"), figure8)}
-        ${button(t("Empty logs"), () => rows.map(() => createRow([])))}
+        ${preset(t("Figure 7"), figure7)}${preset(t("Figure 8 (c)"), figure8)}
+        ${preset(t("Empty logs"), () => rows.map(() => createRow([])))}
       </div>
       <div class="start-body">
         ${tableTemplate(rows, contradiction?.places ?? [], this.#actions)}
         <div class="start-bar">
-          ${button(t("Add a server"), () => [...rows, createRow([])], rows.length === MAX_SERVERS)}
-          ${button(t("Remove the last server"), () => withoutLast(rows), rows.length === 1)}
+          ${preset(t("Add a server"), () => [...rows, createRow([])], rows.length === MAX_SERVERS)}
+          ${preset(t("Remove the last server"), () => withoutLast(rows), rows.length === 1)}
           <label class="start-option">
             <input type="checkbox" @change=${() => this.#noop = !this.#noop}>${t("A new leader appends a no-op")}
           </label>
@@ -189,11 +198,7 @@ export class StartEditor {
         `}
       </div>
       <div class="start-bar">
-        <button class="btn primary" type="button" @click=${() => this.#start()}
-          ?disabled=${this.#isStarting || this.#isTextWrong || this.#checked?.script === null}>
-          ${icon("play")}${contradiction && this.#checked?.script ? t("Start anyway") : t("Start from here")}
-        </button>
-        <button class="btn" type="button" @click=${this.close}>${t("Cancel")}</button>
+        ${start}${button(t("Cancel"), this.close)}
         <span class="faint">${t("Your current run is kept. Use Back to return to it.")}</span>
       </div>
     `;

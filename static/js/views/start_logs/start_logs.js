@@ -3,7 +3,8 @@
 
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 
-import { el, icon, setHidden } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { html, mount } from "../../page/html.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { createPopup } from "../../page/popup.js";
 import { t } from "../../words/translate.js";
@@ -14,19 +15,16 @@ const isSandbox = (vm) =>
 
 /** Create the menu that fires a timer, and plays what follows. @param {Send} send @param {() => ViewModel|null} current */
 function createTimerMenu(send, current) {
-  const attributes = { class: "btn sm", type: "button", "aria-haspopup": "menu" };
-  const button = el("button", attributes, icon("clock"), t("Choose who stands for election"));
-  const popup = createPopup(button, "timers", document.getElementById("overlay") ?? document.body);
+  const options = { look: "sm", icon: "clock", "aria-haspopup": "menu" };
+  const opener = mount(button(t("Choose who stands for election"), () => popup.toggle(), options));
+  const popup = createPopup(opener, "timers", document.getElementById("overlay") ?? document.body);
 
   /** @param {string} says @param {string} script */
-  function item(says, script) {
-    const click = () => {
-      popup.close();
+  const item = (says, script) =>
+    popup.item(html`<span>${says}</span>`, () => {
       send({ type: "directive", text: script });
       send({ type: "play" });
-    };
-    return el("li", { role: "menuitem", tabindex: -1, on: { click } }, el("span", {}, says));
-  }
+    });
 
   popup.onopen = () => {
     const running = Object.entries(current()?.state?.servers ?? {}).filter(([, { up, paused }]) => up && !paused);
@@ -36,10 +34,9 @@ function createTimerMenu(send, current) {
         : item(t("{id} stands for election", { id }), `timeout ${id}`)
     );
     const release = item(t("Let the timers run"), "set timers=auto");
-    popup.fill(t("Timers"), el("ul", { role: "none" }, ...items), el("ul", { role: "none" }, release));
+    popup.fill(t("Timers"), html`<ul role="none">${items}</ul>`, html`<ul role="none">${release}</ul>`);
   };
-  button.addEventListener("click", () => popup.toggle());
-  return el("p", { class: "log-timers", hidden: true }, button, el("span", { class: "faint" }, t("The timers wait.")));
+  return mount(html`<p class="log-timers" hidden>${opener}<span class="faint">${t("The timers wait.")}</span></p>`);
 }
 
 /** @param {HTMLElement} logs the panel of the logs @param {Send} send @returns {View & {mount: () => void}} */
@@ -48,8 +45,9 @@ export function createStartLogs(logs, send) {
   let vm = null;
   /** @type {import("./editor.js").StartEditor|null} */
   let editor = null;
-  const panel = el("div", { class: "start-logs", role: "group", "aria-label": t("Start from any logs"), hidden: true });
-  const edit = el("button", { class: "btn ghost sm log-edit", type: "button", hidden: true }, t("Edit the logs"));
+  const label = t("Start from any logs");
+  const panel = mount(html`<div class="start-logs" role="group" aria-label="${label}" hidden></div>`);
+  const edit = mount(button(t("Edit the logs"), open, { look: "ghost sm log-edit", hidden: true }));
   /** @type {HTMLElement|null} */
   let legend = null;
   const timers = createTimerMenu(send, () => vm);
@@ -69,7 +67,7 @@ export function createStartLogs(logs, send) {
     edit.focus();
   }
 
-  edit.addEventListener("click", async () => {
+  async function open() {
     const loaded = await Promise.all([import("./editor.js"), fetchSheet("start_logs")]).catch(() => null);
     if (!loaded) return send({ type: "toast", says: t("The server cannot be reached.") });
     if (!vm?.state) return;
@@ -77,7 +75,8 @@ export function createStartLogs(logs, send) {
     show(true);
     editor ??= new loaded[0].StartEditor(panel, send, close);
     editor.open(vm.state);
-  });
+  }
+
   // The lab's shortcuts would act on the run behind the editor.
   panel.addEventListener("keydown", (event) => {
     event.stopPropagation();
@@ -94,13 +93,13 @@ export function createStartLogs(logs, send) {
     },
     update(now) {
       vm = now;
-      setHidden(edit, !isSandbox(vm));
+      edit.toggleAttribute("hidden", !isSandbox(vm));
       // Empty logs have no boxes that the legend could explain.
       const isEmpty = Object.values(vm.state?.servers ?? {}).every(({ log }) =>
         log.snapshot.index + log.entries.length === 0
       );
-      if (legend) setHidden(legend, isSandbox(vm) && isEmpty);
-      setHidden(timers, !isSandbox(vm) || vm.state?.settings.timers !== "manual");
+      legend?.toggleAttribute("hidden", isSandbox(vm) && isEmpty);
+      timers.toggleAttribute("hidden", !isSandbox(vm) || vm.state?.settings.timers !== "manual");
       if (!panel.hidden && !isSandbox(vm)) show(false);
     },
   };

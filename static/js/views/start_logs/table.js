@@ -2,8 +2,9 @@
 
 /** @import { Row } from "./draft.js" */
 
-import { termClass } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
 import { html, live } from "../../page/html.js";
+import { termClass } from "../../page/term_hues.js";
 import { t } from "../../words/translate.js";
 import { highestTerm, MAX_ENTRIES, nameOf } from "./draft.js";
 
@@ -57,13 +58,12 @@ function logFields({ log }, place, act, invalid) {
         @input=${(/** @type {Event} */ event) => typed(event, at)}>
     `
   );
-  return html`
-    <div class="start-log" @paste=${pasted}>
-      ${entries}
-      <button class="btn ghost start-add" type="button" aria-label=${t("Add an entry to {id}", { id })}
-        ?disabled=${log.length >= MAX_ENTRIES} @click=${() => insert(log.length)}>+</button>
-    </div>
-  `;
+  const add = button("+", () => insert(log.length), {
+    look: "ghost start-add",
+    "aria-label": t("Add an entry to {id}", { id }),
+    disabled: log.length >= MAX_ENTRIES,
+  });
+  return html`<div class="start-log" @paste=${pasted}>${entries}${add}</div>`;
 }
 
 /** @param {Row[]} rows @param {number} place @param {TableActions} act @param {(part: string|number) => string|null} invalid */

@@ -1,0 +1,67 @@
+// The "Save or share" menu of the top bar.
+
+/** @import { Action, FileFormat, Send, ViewModel } from "../types/view.js" */
+
+import { html, icon } from "../page/html.js";
+import { createPopup } from "../page/popup.js";
+import { t } from "../words/translate.js";
+import { ENDINGS, FOR_TOOLS, FROM_OFFLINE, OF_PROGRAMS, SAVED } from "./formats.js";
+
+const FORMAT_NAMES = {
+  trace: t("Trace"),
+  script: t("Script"),
+  offline: t("Offline page"),
+  scenario: t("Record as a lesson"),
+  log: t("Log of your program"),
+  svg: t("Space-time diagram"),
+  shiviz: t("ShiViz"),
+  tla: t("TLA+"),
+  mermaid: t("Mermaid"),
+  perfetto: t("Perfetto"),
+  jsonl: t("All events"),
+};
+
+/** @param {HTMLElement} button @param {Send} send @param {() => ViewModel|null} current */
+export function createShareMenu(button, send, current) {
+  const popup = createPopup(button, "exportm");
+
+  /** @param {string} symbol @param {string} says @param {Action} action */
+  const item = (symbol, says, action, ending = "") =>
+    popup.item(html`${icon(symbol)}<span>${says}</span><span class="faint mono">${ending}</span>`, () => send(action));
+
+  /** @param {FileFormat} format */
+  const download = (format) => item("download", FORMAT_NAMES[format], { type: "export", format }, ENDINGS[format]);
+
+  function unfold() {
+    fill(true);
+    popup.items.at(-FOR_TOOLS.length)?.focus();
+  }
+
+  /** @param {boolean} isUnfolded whether to list the formats for other programs */
+  function fill(isUnfolded) {
+    const { edge, recorded, played } = current() ?? {};
+    const isSimulated = !recorded && !played;
+    const more = isUnfolded
+      ? FOR_TOOLS.map(download)
+      : html`<li role="menuitem" tabindex="-1" @click="${unfold}">${icon("dots")}<span>${
+        t("More formats…")
+      }</span></li>`;
+    const content = html`
+      <p class="menu-h">
+        <b>${t("Save or share")}</b>
+        <span class="faint">${t("{n:step|steps}", { n: edge?.position ?? 0 })}</span>
+      </p>
+      <ul role="none">
+        ${(played ? OF_PROGRAMS : recorded ? FROM_OFFLINE : SAVED).map(download)}
+        ${!recorded && item("copy", t("Copy as script"), { type: "copy_script" })}
+        ${!recorded && item("link", t("Copy a link to this moment"), { type: "copy_link" })}
+        ${isSimulated && item("cast", t("Embed in a page or slides…"), { type: "embed" })}
+      </ul>
+      ${isSimulated && html`<ul role="group" aria-label="${t("For other programs")}">${more}</ul>`}
+    `;
+    popup.fill(t("Save or share"), content);
+  }
+
+  popup.onopen = () => fill(false);
+  return popup;
+}

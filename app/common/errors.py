@@ -40,6 +40,10 @@ class RequestError(Exception):
         self.details = details or {}
         self.headers: dict[str, str] = {} if retry_after_s is None else {"Retry-After": str(retry_after_s)}
 
+    def __reduce__(self) -> tuple[object, ...]:
+        """Support pickling, so that a job in a worker process can raise the error."""
+        return RequestError, (self.code, self.says), self.__dict__
+
     def spoken(self, words: Words) -> RequestError:
         """Return a translated copy. Field names and texts without a translation stay as they are."""
         twin = RequestError(self.code, words(self.says))

@@ -133,11 +133,6 @@ class Pages(Texts):
     dissertation_section = Text("A section of the book about Raft:")
     class_list = Text("Class list")
     take_class_list = Text("Take a class list from")
-    class_list_columns = Text("Name, ID, Email")
-    class_list_in_short = Text(
-        "Copied from a spreadsheet or a CSV file; the first line names the columns. Students then choose "
-        "their name from it."
-    )
     your_classes = Text("Your classes and homework")
     server_key = Text("Key of the server")
     show_them = Text("Show them")

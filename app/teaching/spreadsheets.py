@@ -67,6 +67,11 @@ def read_table(text: str, max_rows: int | None = None) -> Table:
     return Table(tuple(rows), tuple(lines), delimiter)
 
 
+def is_markup(text: str) -> bool:
+    """Return whether a text is HTML or XML, which some programs save under the name of a workbook."""
+    return bool(re.match(r"\s*<(!|\?xml|(html|head|meta|style|body|div|table)[\s>])", text, re.IGNORECASE))
+
+
 def decode_western(content: bytes) -> str | None:
     """Decode Windows-1252, which is Excel's ordinary CSV, or return None if the result is not plausible text."""
     text = content.decode("cp1252", errors="replace")

@@ -47,6 +47,16 @@ class Dashboard:
         self.page.get_by_role("menuitem", name=item).click()
 
 
+def wait_for_list(page: Page) -> None:
+    """Wait until the table of a class list is up to date. The list cannot be saved before that."""
+    expect(page.locator(".class-list")).to_have_attribute("aria-busy", "false")
+
+
+def paste_list(field: Locator, text: str) -> None:
+    field.fill(text)
+    wait_for_list(field.page)
+
+
 def open_class(
     page: Page, server: Server, title: str = "Tuesday group", lesson: str = LESSON, students: str = ""
 ) -> Dashboard:
@@ -57,7 +67,7 @@ def open_class(
     page.get_by_role("textbox", name="Your name").fill(PRESENTER)
     if students:
         page.get_by_text("Class list", exact=True).first.click()
-        page.get_by_role("textbox", name="Class list").fill(students)
+        paste_list(page.get_by_role("textbox", name="Class list"), students)
     key = page.get_by_label("Instructor key")
     if key.is_visible():
         key.fill(server.instructor_key)

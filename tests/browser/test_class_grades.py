@@ -10,7 +10,16 @@ from zipfile import ZipFile
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.classes import STANDS, answer, close_vote, open_class, present, student, time_out_s4
+from tests.browser.classes import (
+    STANDS,
+    answer,
+    close_vote,
+    open_class,
+    paste_list,
+    present,
+    student,
+    time_out_s4,
+)
 from tests.browser.conftest import LIMIT_S, NewContext, Server
 
 GRADING_MS = 90_000
@@ -35,10 +44,10 @@ def test_the_dashboard_shows_and_exports_grades(
     dialog = page.get_by_role("dialog", name="Grades")
     expect(dialog.get_by_role("row", name="Amara")).to_contain_text(re.compile("1 of 1$"), timeout=GRADING_MS)
     dialog.get_by_text("Class list").click()
-    dialog.get_by_role("textbox", name="Paste the list").fill("Name\tID\nAmara\tS7\nGrace Hopper\tS8\n")
+    paste_list(dialog.get_by_role("textbox", name="Paste the list"), "Name\tID\nAmara\tS7\nGrace Hopper\tS8\n")
     dialog.get_by_role("button", name="Save the list").click()
     expect(dialog).to_contain_text("2 students on the list. Everybody in the class is on it.")
-    expect(dialog.get_by_role("row", name="Amara")).to_contain_text("S7", timeout=GRADING_MS)
+    expect(dialog.get_by_role("row", name=re.compile("^Amara"))).to_contain_text("S7", timeout=GRADING_MS)
     with page.expect_download(timeout=GRADING_MS) as started:
         dialog.get_by_role("button", name="Moodle").click()
     assert started.value.suggested_filename.endswith("-with-names-moodle.csv")
@@ -46,7 +55,7 @@ def test_the_dashboard_shows_and_exports_grades(
     (row,) = csv.DictReader((tmp_path / "moodle.csv").read_text(encoding="utf-8-sig").splitlines())
     assert (row["ID number"], row["Tuesday group"], row["Maximum grade"]) == ("S7", "1", "1")
 
-    expect(dialog.get_by_role("row", name="Grace Hopper")).to_contain_text("did not take part")
+    expect(dialog.get_by_role("row", name=re.compile("^Grace Hopper"))).to_contain_text("did not take part")
     dialog.get_by_label("Column in Canvas or Moodle").fill("Lecture 1")
     dialog.get_by_label("Give 0 points").check()
     with page.expect_download(timeout=GRADING_MS) as started:

@@ -12,7 +12,17 @@ from urllib.parse import urljoin
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.classes import ASKS, STANDS, Dashboard, Person, answer, close_vote, present, time_out_s4
+from tests.browser.classes import (
+    ASKS,
+    STANDS,
+    Dashboard,
+    Person,
+    answer,
+    close_vote,
+    paste_list,
+    present,
+    time_out_s4,
+)
 from tests.browser.conftest import LIMIT_S, NewContext, Server
 from tests.browser.course_pages import StaffPage, StudentPage, read_link, submit_dialog
 from tests.browser.course_states import create_course
@@ -34,7 +44,7 @@ def plan(page: Page, server: Server) -> StaffPage:
     page.get_by_label("Start with").select_option(label="An empty course")
     page.get_by_label("Title of the course").fill("CS 451")
     page.get_by_label("Your name").fill("Dr. Okafor")
-    page.get_by_label("Roster").fill(ROSTER)
+    paste_list(page.get_by_label("Roster"), ROSTER)
     page.get_by_label("Instructor key").fill(server.instructor_key)
     owner = StaffPage(page)
     owner.press("Create the course")
@@ -218,8 +228,7 @@ def test_a_late_student_uploads_and_deletes_a_project(page: Page, new_context: N
     owner, student = StaffPage(page), StudentPage(new_context().new_page())
     page.goto(f"{url}#students")
     owner.press("Upload a roster")
-    page.get_by_label("Roster", exact=True).fill("Name,ID\nAmara Diallo,1\nChidi Eze,3\n")
-    owner.press("Preview the changes")
+    paste_list(page.get_by_label("Roster", exact=True), "Name,ID\nAmara Diallo,1\nChidi Eze,3\n")
     expect(page.get_by_role("dialog").get_by_role("listitem")).to_have_text(
         ["Not in this roster: 1", "New: 1", "Unchanged: 1"]
     )

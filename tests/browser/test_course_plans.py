@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 
 from tests.browser.axe import violations
 from tests.browser.class_states import ask
+from tests.browser.classes import paste_list
 from tests.browser.course_pages import StaffPage, read_link
 from tests.browser.course_states import create_course
 from tests.browser.lab import Lab
@@ -43,7 +44,7 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     expect(page.get_by_role("link", name="Start a lecture now")).to_be_visible()
     page.get_by_label("Title of the course").fill("Planned")
     page.get_by_label("Your name").fill("Dr. Okafor")
-    page.get_by_label("Roster").fill("Name,ID\nAmara Diallo,1\nBen Kowalski,2\n")
+    paste_list(page.get_by_label("Roster"), "Name,ID\nAmara Diallo,1\nBen Kowalski,2\n")
     # A Thursday. Daylight saving time begins during the course.
     page.get_by_label("First day").fill("2041-03-21")
     page.get_by_label("Instructor key").fill(server.instructor_key)

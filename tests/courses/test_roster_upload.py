@@ -123,3 +123,56 @@ def test_uploaded_file_is_converted_with_its_notes(serve):
         ["1 person is left out because of their status, such as “退课”."],
     )
     assert "as CSV" in who.ask("POST", "/api/tables", {"content": "UEsDBA=="}, 422)["says"]
+
+
+def test_each_place_is_decided_on_its_own_and_recorded(serve):
+    term = Term.create(serve(), roster="Name,ID\nAda,001\nBen,002\nCy,003\nLate,004\n")
+    ids = {name: row["id"] for name, row in term.rows().items()}
+    term.owner.ask("PATCH", f"{term.path}/students/{ids['Cy']}", {"dropped": True})
+    text = "Name,ID,Status\nAda,1,Dropped\nAda,1,Enrolled\nBen,2,Withdrawn\nCy,3,Enrolled\n"
+
+    def dropped_after(**more):
+        assert save(term, text, **more).is_success
+        return {name for name, row in term.rows().items() if row["dropped"]}
+
+    assert [(each["name"], each["says"], each["dropped"]) for each in preview(term, text, dropped={})["places"]] == [
+        ("Ben", "has the status Withdrawn", True),
+        ("Cy", "was dropped, but is in this list", True),
+        ("Late", "is not in this list", False),
+    ]
+    assert save(term, text, dropped={}, accepted_losses="").json()["code"] == "losses_not_accepted"
+    assert dropped_after(dropped={ids["Ben"]: False, ids["Ada"]: True}) == {"Cy"}
+    assert dropped_after(dropped={}) == {"Ben", "Cy"}
+    (change,) = term.history(student=ids["Ben"])
+    assert (change["before"], change["after"]) == ({"dropped": False}, {"dropped": True})
+    assert dropped_after(dropped={ids["Cy"]: False, ids["Late"]: True}) == {"Ben", "Late"}
+
+
+def test_request_without_decisions_drops_nobody_for_a_status(serve):
+    term = Term.create(serve(), roster="Name,ID\nAda,1\nBen,2\n")
+    assert save(term, "Name,ID,Status\nAda,1,\nBen,2,Withdrawn\n").json()["absent"] == ["Ben"]
+    assert not term.rows()["Ben"]["dropped"]
+
+
+def test_stale_preview_is_refused(term):
+    version = preview(term, ROSTER)["version"]
+    term.join("Ben Stone")
+    assert save(term, ROSTER, version=version).is_success
+    term.owner.ask("POST", f"{term.path}/students", {"name": "Gus New"}, 201)
+    assert save(term, ROSTER, version=version, drop=True).json()["code"] == "stale_preview"
+    assert not term.rows()["Gus New"]["dropped"]
+
+
+def test_empty_roster_is_explained(term):
+    for text in ("", HEADER):
+        assert preview(term, text)["notes"] == ["The file has no students."]
+
+
+@pytest.mark.slow
+def test_overlong_list_is_reported_when_it_is_read(serve):
+    who = person(serve())
+    for rows in (5_001, 25_000):
+        text = "Name,ID\n" + "".join(f"Ada,S{at}\n" for at in range(rows))
+        (note,) = who.ask("POST", "/api/tables", {"content": b64encode(text.encode()).decode()})["notes"]
+        assert "at most 5,000 students" in note
+    assert who.refused("POST", "/api/tables/preview", {"text": text}) == (422, "bad_list")

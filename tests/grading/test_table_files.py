@@ -8,17 +8,38 @@ from openpyxl import Workbook
 from app.common.archives import read_archive, write_archive
 from app.teaching.grading.table_files import TableFileError, read_table_file
 
-NAMES = {
-    "cp1252": "José Núñez,Zoë Müller,Søren Ågren",
-    "cp1250": "Jiří Novák,Tomáš Dvořák,Kateřina Černá",
-    "cp1254": "Ayşe Yılmaz,Çağla Şahin,İbrahim Doğan",  # noqa: RUF001
-    "cp1251": "Иванов Иван,Петрова Анна,Сидоров Олег",
-    "cp1253": "Γιώργος Παπαδόπουλος,Μαρία Νικολάου",
-    "gb18030": "王小明,李华,张伟,刘洋,陈静,杨帆",
-    "big5": "陳怡君,張雅婷,林志豪",
-    "cp932": "山田太郎,佐藤花子,高橋さくら",
-    "cp949": "김민준,이서연,박지훈",
-}
+NAMES = [
+    ("cp1252", "José Núñez,Zoë Müller,Søren Ågren"),
+    ("cp1252", "José Peñalar,María Muñoz,Iñaki Ibáñez"),
+    ("cp1252", "Hélène Lefèvre,François Bézier,Irène Noël"),
+    ("cp1252", "João Gonçalves,Inês Simões,Antônio Araújo"),
+    ("cp1252", "Jörg Müller,Günther Weiß,Käthe Schön"),
+    ("cp1252", "Søren Kjær,Bjørn Sæther,Åse Næss"),
+    ("cp1252", "Niccolò Cantù,Mosè Calì,Nicolò Foà"),
+    ("cp1252", "Þórður Guðmundsson,Sigríður Ólafsdóttir,Ævar Örn"),
+    ("cp1252", "Päivi Mäkinen,Väinö Hämäläinen,Åsa Öberg"),
+    ("cp1252", "Benoît Châtelain,Jérôme Lemaître,Anaïs Côté"),
+    ("cp1252", "Siobhán Ó Sé,Seán Ó Briain,Róisín Ní Néill"),
+    ("cp1250", "Jiří Novák,Tomáš Dvořák,Kateřina Černá"),
+    ("cp1250", "Ivan Kovačić,Ana Perić,Đuro Šarić"),
+    ("cp1250", "Szőke Gergő,Szűcs Ildikó,Erdős Pál"),
+    ("cp1250", "Ştefan Bălan,Mădălina Ionescu,Ionuţ Pătraşcu"),
+    ("cp1250", "Łukasz Wiśniewski,Michał Dąbrowski,Żaneta Król"),
+    ("cp1250", "Ľubomír Kováč,Štefan Ďurica,Mária Tóthová"),
+    ("cp1250", "Žiga Zupančič,Nejc Kovač,Špela Potočnik"),
+    ("cp1257", "Jānis Bērziņš,Līga Kalniņa,Mārtiņš Ozoliņš"),
+    ("cp1257", "Rūta Kazlauskaitė,Eglė Žukauskienė,Kęstutis Stankevičius"),
+    ("cp1254", "Ayşe Yılmaz,Çağla Şahin,İbrahim Doğan"),  # noqa: RUF001
+    ("cp1251", "Иванов Иван,Петрова Анна,Сидоров Олег"),
+    ("koi8-r", "Иванов Иван,Петрова Анна,Сидоров Олег"),
+    ("cp1253", "Γιώργος Παπαδόπουλος,Μαρία Νικολάου,Ελένη Γεωργίου"),
+    ("gb18030", "王小明,李华,张伟,刘洋,陈静,杨帆"),
+    ("big5", "陳怡君,張雅婷,林志豪"),
+    ("cp932", "山田太郎,佐藤花子,高橋さくら"),
+    ("cp949", "김민준,이서연,박지훈"),
+    ("cp1255", "דוד כהן,שרה לוי,משה מזרחי"),
+    ("cp1256", "محمد أحمد,فاطمة علي,خالد حسن"),
+]
 
 
 def saved(workbook):
@@ -39,9 +60,9 @@ def with_sheet(change):
     return write_archive(files | {"xl/worksheets/sheet1.xml": change(files["xl/worksheets/sheet1.xml"])})
 
 
-@pytest.mark.parametrize("encoding", NAMES)
-def test_encoding_is_found_from_a_few_names_among_english_ones(encoding):
-    names = [*NAMES[encoding].split(","), *["Ann Smith"] * 20]
+@pytest.mark.parametrize(("encoding", "accented"), NAMES)
+def test_encoding_is_found_from_a_few_names_among_english_ones(encoding, accented):
+    names = [*accented.split(","), *["Ann Smith"] * 20]
     text = "Name,Email\n" + "".join(f"{name},st{at}@example.edu\n" for at, name in enumerate(names))
     assert read_table_file(text.encode(encoding)).text == text
 
@@ -90,3 +111,34 @@ def test_small_workbook_that_unpacks_to_a_huge_one_is_refused(change):
 def test_other_files_are_refused_with_advice(content):
     with pytest.raises(TableFileError, match="or as CSV"):
         read_table_file(content)
+
+
+@pytest.mark.parametrize(
+    ("number_format", "shown"),
+    [
+        ('"S"000000', "S004100"),
+        (r"000\-000", "004-100"),
+        ("0-00", "41-00"),
+        ('"u"General', "u4100"),
+        ("0.00E+00", "4100"),
+    ],
+)
+def test_number_format_is_applied_to_an_id(number_format, shown):
+    workbook = class_list()
+    workbook.active["B3"].number_format = number_format
+    assert f'Ada",{shown}\n' in read_table_file(saved(workbook)).text
+
+
+def test_sheets_with_different_columns_are_not_read_together():
+    workbook = class_list()
+    workbook.create_sheet("Other").append(["ID", "Name"])
+    assert read_table_file(saved(workbook), sheets=["Other"]).text == "ID,Name\n"
+    with pytest.raises(TableFileError, match="different columns"):
+        read_table_file(saved(workbook), sheets=["Sheet", "Other"])
+
+
+def test_html_table_keeps_its_columns_and_loses_its_tags():
+    page = b"<table><tr><th colspan=2>Name<th>ID<tr><td><b>Zo&euml;</b><br>New<td><td>S1</table><p>Printed today"
+    assert read_table_file(page).text == "Name,,ID\nZoë New,,S1\n"
+    with pytest.raises(TableFileError, match="HTML or XML"):
+        read_table_file(b'<?xml version="1.0"?><Workbook><Table><Row><Cell>Name</Cell></Row></Table></Workbook>')

@@ -99,6 +99,19 @@ class NewAssignment(CourseRequest):
     accept_late: bool | None = None
 
 
+class TableChoices(CourseRequest):
+    """How to read a class list. `header_line` (0 for none) and `columns` ("" to ignore one) are detected by default.
+
+    Several columns with the use `name`, `first` or `last` are joined. The lines in `enrol` are students whatever their
+    role or status, and those in `omit` are left out.
+    """
+
+    header_line: int | None = Field(default=None, ge=0)
+    columns: list[RosterColumn] | None = Field(default=None, max_length=1_000)
+    enrol: list[int] = Field(default_factory=list, max_length=20_000)
+    omit: list[int] = Field(default_factory=list, max_length=20_000)
+
+
 class NewCourse(CourseRequest):
     """A request to create a course. `owner` is the creator's name, and `roster` a CSV file or pasted table.
 
@@ -113,6 +126,7 @@ class NewCourse(CourseRequest):
     self_enrol: bool | None = None
     roster: str = ""
     assignments: list[NewAssignment] = Field(default_factory=list, max_length=200)
+    choices: TableChoices | None = None
 
 
 class CourseChange(CourseRequest):
@@ -150,20 +164,23 @@ class SignIn(CourseRequest):
     token: str = Field(max_length=1_000)
 
 
-class RosterUpload(CourseRequest):
+class RosterUpload(TableChoices, PreviewedChange):
     """A new roster. `drop` marks the students who are not in it as dropped. A `preview` changes nothing.
 
-    `header_line` (0 for none) and `columns` ("" to ignore one) are detected unless they are given. `same_students`
-    confirms the lines that a preview marked as `may_be_same`, and `enrol` those that it marked as `may_enrol`.
+    `same_students` confirms the lines that a preview marked as `may_be_same`. With the preview's `version`, the request
+    is refused if the students have changed since.
+
+    `dropped` decides for each of the preview's `places`, by student ID. Of those that it omits, students with a status
+    such as Withdrawn are dropped, and dropped students stay so. Without it, a status drops nobody, and dropped
+    students who are in the roster are enrolled again.
     """
 
     text: str
     drop: bool = False
     preview: bool = False
-    header_line: int | None = Field(None, ge=0)
-    columns: list[RosterColumn] | None = Field(None, max_length=1_000)
     same_students: list[int] = Field(default_factory=list, max_length=5_000)
-    enrol: list[int] = Field(default_factory=list, max_length=5_000)
+    dropped: dict[str, bool] | None = Field(default=None, max_length=5_000)
+    version: Line | None = None
 
 
 class NewStudent(CourseRequest):
@@ -454,6 +471,8 @@ class PreviewRow(TypedDict):
 
     A skipped row has its text as the name. If it `may_be_same`, it is refused until staff confirm the match. With
     `may_enrol`, its status says that the person does not take the course, and it is skipped unless staff enrol them.
+    `cells` lacks the empty cells at the end. `unusual` says how the row differs from the rest. `is_student` is the
+    guess, before `enrol` and `omit`.
     """
 
     line: int
@@ -463,9 +482,12 @@ class PreviewRow(TypedDict):
     after: dict[str, str]
     may_be_same: bool
     may_enrol: bool
+    cells: list[str]
+    unusual: str
+    is_student: bool
 
 
-class RosterPreview(RosterUpdate):
+class TablePreview(TypedDict):
     """How an uploaded roster was read. It can be saved if no row is refused and the columns have no `problem`.
 
     If the header and columns are only guessed, the request to save it must name them. `notes` point out what staff
@@ -478,6 +500,23 @@ class RosterPreview(RosterUpdate):
     problem: str
     rows: list[PreviewRow]
     notes: list[str]
+
+
+class Place(TypedDict):
+    """A student whom a roster may drop or enrol again. `dropped` is their state once it is saved."""
+
+    student: str
+    name: str
+    says: str
+    was_dropped: bool
+    dropped: bool
+
+
+class RosterPreview(RosterUpdate, TablePreview):
+    """A roster compared with the students of a course, whose state `version` identifies."""
+
+    places: list[Place]
+    version: str
 
 
 class Cell(TypedDict):

@@ -24,7 +24,7 @@ async def create_course(
     courses: Courses, wanted: NewCourse, login: str, source: Course | None = None
 ) -> tuple[Course, Staff]:
     """Return a new course and its first owner. It gets a copy of the material of `source`, for its assignments too."""
-    name, people = read_name(wanted.owner), checked_students(parse_class_list(wanted.roster))
+    name, people = read_name(wanted.owner), checked_students(parse_class_list(wanted.roster, wanted.choices))
     enrolment.check_identifiable(people, wanted.asks)
     self_enrol = wanted.self_enrol if wanted.self_enrol is not None else not people
     course = await courses.create(wanted.title, wanted.ends, by=name, asks=wanted.asks, self_enrol=self_enrol)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -51,10 +51,10 @@ async def save_roster(
     *,
     by: str,
     accounts: Sequence[str] = (),
-    drop: bool = False,
+    drop: Collection[str] = (),
     preview: bool = False,
 ) -> RosterUpdate:
-    """Update the students who were `found` by index, and add the others. With `drop`, mark the rest as dropped.
+    """Update the students who were `found` by index, and add the others. Of the rest, drop those with an ID in `drop`.
 
     Students keep their IDs, and any identifier that the new list lacks. The caller holds the course's lock.
     """
@@ -74,7 +74,7 @@ async def save_roster(
     kept = {student.id for student in found.values()}
     absent = [student for student in course.enrolled if student.id not in kept]
     update["absent"] = [student.label for student in absent]
-    dropped = [entry_fields(replace(student, dropped=True)) for student in absent] if drop else []
+    dropped = [entry_fields(replace(student, dropped=True)) for student in absent if student.id in drop]
     check_space(course, len(update["added"]))
     if (entries or dropped) and not preview:
         counts = {"added": len(update["added"]), "changed": len(update["changed"]), "dropped": len(dropped)}

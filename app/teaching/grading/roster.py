@@ -20,17 +20,22 @@ from app.teaching.grading.people import Person, changed_identifiers, identifiers
 from app.teaching.grading.roster_columns import (
     EMAIL,
     NAME_COLUMNS,
+    NAME_PARTS,
     NOT_ENROLLED,
+    STAFF_ROLE,
+    STUDENT_ROLE,
     Column,
     columns_by_title,
     columns_by_value,
+    find_fuller_names,
     find_overlooked,
-    find_status_column,
     has_only_surnames,
     kind_of,
     squeezed,
+    with_role_and_status,
 )
-from app.teaching.spreadsheets import Table, TableError, read_table
+from app.teaching.grading.unusual_rows import find_unusual_rows
+from app.teaching.spreadsheets import Table, TableError, is_markup, read_table
 from raft_core.phrase import Text, Texts
 
 MAX_TITLE_ROWS: Final = 20
@@ -43,14 +48,10 @@ _ROUNDED: Final = re.compile(r"\d([.,]\d+)?E\+\d+|\d+[.,]0+", re.IGNORECASE)
 _GROUPED: Final = re.compile(r"[1-9]\d{0,2}([ ,.']\d{3})+")
 _NO_VALUE: Final = frozenset({"-", "--", "–", "—", "?", "n/a", "#n/a", "na", "none", "null", "nan"})
 _REMARK: Final = re.compile(r"#.*|.*:.*|(total|sum|count|summe|gesamt|合计|总计)\b.*|\d+ \w+", re.IGNORECASE)
-_STUDENT_ROLE: Final = re.compile(r"student(?!view)|learner|teilnehmer|[eé]tudiant|estudiante|学生")
-_STAFF_ROLE: Final = re.compile(
-    r"^class|\bta\b|^taenrol|instructor|teacher|assistant|lecturer|professor|tutor|grader|reader|designer|observer|"
-    r"manager|admin|staff|studentview|trainer|dozent|lehr|enseignant|profesor|docente|преподаватель|教师|老师|助教"
-)
-"""Matches the roles of staff. The index of a class archive gives its presenter the kind `class`."""
 _NOT_ENROLLED_CODES: Final = frozenset({"no", "w", "wd", "wl", "dd", "dw"})
 """Blackboard's availability, and registrars' abbreviations. They count only in a column for the status."""
+_UNSPACED: Final = re.compile(r"[\u3400-\u9fff\uac00-\ud7a3]+")
+"""Matches a Chinese or Korean name, whose parts have no space between them."""
 _TEST_STUDENT: Final = re.compile(r"student, test|test student")
 _GENERATED_LOGIN: Final = re.compile(r"[0-9a-f]{40}")
 
@@ -64,7 +65,10 @@ class RosterTexts(Texts):
     not_enrolled = Text("has the status {status}")
     test_student = Text("Canvas's test student")
     preview_user = Text("Blackboard's preview user")
+    unticked = Text("unticked")
 
+    no_students = Text("the file has no students")
+    unusual = Text("{count:row differs|rows differ} from the rest, starting with line {line}: {reason}")
     ignored_names = Text("the column “{column}” looks like names, but is ignored")
     ignored_ids = Text("the column “{column}” looks like IDs, but is ignored")
     left_out = Text("{count:person is|people are} left out because of their status, such as “{status}”")
@@ -79,10 +83,12 @@ class RosterTexts(Texts):
     shared = Text("{value} is also in line {line}, which has other details for {name}")
 
     empty = Text("the file is empty")
+    markup = Text("this is HTML or XML; open it in a spreadsheet, and save it as .xlsx or as CSV")
     too_wide = Text("the file has more than {count} columns")
     no_header = Text("no line names the columns; the first is “{line}”. Begin with a line such as Name,ID,Email")
     rows_above_header = Text("line {line} names the columns, but the lines above it look like students. Move it up")
     only_surnames = Text("the students would get only their last names. Call the column of first names “First name”")
+    guessed_names = Text("the names seem to be in the column “{column}”. Call that column, and no other, “Name”")
     no_name_column = Text("no column has the students' names")
     column_twice = Text("two columns are assigned to the same thing")
 
@@ -97,6 +103,8 @@ class RosterRow:
 
     A row that repeats a student has the line of their first row in `same_as`. A row with a `problem` must be corrected.
     `leaving_status` is the status of a person who has withdrawn, or is not enrolled yet.
+    A skipped row keeps its person in `left_out`. If staff enrol it anyway, `overruled` has the reason to skip it.
+    `unusual` says how a student's row differs from the rest.
     """
 
     line: int
@@ -107,6 +115,9 @@ class RosterRow:
     same_as: int | None = None
     problem: str = ""
     leaving_status: str = ""
+    left_out: Person | None = None
+    overruled: str = ""
+    unusual: str = ""
 
 
 @dataclass(slots=True, frozen=True)
@@ -129,24 +140,31 @@ class RosterTable:
         return [row for row in self.rows if row.line > self.header_line]
 
     @property
+    def titles(self) -> list[str]:
+        """The title of each column, or else its number."""
+        return [(self.header[at] if self.header else "") or str(at + 1) for at in range(len(self.columns))]
+
+    @property
     def students(self) -> dict[int, Person]:
         """Each student once, by the line of their first row."""
         return {row.line: row.person for row in self.rows if row.person is not None and row.same_as is None}
 
     @property
     def notes(self) -> list[str]:
-        """Warnings about ignored columns, and about people who are left out or have no name."""
+        """Warnings about ignored columns, and about people who are left out, have no name or differ from the rest."""
         cells = [row.cells for row in self.body if row.person is not None][:SAMPLE_ROWS]
         notes: list[str] = [
-            (RosterTexts.ignored_ids if kind == "id" else RosterTexts.ignored_names)(
-                (self.header[at] if self.header else "") or str(at + 1)
-            )
+            (RosterTexts.ignored_ids if kind == "id" else RosterTexts.ignored_names)(self.titles[at])
             for at, kind in find_overlooked(self.header, self.columns, cells).items()
         ]
         if left_out := [row.leaving_status for row in self.rows if row.leaving_status and row.skipped]:
             notes.append(RosterTexts.left_out(count=len(left_out), status=left_out[0]))
         if unnamed := [each.name for each in self.students.values() if is_named_after_address(each)]:
             notes.append(RosterTexts.named_after_address(unnamed[0]))
+        if unusual := [row for row in self.rows if row.unusual]:
+            notes.append(RosterTexts.unusual(count=len(unusual), line=unusual[0].line, reason=unusual[0].unusual))
+        if not cells and not self.problem:
+            notes.append(RosterTexts.no_students())
         return notes
 
     def check(self) -> None:
@@ -189,9 +207,11 @@ def parse_roster(
     header_line: int | None = None,
     columns: Sequence[Column] | None = None,
     enrol: Collection[int] = (),
+    omit: Collection[int] = (),
 ) -> RosterTable:
-    """Parse a roster. Its header and columns are detected, unless they are given. `enrol` overrides lines' statuses.
+    """Parse a roster. Its header and columns are detected, unless they are given.
 
+    The lines in `enrol` are students whatever their role or status, and those in `omit` are left out.
     Raises RosterError if it is no table, or TooManyRowsError if it exceeds `max_rows`.
     """
     text = text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
@@ -218,11 +238,17 @@ def parse_roster(
     problem = _check_columns(assigned)
     for row in above:
         row.skipped = RosterTexts.above_header()
+    table = RosterTable(titles, header.line if header is not None else 0, assigned, (*above, *body), doubt, problem)
     if not problem:
-        _read_body(body, assigned, titles, set(enrol))
+        _read_body(body, assigned, titles)
         _skip_remarks(body)
+        _apply_choices(body, set(enrol), set(omit))
         _merge_repeated(body)
-    return RosterTable(titles, header.line if header is not None else 0, assigned, (*above, *body), doubt, problem)
+        students = {row.line: row.cells for row in body if row.person is not None and row.same_as is None}
+        unusual = find_unusual_rows(table.titles, assigned, students)
+        for row in body:
+            row.unusual = unusual.get(row.line, "")
+    return table
 
 
 def tidy_name(text: str) -> str:
@@ -244,6 +270,8 @@ def is_named_after_address(person: Person) -> bool:
 
 
 def _read_rows(text: str, max_rows: int | None, pasted: Table | None) -> tuple[list[RosterRow], str]:
+    if is_markup(text):
+        raise RosterError(RosterTexts.markup())
     try:
         table = pasted or read_table(text, max_rows)
     except TableError as error:
@@ -278,39 +306,54 @@ def _find_header(rows: Sequence[RosterRow]) -> RosterRow | None:
 
 
 def _find_unknown_header(rows: Sequence[RosterRow]) -> RosterRow | None:
-    """Return the first row of several cells, if only the rows below it have IDs or addresses."""
+    """Return the fullest row without IDs or addresses that is followed by a row with one."""
     wide = [row for row in rows[:MAX_TITLE_ROWS] if _filled(row) > 1]
-    return wide[0] if len(wide) > 1 and not _has_identifier(wide[0]) and _has_identifier(wide[1]) else None
+    candidates = [
+        row
+        for at, row in enumerate(wide[:-1])
+        if not _has_identifier(row)
+        and _has_identifier(wide[at + 1])
+        and all(_filled(title) < _filled(row) for title in wide[:at])
+    ]
+    return max(candidates, key=_filled, default=None)
 
 
 def _detect_columns(
     header: RosterRow | None, above: Sequence[RosterRow], body: Sequence[RosterRow], width: int
 ) -> tuple[list[Column], str]:
     """Return the columns, and the reason to doubt them, if there is one."""
-    guessed = columns_by_value([row.cells[:width] for row in body[:SAMPLE_ROWS]]) or [""] * width
-    if header is not None and not NAME_COLUMNS.isdisjoint(columns := columns_by_title(header.cells)):
-        if "email" not in columns and "email" in guessed and not columns[guessed.index("email")]:
-            columns[guessed.index("email")] = "email"
-        cells = [row.cells for row in body]
-        if (status := find_status_column(columns, cells)) is not None:
-            columns = ["status" if at == status else "" if use == "status" else use for at, use in enumerate(columns)]
-        if has_only_surnames(columns) and "name" in find_overlooked((), columns, cells[:SAMPLE_ROWS]).values():
-            return columns, RosterTexts.only_surnames()
-        # Sorting a spreadsheet can move its header down.
-        is_sorted = any(_filled(row) >= _filled(header) and not _is_title(row) for row in above)
-        return columns, RosterTexts.rows_above_header(header.line) if is_sorted else ""
-    is_evident = header is None and {*guessed} in ({"name", "email"}, {"name", "id", "email"})
-    if is_evident and all(_filled(row) == width for row in body):
-        return guessed, ""
-    first = ", ".join(cell.strip() for cell in (header or body[0]).cells if cell.strip())
-    return guessed, RosterTexts.no_header(first[:200])
+    cells = [row.cells[:width] for row in body]
+    sample = cells[:SAMPLE_ROWS]
+    columns: list[Column] = columns_by_title(header.cells) if header is not None else [""] * width
+    has_titled_names = not NAME_COLUMNS.isdisjoint(columns)
+    # Beside titled names, an untitled number could be a telephone number as well as an ID.
+    for at, guess in enumerate(columns_by_value(sample)):
+        if not columns[at] and guess not in columns and (guess == "email" or not has_titled_names):
+            columns[at] = guess
+    columns = with_role_and_status(columns, cells)
+    if header is None or not has_titled_names:
+        is_evident = header is None and {*columns} in ({"name", "email"}, {"name", "id", "email"})
+        if is_evident and all(_filled(row) == width for row in body):
+            return columns, ""
+        if header is not None and "name" in columns and any(columns_by_title(header.cells)):
+            return columns, RosterTexts.guessed_names(header.cells[columns.index("name")])
+        first = ", ".join(cell.strip() for cell in (header or body[0]).cells if cell.strip())
+        return columns, RosterTexts.no_header(first[:200])
+    if (fuller := find_fuller_names(columns, sample)) is not None:
+        columns[columns.index("name")], columns[fuller] = "", "name"
+        return columns, RosterTexts.guessed_names(header.cells[fuller])
+    if has_only_surnames(columns) and "name" in find_overlooked((), columns, sample).values():
+        return columns, RosterTexts.only_surnames()
+    # Sorting a spreadsheet can move its header down.
+    is_sorted = any(_filled(row) >= _filled(header) and not _is_title(row) for row in above)
+    return columns, RosterTexts.rows_above_header(header.line) if is_sorted else ""
 
 
 def _check_columns(columns: Sequence[Column]) -> str:
-    used = [column for column in columns if column]
-    if len(set(used)) < len(used):
+    single = [column for column in columns if column and column not in NAME_PARTS]
+    if len(set(single)) < len(single):
         return RosterTexts.column_twice()
-    return RosterTexts.no_name_column() if NAME_COLUMNS.isdisjoint(used) else ""
+    return RosterTexts.no_name_column() if NAME_COLUMNS.isdisjoint(columns) else ""
 
 
 def _filled(row: RosterRow) -> int:
@@ -328,22 +371,39 @@ def _is_title(row: RosterRow) -> bool:
 # The rows
 
 
-def _read_body(rows: Sequence[RosterRow], columns: Sequence[Column], titles: Sequence[str], enrol: set[int]) -> None:
+def _read_body(rows: Sequence[RosterRow], columns: Sequence[Column], titles: Sequence[str]) -> None:
     """Read the rows below the header. A heading such as "Wait List" is the status of all that follow it."""
     heading = ""
     for row in rows:
         if len(columns) > 1 and _filled(row) == 1 and NOT_ENROLLED.fullmatch(plain(row.cells[0])):
             heading, row.skipped = row.cells[0].strip(), RosterTexts.no_student()
             continue
-        cells: dict[str, str] = {use: _clean(cell) for use, cell in zip(columns, row.cells, strict=False) if use}
+        cells: dict[str, str] = {}
+        for use, cell in zip(columns, row.cells, strict=False):
+            if use:
+                cells[use] = _join_name(cells.get(use, ""), _clean(cell))
         _read_row(row, cells, len(columns), titles)
-        status = cells.get("status", "").strip("* ")
-        if row.person is not None:
-            is_leaving = NOT_ENROLLED.fullmatch(plain(status)) or plain(status) in _NOT_ENROLLED_CODES
-            row.leaving_status = status if is_leaving else heading
-        if row.leaving_status and row.line not in enrol:
-            row.person, row.participant, row.problem = None, "", ""
-            row.skipped = RosterTexts.not_enrolled(row.leaving_status)
+        if not row.skipped and (status := _leaving_status(cells) or heading):
+            row.leaving_status, row.skipped = status, RosterTexts.not_enrolled(status)
+
+
+def _leaving_status(cells: Mapping[str, str]) -> str:
+    """Return a status such as Withdrawn. Some platforms put it into the column of roles."""
+    status = cells.get("status", "").strip("* ")
+    if plain(status) in _NOT_ENROLLED_CODES:
+        return status
+    return next((each for each in (status, cells.get("role", "")) if NOT_ENROLLED.fullmatch(plain(each))), "")
+
+
+def _apply_choices(rows: Sequence[RosterRow], enrol: set[int], omit: set[int]) -> None:
+    """Let staff overrule which rows are skipped, and then take the people out of those rows."""
+    for row in rows:
+        if row.line in omit:
+            row.skipped = row.skipped or RosterTexts.unticked()
+        elif row.line in enrol and row.person is not None:
+            row.overruled, row.skipped = row.skipped, ""
+        if row.skipped:
+            row.left_out, row.person, row.participant, row.problem = row.person, None, "", ""
 
 
 def _read_row(row: RosterRow, cells: dict[str, str], width: int, titles: Sequence[str]) -> None:
@@ -356,7 +416,7 @@ def _read_row(row: RosterRow, cells: dict[str, str], width: int, titles: Sequenc
         plain(cell) == plain(title) for cell, title in zip(row.cells, titles, strict=False)
     )
     row.skipped = RosterTexts.no_student() if is_header else _reason_to_skip(person, cells)
-    if not row.skipped:
+    if not is_header:
         row.person, row.participant = person, cells.get("participant", "")
         has_extra_cells = any(cell.strip() for cell in row.cells[width:])
         row.problem = RosterTexts.extra_cells() if has_extra_cells else _problem_of(person)
@@ -368,6 +428,10 @@ def _clean(cell: str) -> str:
     return escaped[1] or escaped[2] or "" if escaped else text
 
 
+def _join_name(start: str, end: str) -> str:
+    return start + end if _UNSPACED.fullmatch(start + end) else f"{start} {end}".strip()
+
+
 def _name(cells: Mapping[str, str]) -> str:
     name, first, last = (cells.get(column, "") for column in ("name", "first", "last"))
     first = cells.get("preferred") or first
@@ -375,7 +439,7 @@ def _name(cells: Mapping[str, str]) -> str:
     if name and (bool(first) == bool(last) or plain(first or last) in plain(name)):
         return name
     first, last = first or name, last or name
-    if re.fullmatch(r"[\u3400-\u9fff\uac00-\ud7a3]+", last + first):
+    if _UNSPACED.fullmatch(last + first):
         return last + first
     return f"{first} {last}".strip() or cells.get("participant", "")
 
@@ -384,7 +448,7 @@ def _reason_to_skip(person: Person, cells: Mapping[str, str]) -> str:
     name, role = plain(person.name), plain(cells.get("role", ""))
     if "points possible" in name or not (squeezed(name) or person.has_identifier):
         return RosterTexts.no_student()
-    if _STAFF_ROLE.search(role) and not _STUDENT_ROLE.search(role):
+    if STAFF_ROLE.search(role) and not STUDENT_ROLE.search(role):
         return RosterTexts.staff(cells["role"])
     if person.login.endswith("_previewuser"):
         return RosterTexts.preview_user()
@@ -406,11 +470,11 @@ def _problem_of(person: Person) -> str:
 
 def _skip_remarks(rows: Sequence[RosterRow]) -> None:
     """Skip totals and comments, in a roster whose students have identifiers."""
-    if any(row.person is not None and row.person.has_identifier for row in rows):
+    if any(row.person is not None and row.person.has_identifier and not row.skipped for row in rows):
         for row in rows:
             first = next(cell.strip() for cell in (*row.cells, "-") if cell.strip())
             if squeezed(first) in ("total", "totals") or (_filled(row) == 1 and _REMARK.fullmatch(first)):
-                row.person, row.participant, row.problem, row.skipped = None, "", "", RosterTexts.no_student()
+                row.skipped = RosterTexts.no_student()
 
 
 def _merge_repeated(rows: Sequence[RosterRow]) -> None:

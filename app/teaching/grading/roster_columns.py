@@ -52,6 +52,14 @@ TITLES: Final[Mapping[Column, str]] = {
 """The titles of each column, in order of preference. Case, accents, spaces and punctuation do not matter."""
 NAME_COLUMNS: Final = frozenset({"name", "last", "participant"})
 """A roster needs one of these."""
+NAME_PARTS: Final = frozenset({"name", "first", "last"})
+"""Several columns can have one of these uses. They are joined from left to right."""
+STUDENT_ROLE: Final = re.compile(r"student(?!view)|learner|teilnehmer|mitglied|studierend|[eé]tudiant|estudiante|学生")
+STAFF_ROLE: Final = re.compile(
+    r"^class|\bta\b|^taenrol|instructor|teacher|assistant|lecturer|professor|tutor|grader|reader|designer|observer|"
+    r"manager|admin|staff|studentview|trainer|dozent|lehr|enseignant|profesor|docente|преподаватель|教师|老师|助教"
+)
+"""Matches the roles of staff. The index of a class archive gives its presenter the kind `class`."""
 EMAIL: Final = re.compile(r"[^@\s]+@[^@\s]+")
 NOT_ENROLLED: Final = re.compile(
     r"(?!.*\bfrom wait)(?:[^\s]+ ){0,3}\W*(?:drop(?:ped)?(?![\w-])|withdr[ae]w|wait[ -]?(?:ing )?list|waiting$|"
@@ -59,7 +67,7 @@ NOT_ENROLLED: Final = re.compile(
     r"abgemeldet|warteliste|退课|退选|候补).{0,25}"
 )
 """Matches the status of a person who does not take the course, in lower case."""
-_NAME_TITLE: Final = re.compile(r"name|nom|naam|名", re.IGNORECASE)
+_NAME_TITLE: Final = re.compile(r"(?<!user)name|nom|naam|名", re.IGNORECASE)
 _LONG_ID: Final = re.compile(r"(?!\d{4}-\d\d-\d\d$)#?[A-Za-z]{0,4}-?\d[\w-]{4,}")
 _ID: Final = re.compile(r"[A-Za-z]{0,4}-?\d[\w-]*")
 _WORDS: Final = re.compile(r"[^\d@]*[^\W\d_][^\d@]*")
@@ -93,7 +101,36 @@ def columns_by_title(header: Sequence[str]) -> list[Column]:
     return columns
 
 
-def find_status_column(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> int | None:
+def with_role_and_status(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> list[Column]:
+    """Return the columns, with those of roles and statuses recognized by their values, whatever their titles."""
+    found = list(columns)
+    if "role" not in found:
+        for at, cells in enumerate(zip(*rows, strict=False)):
+            if not found[at] and 2 * sum(map(_is_student_role, cells)) >= len(cells) > len(set(cells)):
+                found[at] = "role"
+                break
+    if (status := _find_status_column(found, rows)) is None:
+        return found
+    return ["status" if at == status else "" if use == "status" else use for at, use in enumerate(found)]
+
+
+def find_fuller_names(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> int | None:
+    """Return an ignored column with a full name in every row, if the column titled as the name often has none."""
+    if NAME_PARTS.intersection(columns) != {"name"} or "participant" in columns:
+        return None
+    if 4 * sum(not row[columns.index("name")].strip() for row in rows) < len(rows):
+        return None
+    for at, cells in enumerate(zip(*rows, strict=False)):
+        if not columns[at] and kind_of(cells) == "name" and all(len(cell.split()) > 1 for cell in cells):
+            return at
+    return None
+
+
+def _is_student_role(cell: str) -> bool:
+    return bool(STUDENT_ROLE.search(cell.casefold())) and not re.search(r"[\d@]", cell)
+
+
+def _find_status_column(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> int | None:
     """Return the first column with a status such as Withdrawn, whatever its title."""
     free = sorted((at for at, use in enumerate(columns) if use in ("", "status")), key=lambda at: not columns[at])
     values = [set(cells) for cells in zip(*rows, strict=False)] or [set() for _ in columns]
@@ -126,7 +163,7 @@ def columns_by_value(rows: Sequence[Sequence[str]]) -> list[Column]:
     kinds = [kind_of(values) for values in zip(*rows, strict=True)]
     columns: list[Column] = [kind if kinds.index(kind) == at else "" for at, kind in enumerate(kinds)]
     names = [at for at, kind in enumerate(kinds) if kind == "name"]
-    if len(names) > 1 and not all(" " in row[names[0]].strip() for row in rows):
+    if len(names) > 1 and not all(len(row[names[0]].split()) > 1 for row in rows):
         # A space after the delimiter suggests "Lovelace, Ada".
         is_turned = all(row[names[1]].startswith(" ") for row in rows)
         columns[names[0]], columns[names[1]] = ("last", "first") if is_turned else ("first", "last")

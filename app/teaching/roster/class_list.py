@@ -9,10 +9,10 @@ from typing import Final
 
 from app.common.errors import RequestError, message_of
 from app.common.texts import Errors, Legal
+from app.common.wire.courses import TableChoices
 from app.teaching.grading.formats.tables import csv_text
 from app.teaching.grading.people import Person, is_same_name, match, plain
 from app.teaching.grading.roster import RosterError, RosterTable, RosterTexts, parse_roster
-from app.teaching.grading.roster_columns import Column
 from app.teaching.roster.conflicts import find_conflicts, restore_spelling
 from app.teaching.roster.names import printable
 from app.teaching.roster.roster import Roster
@@ -26,16 +26,15 @@ MAX_CELL_LENGTH: Final = 190
 """A name followed by an identifier must fit into the 400 characters of a request to enrol."""
 
 
-def parse_class_list(
-    text: str, header_line: int | None = None, columns: Sequence[Column] | None = None, enrol: Sequence[int] = ()
-) -> RosterTable:
+def parse_class_list(text: str, choices: TableChoices | None = None) -> RosterTable:
     """Parse a CSV file or rows copied from a spreadsheet. Raises RequestError if it is no table, or too large."""
     if not text.strip():
         return RosterTable((), 0, (), ())
     # Invisible characters go first, so that they cannot hide a repeated identifier.
     visible = text.translate({ord(each): None for each in set(text) if not (each.isspace() or printable(each))})
+    options = choices.model_dump(include=set(TableChoices.model_fields)) if choices is not None else {}
     try:
-        table = parse_roster(visible, MAX_ROWS, header_line=header_line, columns=columns, enrol=enrol)
+        table = parse_roster(visible, MAX_ROWS, **options)
     except RosterError as error:
         raise _invalid(Errors.not_a_class_list(message_of(error)), Legal.class_list()) from None
     except TooManyRowsError:
@@ -63,12 +62,12 @@ def refuse_row(line: int, reason: str) -> RequestError:
     return _invalid(RosterErrors.refused(RosterTexts.in_line(line=line, reason=reason)), Legal.class_list())
 
 
-def read_replacement(text: str, roster: Roster) -> list[Person]:
+def read_replacement(text: str, roster: Roster, choices: TableChoices | None = None) -> list[Person]:
     """Return the students of a list that replaces a class's or homework's. Raises RequestError.
 
     It is refused if a row could take over the entry of another student who has already joined.
     """
-    table = parse_class_list(text)
+    table = parse_class_list(text, choices)
     known = [roster.entries[entry].person for entry in roster.matching.holders]
     people = number_namesakes(restore_spelling(checked_students(table), known))
     found = match(people, known)
@@ -79,9 +78,9 @@ def read_replacement(text: str, roster: Roster) -> list[Person]:
     return people
 
 
-def read_class_list(text: str) -> list[Person]:
+def read_class_list(text: str, choices: TableChoices | None = None) -> list[Person]:
     """Return the students of a class or homework. Raises RequestError."""
-    return number_namesakes(checked_students(parse_class_list(text)))
+    return number_namesakes(checked_students(parse_class_list(text, choices)))
 
 
 def number_namesakes(people: Iterable[Person]) -> list[Person]:

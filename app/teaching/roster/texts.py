@@ -20,6 +20,7 @@ class RosterErrors(Texts):
     wrong_identifier = Text("The list has no {name} with “{value}”. Check it for typos, or ask your instructor.")
     too_many_joins = Text("Too many names were chosen or given up from your network. Wait a moment and try again.")
     name_is_graded = Text("Work is already graded under this name. Ask your instructor to correct the name.")
+    stale_preview = Text("The students of the course have changed since this preview. Check it again.")
     no_such_request = Text("The student has withdrawn or changed this request.")
 
 
@@ -43,3 +44,7 @@ class RosterNotes(Texts):
     namesake = Text("another row has the same name; they count as two students")
     merged = Text("the same student as line {line}")
     listed_again = Text("was dropped, or not on the uploaded roster")
+    stays_dropped = Text("was dropped, and stays dropped")
+    dropped_but_listed = Text("was dropped, but is in this list")
+    absent = Text("is not in this list")
+    too_long = Text("the table is too long for a class list, which can have at most {most} students")

@@ -15,6 +15,7 @@ from starlette.responses import JSONResponse
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import Words
 from app.common.texts import Errors
+from app.common.wire.courses import TableChoices
 from app.teaching.context import Context
 from app.teaching.grading.formats.canvas import GradebookError
 from app.teaching.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, GradeRequest
@@ -81,6 +82,7 @@ class ClassListRequest(Body):
     """A request to set the class list. Empty text removes it."""
 
     text: str
+    choices: TableChoices | None = None
 
 
 class IdentifyRequest(Body):
@@ -155,7 +157,7 @@ def roster_router(
         session = managed(request, identity)
         check_stands_alone(session.state)
         async with session.lock:
-            people = read_replacement(body.text, session.state.roster)
+            people = read_replacement(body.text, session.state.roster, body.choices)
             await session.log.write("listed", people=[asdict(person) for person in people])
         return JSONResponse(list_document(session.state.roster), headers=NO_STORE)
 

@@ -1,4 +1,4 @@
-"""The route that turns an uploaded workbook or CSV file into the text that the routes for tables accept."""
+"""The routes that turn an uploaded file into the text of a table, and show how that is read as a class list."""
 
 from __future__ import annotations
 
@@ -11,22 +11,34 @@ from starlette.responses import JSONResponse
 
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.http.rate_limits import JobLimit
+from app.common.texts import Errors
+from app.common.wire.courses import TableChoices, TablePreview
 from app.teaching.context import Context
-from app.teaching.grading.table_files import TableFileError, read_with_notes
+from app.teaching.grading.table_files import TableFile, TableFileError, read_table_file
+from app.teaching.roster.class_list import MAX_ENTRIES, parse_class_list
+from app.teaching.roster.preview import preview_table, translate_preview
+from app.teaching.roster.texts import RosterNotes
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
 
 MAX_JOBS: Final = 4
 
 
 class TableUpload(Body):
-    """A file in base64, and optionally one of the encodings that an earlier response offered."""
+    """A file in base64, and optionally an encoding and sheets that an earlier response offered."""
 
     content: Base64Bytes
     encoding: str = Field("", max_length=20)
+    sheets: list[str] = Field(default_factory=list, max_length=100)
+
+
+class PreviewRequest(TableChoices):
+    """A class list, and how to read it."""
+
+    text: str
 
 
 def tables_router(context: Context) -> APIRouter:
-    """Create the route. It is a public job, because the form for a new course has a list before it has a key."""
+    """Create the routes. They are public jobs, because a new course's form has a list before it has a key."""
     router, auth, jobs = APIRouter(), Auth(context), JobLimit(MAX_JOBS)
 
     @router.post("/api/tables")
@@ -36,12 +48,34 @@ def tables_router(context: Context) -> APIRouter:
             body = await auth.body(request, TableUpload, MAX_TABLE_BYTES)
             try:
                 workers = context.workers.for_visitor(address)
-                table, notes = await workers.submit(read_with_notes, body.content, body.encoding)
+                table, notes = await workers.submit(_convert, body.content, body.encoding, body.sheets)
             except TableFileError as error:
                 raise RequestError("bad_file", as_sentence(message_of(error)), where="content", status=422) from None
         translate = context.words(request)
-        return JSONResponse(
-            asdict(table) | {"notes": [translate(as_sentence(each)) for each in notes]}, headers=NO_STORE
-        )
+        texts = {"notes": [*table.sheet_notes, *notes], "sheet_notes": table.sheet_notes}
+        translated = {name: [translate(as_sentence(note)) for note in each] for name, each in texts.items()}
+        return JSONResponse(asdict(table) | translated, headers=NO_STORE)
+
+    @router.post("/api/tables/preview")
+    async def preview(request: Request) -> JSONResponse:
+        """Return how each row and column of a class list is read. Nothing is stored."""
+        with jobs.admit(request) as address:
+            body = await auth.body(request, PreviewRequest, MAX_TABLE_BYTES)
+            result = await context.workers.for_visitor(address).submit(_preview, body)
+        return JSONResponse(translate_preview(result, context.words(request)), headers=NO_STORE)
 
     return router
+
+
+def _convert(content: bytes, encoding: str, sheets: list[str]) -> tuple[TableFile, list[str]]:
+    """Return a file's table with its notes as a class list. It may be another kind of table, so nothing is refused."""
+    table = read_table_file(content, encoding, sheets)
+    try:
+        return table, parse_class_list(table.text).notes
+    except RequestError as error:
+        is_too_long = error.says == Errors.list_too_long()
+        return table, [RosterNotes.too_long(f"{MAX_ENTRIES:,}") if is_too_long else error.says]
+
+
+def _preview(request: PreviewRequest) -> TablePreview:
+    return preview_table(parse_class_list(request.text, request))

@@ -76,7 +76,7 @@ def opening_router(context: Context, classes: Classes) -> APIRouter:
         auth.check_instructor(request)
         read_title(body.title)
         read_name(body.name)
-        people = read_class_list(body.students)
+        people = read_class_list(body.students, body.choices)
         classes.check_space()
         room = await new_room(context, request, body)
         joined = await classes.open(body.title, body.name, room)

@@ -11,6 +11,7 @@ from pydantic import Field
 from app.common.errors import RequestError
 from app.common.texts import Errors
 from app.common.wire.classroom import Role
+from app.common.wire.courses import TableChoices
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.room import Room
 from app.teaching.classroom.actions import check_role
@@ -39,6 +40,7 @@ class CreateClassRequest(Body):
     lesson: str | None = Field(None, max_length=200)
     scenario: str | None = Field(None, max_length=200)
     students: str = Field("", description="the class list")
+    choices: TableChoices | None = Field(None, description="how to read the class list")
 
 
 class MoveClassRequest(Body):

@@ -1,25 +1,20 @@
-// Offers saved class lists for reuse in new classes and homework.
+// Offers saved class lists for reuse in new classes.
 
-import { el } from "../../page/elements.js";
-import { t } from "../../words/translate.js";
 import { ask } from "../../api/client.js";
-import { byId, input } from "./form.js";
+import { html, render } from "../../page/html.js";
+import { t } from "../../words/translate.js";
+import { input } from "./form.js";
 
 /** @typedef {{title: string, students: number, text: string}} Known */
 
-/** Fill the picker with the saved lists. Requires the instructor key. */
-export async function offerLists() {
+/** Fill the picker with the saved lists. Requires the instructor key. @param {(text: string) => void} onPick */
+export async function offerLists(onPick) {
   const known = /** @type {Known[]} */ (await ask("GET", "/lists").catch(() => []));
-  const picker = byId("lists");
-  picker.hidden = known.length === 0;
-  picker.replaceChildren(
-    el("option", { value: "" }, t("Paste a list below")),
-    ...known.map(({ title, students }, i) =>
-      el("option", { value: i }, t("{title}, {n:student|students}", { title, n: students }))
-    ),
+  const picker = input("lists");
+  const options = known.map(({ title, students }, i) =>
+    html`<option value="${i}">${t("{title}, {n:student|students}", { title, n: students })}</option>`
   );
-  picker.onchange = () => {
-    const { value } = input("lists");
-    input("students").value = value === "" ? "" : known[Number(value)].text;
-  };
+  picker.hidden = known.length === 0;
+  picker.onchange = () => onPick(picker.value === "" ? "" : known[Number(picker.value)].text);
+  render(html`<option value="">${t("Paste a list below")}</option>${options}`, picker);
 }

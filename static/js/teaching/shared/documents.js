@@ -36,6 +36,18 @@
  */
 
 /**
+ * How to read a class list. `header_line` (0 for none) and `columns` ("" to ignore one) are detected by default.
+ *
+ * Several columns with the use `name`, `first` or `last` are joined. The lines in `enrol` are students whatever their
+ * role or status, and those in `omit` are left out.
+ * @typedef {object} TableChoices
+ * @property {number|null} [header_line]
+ * @property {(""|"name"|"first"|"preferred"|"last"|"id"|"login"|"email"|"canvas_id"|"role"|"status"|"participant")[]|null} [columns]
+ * @property {number[]} [enrol]
+ * @property {number[]} [omit]
+ */
+
+/**
  * A request to create a course. `owner` is the creator's name, and `roster` a CSV file or pasted table.
  *
  * `asks` is how students identify themselves. With `self_enrol`, students who are not on the roster may join; by
@@ -48,6 +60,7 @@
  * @property {boolean|null} [self_enrol]
  * @property {string} [roster]
  * @property {NewAssignment[]} [assignments]
+ * @property {TableChoices|null} [choices]
  */
 
 /**
@@ -87,16 +100,24 @@
 /**
  * A new roster. `drop` marks the students who are not in it as dropped. A `preview` changes nothing.
  *
- * `header_line` (0 for none) and `columns` ("" to ignore one) are detected unless they are given. `same_students`
- * confirms the lines that a preview marked as `may_be_same`, and `enrol` those that it marked as `may_enrol`.
+ * `same_students` confirms the lines that a preview marked as `may_be_same`. With the preview's `version`, the request
+ * is refused if the students have changed since.
+ *
+ * `dropped` decides for each of the preview's `places`, by student ID. Of those that it omits, students with a status
+ * such as Withdrawn are dropped, and dropped students stay so. Without it, a status drops nobody, and dropped
+ * students who are in the roster are enrolled again.
  * @typedef {object} RosterUpload
+ * @property {string|null} [accepted_losses]
+ * @property {number|null} [header_line]
+ * @property {(""|"name"|"first"|"preferred"|"last"|"id"|"login"|"email"|"canvas_id"|"role"|"status"|"participant")[]|null} [columns]
+ * @property {number[]} [enrol]
+ * @property {number[]} [omit]
  * @property {string} text
  * @property {boolean} [drop]
  * @property {boolean} [preview]
- * @property {number|null} [header_line]
- * @property {(""|"name"|"first"|"preferred"|"last"|"id"|"login"|"email"|"canvas_id"|"role"|"status"|"participant")[]|null} [columns]
  * @property {number[]} [same_students]
- * @property {number[]} [enrol]
+ * @property {{[key: string]: boolean}|null} [dropped]
+ * @property {string|null} [version]
  */
 
 /**
@@ -411,6 +432,8 @@
  *
  * A skipped row has its text as the name. If it `may_be_same`, it is refused until staff confirm the match. With
  * `may_enrol`, its status says that the person does not take the course, and it is skipped unless staff enrol them.
+ * `cells` lacks the empty cells at the end. `unusual` says how the row differs from the rest. `is_student` is the
+ * guess, before `enrol` and `omit`.
  * @typedef {object} PreviewRow
  * @property {number} line
  * @property {"added"|"changed"|"unchanged"|"merged"|"skipped"|"refused"} result
@@ -419,6 +442,9 @@
  * @property {{[key: string]: string}} after
  * @property {boolean} may_be_same
  * @property {boolean} may_enrol
+ * @property {string[]} cells
+ * @property {string} unusual
+ * @property {boolean} is_student
  */
 
 /**
@@ -426,6 +452,27 @@
  *
  * If the header and columns are only guessed, the request to save it must name them. `notes` point out what staff
  * should check.
+ * @typedef {object} TablePreview
+ * @property {number} header_line
+ * @property {PreviewColumn[]} columns
+ * @property {boolean} is_guessed
+ * @property {string} problem
+ * @property {PreviewRow[]} rows
+ * @property {string[]} notes
+ */
+
+/**
+ * A student whom a roster may drop or enrol again. `dropped` is their state once it is saved.
+ * @typedef {object} Place
+ * @property {string} student
+ * @property {string} name
+ * @property {string} says
+ * @property {boolean} was_dropped
+ * @property {boolean} dropped
+ */
+
+/**
+ * A roster compared with the students of a course, whose state `version` identifies.
  * @typedef {object} RosterPreview
  * @property {string[]} added
  * @property {string[]} changed
@@ -437,6 +484,8 @@
  * @property {string} problem
  * @property {PreviewRow[]} rows
  * @property {string[]} notes
+ * @property {Place[]} places
+ * @property {string} version
  */
 
 /**

@@ -9,11 +9,12 @@ import { t } from "../../words/translate.js";
 import { count } from "../../words/numbers.js";
 import { ask, onRejection, saveFile } from "../../api/client.js";
 import { checkbox, field, numberIn } from "./fields.js";
-import { listNotes, readTable, TABLE_TYPES, tableChooser } from "./table_files.js";
+import { createClassListField } from "./class_list_field.js";
+import { readTable, TABLE_TYPES } from "./table_files.js";
 import { confirmButton } from "./confirm_button.js";
 import { changedValues } from "./form.js";
 import { deletionNotice } from "./retention.js";
-import { html, mount, render, repeat } from "../../page/html.js";
+import { html, render, repeat } from "../../page/html.js";
 import { muted } from "./templates.js";
 
 /** @typedef {{student: string, lesson: string, score: number, possible: number, id: string, listed: boolean, problems: string[]}} Total */
@@ -89,7 +90,7 @@ const describeClassList = (n, unknown) =>
 
 /** Open the grades dialog. @param {string} of the API path of the class or homework @param {boolean} [hasProblems] */
 export async function openGrades(of, hasProblems = false) {
-  await Promise.all([fetchSheet("class_move"), fetchSheet("class_grades")]);
+  await Promise.all(["class_move", "class_grades", "class_list"].map(fetchSheet));
   if (document.querySelector(".gradec")) return;
   const isClass = of.startsWith("/classes/");
   const labels = { ...hasProblems && { problems: t("Generated problems, in percent") }, ...WEIGHT_LABELS };
@@ -104,11 +105,10 @@ export async function openGrades(of, hasProblems = false) {
   let trouble = null;
   let status = "";
   let isBusy = false;
-  const list = /** @type {HTMLTextAreaElement} */ (mount(html`
-    <textarea class="input" id="grade-list" rows="5" placeholder="${t("Name, ID, Email")}"
-      aria-describedby="grade-list-says"></textarea>
-  `));
-  const listTools = [tableChooser(list), listNotes(list)];
+  const classList = createClassListField({
+    id: "grade-list",
+    label: t("Paste the list of your students from a spreadsheet or a CSV file"),
+  });
 
   /** @returns {Record<string, number|null>} */
   const enteredWeights = () => ({
@@ -172,7 +172,8 @@ export async function openGrades(of, hasProblems = false) {
     );
 
   async function saveList() {
-    const saved = await ask("PUT", `${of}/list`, { text: list.value });
+    const { text, choices } = classList.confirmed();
+    const saved = await ask("PUT", `${of}/list`, { text, choices });
     if (known) known.list = saved;
     await grade();
   }
@@ -234,10 +235,8 @@ export async function openGrades(of, hasProblems = false) {
     return html`
       <details class="grade-l">
         <summary>${t("Class list")}</summary>
-        <label for="grade-list">${t("Paste the list of your students from a spreadsheet or a CSV file")}</label>
-        ${list}
-        <p class="muted" id="grade-list-says">${about}</p>
-        ${listTools}
+        ${classList.node}
+        <p class="muted">${about}</p>
         <div>${known && identities(known.list, identify)}</div>
         ${button(t("Save the list"), () => busy(t("Saving the list."), saveList), { disabled: isBusy })}
       </details>

@@ -8,12 +8,20 @@ import { ask } from "../../../api/client.js";
 import { dashboardOf } from "../../shared/addresses.js";
 import { byId, FieldError, input, listenToForm } from "../../shared/form.js";
 import { offerLists } from "../../shared/class_lists.js";
-import { listNotes, tableChooser } from "../../shared/table_files.js";
+import { createClassListField } from "../../shared/class_list_field.js";
 import { deletionLabel } from "../../shared/retention.js";
 
 /** @typedef {{class: string, code: string, title: string, members: number, opened: number, ended: boolean, expires_at: number}} Listed */
 
 /** @typedef {{homework: string, course: string|null, title: string, students: number, handed_in: number, expires_at: number}} Homework */
+
+const classList = createClassListField({
+  id: "students",
+  label: t("Class list"),
+  hint: t(
+    "Copied from a spreadsheet or a CSV file; the first line names the columns. Students then choose their name from it.",
+  ),
+});
 
 /** Whether this browser has authenticated with the instructor key. */
 let known = false;
@@ -25,7 +33,7 @@ async function checkInstructor() {
   if (field instanceof HTMLElement) field.hidden = known;
   byId("teach").hidden = known;
   if (!known) return;
-  void offerLists();
+  void offerLists(classList.setText);
   const classes = /** @type {Listed[]} */ (await ask("GET", "/classes").catch(() => []));
   const newest = classes.sort((a, b) => b.opened - a.opened);
   const [open, over] = [false, true].map((isOver) => newest.filter(({ ended }) => ended === isOver).map(classRow));
@@ -88,8 +96,14 @@ async function open() {
     await ask("POST", "/instructor", { key });
     known = true;
   }
-  const students = input("students").value;
-  const opened = await ask("POST", "/classes", { title, name, students, ...(lesson ? { lesson, scenario } : {}) });
+  const { text: students, choices } = classList.confirmed();
+  const opened = await ask("POST", "/classes", {
+    title,
+    name,
+    students,
+    choices,
+    ...(lesson ? { lesson, scenario } : {}),
+  });
   location.assign(dashboardOf(opened.class));
 }
 
@@ -99,5 +113,5 @@ listenToForm(/** @type {HTMLFormElement} */ (byId("open")), t("Opening"), {
   bad_list: "students",
 }, open);
 listenToForm(/** @type {HTMLFormElement} */ (byId("teach")), t("Opening"), { bad_instructor_key: "show-key" }, show);
-byId("students-says").after(tableChooser(input("students")), listNotes(input("students")));
+byId("lists").after(classList.node);
 addEventListener("pageshow", () => void checkInstructor());

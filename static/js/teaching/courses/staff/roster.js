@@ -11,7 +11,6 @@ import { field, fieldRow } from "../../shared/fields.js";
 import { IDENTIFIER_LABELS } from "../labels.js";
 import { t, tc } from "../../../words/translate.js";
 import { api } from "../page.js";
-import { takeRoster } from "../pasted_roster.js";
 import { emptyList, factLine } from "../templates.js";
 import { uploadRoster } from "./roster_upload.js";
 import { createStudentTable } from "./student_table.js";
@@ -62,8 +61,6 @@ function addStudent({ refresh }) {
 /** @param {Context} context */
 export async function rosterView(context) {
   const { students } = /** @type {Gradebook} */ (await api("GET", "/gradebook"));
-  const pasted = takeRoster(context.course.id);
-  if (pasted) uploadRoster(context, students, pasted);
   const head = viewHead(t("Students"), [
     button(t("Add a student"), () => addStudent(context)),
     button(t("Upload a roster"), () => uploadRoster(context, students), { look: "primary" }),

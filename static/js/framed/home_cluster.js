@@ -2,7 +2,8 @@
 
 import { landmark, openLab } from "../lab/main.js";
 import { at, staticSite } from "../page/base.js";
-import { el, icon, setAttribute, setHidden } from "../page/elements.js";
+import { iconButton } from "../page/buttons.js";
+import { html, render } from "../page/html.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { NoRoom, openRoom } from "../room/session.js";
 import { t } from "../words/translate.js";
@@ -26,9 +27,8 @@ function adapt(frame) {
 }
 
 class HomeCluster {
-  #play = el("button", { class: "btn ghost icon", type: "button", on: { click: () => this.#toggle() } });
-  #hint = el("p", {}, t("Click a server to crash it, or drag one away."));
-  #sandbox = el("a", { target: "_top", hidden: true }, t("Continue in the sandbox"));
+  /** The address at which the room continues in the sandbox. */
+  #sandbox = "";
   /** The gestures that wait for the room, or null once it is open. @type {Action[]|null} */
   #waiting = [];
   /** Whether the visitor wants the cluster to run. It still stops while it is off the screen. */
@@ -43,11 +43,14 @@ class HomeCluster {
   /** @param {{script: string, frames: ServerFrame[]}} recording */
   constructor({ script, frames }) {
     this.#script = script;
-    landmark("bar").append(this.#play, this.#hint, this.#sandbox);
     const lab = this.#lab = openLab((_, listeners) => this.#recorded(frames, listeners), null, [this]);
     this.#send = lab.send;
     lab.send = (action) => this.#intercept(action);
-    lab.send({ type: "shows", parts: ["stage", "terms"], needs: { step: "home", views: ["stage"], targets: [] } });
+    lab.send({
+      type: "shows",
+      parts: ["stage", "terms", "logs", "clients"],
+      needs: { step: "home", views: ["stage"], targets: [] },
+    });
     // The rest of the recording is not news.
     lab.uiState.seen = Infinity;
     this.#isOn = !lab.uiState.calm;
@@ -88,8 +91,11 @@ class HomeCluster {
   }
 
   #pace() {
-    this.#play.replaceChildren(icon(this.#isOn ? "pause" : "play"));
-    setAttribute(this.#play, "aria-label", this.#isOn ? t("Pause") : t("Play"));
+    const [name, label] = this.#isOn ? ["pause", t("Pause")] : ["play", t("Play")];
+    const next = this.#waiting
+      ? html`<p>${t("Click a server to crash it, or drag one away.")}</p>`
+      : html`<a target="_top" href="${this.#sandbox}">${t("Continue in the sandbox")}</a>`;
+    render([iconButton(name, label, () => this.#toggle()), next], landmark("bar"));
     if (!this.#waiting?.length) this.#send({ type: this.#isOn && this.#isVisible ? "play" : "pause" });
   }
 
@@ -126,7 +132,7 @@ class HomeCluster {
     const lab = this.#lab;
     try {
       const seat = await this.#openRecorded(directive) ?? await openRoom({ script: this.#script });
-      this.#sandbox.href = `${at("/lab")}#${new URLSearchParams({ room: seat.room, key: seat.key })}`;
+      this.#sandbox = `${at("/lab")}#${new URLSearchParams({ room: seat.room, key: seat.key })}`;
       const listeners = /** @type {Listeners} */ (this.#listeners);
       lab.resumeFrom = { branch: lab.playhead.branch, position: lab.playhead.edge.position };
       lab.source = roomSource(seat, lab, { ...listeners, frame: (frame) => this.#receive(frame, listeners) });
@@ -153,8 +159,6 @@ class HomeCluster {
     ) {
       this.#waiting = null;
       waiting.slice(1).forEach(this.#send);
-      setHidden(this.#hint, true);
-      setHidden(this.#sandbox, false);
       this.#isOn = true;
       this.#pace();
     }

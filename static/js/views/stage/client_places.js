@@ -17,6 +17,8 @@ const SHORTEST = 16;
 const LONGEST = 130;
 /** The cost of a place among the links, where the card would hide messages, as pixels of arrow. */
 const AMONG_LINKS = 200;
+/** From this many servers on, such a card would hide too much. */
+const CROWDED = 7;
 
 /** @param {Point} from @param {Point} to @returns {Point[]} points at most one step apart */
 function pointsBetween(from, to) {
@@ -67,7 +69,7 @@ export function placeClient(server, { width, height }, taken, ring) {
       if (discs.some((disc) => touches(box, disc, disc.r)) || taken.some((other) => overlaps(box, other, GAP))) {
         continue;
       }
-      if (links.some((point) => touches(box, point, 2 * GAP))) cost += AMONG_LINKS;
+      if (links.some((point) => touches(box, point, 2 * GAP))) cost += spots.length < CROWDED ? AMONG_LINKS : Infinity;
       if (cost >= bestCost) continue;
       const part = ring.timer / distance;
       const atServer = { x: server.x + (atCard.x - server.x) * part, y: server.y + (atCard.y - server.y) * part };

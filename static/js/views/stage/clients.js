@@ -16,12 +16,12 @@ import { textWidth } from "./measure.js";
 
 const TRAVEL_MS = 350;
 const PADDING = 7;
-const MAX_CHARACTERS = 26;
+const MAX_CHARACTERS = 30;
 /** A narrower stage has room only for a client's ID. */
 const MIN_WIDTH_FOR_NAMES = 560;
 
-/** @param {string} text */
-const shorten = (text) => text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS - 1)}…` : text;
+/** Return a text, or a more general one if it is too long for a card. @param {string} text @param {string} instead */
+const whole = (text, instead) => text.length > MAX_CHARACTERS ? instead : text;
 
 /** @param {Place} place @param {boolean} isAnswered @param {boolean} moves */
 function drawArrow({ atCard, atServer }, isAnswered, moves) {
@@ -41,6 +41,8 @@ function drawArrow({ atCard, atServer }, isAnswered, moves) {
 }
 
 export class Clients {
+  /** The boxes of the cards. @type {Box[]} */
+  labels = [];
   #layer;
   /** The card of each client in the previous drawing. @type {Map<string, {look: string, server: string}>} */
   #cards = new Map();
@@ -60,13 +62,14 @@ export class Clients {
     if (state === this.#state && ring === this.#ring) return;
     this.#state = state;
     const clients = vm.shown && !vm.shown.has("clients") ? [] : activeClients(state, state.time_us, stepStart(vm));
-    const taken = clients.length > 0 ? [...labels, ...ring.obstacles] : [];
+    const taken = clients.length > 0 ? [...labels] : [];
     const wanted = JSON.stringify([clients, taken]);
     if (wanted === this.#shown && ring === this.#ring) return;
     this.#shown = wanted;
     this.#ring = ring;
     const before = this.#cards;
     this.#cards = new Map();
+    this.labels = [];
     this.#layer.replaceChildren(...clients.flatMap((client) => {
       const look = JSON.stringify(client);
       const previous = before.get(client.id);
@@ -80,6 +83,7 @@ export class Clients {
   /** Remove the cards while the servers move, because finding their places is slow. */
   clear() {
     this.#ring = null;
+    this.labels = [];
     if (this.#layer.firstChild) this.#layer.replaceChildren();
   }
 
@@ -90,7 +94,10 @@ export class Clients {
   #draw(client, server, ring, taken, isNew) {
     const size = ring.fonts.label;
     const name = ring.width < MIN_WIDTH_FOR_NAMES ? client.id : t("client {id}", { id: client.id });
-    const lines = [shorten(`${name}: ${client.request}`), shorten(client.status)];
+    const lines = [
+      whole(`${name}: ${client.request}`, whole(`${client.id}: ${client.request}`, name)),
+      whole(client.status, t("answered")),
+    ];
     const leading = size + 3;
     const card = {
       width: Math.max(...lines.map((line) => textWidth(line, size, 620))) + 2 * PADDING,
@@ -100,6 +107,7 @@ export class Clients {
     const place = spot && placeClient(spot, card, taken, ring);
     if (!place) return null;
     taken.push(place.box, arrowBox(place));
+    this.labels.push(place.box);
     const { left, top } = place.box;
     return svg(
       "g",

@@ -7,11 +7,13 @@
 /** @import { Ring } from "./layout.js" */
 
 import { el, setHidden, svg } from "../../page/elements.js";
+import { anythingToHeal } from "../../raft/links.js";
 import { rivalConfigurations } from "../../raft/members.js";
 import { reachOf } from "../../raft/partitions.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
+import { hull } from "./geometry.js";
 import { hidesMajority } from "./tags.js";
 
 /** There are two colours, and more outlines could not be told apart. */
@@ -49,30 +51,11 @@ export function rivalMajorities(state) {
   });
 }
 
-/** Return the corners of the smallest convex shape around some points, clockwise. @param {Point[]} points */
-function convexHull(points) {
-  const sorted = points.toSorted((one, two) => one.x - two.x || one.y - two.y);
-  const half = (/** @type {Point[]} */ all) => {
-    /** @type {Point[]} */
-    const chain = [];
-    for (const point of all) {
-      while (chain.length > 1) {
-        const [a, b] = chain.slice(-2);
-        if ((b.x - a.x) * (point.y - a.y) - (b.y - a.y) * (point.x - a.x) > 0) break;
-        chain.pop();
-      }
-      chain.push(point);
-    }
-    return chain.slice(0, -1);
-  };
-  return points.length < 2 ? points : [...half(sorted), ...half(sorted.toReversed())];
-}
-
 /** Return the path that keeps a distance around some points. @param {Point[]} points @param {number} radius */
 function outlinePath(points, radius) {
-  const hull = convexHull(points.length === 1 ? [points[0], { x: points[0].x + 0.1, y: points[0].y }] : points);
-  const edges = hull.map((from, i) => {
-    const to = hull[(i + 1) % hull.length];
+  const corners = hull(points.length === 1 ? [points[0], { x: points[0].x + 0.1, y: points[0].y }] : points);
+  const edges = corners.map((from, i) => {
+    const to = corners[(i + 1) % corners.length];
     const scale = radius / Math.hypot(to.x - from.x, to.y - from.y);
     const outside = (/** @type {Point} */ { x, y }) =>
       `${(x + (to.y - from.y) * scale).toFixed(1)},${(y - (to.x - from.x) * scale).toFixed(1)}`;
@@ -100,7 +83,9 @@ export class Configurations {
     const now = [changeMarker(state.servers), state.links, ring, isHidden];
     if (now.every((one, i) => one === this.#shown[i])) return;
     this.#shown = now;
-    const majorities = isHidden ? [] : rivalMajorities(state);
+    const rivals = isHidden ? [] : rivalMajorities(state);
+    // Every change makes the servers disagree for a moment. Outside a lesson, that is worth showing only if the cluster is split.
+    const majorities = vm.lesson || anythingToHeal(state) ? rivals : [];
     if (majorities.length === 0 && this.key.hidden) return;
     setHidden(this.key, majorities.length === 0);
     this.key.replaceChildren(...majorities.map(({ says }) => el("li", {}, says)));

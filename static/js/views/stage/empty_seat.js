@@ -4,14 +4,15 @@
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
 import { canSend } from "../../input/gestures.js";
-import { el, icon, setHidden, setText } from "../../page/elements.js";
+import { el, setHidden, setText } from "../../page/elements.js";
+import { html, icon, mount } from "../../page/html.js";
 import { changeInProgress, freeNames } from "../../raft/members.js";
 import { t } from "../../words/translate.js";
 import { isBeginner } from "./tags.js";
 
 /** @param {Send} send */
 export function createEmptySeat(send) {
-  const disc = el("i", {}, icon("plus"));
+  const disc = mount(html`<i>${icon("plus")}</i>`);
   const label = el("span");
   const node = el(
     "button",

@@ -1,4 +1,4 @@
-// Flow mode, for messages too fast to follow: each link shows moving ticks and a message count.
+// Flow mode, for messages too fast to follow: each link shows moving ticks.
 
 /** @import { Step } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
@@ -6,28 +6,26 @@
 
 import { createJoin } from "../keyed.js";
 import { along, wayBetween } from "./ways.js";
-import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
+import { setAttribute, svg } from "../../page/elements.js";
+import { termClass } from "../../page/term_hues.js";
 
 const WINDOW_MS = 600;
-const COUNT_EVERY_MS = 250;
+const DRAW_EVERY_MS = 250;
 const SIDE_OFFSET = 4;
 const MAX_STEPS = 400;
 
-/** @typedef {{key: string, from: string, to: string, term: number, at_ms: number[]}} Stream */
+/** @typedef {{key: string, from: string, to: string, term: number, at_ms: number}} Stream */
 
 /** @param {SVGGElement} node @param {Stream} stream @param {Ring} ring */
-function draw(node, { from, to, term, at_ms }, ring) {
+function draw(node, { from, to, term }, ring) {
   const way = wayBetween(ring, from, to);
   if (!way) return;
-  const [line, text] = node.children;
-  const [a, b, at] = [along(way, 0, SIDE_OFFSET), along(way, 1, SIDE_OFFSET), along(way, 0.3, SIDE_OFFSET + 11)];
+  const [line] = node.children;
+  const [a, b] = [along(way, 0, SIDE_OFFSET), along(way, 1, SIDE_OFFSET)];
   setAttribute(node, "class", `flow ${termClass(term)}`);
   for (const [name, value] of Object.entries({ x1: a.x, y1: a.y, x2: b.x, y2: b.y })) {
     setAttribute(line, name, value.toFixed(1));
   }
-  setAttribute(text, "x", at.x.toFixed(1));
-  setAttribute(text, "y", (at.y + 3.5).toFixed(1));
-  setText(text, String(at_ms.length));
 }
 
 export class Flow {
@@ -36,14 +34,14 @@ export class Flow {
   /** @type {Ring|null} */
   #ring = null;
   #position = 0;
-  #counted_ms = 0;
+  #drawn_ms = 0;
   #join;
 
   /** @param {SVGGElement} layer */
   constructor(layer) {
     this.#join = createJoin(layer, {
       key: (/** @type {Stream} */ stream) => stream.key,
-      enter: () => svg("g", { class: "flow" }, svg("line"), svg("text")),
+      enter: () => svg("g", { class: "flow" }, svg("line")),
       update: (node, stream) => {
         if (this.#ring) draw(node, stream, this.#ring);
       },
@@ -62,18 +60,17 @@ export class Flow {
     }
     const now_ms = performance.now();
     this.#ring = ring;
-    this.#count(vm, now_ms);
-    if (now_ms - this.#counted_ms < COUNT_EVERY_MS) return;
-    this.#counted_ms = now_ms;
+    this.#collect(vm, now_ms);
+    if (now_ms - this.#drawn_ms < DRAW_EVERY_MS) return;
+    this.#drawn_ms = now_ms;
     for (const [key, stream] of this.#streams) {
-      stream.at_ms = stream.at_ms.filter((at) => now_ms - at < WINDOW_MS);
-      if (stream.at_ms.length === 0) this.#streams.delete(key);
+      if (now_ms - stream.at_ms >= WINDOW_MS) this.#streams.delete(key);
     }
     this.#join(this.#streams.values());
   }
 
-  /** Count the messages sent since the previous frame. @param {ViewModel} vm @param {number} now_ms */
-  #count(vm, now_ms) {
+  /** Collect the messages sent since the previous frame. @param {ViewModel} vm @param {number} now_ms */
+  #collect(vm, now_ms) {
     this.#position = Math.min(this.#position, vm.position);
     for (let i = vm.steps.length - 1, seen = 0; i >= 0 && seen < MAX_STEPS; i--) {
       const step = vm.steps[i];
@@ -91,10 +88,7 @@ export class Flow {
       if (event.kind !== "MessageSent") continue;
       const { from, to, term } = event.message;
       const key = `${from}>${to}`;
-      const stream = this.#streams.get(key) ?? { key, from, to, term, at_ms: [] };
-      stream.term = term;
-      stream.at_ms.push(now_ms);
-      this.#streams.set(key, stream);
+      this.#streams.set(key, { key, from, to, term, at_ms: now_ms });
     }
   }
 }

@@ -5,21 +5,14 @@
 /** @import { Waypoint, ClockReading } from "./message_animation.js" */
 
 import { flightPoint } from "./ways.js";
-import { TAIL } from "./motion.js";
 import { svg } from "../../page/elements.js";
 import { LinearAnimation } from "./message_animation.js";
-import { tailPart } from "./shapes.js";
 
-/** The length of a message's tail at departure, in pixels. */
-const INITIAL_TAIL = 6;
 /** The off-screen transform for a message that has not been sent yet or has arrived. */
 const OFF_SCREEN = "translate(-9999px,0px)";
 
 /** @param {{x: number, y: number}} at */
 export const translateTo = ({ x, y }) => `translate(${x.toFixed(1)}px,${y.toFixed(1)}px)`;
-
-/** Return the scale factor of a tail. @param {number} travelled @param {number} longest */
-const tailScale = (travelled, longest) => Math.min(longest, Math.max(0, travelled + INITIAL_TAIL)) / TAIL;
 
 /**
  * Return the waypoints of a message's animation, which keep it off screen before departure and after arrival. The first waypoint is
@@ -51,16 +44,12 @@ export class MessageSprite {
   hit = svg("circle", { class: "hit", r: 24, role: "button", tabindex: -1 });
   art = svg("g");
   node = svg("g", {}, this.hit, this.art);
-  tail = tailPart();
   look = "";
-  hasTail = true;
   /** The waypoints of the running animation; empty if there is none. @type {Waypoint[]} */
   waypoints = [];
   /** @type {{message: Message|null, way: Way|null, until_us: number}} */
   #planned = { message: null, way: null, until_us: 0 };
   #animation = new LinearAnimation(this.node);
-  /** The most recent transform of the tail. */
-  #lastTail = { scale: NaN, degrees: NaN };
 
   /** @param {Message} message */
   constructor(message) {
@@ -86,11 +75,6 @@ export class MessageSprite {
     return true;
   }
 
-  /** Force a redraw of the tail after the appearance has changed. */
-  invalidateTail() {
-    this.#lastTail = { scale: NaN, degrees: NaN };
-  }
-
   /** @param {{x: number, y: number}} at */
   move(at) {
     this.#animation.stop();
@@ -98,29 +82,13 @@ export class MessageSprite {
     this.node.style.transform = translateTo(at);
   }
 
-  /** @param {Way} way @param {number} travelled @param {number} longest */
-  stretchTail(way, travelled, longest) {
-    if (!this.hasTail) return;
-    const scale = tailScale(travelled, longest);
-    const { degrees } = way;
-    if (this.#lastTail.degrees === degrees && Math.abs(this.#lastTail.scale - scale) < 0.02) return;
-    this.#lastTail = { scale, degrees };
-    this.tail.style.transform = this.#tailTransform(way, scale);
-  }
-
-  /** @param {Way} way @param {number} scale */
-  #tailTransform({ degrees }, scale) {
-    return `rotate(${degrees.toFixed(1)}deg) scale(${scale.toFixed(2)},1)`;
-  }
-
   /**
    * Start a browser animation that moves the message along `way` and hides it at `until_us`.
    * @param {Way} way
    * @param {number} until_us
-   * @param {number} longest the maximum tail length
    * @param {ClockReading} moment
    */
-  animate(way, until_us, longest, moment) {
+  animate(way, until_us, moment) {
     const { message } = this;
     const planned = this.#planned;
     if (
@@ -128,7 +96,6 @@ export class MessageSprite {
     ) {
       this.#planned = { message, way, until_us };
       this.waypoints = waypointsOf(message, way, until_us, moment.time_us);
-      this.stretchTail(way, way.length, longest);
     }
     this.#animation.play(this.waypoints, moment);
   }

@@ -58,6 +58,15 @@ export function touches(box, centre, radius) {
 export const overlaps = (a, b, gap = 0) =>
   a.left < b.right + gap && b.left < a.right + gap && a.top < b.bottom + gap && b.top < a.bottom + gap;
 
+/** Return whether the segment from `a` to `b` passes through a box. @param {Point} a @param {Point} b @param {Box} box */
+export function crosses(a, b, box) {
+  const { left, right, top, bottom } = box;
+  if (Math.max(a.x, b.x) <= left || Math.min(a.x, b.x) >= right) return false;
+  if (Math.max(a.y, b.y) <= top || Math.min(a.y, b.y) >= bottom) return false;
+  const sides = [left, right].flatMap((x) => [top, bottom].map((y) => turn(a, b, { x, y }) > 0));
+  return sides.includes(true) && sides.includes(false);
+}
+
 /** Return the point of the segment from `a` to `b` that is nearest to `point`. @param {Point} point @param {Point} a @param {Point} b */
 export function nearestOnSegment(point, a, b) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
@@ -69,7 +78,7 @@ export function nearestOnSegment(point, a, b) {
 const turn = (o, a, b) => (a.x - o.x) * (b.y - o.y) - (a.y - o.y) * (b.x - o.x);
 
 /** Return the corners of the convex hull, by Andrew's monotone chain. @param {Point[]} points */
-function hull(points) {
+export function hull(points) {
   const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
   /** @param {Point[]} side */
   const half = (side) => {

@@ -4,7 +4,8 @@
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
 import { canSend } from "../../input/gestures.js";
-import { el, icon, setAttribute, setHidden } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { classes, html, icon, mount, render } from "../../page/html.js";
 import { anythingToHeal } from "../../raft/links.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { t } from "../../words/translate.js";
@@ -13,13 +14,16 @@ import { isBeginner } from "./tags.js";
 /** @param {string} name */
 const ruleChanged = (name) => t("Rule changed: {name}", { name: name.replaceAll("_", " ") });
 
-/** Create the chip for an active variant. It shows the variant's title once the rulebook has loaded. @param {string} name @param {Send} send */
-function ruleChip(name, send) {
-  const says = el("span", {}, ruleChanged(name));
-  rulebook().then(() => button.title = says.textContent = knownVariant(name)?.title ?? ruleChanged(name), () => {});
-  const on = { click: () => send({ type: "side", side: "rules" }) };
-  const button = el("button", { class: "chip fault", type: "button", on }, icon("scissors"), says);
-  return el("li", {}, button);
+/** Return the chip of an active variant, with its title once the rulebook has loaded. @param {string} name @param {ViewModel} vm @param {Send} send */
+function ruleChip(name, vm, send) {
+  if (vm.recorded) return html`<li class="chip fault">${icon("scissors")}${ruleChanged(name)}</li>`;
+  return html`
+    <li>
+      <button class="chip fault" type="button" @click="${() => send({ type: "side", side: "rules" })}">
+        ${icon("scissors")}<span>${knownVariant(name)?.title ?? ruleChanged(name)}</span>
+      </button>
+    </li>
+  `;
 }
 
 /** Return the settings to list, each with its explanation. Only the full view lists options that are off. @param {State["settings"]} settings @param {boolean} isFull */
@@ -42,52 +46,48 @@ function optionsOf({ pre_vote, check_quorum, network, timers }, isFull) {
   return said;
 }
 
-/** @param {Send} send */
-export function createHeader(send) {
-  const facts = el("ul", { class: "facts" });
-  const rules = el("ul", { class: "rulechips" });
-  const on = { click: () => send({ type: "directive", text: "heal" }) };
-  const heal = el("button", { class: "btn sm heal", type: "button", hidden: true, on }, icon("heal"), t("Heal all"));
-  const undo = el(
-    "button",
-    { class: "btn sm undo idle", type: "button", "aria-label": t("Undo"), on: { click: () => send({ type: "undo" }) } },
-    icon("restart"),
-    el("span", {}, t("Undo")),
-  );
-  const node = el(
-    "div",
-    { class: "stage-h", "data-keep-clear": true },
-    facts,
-    rules,
-    el("div", { class: "mend" }, heal, undo),
-  );
-  /** @type {unknown[]} */
-  let shown = [];
+/** The buttons keep their places while idle, so that the first cut does not move the servers. @param {ViewModel} vm @param {State} state @param {Send} send */
+const mendButtons = (vm, state, send) => [
+  button(t("Heal all"), () => send({ type: "directive", text: "heal" }), {
+    look: classes("sm heal", !anythingToHeal(state) && "idle"),
+    icon: "heal",
+    hidden: isBeginner(vm) || !canSend(vm, "heal"),
+  }),
+  button(html`<span>${t("Undo")}</span>`, () => send({ type: "undo" }), {
+    look: classes("sm undo", !vm.undoable && "idle"),
+    icon: "restart",
+    hidden: vm.role !== "control" || vm.projector === true,
+    "aria-label": t("Undo"),
+    title: vm.undoable ? t("Undo: {script}", { script: vm.undoable }) : null,
+  }),
+];
 
+/** @param {Send} send @param {Element} key the key to the outlines of majorities @param {() => void} redraw */
+export function createHeader(send, key, redraw) {
+  const node = mount(html`<div class="stage-h" data-keep-clear></div>`);
+  let hasRequestedTitles = false;
   return {
     node,
     /** @param {ViewModel} vm @param {State} state */
     update(vm, state) {
-      const { recorded, full = false } = vm;
       const { settings } = state;
-      for (const part of [facts, rules]) setHidden(part, isBeginner(vm));
-      setHidden(heal, isBeginner(vm) || !canSend(vm, "heal"));
-      setHidden(undo, vm.role !== "control" || vm.projector === true);
-      setAttribute(undo, "title", vm.undoable ? t("Undo: {script}", { script: vm.undoable }) : null);
-      // The buttons keep their places, so that the first cut does not move the servers.
-      undo.classList.toggle("idle", !vm.undoable);
-      heal.classList.toggle("idle", !anythingToHeal(state));
-      const now = [settings, full];
-      if (now.every((one, i) => one === shown[i])) return;
-      shown = now;
+      if (settings.variant.length > 0 && !vm.recorded && !hasRequestedTitles) {
+        hasRequestedTitles = true;
+        rulebook().then(redraw, () => {});
+      }
       // Logs imported from other implementations contain no settings.
-      const said = recorded?.imported ? [] : optionsOf(settings, full);
-      facts.replaceChildren(...said.map(([text, means]) => el("li", { title: means ?? null }, text)));
-      rules.replaceChildren(
-        ...settings.variant.map((name) =>
-          recorded ? el("li", { class: "chip fault" }, icon("scissors"), ruleChanged(name)) : ruleChip(name, send)
-        ),
-      );
+      const options = vm.recorded?.imported ? [] : optionsOf(settings, vm.full ?? false);
+      const content = html`
+        <ul class="facts" ?hidden="${isBeginner(vm)}">${options.map(([text, means]) =>
+          html`<li title="${means}">${text}</li>`
+        )}</ul>
+        <ul class="rulechips" ?hidden="${isBeginner(vm)}">${settings.variant.map((name) =>
+          ruleChip(name, vm, send)
+        )}</ul>
+        <div class="mend">${mendButtons(vm, state, send)}</div>
+        ${key}
+      `;
+      render(content, node);
     },
   };
 }

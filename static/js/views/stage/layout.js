@@ -6,8 +6,8 @@
 /** @import { Audience, Size } from "./sizes.js" */
 
 import { centroid, grown, overlaps, union } from "./geometry.js";
-import { extentOf, seat } from "./seating.js";
-import { captionLines, LEADING, sizesFor } from "./sizes.js";
+import { arrangementsOf, extentOf, seat } from "./seating.js";
+import { captionLines, captionWidth, LEADING, sizesFor } from "./sizes.js";
 
 /**
  * @typedef {object} Space the stage and what has to fit on it
@@ -16,13 +16,13 @@ import { captionLines, LEADING, sizesFor } from "./sizes.js";
  * @property {number} [top] the height of the band at the top that stays free
  * @property {Box[]} [obstacles] the controls that lie over the stage
  * @property {Audience} [audience]
- * @property {number} [lines] the number of lines that a tag has below the role
- * @property {(size: Size) => number} [tagWidth]
+ * @property {number} [lines] the number of lines that a tag has for its meter and notes
+ * @property {boolean} [hasStrip]
  * @property {ReadonlyMap<string, Point>} [dropped] where the user dropped servers, as fractions of the stage's size
  */
 
 /**
- * @typedef {Size & {width: number, height: number, top: number, obstacles: Box[], tagWidth: number, spots: Map<string, Spot>}} Ring
+ * @typedef {Size & {width: number, height: number, top: number, obstacles: Box[], spots: Map<string, Spot>}} Ring
  * `spots` is in the order of the servers' names.
  */
 
@@ -51,7 +51,10 @@ function evenly(ids, first = -Math.PI / 2) {
  */
 function directionsFor({ ids }, home) {
   const own = home.filter(({ id }) => ids.includes(id));
-  if (ids.length === home.length) return [own];
+  // A large ring may turn by half a seat, which puts an edge at the top and saves height.
+  if (ids.length === home.length) {
+    return ids.length > 5 ? [own, evenly(ids, -Math.PI / 2 - Math.PI / ids.length)] : [own];
+  }
   const middle = centroid(own);
   /** @param {ReturnType<typeof evenly>} turned */
   const likeness = (turned) =>
@@ -86,7 +89,7 @@ function insetsOf(size) {
 
 /**
  * Return the outline of a partition's side, and the place of its caption.
- * @param {Spot[]} spots @param {Size & {tagWidth: number}} size
+ * @param {Spot[]} spots @param {Size} size
  * @returns {{outline: Box, caption: Box}}
  */
 export function frameOf(spots, size) {
@@ -96,8 +99,8 @@ export function frameOf(spots, size) {
   return {
     outline: { ...grown(inside, padding), top: inside.top - top },
     caption: {
-      left: middle - size.tagWidth / 2,
-      right: middle + size.tagWidth / 2,
+      left: middle - captionWidth(size) / 2,
+      right: middle + captionWidth(size) / 2,
       top: inside.top - top + padding,
       bottom: inside.top,
     },
@@ -106,26 +109,28 @@ export function frameOf(spots, size) {
 
 /**
  * Return the best seating of a group in its part of the stage, or null if it does not fit.
- * @param {Group} group @param {Box} part @param {ReturnType<typeof evenly>} home
- * @param {Size & {tagWidth: number}} size @param {Box[]} obstacles
+ * @param {Group} group @param {ReturnType<typeof arrangementsOf>} arrangements @param {Box} part @param {ReturnType<typeof evenly>} home
+ * @param {Size} size @param {Box[]} obstacles
  */
-function seatGroup(group, part, home, size, obstacles) {
+function seatGroup(group, arrangements, part, home, size, obstacles) {
   const isSide = group.ids.length < home.length;
   const { padding, top } = isSide ? insetsOf(size) : { padding: 0, top: 0 };
-  const options = { size, tagWidth: size.tagWidth, obstacles, near: group.near };
-  const choices = directionsFor(group, home);
+  const options = { size, obstacles, near: group.near };
   /** @type {Seating|null} */
   let best = null;
-  for (const box of trimmings(part, obstacles)) {
-    for (const directions of choices) {
-      const found = seat(directions, { ...grown(box, -padding), top: box.top + top }, options);
+  for (const trimmed of trimmings(part, obstacles)) {
+    // A connected cluster stays in the middle, under the lines that describe it.
+    const inset = Math.max(trimmed.left - part.left, part.right - trimmed.right);
+    const box = isSide || size.lines < 0 ? trimmed : { ...trimmed, left: part.left + inset, right: part.right - inset };
+    for (const arrangement of arrangements) {
+      const found = seat(arrangement, { ...grown(box, -padding), top: box.top + top }, options);
       if (!found || found.score <= (best?.score ?? 0)) continue;
       const covered = isSide && frameOf(found.spots, size)[group.isMain ? "caption" : "outline"];
       if (!covered || !obstacles.some((obstacle) => overlaps(covered, obstacle, -0.1))) {
         best = found;
       }
     }
-    if (best && box === part) break;
+    if (best && trimmed === part && (isSide || size.hasStrip)) break;
   }
   return best;
 }
@@ -161,10 +166,13 @@ function divide(groups, box, channel, axis = box.right - box.left >= box.bottom 
 /**
  * Return the spots of all servers in one size, or null if they do not fit.
  * @param {Group[]} groups @param {Box} area @param {ReturnType<typeof evenly>} home
- * @param {Size & {tagWidth: number}} size @param {Box[]} obstacles
+ * @param {Size} size @param {Box[]} obstacles
  */
 function seatAll(groups, area, home, size, obstacles) {
-  if (groups.length === 1) return seatGroup(groups[0], area, home, size, obstacles)?.spots ?? null;
+  const arrangements = groups.map((group) => directionsFor(group, home).flatMap((to) => arrangementsOf(to, size)));
+  /** @param {Group} group @param {Box} part */
+  const seatIn = (group, part) => seatGroup(group, arrangements[groups.indexOf(group)], part, home, size, obstacles);
+  if (groups.length === 1) return seatIn(groups[0], area)?.spots ?? null;
   /** @type {{spots: Spot[]|null, score: number}} */
   let best = { spots: null, score: 0 };
   const dropped = groups.find(({ near }) => near)?.anchor;
@@ -176,7 +184,7 @@ function seatAll(groups, area, home, size, obstacles) {
       /** @type {Seating[]} */
       const seatings = [];
       for (const [group, part] of parts) {
-        const seating = seatGroup(group, part, home, size, obstacles);
+        const seating = seatIn(group, part);
         if (!seating) break;
         seatings.push(seating);
       }
@@ -199,7 +207,8 @@ export const isMainSide = (side, sides) => sides.every((other) => other === side
  * @returns {Ring}
  */
 export function ringLayout(ids, sides, space) {
-  const { width, height, top = 0, obstacles = [], audience = "normal", lines = 2, dropped = new Map() } = space;
+  const { width, height, top = 0, obstacles = [], audience = "normal", dropped = new Map() } = space;
+  const { lines = 2, hasStrip = true } = space;
   const home = evenly(ids);
   const area = grown({ left: 0, right: width, top, bottom: height }, -MARGIN);
   const groups = sides.map((side) => {
@@ -214,9 +223,8 @@ export function ringLayout(ids, sides, space) {
   });
   // The main side stays between the servers that were dragged away from it.
   if (groups.some(({ near }) => near)) { for (const group of groups) if (group.isMain) group.anchor = { x: 0, y: 0 }; }
-  const sizes = sizesFor(ids.length, lines, audience)
-    .map((size) => ({ ...size, tagWidth: size.lines < 0 ? 0 : space.tagWidth?.(size) ?? 0 }));
-  /** @param {(typeof sizes)[number]} size @param {Spot[]} spots @returns {Ring} */
+  const sizes = sizesFor(ids.length, { lines, hasStrip }, audience);
+  /** @param {Size} size @param {Spot[]} spots @returns {Ring} */
   const ring = (size, spots) => {
     const ordered = spots.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
     return { ...size, width, height, top, obstacles, spots: new Map(ordered.map((spot) => [spot.id, spot])) };

@@ -14,12 +14,11 @@ import { isRemoved } from "../../raft/members.js";
 import { t } from "../../words/translate.js";
 import { lasting } from "../../words/numbers.js";
 import { createJoin } from "../keyed.js";
-import { boxAround, overlaps } from "./geometry.js";
+import { boxAround, overlaps, shifted } from "./geometry.js";
 import { textWidth } from "./measure.js";
+import { isObstructed } from "./seating.js";
 import { along, wayBetween } from "./ways.js";
 
-/** With this many connected servers or more, healthy links are faint unless they belong to a leader or to the server that the user points at. */
-const CROWDED = 7;
 /** The fractions of a link at which its mark or label may be, best first. */
 const PLACES = [0.5, 0.38, 0.62, 0.27, 0.73, 0.16, 0.84];
 const MARK = 9;
@@ -139,14 +138,16 @@ export class Links {
     const hot = highlightedLink(vm, state, ids);
     const watched = [vm.selection, vm.hover].flatMap((one) => one?.kind === "server" ? [one.id] : []);
     const sides = groupsOf(state);
-    const important = sides.flatMap((side) =>
-      side.filter((id) => side.length < CROWDED || (state.servers[id].up && state.servers[id].role === "leader"))
-    );
+    // The links of a server that sends requests stay strong between its messages, so that they do not blink.
+    const senders = ids.filter((id) => state.servers[id].up && state.servers[id].role !== "follower");
+    const carrying = state.messages.filter(({ from, to }) => !senders.includes(from) && !senders.includes(to))
+      .map(({ from, to }) => pairId(from, to, ids));
     const removed = ids.filter((id) => isRemoved(state, id));
-    const now = [ring, state.links, hot, vm.selection, vm.viewpoint, `${watched} ${important} ${removed}`];
+    const now = [ring, state.links, hot, vm.selection, vm.viewpoint, `${watched} ${senders} ${carrying} ${removed}`];
     if (now.every((one, i) => one === this.#shown[i])) return;
     this.#shown = now;
-    const taken = [...ring.spots.values()].map((spot) => boxAround(spot, 0.8 * ring.timer));
+    const spots = [...ring.spots.values()];
+    const taken = spots.flatMap((spot) => [boxAround(spot, 0.8 * ring.timer), shifted(spot.tag, spot)]);
     this.labels = [];
     const drawings = pairsOf(state).flatMap((pair) => {
       const { id, a, b, look } = pair;
@@ -155,18 +156,21 @@ export class Links {
       const selected = vm.selection?.kind === "link" && vm.selection.id === id;
       const isSevered = !sides.some((side) => side.includes(a) && side.includes(b));
       const isWatched = watched.includes(a) || watched.includes(b);
-      const isFaint = look === "up" && !isWatched &&
-        (removed.includes(a) || removed.includes(b) || (!important.includes(a) && !important.includes(b)));
+      const sendsTo = (/** @type {string} */ from, /** @type {string} */ to) =>
+        senders.includes(from) && !removed.includes(to);
+      const isFaint = look === "up" && !isWatched && !sendsTo(a, b) && !sendsTo(b, a) && !carrying.includes(id);
+      const [from, to] = spots.filter((spot) => spot.id === a || spot.id === b);
       const looks = [
         id === hot && "hot",
         selected && "selected",
         isSevered && "severed",
-        isWatched && "watched",
+        isWatched && !(isSevered && isObstructed(from, to, spots, ring)) && "watched",
         isFaint && "faint",
       ];
       const text = labelOf(pair);
       const half = text ? textWidth(text, ring.fonts.label) / 2 : MARK;
-      const boxAt = (/** @type {number} */ part) => boxAround(along(way, part), half, MARK);
+      const boxAt = (/** @type {number} */ part) =>
+        boxAround(along(way, part), half, Math.max(MARK, 0.65 * ring.fonts.label));
       const free = look === "up" || isSevered
         ? undefined
         : PLACES.find((part) => ![...taken, ...this.labels].some((box) => overlaps(box, boxAt(part))));

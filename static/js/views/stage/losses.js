@@ -1,129 +1,150 @@
-// Lost messages. One that cannot cross a cut flies up to it and is crossed out there. The marker fades during playback, and stays while
-// its step is the current one.
+// Lost messages. Those that were lost at one place a moment ago are one mark with their count. During playback, a message that cannot
+// cross a cut is seen to fly up to it.
 
-/** @import { Message, State, Step } from "../../types/state.js" */
+/** @import { Event, MessageRef, State, Step } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
+/** @import { Way } from "./ways.js" */
 
-import { translateTo } from "./flying.js";
-import { clamp } from "./geometry.js";
-import { along, exitPart, wayBetween } from "./ways.js";
-import { flightPart, isRoutine } from "./motion.js";
-import { svg, termClass } from "../../page/elements.js";
+import { svg as createSvg } from "../../page/elements.js";
+import { render, svg } from "../../page/html.js";
+import { termClass } from "../../page/term_hues.js";
+import { t } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
-import { classOf, crossPart, shapeParts } from "./shapes.js";
+import { translateTo } from "./flying.js";
+import { boxAround, clamp, overlaps, touches } from "./geometry.js";
+import { textWidth } from "./measure.js";
+import { halfSizeOf } from "./shapes.js";
+import { along, exitPart, wayBetween } from "./ways.js";
 
-/** The times that a marker takes to reach the cut, and to get there and fade. stage.css has the same. */
+/** @typedef {Extract<Event, {kind: "MessageDropped"}> & {step: Step}} Loss */
+/** The outline around each server that is cut off. @typedef {ReadonlyMap<string, Box>} Outlines */
+
 const FLIGHT_MS = 380;
-const FADE_MS = 1100;
-/** The fraction of the link at which to mark a message that was lost when it was sent: just before the mark of a cut. */
+/** The fraction of the link at which to mark a loss on it: just before the mark of a cut. */
 const LOST_AT = 0.42;
-/** Advancing by more steps than this between two frames counts as a jump. */
-const MAX_STEPS_PER_FRAME = 32;
+/** The maximum number of steps for which a loss is shown, and the number for a run in which no time passes. */
+const MAX_STEPS = 120;
+const MAX_MANUAL_STEPS = 4;
+/** The distances along its link, in pixels, by which a mark may avoid something else. */
+const SHIFTS = [0, 12, -12, 24, -24, 36, -36, 50, -50];
 
-/**
- * Return the steps since the previous frame during playback, otherwise only the current step.
- * @param {ViewModel} vm @param {{branch: string, position: number}} last @returns {Step[]}
- */
-function passed(vm, last) {
-  const by = vm.position - last.position;
-  if (!vm.playing || vm.branch !== last.branch || by < 2 || by > MAX_STEPS_PER_FRAME) return vm.step ? [vm.step] : [];
-  const end = countUpTo(vm.steps, vm.position, (step) => step.position);
-  return vm.steps.slice(end - by, end);
+/** Return whether the cause of a loss has been repaired. @param {Loss} loss @param {State} state */
+const isRepaired = ({ reason, message: { from, to } }, { servers, links }) =>
+  reason === "down"
+    ? servers[to]?.up
+    : reason === "cut" && links.some((link) => link.from === from && link.to === to && link.up);
+
+/** Return the losses of the last heartbeat interval, oldest first. @param {Step[]} steps @param {State} state @returns {Loss[]} */
+export function recentLosses(steps, state) {
+  const { heartbeat, network } = state.settings;
+  const end = countUpTo(steps, state.position, (step) => step.position);
+  const start = Math.max(
+    countUpTo(steps, state.time_us - heartbeat, (step) => step.time_us),
+    end - (network === "manual" ? MAX_MANUAL_STEPS : MAX_STEPS),
+  );
+  return steps.slice(start, end)
+    .flatMap((step) => step.events.flatMap((event) => event.kind === "MessageDropped" ? { ...event, step } : []))
+    .filter((loss) => !isRepaired(loss, state));
 }
 
-/**
- * Return the fraction of a path at which a message meets the edge of a partition, or else a cut link's mark.
- * @param {Message} message @param {import("./ways.js").Way} way @param {Ring} ring @param {ReadonlyMap<string, Box>} outlines by server
- */
-function cutPart({ from, to }, way, ring, outlines) {
-  const [own, other] = [outlines.get(from), outlines.get(to)];
-  const back = wayBetween(ring, to, from);
-  if (own === other) return LOST_AT;
-  return own ? exitPart(way, own) : other && back ? 1 - exitPart(back, other) : LOST_AT;
+/** Group losses by their place: the edge of a partition, a server that is down, or a link. @param {Loss[]} losses @param {Outlines} outlines */
+export function groupByPlace(losses, outlines) {
+  /** @type {Map<unknown, Loss[]>} */
+  const places = new Map();
+  for (const loss of losses) {
+    const { from, to } = loss.message;
+    const [own, other] = [outlines.get(from), outlines.get(to)];
+    const place = own !== other ? own ?? other : loss.reason === "down" ? to : [from, to].sort().join();
+    places.set(place, [...places.get(place) ?? [], loss]);
+  }
+  return [...places.values()];
 }
+
+/** Return the fraction of a path at which a message was lost. @param {Loss} loss @param {Way} way @param {Ring} ring @param {Outlines} outlines */
+function lostPart({ reason, message: { from, to } }, way, ring, outlines) {
+  const [own, other, back] = [outlines.get(from), outlines.get(to), wayBetween(ring, to, from)];
+  if (own === other) return reason === "down" ? 0.9 : LOST_AT;
+  return clamp(own ? exitPart(way, own) : other && back ? 1 - exitPart(back, other) : LOST_AT, 0.04, 0.92);
+}
+
+/** @param {{message: MessageRef}} loss */
+const endsOf = ({ message }) => message.from + message.to;
 
 export class Losses {
-  /** @type {Map<string, SVGGElement>} */
-  #marks = new Map();
-  #layer;
-  #shown = "";
-  #last = { branch: "", position: 0 };
-  /** The messages that were in flight in the previous frame. @type {Message[]} */
-  #seen = [];
-  /** @type {Ring|null} */
-  #ring = null;
+  /** The boxes of the marks. @type {Box[]} */
+  labels = [];
+  #marks;
+  #dots;
+  /** @type {{state: State, ring: Ring}|null} */
+  #shown = null;
 
-  /** @param {SVGGElement} layer */
-  constructor(layer) {
-    this.#layer = layer;
+  /** @param {SVGGElement} marks @param {SVGGElement} dots the layers of the marks, and of the messages that fly up to them */
+  constructor(marks, dots) {
+    this.#marks = marks;
+    this.#dots = dots;
   }
 
-  /** Remove the markers while the servers move. */
+  /** Remove the marks while the servers move. */
   clear() {
-    this.#ring = null;
-    for (const mark of this.#marks.values()) mark.remove();
-    this.#marks.clear();
+    this.#shown = null;
+    this.labels = [];
+    render([], this.#marks);
   }
 
-  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {ReadonlyMap<string, Box>} outlines of partitions, by server */
-  update(vm, state, ring, outlines) {
-    const now = `${vm.branch} ${vm.position}`;
-    if (now === this.#shown && ring === this.#ring) return;
-    if (ring !== this.#ring || vm.branch !== this.#last.branch) this.clear();
-    const last = this.#last;
-    this.#last = { branch: vm.branch, position: vm.position };
-    this.#shown = now;
-    this.#ring = ring;
-    for (const [key, mark] of this.#marks) {
-      if (!mark.classList.contains("fading") && !key.startsWith(`${vm.position} `)) this.#fade(key, mark);
+  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {Outlines} outlines @param {Box[]} taken */
+  update(vm, state, ring, outlines, taken) {
+    const before = this.#shown;
+    if (before?.state === state && before.ring === ring) return;
+    this.#shown = { state, ring };
+    const losses = recentLosses(vm.steps, state);
+    this.labels = [];
+    render(groupByPlace(losses, outlines).map((group) => this.#mark(group, ring, outlines, taken)), this.#marks);
+    if (!before || !vm.playing || vm.calm || vm.speed > 2) return;
+    for (const loss of losses) if (loss.step.position > before.state.position) this.#fly(loss, ring, outlines);
+  }
+
+  /** Return the mark of one place, with its count if there is room. @param {Loss[]} group @param {Ring} ring @param {Outlines} outlines @param {Box[]} taken */
+  #mark(group, ring, outlines, taken) {
+    // The order of the names keeps the mark still while losses come and go.
+    const loss = group.reduce((first, one) => endsOf(one) < endsOf(first) ? one : first);
+    const way = wayBetween(ring, loss.message.from, loss.message.to);
+    if (!way) return null;
+    const [part, size] = [lostPart(loss, way, ring, outlines), ring.fonts.label];
+    for (const text of [t("{n} lost", { n: group.length }), ""]) {
+      const half = (text ? textWidth(text, size, 600) + 1.7 * size : 1.3 * size) / 2;
+      const box = SHIFTS.map((by) =>
+        boxAround(along(way, clamp(part + by / (way.length || 1), 0, 1)), half, 0.7 * size)
+      )
+        .find((box) =>
+          box.left >= 0 && box.right <= ring.width &&
+          ![...taken, ...this.labels].some((other) => overlaps(box, other, 1)) &&
+          ![...ring.spots.values()].some((spot) => touches(box, spot, ring.timer))
+        );
+      if (!box) continue;
+      this.labels.push(box);
+      const arm = 0.55 * size;
+      return svg`
+        <g class="loss" transform="translate(${box.left.toFixed(1)},${box.top.toFixed(1)})">
+          <rect width="${2 * half}" height="${1.4 * size}" rx="${0.7 * size}" />
+          <path d="M${0.4 * size},${0.42 * size}l${arm},${arm}m0,${-arm}l${-arm},${arm}" />
+          <text x="${1.3 * size}" y="${1.06 * size}">${text}</text>
+        </g>
+      `;
     }
-    for (const step of passed(vm, last)) this.#add(step, vm, ring, outlines);
-    this.#seen = state.messages;
+    return null;
   }
 
-  /** @param {Step} step @param {ViewModel} vm @param {Ring} ring @param {ReadonlyMap<string, Box>} outlines */
-  #add(step, vm, ring, outlines) {
-    for (const event of step.events) {
-      if (event.kind !== "MessageDropped") continue;
-      const key = `${step.position} ${event.message.id}`;
-      const way = wayBetween(ring, event.message.from, event.message.to);
-      if (!way || this.#marks.has(key)) continue;
-      const known = [...vm.previous?.messages ?? [], ...this.#seen].find(({ id }) => id === event.message.id);
-      /** @type {Message} */
-      const message = known ??
-        { ...event.message, entries: [], sent_at_us: 0, deliver_at_us: null, sent_at_position: step.position };
-      const wasFlying = known && known.deliver_at_us !== null;
-      // The servers of a new partition have moved, so the place where the message was means nothing any more.
-      const isAcross = outlines.get(message.from) !== outlines.get(message.to);
-      const part = wasFlying && !isAcross ? flightPart(known, step.time_us) : cutPart(message, way, ring, outlines);
-      // Several messages often end at the same edge, and only the user's own drop needs a full picture.
-      const small = event.reason !== "dropped" && (!known || isAcross || isRoutine(message));
-      const parts = [
-        ...small ? [svg("circle", { class: "shape", r: 5 })] : shapeParts(message, false),
-        crossPart(small ? 5.5 : 9),
-      ];
-      const shape = svg("g", { transform: `scale(${ring.scale})` }, ...parts);
-      const mark = svg("g", { class: `msg ${classOf(message)} ${termClass(message.term)} dropped` }, shape);
-      const end = translateTo(along(way, clamp(part, 0.04, 0.92)));
-      mark.style.transform = end;
-      this.#layer.append(mark);
-      if (!wasFlying && vm.playing && !vm.calm) {
-        mark.classList.add("flying");
-        mark.animate({ transform: [translateTo(along(way, 0)), end] }, FLIGHT_MS);
-      }
-      this.#marks.set(key, mark);
-      if (vm.playing) this.#fade(key, mark);
-    }
-  }
-
-  /** @param {string} key @param {SVGGElement} mark */
-  #fade(key, mark) {
-    mark.classList.add("fading");
-    setTimeout(() => {
-      mark.remove();
-      if (this.#marks.get(key) === mark) this.#marks.delete(key);
-    }, FADE_MS);
+  /** Animate a message that was lost as it was sent, and so was never in flight. @param {Loss} loss @param {Ring} ring @param {Outlines} outlines */
+  #fly(loss, ring, outlines) {
+    const { id, from, to, term } = loss.message;
+    const way = wayBetween(ring, from, to);
+    if (!way || loss.step.delta.messages?.remove?.includes(id)) return;
+    const dot = createSvg("circle", { class: `lost-dot ${termClass(term)}`, r: halfSizeOf("", ring).x });
+    const transform = [0, lostPart(loss, way, ring, outlines)].map((part) => translateTo(along(way, part)));
+    this.#dots.append(dot);
+    const remove = () => dot.remove();
+    dot.animate({ transform }, { duration: FLIGHT_MS, fill: "both" }).finished.then(remove, remove);
   }
 }

@@ -16,7 +16,7 @@ export function textWidth(text, size, weight = 400) {
   const key = `${weight} ${size} ${text}`;
   const before = cache.get(key);
   if (before !== undefined) return before;
-  context ??= document.createElement("canvas").getContext("2d");
+  context ??= globalThis.document?.createElement("canvas").getContext("2d") ?? null;
   if (!context) return text.length * size * 0.55;
   context.font = `${weight} ${size}px ${getComputedStyle(document.body).fontFamily}`;
   const { width } = context.measureText(text);
@@ -24,3 +24,11 @@ export function textWidth(text, size, weight = 400) {
   cache.set(key, width);
   return width;
 }
+
+/**
+ * Return the first of some wordings that fits a width, or "" if none does. A label is never cut or set smaller.
+ * @param {string[]} wordings the longest one first
+ * @param {number} maxWidth @param {number} size @param {number} weight
+ */
+export const longestFitting = (wordings, maxWidth, size, weight) =>
+  wordings.find((text) => textWidth(text, size, weight) <= maxWidth) ?? "";

@@ -13,9 +13,6 @@ const ASIDE = 9;
 const CROWD = 12;
 /** If flights are shorter than this in real time, messages are drawn as a flow. */
 const FLOW_MS = 42;
-const LONG_TAIL_MS = 110;
-const FRAME_MS = 16.7;
-export const TAIL = 38;
 /** With reduced motion, a message jumps between five fixed positions. */
 const STOPS = 4;
 /** The start and spacing of the queue of messages that await manual delivery, in pixels. */
@@ -44,32 +41,9 @@ export function flightPart({ sent_at_us, deliver_at_us }, time_us) {
   return Math.max(0, Math.min(1, (time_us - sent_at_us) / (deliver_at_us - sent_at_us)));
 }
 
-/**
- * The drawing style of messages at the current speed.
- * @typedef {object} MessageStyle
- * @property {boolean} flow messages are ticks on their link
- * @property {boolean} small heartbeats and AppendEntries replies are discs without text
- * @property {boolean} quiet heartbeats and their replies are such discs
- * @property {number} tail the maximum tail length in pixels
- */
-
-/**
- * @param {State} state
- * @param {boolean} playing
- * @param {number} speed
- * @returns {MessageStyle}
- */
-export function messageStyleOf(state, playing, speed) {
-  const [low, high] = state.settings.latency;
-  const flight_ms = (low + high) / 2 / 1000 / speed;
-  const flow = playing && state.settings.network === "auto" && flight_ms < FLOW_MS;
-  const long = playing && flight_ms < LONG_TAIL_MS;
-  return {
-    flow,
-    small: state.messages.length > CROWD,
-    quiet: playing && state.settings.network === "auto",
-    tail: long ? Math.max(TAIL, (200 * FRAME_MS) / flight_ms) : TAIL,
-  };
+/** Return whether messages are too fast to follow, and are drawn as a flow. @param {State} state @param {boolean} playing @param {number} speed */
+export function isFlow({ settings: { latency: [low, high], network } }, playing, speed) {
+  return playing && network === "auto" && (low + high) / 2 / 1000 / speed < FLOW_MS;
 }
 
 /**

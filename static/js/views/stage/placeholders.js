@@ -3,7 +3,9 @@
 /** @import { Send, ViewModel } from "../../types/view.js" */
 /** @import { Point } from "./geometry.js" */
 
-import { el, icon, setHidden, setProperty, setText } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { el, setHidden, setProperty, setText } from "../../page/elements.js";
+import { mount } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 /** Return why the user cannot start the run, or "". @param {ViewModel} vm */
@@ -18,8 +20,7 @@ function whyNoStart({ role, held, inClass, recorded }) {
 
 /** @param {Send} send */
 export function createEmptyRun(send) {
-  const on = { click: () => send({ type: "play" }) };
-  const play = el("button", { class: "btn primary", type: "button", on }, icon("play"), t("Play"));
+  const play = mount(button(t("Play"), () => send({ type: "play" }), { look: "primary", icon: "play" }));
   const text = el("span");
   const node = el("div", { class: "empty start", hidden: true }, text, play);
   return {

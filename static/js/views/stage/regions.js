@@ -13,8 +13,8 @@ import { t, tc } from "../../words/translate.js";
 import { createJoin } from "../keyed.js";
 import { boxAround, centroid, clamp, overlaps, shifted } from "./geometry.js";
 import { frameOf, isMainSide } from "./layout.js";
-import { captionLines, LEADING } from "./sizes.js";
-import { BASELINE, fittedText } from "./tag_drawing.js";
+import { longestFitting } from "./measure.js";
+import { BASELINE, captionLines, captionWidth, LEADING } from "./sizes.js";
 import { describeCounts, hidesMajority } from "./tags.js";
 
 /** @typedef {{key: string, look: string, isMain: boolean, outline: Box, caption: Box, lines: string[], ring: Ring}} Region */
@@ -71,9 +71,12 @@ function draw(node, { key, look, isMain, outline, caption, lines, ring }) {
   if (node.dataset.text === text) return;
   node.dataset.text = text;
   label.replaceChildren(...lines.map((line, i) => {
-    const { node } = fittedText(line, i === 0 ? "verdict" : "count", size, ring.tagWidth + ring.body / 2);
-    node.setAttribute("y", ((BASELINE + i * LEADING) * size).toFixed(1));
-    return node;
+    const whole = longestFitting([line], captionWidth(ring) + ring.body / 2, size, i === 0 ? 680 : 560);
+    return svg(
+      "text",
+      { class: i === 0 ? "verdict" : "count", y: ((BASELINE + i * LEADING) * size).toFixed(1) },
+      whole,
+    );
   }));
 }
 
@@ -95,8 +98,8 @@ export class Regions {
     });
   }
 
-  /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {(side: string[]) => Box[]} tagsOf */
-  update(vm, state, ring, tagsOf) {
+  /** @param {ViewModel} vm @param {State} state @param {Ring} ring */
+  update(vm, state, ring) {
     const sides = groupsOf(state);
     const now = [sides, ring, sides.length > 1 && state.servers, hidesMajority(vm)];
     if (now.every((one, i) => one === this.#shown[i])) return;
@@ -110,7 +113,7 @@ export class Regions {
       const others = sides.filter((other) => other !== side && !isMainSide(other, sides)).map((other) =>
         frameOf(spotsOf(other), ring).outline
       );
-      const inwards = moveCaption(caption, isMain, spots, tagsOf(side), ring, others);
+      const inwards = moveCaption(caption, isMain, spots, spots.map((spot) => shifted(spot.tag, spot)), ring, others);
       const key = side.toSorted().join();
       return {
         key,

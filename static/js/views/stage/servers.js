@@ -13,10 +13,14 @@ import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
 import { t, tc } from "../../words/translate.js";
-import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
+import { setAttribute, setText, svg } from "../../page/elements.js";
+import { termClass } from "../../page/term_hues.js";
 import { drawTag } from "./tag_drawing.js";
-import { describeStanding, tagOf } from "./tags.js";
-import { drawValue, newestKey, valueTexts } from "./values.js";
+import { countWordings, subjectWordings, tallyAt } from "./meter_model.js";
+import { describeStanding, hidesMajority, tagOf } from "./tags.js";
+import { activeClients } from "./client_model.js";
+import { stripColumns } from "./strips.js";
+import { newestKey, valueTexts } from "./values.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
 import { textWidth } from "./measure.js";
 import { shifted } from "./geometry.js";
@@ -41,9 +45,8 @@ const LABEL_EVERY_MS = 1000;
  * @property {SVGGElement} badge
  * @property {SVGTextElement} id
  * @property {SVGTextElement} term
- * @property {SVGGElement} value
  * @property {SVGGElement} tag
- * @property {Box|null} tagBox the box of its tag's text, relative to the server
+ * @property {Box[]} rows the boxes of its tag's rows, relative to the server
  * @property {Server|null} server
  * @property {Ring|null} ring
  * @property {number} arc degrees last drawn
@@ -78,20 +81,22 @@ function draw(id) {
     badge: svg("g", { class: "badge" }),
     id: svg("text", { class: "sid", "aria-hidden": "true" }, id),
     term: svg("text", { class: "sterm", "aria-hidden": "true" }),
-    value: svg("g", { class: "value", "aria-hidden": "true" }),
     tag: svg("g", { class: "tag", "aria-hidden": "true" }),
   };
   const { hit, halo, track, timer, body, inner, badge, term, tag } = parts;
   const node = svg("g", { class: "node", "data-server": id });
-  node.append(hit, halo, track, timer, body, inner, parts.id, term, badge, parts.value, tag);
-  return { node, ...parts, tagBox: null, server: null, ring: null, arc: NaN, timerLook: null, badgeKind: "" };
+  node.append(hit, halo, track, timer, body, inner, parts.id, term, badge, tag);
+  return { node, ...parts, rows: [], server: null, ring: null, arc: NaN, timerLook: null, badgeKind: "" };
 }
 
 /** The badge's offset up and to the right, relative to the timer's radius. It keeps the ID visible even on a small body. */
 const BADGE = 0.68;
 
-/** The smallest body that has room for its term. */
-const MIN_TERM_BODY = 16;
+/** Return whether a body has room for its term. @param {Pick<Ring, "body"|"fonts">} ring */
+const showsTerm = ({ body, fonts }) => body >= 1.38 * fonts.term;
+
+/** Return how far the name moves up, so that the term stays inside a small body. @param {Ring} ring */
+const lift = ({ body, fonts }) => body < 1.9 * fonts.term ? 0.1 * fonts.term : 0;
 
 /** @param {Drawn} drawn @param {Ring} ring */
 function resize(drawn, ring) {
@@ -99,8 +104,8 @@ function resize(drawn, ring) {
   setAttribute(drawn.hit, "r", String(timer + 4));
   setAttribute(drawn.halo, "r", String(timer + 5));
   setAttribute(drawn.track, "r", String(timer));
-  setAttribute(drawn.id, "y", (body < MIN_TERM_BODY ? 0.36 * fonts.id : 0).toFixed(1));
-  setAttribute(drawn.term, "y", (1.2 * fonts.term).toFixed(1));
+  setAttribute(drawn.id, "y", (showsTerm(ring) ? -lift(ring) : 0.36 * fonts.id).toFixed(1));
+  setAttribute(drawn.term, "y", (1.2 * fonts.term - 2.5 * lift(ring)).toFixed(1));
   const scale = Math.max(1, body / 30).toFixed(2);
   setAttribute(drawn.badge, "transform", `translate(${BADGE * timer},${-BADGE * timer}) scale(${scale})`);
   drawn.arc = NaN;
@@ -108,7 +113,7 @@ function resize(drawn, ring) {
 
 /** Return the text below a server's name: "term 2" if it fits, or else "T2". @param {Server} server @param {Ring} ring */
 function termText(server, { body, fonts }) {
-  if (body < MIN_TERM_BODY) return "";
+  if (!showsTerm({ body, fonts })) return "";
   if (isUnknown(server, "term") && isUnknown(server, "role")) return "?";
   if (!server.up && server.wiped) return t("empty");
   const long = t("term {term}", { term: server.term });
@@ -182,6 +187,7 @@ function ariaLabel(id, server, state, vm) {
   const flying = state.messages.filter(({ from, to }) => from === id || to === id).length;
   const standing = membershipStatus(state, id);
   const learner = standing === "learner";
+  const tally = tallyAt(id, vm, state);
   return [
     vm.names[id] ? `${id} ${vm.names[id]}` : id,
     isUnknown(server, "role")
@@ -194,6 +200,8 @@ function ariaLabel(id, server, state, vm) {
     server.up && !isUnknown(server, "commit") && t("applied {index}", { index: server.last_applied }),
     server.up && server.role.endsWith("candidate") && !isUnknown(server, "quorum") &&
     t("votes: {tally}", { tally: describeTally(election(state, id).circles) }),
+    tally && server.role === "leader" &&
+    `${subjectWordings(tally, state)[0]}: ${countWordings(tally, hidesMajority(vm))[0]}`,
     valueTexts(server, newestKey(state))[0],
     vm.viewpoint && vm.viewpoint !== id && describeHeard(vm.heard?.[id], vm.time_us),
     server.paused && t("paused"),
@@ -211,6 +219,8 @@ export class Servers {
   /** @type {Map<string, Drawn>} */
   #all = new Map();
   #join;
+  /** @type {import("./strips.js").Column[]} */
+  #columns = [];
   #labelled_ms = 0;
   #labelsStale = false;
   /** @type {{messages: State["messages"]|null, tenths: string}} */
@@ -235,12 +245,11 @@ export class Servers {
     });
   }
 
-  /** Return the boxes of the tags' texts. @param {string[]} [ids] @returns {Box[]} */
-  labels(ids = [...this.#all.keys()]) {
-    return ids.flatMap((id) => {
-      const { tagBox, ring } = this.#all.get(id) ?? {};
+  /** Return the boxes of what the tags show now. @returns {Box[]} */
+  labels() {
+    return [...this.#all].flatMap(([id, { rows, ring }]) => {
       const spot = ring?.spots.get(id);
-      return tagBox && spot ? shifted(tagBox, spot) : [];
+      return spot ? rows.map((row) => shifted(row, spot)) : [];
     });
   }
 
@@ -248,11 +257,22 @@ export class Servers {
   update(vm, state, ring) {
     const { selection, hover, names, picking, shown, awaitsAnswer, held } = vm;
     /** @type {unknown[]} */
-    const now = [changeMarker(state.servers), state.links, state.settings, ring.tagWidth, ring.fonts, selection, hover];
-    now.push(names, `${picking?.candidates} ${picking?.chosen}`, shown, awaitsAnswer, held);
+    const now = [changeMarker(state.servers), state.links, state.settings, ring.fonts, selection, hover];
+    now.push(
+      names,
+      `${picking?.candidates} ${picking?.chosen}`,
+      shown,
+      awaitsAnswer,
+      held,
+      `${vm.targets} ${vm.culprits}`,
+    );
+    now.push(state.clients, activeClients(state, state.time_us).length, vm.actedAt);
     const same = now.every((one, i) => one === this.#shown[i]);
     this.#shown = now;
-    if (!same) this.#join(Object.keys(state.servers));
+    if (!same) {
+      this.#join(Object.keys(state.servers));
+      this.#columns = ring.hasStrip ? stripColumns(state, ring) : [];
+    }
     for (const [id, drawn] of this.#all) {
       const [server, spot] = [state.servers[id], ring.spots.get(id)];
       if (!spot) continue;
@@ -264,7 +284,7 @@ export class Servers {
       if (!same) this.#updateServer(drawn, id, state, ring, vm);
       // The time left on a lease, and the time since a message, change between steps too.
       if (!same || vm.viewpoint || server.lease_until_us !== null) {
-        drawn.tagBox = drawTag(drawn.tag, tagOf(id, vm, state), spot, ring);
+        drawn.rows = drawTag(drawn.tag, tagOf(id, vm, state), this.#columns, spot, ring);
       }
     }
     const tenths = this.#tick(vm);
@@ -290,6 +310,7 @@ export class Servers {
       standing,
       termClass(server.term),
       selected && "selected",
+      vm.culprits?.includes(id) && "culprit",
       vm.viewpoint && vm.viewpoint !== id && "imagined",
       (vm.hover?.kind === "entry" ? vm.hover.server : vm.hover?.id) === id && "pointed",
       change && [...change.added, ...change.removed].includes(id) && "changing",
@@ -300,7 +321,6 @@ export class Servers {
     shape(drawn, ring, server, learner);
     setBadge(drawn, badgeOf(server));
     setText(drawn.term, termText(server, ring));
-    drawValue(drawn.value, valueTexts(server, newestKey(state)), ring);
   }
 
   /** Advance the timer arcs. @param {ViewModel} vm @returns {string} their progress in tenths, to detect stale labels */

@@ -1,11 +1,16 @@
-// The shapes of messages. Shape shows the RPC type and fill the term; replies are hollow.
+// The shapes of messages. One with words is a pill that points at its receiver, and any other is a dot. The colour shows the term, and
+// replies are outlined.
 
 /** @import { Message } from "../../types/state.js" */
+/** @import { Size } from "./sizes.js" */
+/** @import { Way } from "./ways.js" */
 
-import { isHeartbeat, isReply, TAIL } from "./motion.js";
-import { t } from "../../words/translate.js";
 import { svg } from "../../page/elements.js";
-import { shortText } from "../logs/model.js";
+import { t } from "../../words/translate.js";
+import { textWidth } from "./measure.js";
+import { isHeartbeat, isReply } from "./motion.js";
+
+const DOT_RADIUS = 4;
 
 /** Return whether a reply is positive, or null for a request. @param {Message} message */
 export function answerOf(message) {
@@ -68,131 +73,28 @@ export function describeMessage(message) {
   }[type] ?? type;
 }
 
-/** @param {number} half @param {number} corner */
-const diamond = (half, corner) =>
-  svg("rect", {
-    class: "shape",
-    x: -half,
-    y: -half,
-    width: 2 * half,
-    height: 2 * half,
-    rx: corner,
-    transform: "rotate(45)",
-  });
-
-/** @param {number} y @param {string} text @param {string} [kind] @param {number} [x] */
-const text = (y, text, kind = "mt", x = 0) => svg("text", { class: kind, "aria-hidden": "true", x, y }, text);
-
-/** @param {boolean} yes @param {number} size */
-function mark(yes, size) {
-  const d = yes
-    ? "M-3.6,1.1L-0.7,3.6L3.8,-3.2"
-    : `M${-size},${-size}L${size},${size}M${size},${-size}L${-size},${size}`;
-  return svg("path", { class: "mark", d });
+/** Return half the width and height of a message with a text, or of a dot for "". @param {string} text @param {Size} size */
+export function halfSizeOf(text, { fonts: { label }, scale }) {
+  if (!text) return { x: DOT_RADIUS * scale, y: DOT_RADIUS * scale };
+  return { x: textWidth(text, label, 620) / 2 + 0.55 * label, y: 0.82 * label };
 }
 
-/** @param {Message} message */
-function replyParts(message) {
-  const yes = answerOf(message) !== false;
-  const vote = message.type === "RequestVoteReply" || message.type === "PreVoteReply";
-  const body = vote ? diamond(8.6, 2.4) : svg("rect", { class: "shape", x: -9, y: -9, width: 18, height: 18, rx: 3 });
-  return [body, mark(yes, vote ? 3.1 : 3.4), text(vote ? -14.5 : -12.5, `T${message.term}`, "mt over")];
+/** Create the arrow in front of a pill, which shows the direction of travel in a still picture. @param {{x: number, y: number}} half @param {Way} way */
+function tip({ x, y }, { ux, uy, degrees }) {
+  const straight = x - y;
+  const leavesSide = Math.abs(ux) * y <= Math.abs(uy) * straight;
+  const edge = leavesSide ? y / Math.abs(uy) : straight * Math.abs(ux) + Math.sqrt(y ** 2 - (straight * uy) ** 2);
+  const d = `M${edge},0h${1.15 * y}m${-0.4 * y},${-0.36 * y}l${0.4 * y},${0.36 * y}l${-0.4 * y},${0.36 * y}`;
+  return svg("path", { class: "tip", d, transform: `rotate(${degrees.toFixed(1)})` });
 }
 
-/** The maximum number of characters of a command shown on a message. */
-const MAX_COMMAND_LENGTH = 6;
-
-/**
- * Summarize an AppendEntries payload: the entry if there is a single short one, otherwise the number of entries. The count is in
- * brackets, because "×1" reads as x = 1 and "+1" as the next term.
- * @param {Message} message
- */
-export function payloadLabel({ entries = [] }) {
-  const command = entries.length === 1 ? shortText(entries[0]) : "";
-  return command && command.length <= MAX_COMMAND_LENGTH ? command : `[${entries.length}]`;
-}
-
-/** @param {Message} message */
-const halfWidthOf = (message) => Math.max(17, payloadLabel(message).length * 3.6 + 6);
-
-/** @param {Message} message */
-function requestParts(message) {
-  const term = `T${message.term}`;
-  if (message.type === "PreVote" || message.type === "RequestVote") return [diamond(11, 2.4), text(3.8, term)];
-  if (isHeartbeat(message)) {
-    return [
-      svg("circle", { class: "ring", r: 14.5 }),
-      svg("circle", { class: "shape", r: 10.5 }),
-      text(3.4, term, "mt sm"),
-    ];
-  }
-  if (message.type === "AppendEntries") {
-    const half = halfWidthOf(message);
-    return [
-      svg("rect", { class: "shape", x: -half, y: -11, width: 2 * half, height: 22, rx: 5 }),
-      text(4, payloadLabel(message), "payload"),
-      text(-14.5, term, "mt over"),
-    ];
-  }
-  if (message.type === "InstallSnapshot") {
-    return [
-      svg("path", { class: "shape", d: "M-22,-7.8a22,5.5 0 0 1 44,0v15.6a22,5.5 0 0 1 -44,0Z" }),
-      svg("path", { class: "lid", d: "M-22,-7.8a22,5.5 0 0 0 44,0" }),
-      text(7, term),
-    ];
-  }
+/** @param {string} text @param {Way} way @param {Size} size */
+export function shapeParts(text, way, size) {
+  const half = halfSizeOf(text, size);
+  if (!text) return [svg("circle", { class: "shape", r: half.x })];
   return [
-    svg("path", { class: "shape", d: "M-11,-12.5L14,0L-11,12.5Z", "stroke-linejoin": "round" }),
-    text(3.6, term, "mt", -2.5),
+    tip(half, way),
+    svg("rect", { class: "shape", x: -half.x, y: -half.y, width: 2 * half.x, height: 2 * half.y, rx: half.y }),
+    svg("text", { class: "words", "aria-hidden": "true", y: 0.36 * size.fonts.label }, text),
   ];
 }
-
-/** The scale of vote messages on a crowded stage, where only their colour shows the term. */
-const SMALL_VOTE = 0.62;
-
-/** @param {Message} message @param {boolean} small */
-export function shapeParts(message, small) {
-  if (small && (isHeartbeat(message) || message.type === "AppendEntriesReply")) {
-    return [svg("circle", { class: "shape", r: 4 })];
-  }
-  const parts = isReply(message) ? replyParts(message) : requestParts(message);
-  if (!small || !message.type.includes("Vote")) return parts;
-  return [svg("g", { transform: `scale(${SMALL_VOTE})` }, ...parts.filter((part) => !part.classList.contains("mt")))];
-}
-
-/**
- * Return the box around the parts from `shapeParts`, relative to the message's centre.
- * @param {Message} message @param {boolean} small
- * @returns {import("./geometry.js").Box}
- */
-export function extentOf(message, small) {
-  const box = (/** @type {number} */ x, y = x) => ({ left: -x, right: x, top: -y, bottom: y });
-  if (small && (isHeartbeat(message) || message.type === "AppendEntriesReply")) return box(4);
-  if (small && message.type.includes("Vote")) return box(14 * SMALL_VOTE);
-  if (isReply(message)) return { ...box(11), top: -22 };
-  if (message.type === "InstallSnapshot") return box(22, 13);
-  return classOf(message) === "ae" ? { ...box(halfWidthOf(message), 11), top: -23 } : box(13);
-}
-
-/** Create the tail, which points back at the sender. The caller scales it to length. */
-export const tailPart = () => svg("path", { class: "tail", d: `M0,-4L${-TAIL},0L0,4Z` });
-
-/** @param {number} half */
-export const crossPart = (half) =>
-  svg("path", { class: "dropx", d: `M${-half},${-half}L${half},${half}M${half},${-half}L${-half},${half}` });
-
-export const diskBadge = () =>
-  svg(
-    "g",
-    { class: "mbadge", transform: "translate(-14,-13)" },
-    svg("circle", { r: 8.5 }),
-    svg("use", { href: "#i-camera", width: 11, height: 11, x: -5.5, y: -5.5 }),
-  );
-
-export const clockBadge = () =>
-  svg(
-    "g",
-    { class: "mbadge late", transform: "translate(25,-12)" },
-    svg("circle", { r: 8 }),
-    svg("path", { d: "M0,-4V0L3,2" }),
-  );

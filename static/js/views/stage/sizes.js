@@ -1,4 +1,4 @@
-// The sizes in which the stage can draw its servers and their text, in the order of preference.
+// The sizes in which the stage can draw its servers and their tags, in the order of preference.
 
 import { clamp } from "./geometry.js";
 
@@ -6,87 +6,101 @@ import { clamp } from "./geometry.js";
  * @typedef {object} Size
  * @property {number} body the radius of a server's body
  * @property {number} timer the radius of its timer arc
- * @property {number} lines the number of lines below the role in its tag; -1 if it has no tag
- * @property {number} scale the scale of messages
+ * @property {number} lines the number of lines for the meter and notes in its tag; -1 if no space is reserved for a tag
+ * @property {boolean} hasStrip whether the tag has room for the end of the log
+ * @property {number} tagWidth
+ * @property {number} scale the scale of dots and marks
  * @property {number} gap the minimum length of a link
  * @property {number} stretch the maximum ratio of a ring's two radii. Smaller servers in a circle look better than large ones in an oval.
- * @property {{id: number, term: number, role: number, line: number, label: number, value: number}} fonts
+ * @property {{id: number, term: number, role: number, line: number, label: number}} fonts
  */
 
 /** @typedef {"normal"|"beginner"|"projector"} Audience */
 
-/** The body's radius and the maximum number of lines. Text is given up before the servers become hard to touch. */
-const STEPS = [
-  [42, 3],
-  [37, 3],
-  [32, 3],
-  [28, 3],
-  [25, 3],
-  [28, 2],
-  [25, 2],
-  [28, 1],
-  [25, 1],
-  [22, 2],
-  [22, 1],
-  [19, 1],
-  [22, 0],
-  [19, 0],
-  [16, 0],
-  [19, -1],
-  [16, -1],
-  [13, -1],
-  [10, -1],
-  [8, -1],
+/** The widths of tags, in multiples of their font size. */
+const [WIDE, NARROW, TIGHT, ROLE_ONLY] = [11.6, 9, 7.4, 5.2];
+
+/**
+ * The levels of detail, each with the radii to try. The long wordings go first, then the strips, then the notes and "Follower".
+ * `projected` has the radii that leave room for the projector's larger text.
+ */
+const LEVELS = [
+  { width: WIDE, hasStrip: true, lines: 3, bodies: [42, 37, 32], projected: [42, 37] },
+  { width: WIDE, hasStrip: true, lines: 2, bodies: [32, 28], projected: [32] },
+  { width: NARROW, hasStrip: true, lines: 2, bodies: [32, 28, 25], projected: [32, 28] },
+  { width: TIGHT, hasStrip: true, lines: 2, bodies: [25, 22], projected: [28] },
+  { width: NARROW, hasStrip: false, lines: 2, bodies: [25, 22], projected: [28] },
+  { width: TIGHT, hasStrip: false, lines: 2, bodies: [22, 19], projected: [25] },
+  { width: TIGHT, hasStrip: false, lines: 1, bodies: [22, 19], projected: [25] },
+  { width: ROLE_ONLY, hasStrip: false, lines: 0, bodies: [22, 19, 16], projected: [25] },
+  { width: ROLE_ONLY, hasStrip: false, lines: -1, bodies: [19, 16, 13, 10, 8], projected: [25, 19, 16, 13] },
 ];
 /** The radius of a server that has the stage to itself. */
 const ALONE = 56;
+const MIN_FONT = 11;
+const MIN_PROJECTED_FONT = 18;
 
 /** @param {number} body @param {Audience} audience @returns {Size["fonts"]} */
 function fontsFor(body, audience) {
-  const id = Math.max(11, body * 0.56);
-  if (audience === "projector" && body >= 25) {
-    return {
-      id: Math.max(21, body * 0.78),
-      term: body >= 32 ? 18 : 16,
-      role: 21,
-      line: 18,
-      label: 18,
-      value: body >= 37 ? 17 : 14,
-    };
+  if (audience === "projector") {
+    const size = MIN_PROJECTED_FONT;
+    return { id: Math.max(size, body * 0.78), term: size, role: body >= 32 ? 20 : size, line: size, label: size };
   }
-  const term = Math.max(10.5, body * 0.33);
-  const role = clamp(body * 0.5, 12, audience === "normal" ? 16 : 18);
-  const line = audience === "normal" ? clamp(body * 0.42, 11, 13) : clamp(body * 0.5, 12, 16);
-  return { id, term, role, line, label: clamp(body * 0.42, 11, 13), value: clamp(body * 0.36, 10.5, 15) };
+  const line = clamp(Math.round(body * 0.41), MIN_FONT, audience === "beginner" ? 15 : 13);
+  const [id, term] = [0.56, 0.33].map((share) => Math.max(MIN_FONT, body * share));
+  return { id, term, role: line + (body >= 32 ? 2 : body >= 25 ? 1 : 0), line, label: Math.min(line, 13) };
 }
 
 /**
  * @param {number} servers
- * @param {number} maxLines the number of lines that the tags have to show
+ * @param {{lines: number, hasStrip: boolean}} wanted the most that the tags have to show
  * @param {Audience} audience
  * @returns {Size[]}
  */
-export function sizesFor(servers, maxLines, audience) {
-  const steps = (servers === 1 ? [[ALONE, 3], ...STEPS] : STEPS).map((
-    [body, lines],
-  ) => [body, Math.min(lines, maxLines)]);
-  return steps.filter((step, i) => steps.findIndex((other) => String(other) === String(step)) === i)
-    .map(([body, lines]) => ({
-      body,
-      timer: Math.round(body * 1.2 + 3),
-      lines,
-      scale: audience === "projector" && body >= 25 ? 1.5 : clamp(body / 30, 0.85, 1.2),
-      gap: body * (body > 28 ? 2.2 : body >= 19 ? 1.9 : 0.9),
-      stretch: body > 28 ? 1.1 : 2.2,
-      fonts: fontsFor(body, audience),
-    }));
+export function sizesFor(servers, wanted, audience) {
+  const isProjected = audience === "projector";
+  const alone = servers === 1 ? [{ ...LEVELS[0], bodies: [ALONE], projected: [ALONE] }] : [];
+  const sizes = [...alone, ...LEVELS].flatMap(({ width, hasStrip, lines, bodies, projected }) =>
+    (isProjected ? projected : bodies).map((body) => {
+      const fonts = fontsFor(body, audience);
+      return {
+        body,
+        timer: Math.round(body * 1.2 + 3),
+        lines: Math.min(lines, wanted.lines),
+        hasStrip: hasStrip && wanted.hasStrip,
+        tagWidth: Math.ceil(width * fonts.line),
+        scale: isProjected ? 1.5 : clamp(body / 30, 0.85, 1.2),
+        // A link must be long enough for a message's words to travel on it.
+        gap: lines > 0 ? Math.max(3.8 * fonts.label, body * (body > 28 ? 2.7 : 2)) : body * (body >= 19 ? 1.6 : 0.9),
+        stretch: body > 32 ? 1.15 : body > 28 ? 1.6 : 2.2,
+        fonts,
+      };
+    })
+  );
+  return [...new Map(sizes.map((size) => [JSON.stringify(size), size])).values()];
 }
 
 /** The height of a line of text, relative to its font size. */
 export const LEADING = 1.3;
+/** The height of a line's baseline below its top, relative to the font size. */
+export const BASELINE = 1;
 
-/** Return the height of a tag with this many lines below the role. @param {Size} size @param {number} lines */
-export const tagHeight = ({ fonts }, lines) => lines < 0 ? 0 : LEADING * (fonts.role + lines * fonts.line);
+/** Return the heights of the rows of a tag. A tag without lines still has a low row for the meter or a word. @param {Size} size */
+export const rowHeights = ({ fonts, lines }) => ({
+  role: LEADING * fonts.role,
+  strip: 2 * fonts.line,
+  meter: (lines > 0 ? 1.9 : lines === 0 ? LEADING : 0.8) * fonts.line,
+  line: LEADING * fonts.line,
+});
+
+/** Return the height that is reserved for a tag. @param {Size} size */
+export function tagHeight(size) {
+  const { role, strip, meter, line } = rowHeights(size);
+  return size.lines < 0 ? 0 : role + (size.hasStrip ? strip : 0) + meter + Math.max(0, size.lines - 1) * line;
+}
 
 /** Return the number of lines in the caption of a partition's side. @param {Size} size */
 export const captionLines = ({ lines }) => Math.min(2, lines + 1);
+
+/** Return the width of that caption. @param {Size} size */
+export const captionWidth = ({ tagWidth, fonts }) => Math.max(tagWidth, 6 * fonts.line);

@@ -17,7 +17,7 @@ import { Configurations } from "./configurations.js";
 import { dropAt } from "./drag.js";
 import { createEmptySeat } from "./empty_seat.js";
 import { Flow } from "./flow.js";
-import { centroid, clamp, touches } from "./geometry.js";
+import { centroid, clamp, shifted, touches } from "./geometry.js";
 import { Glide } from "./glide.js";
 import { createHeader } from "./header.js";
 import { Hint } from "./hint.js";
@@ -25,17 +25,29 @@ import { ringLayout, withPlaces } from "./layout.js";
 import { Links } from "./links.js";
 import { Losses } from "./losses.js";
 import { Messages } from "./messages.js";
+import { isFlow } from "./motion.js";
 import { createEmptyRun, createLoading } from "./placeholders.js";
 import { Preview } from "./preview.js";
 import { Regions } from "./regions.js";
 import { Servers } from "./servers.js";
 import { StageSpace } from "./space.js";
-import { audienceOf, linesNeeded, widestTag } from "./tags.js";
+import { audienceOf, tagNeeds } from "./tags.js";
 import { StageTouch } from "./touch.js";
 import { Trail } from "./trail.js";
 import { Zoom } from "./zoom.js";
 
-const LAYERS = /** @type {const} */ (["regions", "rivals", "links", "flows", "messages", "clients", "nodes", "labels"]);
+const LAYERS = /** @type {const} */ ([
+  "regions",
+  "rivals",
+  "links",
+  "flows",
+  "dots",
+  "losses",
+  "messages",
+  "clients",
+  "nodes",
+  "labels",
+]);
 
 class Stage {
   #layers = Object.fromEntries(LAYERS.map((name) => [name, svg("g", { class: name })]));
@@ -46,8 +58,8 @@ class Stage {
   #configurations = new Configurations(this.#layers.rivals);
   #links = new Links(this.#layers.links, this.#layers.labels);
   #flow = new Flow(this.#layers.flows);
-  #messages = new Messages(this.#layers.messages);
-  #losses = new Losses(this.#layers.messages);
+  #messages = new Messages(this.#layers.dots, this.#layers.messages);
+  #losses = new Losses(this.#layers.losses, this.#layers.dots);
   #clients = new Clients(this.#layers.clients);
   #servers = new Servers(this.#layers.nodes);
   #hint = new Hint(this.#layers.labels);
@@ -79,10 +91,9 @@ class Stage {
     this.#root = root;
     this.#send = send;
     this.#empty = createEmptyRun(send);
-    this.#header = createHeader(send);
+    this.#header = createHeader(send, this.#configurations.key, () => this.#redraw());
     this.#seat = createEmptySeat(send);
     root.prepend(this.#drawing, this.#empty.node, this.#header.node, this.#seat.node, this.#loading, this.#description);
-    this.#header.node.append(this.#configurations.key);
     this.#zoom = new Zoom(root, this.#drawing);
     this.#space = new StageSpace(root, () => this.#redraw());
     new StageTouch(this.#drawing, send, {
@@ -164,20 +175,13 @@ class Stage {
     const ids = Object.keys(state.servers);
     const sides = groupsOf(state);
     if (sides.length === 1) this.#dropped.clear();
-    const [audience, lines, dropped] = [audienceOf(vm), linesNeeded(vm), this.#dropped];
-    const { pre_vote, variant } = state.settings;
-    const key = JSON.stringify([sides, audience, lines, vm.names, [...dropped], pre_vote, variant]);
+    const [audience, needs, dropped] = [audienceOf(vm), tagNeeds(vm), this.#dropped];
+    const key = JSON.stringify([sides, audience, needs, [...dropped]]);
     const before = this.#layout;
     if (before?.key === key && before.space === this.#space.current) return before.ring;
     this.#space.measure();
     const space = this.#space.current;
-    const ring = ringLayout(ids, sides, {
-      ...space,
-      audience,
-      lines,
-      dropped,
-      tagWidth: (size) => widestTag(size, vm),
-    });
+    const ring = ringLayout(ids, sides, { ...space, ...needs, audience, dropped });
     this.#layout = { ring, key, space };
     const isResized = before?.space.width !== space.width || before.space.height !== space.height;
     if (this.#drawn && !isResized && !vm.calm) this.#glide.start(this.#drawn.spots, this.#seat.centre());
@@ -224,7 +228,7 @@ class Stage {
     this.#seat.update(vm, vm.state);
     if (!this.#layout) this.#space.measure();
     if (vm.view === "spacetime" || this.#space.current.width === 0 || this.#space.current.height === 0) {
-      this.#messages.rest();
+      this.#messages.clear();
       return false;
     }
     const focused = this.#drawing.contains(document.activeElement) ? document.activeElement : null;
@@ -248,18 +252,24 @@ class Stage {
     this.#links.update(vm, state, ring);
     this.#servers.update(vm, state, ring);
     this.#configurations.update(vm, state, ring);
-    this.#regions.update(vm, state, ring, (side) => this.#servers.labels(side));
-    const labels = [...this.#regions.labels, ...this.#links.labels, ...this.#servers.labels()];
-    const { flow } = this.#messages.update(vm, state, ring, labels);
-    this.#flow.update(vm, ring, flow);
-    this.#trail.record(vm, ring, vm.playing && !flow && state.settings.network === "auto");
+    this.#regions.update(vm, state, ring);
+    // Each layer keeps clear of those that were placed before it.
+    const labels = [...ring.obstacles, ...this.#regions.labels, ...this.#links.labels];
+    const tags = this.#servers.labels();
     if (isMoving) {
       this.#losses.clear();
       this.#clients.clear();
     } else {
-      this.#losses.update(vm, state, ring, this.#regions.outlines);
-      this.#clients.update(vm, state, ring, labels);
+      const reserved = ring.lines < 0 ? tags : [...ring.spots.values()].map((spot) => shifted(spot.tag, spot));
+      this.#clients.update(vm, state, ring, [...labels, ...reserved]);
+      labels.push(...this.#clients.labels);
+      this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
     }
+    const flow = isFlow(state, vm.playing, vm.speed);
+    if (flow) this.#messages.clear();
+    else this.#messages.update(vm, state, ring, [...labels, ...tags, ...this.#losses.labels]);
+    this.#flow.update(vm, ring, flow);
+    this.#trail.record(vm, ring, vm.playing && !flow && state.settings.network === "auto");
   }
 
   /** Move focus from a delivered message to its receiver, so that keyboard navigation stays on the stage. @param {Element} focused */

@@ -1,102 +1,117 @@
-// Draws a server's tag into the space that the layout has reserved for it.
+// Draws a server's tag into the space that the layout has reserved for it. From the server outwards, the rows are the role with the
+// value, the strip, and the lines for the meter and notes.
 
-/** @import { Circle, Stand } from "../../raft/quorum.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
 /** @import { Spot } from "./seating.js" */
-/** @import { Tag } from "./tags.js" */
+/** @import { Column } from "./strips.js" */
+/** @import { Line, Tag } from "./tags.js" */
 
-import { svg } from "../../page/elements.js";
-import { textWidth } from "./measure.js";
-import { LEADING, tagHeight } from "./sizes.js";
+import { render, svg } from "../../page/html.js";
+import { clamp } from "./geometry.js";
+import { longestFitting, textWidth } from "./measure.js";
+import { drawMeter } from "./meter.js";
+import { BASELINE, rowHeights } from "./sizes.js";
+import { drawStrip } from "./strips.js";
 
-/** The height of a line's baseline below its top, relative to the font size. */
-export const BASELINE = 1;
-/** A text that is too wide is set smaller by at most this factor, and then shortened. */
-const MIN_SHRINK = 0.8;
-/** The marks in a pip of radius 6. @type {Record<Stand, string>} */
-const MARKS = { yes: "M-2.8,.2l2,2.1l3.6,-4.4", no: "M-2.2,-2.2l4.4,4.4m0,-4.4l-4.4,4.4", cut: "", wait: "" };
+/** @typedef {{width: number, height: number, content: unknown}} Row */
 
-/**
- * Create a text that is at most `maxWidth` wide.
- * @param {string} text @param {string} look @param {number} size @param {number} maxWidth
- */
-export function fittedText(text, look, size, maxWidth) {
-  const measure = (/** @type {string} */ words) => textWidth(words, size, look === "lrole" ? 680 : 560);
-  let shown = text;
-  while (shown.length > 2 && measure(shown) * MIN_SHRINK > maxWidth) shown = `${shown.slice(0, -2)}…`;
-  const shrink = Math.min(1, maxWidth / measure(shown));
-  const node = svg("text", { class: look, "font-size": (size * shrink).toFixed(1) }, shown);
-  return { node, width: measure(shown) * shrink };
-}
+const BOLD = 650;
+const PLAIN = 500;
 
-/**
- * Create one pip for each voter, with a gap between the old and the new ones. A pip that was not filled in `before` pops up.
- * @param {Circle[]} circles @param {number} size @param {number} maxWidth @param {Element} before
- */
-function drawPips(circles, size, maxWidth, before) {
-  const pips = circles.flatMap(({ stands }, group) =>
-    [...stands].map(([id, stand]) => ({ key: `${group} ${id}`, stand, group }))
-      .sort((a, b) => Number(b.stand === "yes") - Number(a.stand === "yes"))
-  );
-  const step = Math.min(LEADING * size, maxWidth / (pips.length + (circles.length - 1) / 2));
-  const wasCounting = before.querySelector(".votes") !== null;
-  const node = svg("g", { class: "votes", "data-target": "majority" });
-  node.append(...pips.map(({ key, stand, group }, i) => {
-    const isNew = wasCounting && stand === "yes" && !before.querySelector(`.yes[data-voter="${key}"]`);
-    const transform = `translate(${((i + 0.5 + group / 2) * step).toFixed(1)},0) scale(${(step / 14.5).toFixed(2)})`;
-    const pip = svg(
-      "g",
-      { class: `pip ${stand}${isNew ? " fresh" : ""}`, "data-voter": key },
-      svg("circle", { r: 6 }),
-      svg("path", { d: MARKS[stand] }),
-    );
-    return svg("g", { transform }, pip);
-  }));
-  return { node, width: step * (pips.length + (circles.length - 1) / 2) };
-}
-
-/** The last drawing of each tag. @type {WeakMap<Element, {look: string, box: Box|null}>} */
-const drawn = new WeakMap();
-
-/**
- * @param {SVGGElement} node @param {Tag} tag @param {Spot} spot @param {Ring} ring
- * @returns {Box|null} the box of the text relative to the server, or null if the ring has no tags
- */
-export function drawTag(node, { role, lines: all }, { side, tag: space }, ring) {
-  // A tag without a role has room for another line.
-  const lines = all.slice(0, Math.max(0, ring.lines + (role ? 0 : 1)));
-  const stands = lines.map((line) => line.look === "tally" ? line.circles.map(({ stands }) => [...stands]) : line);
-  const look = JSON.stringify([role, stands, space, ring.fonts]);
-  const known = drawn.get(node);
-  if (known?.look === look) return known.box;
-  const { fonts, tagWidth } = ring;
-  const rows = ring.lines < 0 ? [] : [
-    ...role ? [{ size: fonts.role, ...fittedText(role, "lrole", fonts.role, tagWidth) }] : [],
-    ...lines.map((line) => ({
-      size: fonts.line,
-      ...line.look === "tally"
-        ? drawPips(line.circles, fonts.line, tagWidth, node)
-        : fittedText(line.text, line.look, fonts.line, tagWidth),
-    })),
+/** Return the row with the role, and whether the value fits into it too. "Follower" gives way to the value. @param {Tag} tag @param {Ring} ring */
+function roleRow({ role: roles, isPlain, values }, ring) {
+  const size = ring.fonts.role;
+  const [gap, weight] = [0.55 * size, isPlain ? PLAIN : BOLD];
+  const valueBeside = (/** @type {string} */ role) => {
+    const x = role ? textWidth(role, size, weight) + gap : 0;
+    return { role, x, value: longestFitting(values, ring.tagWidth - x, size, BOLD) };
+  };
+  const both = valueBeside(isPlain && ring.lines < 1 ? "" : longestFitting(roles, ring.tagWidth, size, weight));
+  const { role, x, value } = isPlain && !both.value && valueBeside("").value ? valueBeside("") : both;
+  const content = [
+    role ? svg`<text class="lrole" y="${BASELINE * size}">${role}</text>` : null,
+    value ? svg`<text class="value" x="${x}" y="${BASELINE * size}">${value}</text>` : null,
   ];
-  // The text stays next to its server, however many lines it has.
-  const height = tagHeight(ring, lines.length) - (role ? 0 : LEADING * fonts.role);
-  const top = side === "above" ? space.bottom - height : side === "below" ? space.top : -height / 2;
-  const leftOf = (/** @type {number} */ width) =>
-    side === "right" ? space.left : side === "left" ? space.right - width : -width / 2;
-  let y = top;
-  for (const row of rows) {
-    const down = row.node instanceof SVGTextElement ? BASELINE : LEADING / 2;
-    row.node.setAttribute(
-      "transform",
-      `translate(${leftOf(row.width).toFixed(1)},${(y + down * row.size).toFixed(1)})`,
-    );
-    y += LEADING * row.size;
+  const width = value ? x + textWidth(value, size, BOLD) : textWidth(role, size, weight);
+  return { width, height: rowHeights(ring).role, content, hasValue: value !== "" };
+}
+
+/** Return the ways to break a text into two lines, the most even one first. @param {string} text */
+function breaksOf(text) {
+  const unevenness = (/** @type {string[]} */ [first, second]) => Math.abs(first.length - second.length);
+  return [...text.matchAll(/ /g)].map(({ index }) => [text.slice(0, index), text.slice(index + 1)])
+    .sort((one, two) => unevenness(one) - unevenness(two));
+}
+
+/** Return the rows of as many lines as fit. A text that is too wide in all its wordings takes two. @param {Line[]} lines @param {Ring} ring @param {number} free */
+function lineRows(lines, ring, free) {
+  const [heights, size] = [rowHeights(ring), ring.fonts.line];
+  /** @type {Row[]} */
+  const rows = [];
+  for (const line of lines) {
+    if (line.look === "meter") {
+      if (free <= 0 && rows.length > 0) continue;
+      const count = clamp(free, 1, line.tally.circles.length);
+      const height = heights.meter + (count - 1) * heights.line;
+      rows.push({ height, ...drawMeter(line, ring, height) });
+      free -= count;
+      continue;
+    }
+    const widthOf = (/** @type {string} */ text) => textWidth(text, size, line.look === "value" ? BOLD : PLAIN);
+    const fitting = [...line.wordings.map((wording) => [wording]), ...line.wordings.flatMap(breaksOf)]
+      .find((texts) => texts.length <= free && texts.every((text) => widthOf(text) <= ring.tagWidth));
+    for (const text of fitting ?? []) {
+      const content = svg`<text class="tag-line ${line.look}" y="${BASELINE * size}">${text}</text>`;
+      rows.push({ width: widthOf(text), height: heights.line, content });
+      free -= 1;
+    }
   }
-  node.replaceChildren(...rows.map((row) => row.node));
-  const width = Math.max(...rows.map((row) => row.width));
-  const box = rows.length > 0 ? { left: leftOf(width), right: leftOf(width) + width, top, bottom: y } : null;
-  drawn.set(node, { look, box });
-  return box;
+  return rows;
+}
+
+/** @param {Row[]} rows */
+const heightOf = (rows) => rows.reduce((sum, { height }) => sum + height, 0);
+
+/** Return the rows from top to bottom, and where they begin. @param {Tag} tag @param {Column[]} columns @param {Spot} spot @param {Ring} ring */
+function arrange(tag, columns, { id, side, tag: space }, ring) {
+  // Without reserved space, only the leader's name or a thin meter is shown, at the lower edge of the body.
+  if (ring.lines < 0) {
+    const rows = tag.isLeader
+      ? [roleRow({ ...tag, values: [] }, ring)]
+      : lineRows(tag.lines, { ...ring, tagWidth: 2.2 * ring.timer }, 0);
+    return { rows, top: 0.9 * ring.body };
+  }
+  const role = roleRow(tag, ring);
+  const head = tag.role.length > 0 ? [role] : [];
+  const strip = tag.log && columns.length > 0
+    ? [{ height: rowHeights(ring).strip, ...drawStrip(id, tag.log, columns, ring) }]
+    : [];
+  const wanted = tag.lines.filter(({ look }) => look !== "value" || !role.hasValue);
+  // A row that a tag does not need has room for another line.
+  const lines = lineRows(wanted, ring, Math.max(1, ring.lines) + 1 - head.length);
+  if (side === "above") {
+    const rows = [...lines, ...strip, ...head];
+    return { rows, top: space.bottom - heightOf(rows) };
+  }
+  return { rows: [...head, ...strip, ...lines], top: space.top };
+}
+
+/**
+ * @param {SVGGElement} node @param {Tag} tag @param {Column[]} columns @param {Spot} spot @param {Ring} ring
+ * @returns {Box[]} the boxes of the rows, relative to the server
+ */
+export function drawTag(node, tag, columns, spot, ring) {
+  const { rows, top } = arrange(tag, columns, spot, ring);
+  const boxes = rows.map(({ width, height }, i) => {
+    // Each row is as near to the server as its space allows.
+    const left = ring.lines < 0 ? -width / 2 : clamp(-width / 2, spot.tag.left, spot.tag.right - width);
+    const y = top + heightOf(rows.slice(0, i));
+    return { left, right: left + width, top: y, bottom: y + height };
+  });
+  const placed = boxes.map(({ left, top }, i) =>
+    svg`<g transform="translate(${left.toFixed(1)},${top.toFixed(1)})">${rows[i].content}</g>`
+  );
+  render(placed, node);
+  return boxes.filter(({ left, right }) => right > left);
 }

@@ -3,23 +3,33 @@
 /** @import { Server, Settings, State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Membership } from "../../raft/members.js" */
-/** @import { Circle } from "../../raft/quorum.js" */
-/** @import { Audience, Size } from "./sizes.js" */
+/** @import { Meter } from "./meter.js" */
+/** @import { Audience } from "./sizes.js" */
 
 import { changeInProgress, isRemoved, MANUAL_FAILOVER, membershipStatus } from "../../raft/members.js";
 import { shortReach } from "../../raft/partitions.js";
-import { election } from "../../raft/quorum.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
 import { t } from "../../words/translate.js";
 import { lasting } from "../../words/numbers.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
-import { textWidth } from "./measure.js";
+import { countWordings, subjectWordings, tallyAt } from "./meter_model.js";
 import { refusedBy } from "./refusals.js";
+import { newestKey, valueTexts } from "./values.js";
 
-/** @typedef {{look: "fault"|"note"|"name", text: string}|{look: "tally", circles: Circle[]}} Line */
+/** @typedef {"fault"|"culprit"|"note"|"name"|"count"|"value"} Look */
+/** @typedef {{look: Look, wordings: string[]}|({look: "meter"} & Meter)} Line */
 
-/** `lines` has the most important one first, because a small stage shows only some. @typedef {{role: string, lines: Line[]}} Tag */
+/**
+ * Each list of wordings has the longest one first.
+ * @typedef {object} Tag
+ * @property {string[]} role
+ * @property {boolean} isPlain whether the role may be left out
+ * @property {boolean} isLeader
+ * @property {string[]} values
+ * @property {Server|null} log the server whose strip is shown
+ * @property {Line[]} lines the most important one first, because there is room only for some
+ */
 
 /** @param {ViewModel} vm @returns {Audience} */
 export const audienceOf = (vm) => vm.projector ? "projector" : isBeginner(vm) ? "beginner" : "normal";
@@ -30,11 +40,11 @@ export const isBeginner = ({ shown }) => Boolean(shown && !shown.has("tools"));
 /** Return whether the stage must not say who has a majority, because a lesson may be asking just that. @param {ViewModel} vm */
 export const hidesMajority = (vm) => Boolean(vm.held || vm.awaitsAnswer);
 
-/** Return the number of lines that a tag needs below the role. @param {ViewModel} vm */
-export const linesNeeded = (vm) => isBeginner(vm) || vm.projector ? 1 : vm.full ? 3 : 2;
+/** Return what the layout has to reserve in each tag. @param {ViewModel} vm */
+export const tagNeeds = ({ full, shown }) => ({ lines: full ? 3 : 2, hasStrip: shown?.has("logs") ?? true });
 
-/** @param {"fault"|"note"|"name"} look @param {string|false|null|undefined} text @returns {Line[]} */
-const line = (look, text) => text ? [{ look, text }] : [];
+/** @param {Look} look @param {string|false|null|undefined} text @param {...string} shorter @returns {Line[]} */
+const line = (look, text, ...shorter) => text ? [{ look, wordings: [text, ...shorter] }] : [];
 
 /** Describe a server's membership, unless it is an ordinary voter. @param {Membership} membership */
 export const describeStanding = (membership) =>
@@ -68,7 +78,7 @@ function hardwareFaults(server, settings) {
   if (own && (own[0] !== usual[0] || own[1] !== usual[1])) {
     faults.push(t("disk {duration}", { duration: lasting(own[1]) }));
   }
-  return faults.join(" ");
+  return faults;
 }
 
 /** Describe a count of voters, in one group or in the old and the new one. @param {{present: number, voters: number}[]} counts */
@@ -79,19 +89,23 @@ export function describeCounts([first, second]) {
     : t("{yes} of {voters}", { yes: first.present, voters: first.voters });
 }
 
-/** Return the tally of a candidate, or of a leader that has not committed anything in its term yet. @param {string} id @param {ViewModel} vm @param {State} state @returns {Line[]} */
-function tallyLines(id, vm, state) {
-  const server = state.servers[id];
-  const isNew = server.role === "leader" && server.votes.granted.length > 1 && server.log.snapshot.term < server.term &&
-    server.log.entries.some(({ index, term }) => term === server.term && index > server.commit_index) &&
-    !server.log.entries.some(({ index, term }) => term === server.term && index <= server.commit_index);
-  if (!server.up || isUnknown(server, "quorum") || !(isNew || server.role.endsWith("candidate"))) return [];
-  const { circles } = election(state, id);
-  const count = describeCounts(circles.map(({ yes, stands }) => ({ present: yes, voters: stands.size })));
-  const text = circles.length > 1 || hidesMajority(vm)
-    ? count
-    : t("{count}, needs {needed}", { count, needed: circles[0].needed });
-  return [{ look: "tally", circles }, ...line("note", !isNew && text)];
+/** Return a server's meter, and its count in words. Two rows leave no room for those. @param {string} id @param {ViewModel} vm @param {State} state */
+function meterLines(id, vm, state) {
+  const [tally, isAsked] = [tallyAt(id, vm, state), hidesMajority(vm)];
+  if (!tally) return { meter: [], count: [], comesFirst: false };
+  /** @type {Line[]} */
+  const meter = [{ look: "meter", tally, subject: subjectWordings(tally, state), isAsked }];
+  /** @type {Line[]} */
+  const count = tally.circles.length > 1 ? [] : [{ look: "count", wordings: countWordings(tally, isAsked) }];
+  return { meter, count, comesFirst: !tally.decided || vm.targets?.includes("majority") };
+}
+
+/** Name the ring at one server, until that server hears of the first election. @param {string} id @param {State} state */
+function ringLine(id, { servers }) {
+  const { up, term, timer } = servers[id];
+  const isFirst = term === 0 && Object.values(servers).every(({ term, role }) => term <= 1 && role !== "leader");
+  if (!up || !isFirst || !timer?.fires_at_us || id !== Object.keys(servers).at(-1)) return [];
+  return line("note", t("ring: time until {id} asks for votes", { id }), t("ring: time left until an election"));
 }
 
 /** Describe how few voters a leader reaches or hears, if they are not enough. @param {string} id @param {State} state */
@@ -111,85 +125,80 @@ function describeVote(id, { voted_for, term }, vm) {
   return refused.length > 0 ? t("refused {who}", { who: refused.join(", ") }) : null;
 }
 
-/** Return the tag for beginners: the role, and a candidate's votes. @param {string} id @param {ViewModel} vm @param {State} state @returns {Tag} */
-function beginnerTag(id, vm, state) {
-  const server = state.servers[id];
-  const isNamed = server.role === "candidate" && state.settings.variant.includes(MANUAL_FAILOVER);
-  const role = !server.up ? t("Down") : isNamed ? t("Named to lead") : ROLE_LABELS[server.role];
-  return { role, lines: server.role === "candidate" && !isNamed ? tallyLines(id, vm, state) : [] };
+/** Describe a server's part in the membership. @param {string} id @param {ViewModel} vm @param {State} state */
+function describeMembership(id, vm, state) {
+  const [standing, change] = [membershipStatus(state, id), changeInProgress(state, vm.origin)];
+  if (standing === "joining" || standing === "leaving") return describeStanding(standing);
+  if (change?.added.includes(id)) return t("being added");
+  return change?.removed.includes(id) ? t("being removed") : describeStanding(standing);
 }
 
-/** Return the tag of a server as another one sees it. @param {string} id @param {ViewModel} vm @param {State} state @returns {Tag} */
-function imaginedTag(id, vm, state) {
-  const heard = line("note", describeHeard(vm.heard?.[id], vm.time_us));
-  const standing = line("note", describeStanding(membershipStatus(state, id)));
-  return { role: state.servers[id].role === "leader" ? t("Leader") : "", lines: [...heard, ...standing] };
+/** @param {Server} server */
+function describeProgress({ up, commit_index: commit, last_applied: applied, durable_index: index }) {
+  if (up) {
+    return [t("commit {commit} · applied {applied}", { commit, applied }), t("commit {index}", { index: commit })];
+  }
+  return [index ? t("on disk to index {index}", { index }) : t("nothing on disk")];
+}
+
+/** Return the lines of an ordinary member. @param {string} id @param {ViewModel} vm @param {State} state @param {Line[]} value */
+function memberLines(id, vm, state, value) {
+  const server = state.servers[id];
+  const { meter, count, comesFirst } = meterLines(id, vm, state);
+  if (isBeginner(vm)) {
+    return [...comesFirst ? [...meter, ...count, ...value] : [...value, ...meter, ...count], ...ringLine(id, state)];
+  }
+  const isLeading = server.up && server.role === "leader";
+  const notes = [
+    ...line("fault", isLeading && !hidesMajority(vm) && !isUnknown(server, "quorum") && describeReach(id, state)),
+    ...line("note", describeMembership(id, vm, state)),
+    ...line("note", server.up && activityOf(server, vm.time_us)),
+    ...hardwareFaults(server, state.settings).flatMap((fault) => line("fault", fault)),
+  ];
+  // In the sandbox, a vote is news only until the election is decided.
+  const vote = describeVote(id, server, vm);
+  const showsVote = !isUnknown(server, "vote") && meter.length === 0 && !isLeading &&
+    (vm.full || (vm.lesson !== null && server.term > 0) || (server.up && !server.leader_id && vote !== null));
+  const [progress, ...shorter] = describeProgress(server);
+  return [
+    // A count that is decided gives way to what is happening now.
+    ...comesFirst ? [...meter, ...count, ...value, ...notes] : [...value, ...notes.length > 0 ? notes : [...meter, ...count]],
+    ...line("name", vm.names[id]),
+    ...line("note", showsVote && (vote ?? t("has not voted"))),
+    ...line("note", vm.full && !isUnknown(server, server.up ? "commit" : "log") && progress, ...shorter),
+    ...ringLine(id, state),
+  ];
+}
+
+/** Return the wordings of a member's role. @param {string} id @param {ViewModel} vm @param {State} state */
+function roleWordings(id, vm, state) {
+  const { up, role } = state.servers[id];
+  if (!up) return [t("Down")];
+  if (role === "candidate" && state.settings.variant.includes(MANUAL_FAILOVER)) return [t("Named to lead"), t("Named")];
+  if (!isBeginner(vm) && membershipStatus(state, id) === "learner") return [t("Learner")];
+  return role === "pre_candidate" ? [ROLE_LABELS[role], t("Pre-vote")] : [ROLE_LABELS[role]];
 }
 
 /** @param {string} id @param {ViewModel} vm @param {State} state @returns {Tag} */
 export function tagOf(id, vm, state) {
-  if (vm.viewpoint && vm.viewpoint !== id) return imaginedTag(id, vm, state);
-  if (isBeginner(vm)) return beginnerTag(id, vm, state);
   const server = state.servers[id];
+  const values = valueTexts(server, newestKey(state));
+  const isLeader = server.up && server.role === "leader";
+  const tag = { isLeader, isPlain: false, values, log: isUnknown(server, "log") ? null : server };
+  if (vm.viewpoint && vm.viewpoint !== id) {
+    const notes = [describeHeard(vm.heard?.[id], vm.time_us), describeStanding(membershipStatus(state, id))];
+    return { ...tag, role: isLeader ? [t("Leader")] : [], lines: notes.flatMap((note) => line("note", note)) };
+  }
   const name = line("name", vm.names[id]);
-  if (isUnknown(server, "role")) return { role: "?", lines: [...line("note", t("not in the log")), ...name] };
-  if (server.role !== "leader" && !isUnknown(server, "members") && isRemoved(state, id)) {
-    const stands = server.up && server.role !== "follower";
-    const status = server.up ? line("note", t("still running")) : line("note", t("down"));
-    return { role: t("Removed"), lines: [...stands ? line("fault", t("still asks for votes")) : status, ...name] };
+  if (isUnknown(server, "role")) return { ...tag, role: ["?"], lines: [...line("note", t("not in the log")), ...name] };
+  const culprit = line("culprit", vm.culprits?.includes(id) && t("broke the rule"));
+  if (!isBeginner(vm) && server.role !== "leader" && !isUnknown(server, "members") && isRemoved(state, id)) {
+    const status = server.up && server.role !== "follower"
+      ? line("fault", t("still asks for votes"))
+      : line("note", server.up ? t("still running") : t("down"));
+    return { ...tag, role: [t("Removed")], lines: [...culprit, ...status, ...name] };
   }
-  const standing = membershipStatus(state, id);
-  const change = changeInProgress(state, vm.origin);
-  const isLeading = server.up && server.role === "leader";
-  const tally = tallyLines(id, vm, state);
-  // In the sandbox, a vote is news only until the election is decided.
-  const vote = describeVote(id, server, vm);
-  const showsVote = !isUnknown(server, "vote") && tally.length === 0 &&
-    (vm.full || (vm.lesson !== null && server.term > 0) || (server.up && !server.leader_id && vote !== null));
-  const progress = server.up
-    ? t("commit {commit} · applied {applied}", { commit: server.commit_index, applied: server.last_applied })
-    : server.durable_index
-    ? t("on disk to index {index}", { index: server.durable_index })
-    : t("nothing on disk");
-  const membership = standing === "joining" || standing === "leaving"
-    ? describeStanding(standing)
-    : change?.added.includes(id)
-    ? t("being added")
-    : change?.removed.includes(id)
-    ? t("being removed")
-    : describeStanding(standing);
-  return {
-    role: !server.up ? t("Down") : standing === "learner" ? t("Learner") : ROLE_LABELS[server.role],
-    lines: [
-      ...line("fault", isLeading && !hidesMajority(vm) && !isUnknown(server, "quorum") && describeReach(id, state)),
-      ...tally,
-      ...line("note", membership),
-      ...line("note", server.up && activityOf(server, vm.time_us)),
-      ...line("fault", hardwareFaults(server, state.settings)),
-      ...name,
-      ...line("note", showsVote && !isLeading && (vote ?? t("has not voted"))),
-      ...line("note", vm.full && !isUnknown(server, server.up ? "commit" : "log") && progress),
-    ],
-  };
-}
-
-/**
- * Return the width to reserve for a tag in any state, so that the servers do not move when their texts change.
- * @param {Size} size @param {ViewModel} vm
- */
-export function widestTag({ fonts, lines }, vm) {
-  const { pre_vote, variant = [] } = vm.state?.settings ?? {};
-  const role = variant.includes(MANUAL_FAILOVER) ? t("Named to lead") : pre_vote ? t("Pre-candidate") : t("Candidate");
-  const widths = [textWidth(role, fonts.role, 680)];
-  if (lines > 0 && isBeginner(vm)) widths.push(textWidth(t("not heard from"), fonts.line, 560));
-  else if (lines > 0) {
-    const texts = [
-      t("{count}, needs {needed}", { count: t("{yes} of {voters}", { yes: 4, voters: 8 }), needed: 5 }),
-      t("old {first}, new {second}", { first: "4/4", second: "4/4" }),
-      vm.full ? t("commit {commit} · applied {applied}", { commit: 99, applied: 99 }) : "",
-      ...Object.values(vm.names),
-    ];
-    widths.push(...texts.map((text) => textWidth(text, fonts.line, 560)));
-  }
-  return Math.ceil(Math.max(...widths)) + 2;
+  const role = roleWordings(id, vm, state);
+  const lines = memberLines(id, vm, state, line("value", values[0], ...values.slice(1)));
+  return { ...tag, role, isPlain: role[0] === ROLE_LABELS.follower, lines: [...culprit, ...lines] };
 }

@@ -17,18 +17,14 @@ const CLEAR = 3;
  * @property {number} ux unit vector of travel
  * @property {number} uy
  * @property {number} degrees
- * @property {number} fan the extra distance from the sender at which messages start, in pixels
+ * @property {number} start the fraction of the path at which messages appear
+ * @property {number} end the fraction at which they arrive
  */
 
-/** Messages to nearer neighbours start further out, in steps of this many pixels, so that those of a broadcast do not overlap. */
-const FAN = 22;
-
-/** @param {Ring} ring @param {string} from @param {string} to */
-function fanOf({ spots }, from, to) {
-  const ids = [...spots.keys()];
-  const apart = Math.abs(ids.indexOf(from) - ids.indexOf(to));
-  return ids.length > 3 ? FAN * (Math.floor(ids.length / 2) - Math.min(apart, ids.length - apart)) : 0;
-}
+/** Half the size of a message with a short wording, relative to the font size. It has to clear the servers at both ends. */
+const PILL = { x: 2.2, y: 0.9 };
+/** The length of link, relative to the font size, above which messages start further out, so that those of a broadcast do not meet. */
+const SHORT_LINK = 9;
 
 /** @type {WeakMap<Ring, Map<string, Way|null>>} */
 const knownWays = new WeakMap();
@@ -60,16 +56,23 @@ function measuredWay(ring, from, to) {
   const whole = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [ux, uy] = [(b.x - a.x) / whole, (b.y - a.y) / whole];
   const off = ring.timer + CLEAR;
+  const [length, font] = [Math.max(0, whole - 2 * off), ring.fonts.label];
+  const clearance = font * (PILL.x * Math.abs(ux) + PILL.y * Math.abs(uy)) - CLEAR;
+  const start = Math.min(
+    0.42,
+    (clearance + Math.min(3 * font, Math.max(0, length - SHORT_LINK * font) / 6)) / (length || 1),
+  );
   return {
     x1: a.x + ux * off,
     y1: a.y + uy * off,
     x2: b.x - ux * off,
     y2: b.y - uy * off,
-    length: Math.max(0, whole - 2 * off),
+    length,
     ux,
     uy,
     degrees: (Math.atan2(uy, ux) * 180) / Math.PI,
-    fan: fanOf(ring, from, to),
+    start,
+    end: 1 - Math.min(0.42, clearance / (length || 1)),
   };
 }
 
@@ -86,20 +89,13 @@ export function along(way, part, aside = 0) {
   };
 }
 
-/** The gap between a timer and a departing or arriving message, which keeps the message fully visible. */
-const MESSAGE_GAP = 16;
-
 /**
- * Return the position of a message in flight. Messages sent together start side by side.
+ * Return the position of a message in flight.
  * @param {Way} way
  * @param {number} part the completed fraction of the flight
  * @param {number} [aside]
  */
-export function flightPoint(way, part, aside) {
-  const length = way.length || 1;
-  const [start, end] = [Math.min(0.4, (MESSAGE_GAP + way.fan) / length), Math.min(0.2, MESSAGE_GAP / length)];
-  return along(way, start + part * (1 - start - end), aside);
-}
+export const flightPoint = (way, part, aside) => along(way, way.start + part * (way.end - way.start), aside);
 
 /** Return the fraction of a path at which it leaves a box that contains its start. @param {Way} way @param {Box} box */
 export function exitPart({ x1, y1, ux, uy, length }, box) {

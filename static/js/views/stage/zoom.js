@@ -1,6 +1,8 @@
 // Zooming and panning the stage: Ctrl+wheel, pinching, and dragging the background while zoomed in.
 
-import { el, setAttribute } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { setAttribute } from "../../page/elements.js";
+import { mount } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 const MIN_SCALE = 0.6;
@@ -45,7 +47,7 @@ export const moved = (viewport, by) =>
 export class Zoom {
   #viewport = WHOLE;
   #box = { width: 1, height: 1 };
-  #resetButton = el("button", { class: "btn sm whole", type: "button", hidden: true }, t("Whole cluster"));
+  #resetButton = mount(button(t("Whole cluster"), () => this.#setViewport(WHOLE), { look: "sm whole", hidden: true }));
   /** @type {Map<number, Point>} the active pointers that pan or pinch */
   #down = new Map();
 
@@ -53,7 +55,6 @@ export class Zoom {
   constructor(root, drawing) {
     this.drawing = drawing;
     root.append(this.#resetButton);
-    this.#resetButton.addEventListener("click", () => this.#setViewport(WHOLE));
     drawing.addEventListener("wheel", (event) => this.#wheel(event), { passive: false });
     drawing.addEventListener("pointerdown", (event) => this.#press(event));
     drawing.addEventListener("pointermove", (event) => this.#move(event));

@@ -1,0 +1,122 @@
+// The majority that a server is counting: votes, pre-votes, copies of an entry, or confirmations for a read.
+
+/** @import { Circle, Question } from "../../raft/quorum.js" */
+/** @import { Server, State } from "../../types/state.js" */
+/** @import { ViewModel } from "../../types/view.js" */
+
+import { MANUAL_FAILOVER } from "../../raft/members.js";
+import { reachOf } from "../../raft/partitions.js";
+import { confirming, election, holding } from "../../raft/quorum.js";
+import { isUnknown } from "../../raft/unknown.js";
+import { t, tc } from "../../words/translate.js";
+import { countUpTo } from "../fold.js";
+import { captionOf } from "../logs/captions.js";
+import { entryAt, lastIndex } from "../logs/model.js";
+import { activeClients, stepStart } from "./client_model.js";
+
+/** @param {Question} tally */
+const isEnough = ({ circles }) => circles.every(({ yes, needed }) => yes >= needed);
+
+/** Return whether the votes are still the last thing that a leader has counted. @param {Server} leader @param {Server[]} followers */
+function hasJustWon(leader, followers) {
+  const { term, votes, progress, log } = leader;
+  if (votes.granted.length < 2 || Object.values(progress).some(({ match_index }) => match_index > 0)) return false;
+  const last = log.entries.at(-1);
+  if (log.snapshot.term === term) return false;
+  return last?.term === term
+    ? last.kind === "noop" && last.index > leader.commit_index
+    : followers.some(({ leader_id }) => leader_id === null);
+}
+
+/** Return the tally of the read that a leader answered at a given time. @param {string} id @param {number} time_us @param {ViewModel} vm */
+function confirmedRead(id, time_us, { steps, position, stateAt }) {
+  for (let i = countUpTo(steps, time_us, (step) => step.time_us) - 1; steps[i]?.time_us === time_us; i--) {
+    const { events, cause, position: at } = steps[i];
+    const isServed = events.some((event) =>
+      event.kind === "ReadServed" && event.server === id && event.how === "index"
+    );
+    const before = isServed && at <= position && stateAt?.(at - 1);
+    if (before && cause.message) return confirming(before, id, cause.message.from);
+  }
+  return null;
+}
+
+/**
+ * Return a leader's last decided tally while it is news: its client's reply is on show, or a follower has yet to hear of it.
+ * @param {string} id @param {Server[]} followers @param {ViewModel} vm @param {State} state
+ */
+function decidedTally(id, followers, vm, state) {
+  const leader = state.servers[id];
+  const [reply] = activeClients(state, state.time_us, stepStart(vm))
+    .flatMap((client) => client.server === id && client.isAnswered ? state.clients[client.id].operation ?? [] : [])
+    .sort((one, two) => (two.completed_at_us ?? 0) - (one.completed_at_us ?? 0));
+  if (reply?.read && reply.read !== "log") return confirmedRead(id, reply.completed_at_us ?? 0, vm);
+  const isPointedAt = vm.targets?.includes("majority");
+  const copies = holding(state, id, leader.commit_index);
+  // An entry that an earlier leader committed was not decided by this one's count.
+  if (leader.commit_index === 0 || !isEnough(copies)) return isPointedAt ? election(state, id) : null;
+  const isNews = reply || followers.some(({ commit_index }) => commit_index < leader.commit_index);
+  return isPointedAt || (isNews && copies.term === leader.term) ? copies : null;
+}
+
+/** @param {string} id @param {ViewModel} vm @param {State} state */
+function leaderTally(id, vm, state) {
+  const leader = state.servers[id];
+  const followers = reachOf(state, id).filter((other) => other in leader.progress && other !== id)
+    .map((other) => state.servers[other]).filter(({ up, paused }) => up && !paused);
+  const read = confirming(state, id);
+  if (read) return read;
+  if (hasJustWon(leader, followers)) return election(state, id);
+  if (lastIndex(leader) <= leader.commit_index) return decidedTally(id, followers, vm, state);
+  // An old entry on a majority looks committed, so it is the one that needs explaining (5.4.2).
+  const first = holding(state, id, leader.commit_index + 1);
+  return first.blocked && isEnough(first) ? first : holding(state, id, lastIndex(leader));
+}
+
+/** Return the tally that a server's meter shows, or null if it has none. @param {string} id @param {ViewModel} vm @param {State} state */
+export function tallyAt(id, vm, state) {
+  const server = state.servers[id];
+  const hasPeers = server.quorums.some(({ voters }) => voters.length > 1);
+  if (!server.up || server.role === "follower" || !hasPeers || isUnknown(server, "quorum")) return null;
+  if (state.settings.variant.includes(MANUAL_FAILOVER)) return null;
+  return server.role === "leader" ? leaderTally(id, vm, state) : election(state, id);
+}
+
+/** Return the wordings of what is counted. @param {Question} tally @param {State} state */
+export function subjectWordings({ kind, asker, index }, state) {
+  if (kind === "vote") return [tc("meter", "votes")];
+  if (kind === "prevote") return [tc("meter", "pre-votes")];
+  if (kind === "read") return [tc("meter", "read")];
+  const entry = entryAt(state.servers[asker], index);
+  const text = entry && captionOf(state, state.servers[asker], entry).text;
+  return [...text ? [text] : [], t("entry {index}", { index })];
+}
+
+/** @param {Circle} circle */
+const isMajority = ({ needed, stands }) => 2 * needed > stands.size;
+
+/** Return the wordings of the count, and of whether it is enough. @param {Question} tally @param {boolean} isAsked whether a question is open */
+export function countWordings(tally, isAsked) {
+  const [circle] = tally.circles;
+  const values = { yes: circle.yes, voters: circle.stands.size, needed: circle.needed };
+  const short = t("{yes} of {voters}", values);
+  const long = {
+    vote: t("{yes} of {voters} votes", values),
+    prevote: t("{yes} of {voters} pre-votes", values),
+    index: t("{yes} of {voters} copies", values),
+    read: t("{yes} of {voters} confirm", values),
+  }[tally.kind];
+  const counts = [long, short, `${values.yes}/${values.voters}`];
+  if (isAsked) return counts;
+  if (tally.blocked && isEnough(tally)) {
+    return [t("old term: not counted yet"), t("old term: must wait"), t("old term")];
+  }
+  if (tally.blocked || (isEnough(tally) && !tally.decided)) return counts;
+  const verdict = (/** @type {string} */ count) =>
+    !tally.decided
+      ? t("{count}, needs {needed}", { count, needed: circle.needed })
+      : isMajority(circle)
+      ? t("{count}: a majority", { count })
+      : t("{count}: enough", { count });
+  return [...counts.map(verdict), short];
+}

@@ -1,0 +1,94 @@
+// The end of each log, beside its server. All strips have the same columns, so that a gap or a conflict is visible.
+
+/** @import { Command, Server, State } from "../../types/state.js" */
+/** @import { Size } from "./sizes.js" */
+
+import { svg } from "../../page/html.js";
+import { termClass } from "../../page/term_hues.js";
+import { t } from "../../words/translate.js";
+import { captionOf } from "../logs/captions.js";
+import { heldEntry, knownCommit, lastIndex } from "../logs/model.js";
+import { longestFitting, textWidth } from "./measure.js";
+
+/** @typedef {{index: number, left: number, width: number, labels: Record<string, string>}} Column `labels` is by server */
+
+const MAX_COLUMNS = 5;
+const GAP = 2;
+const PADDING = 4;
+const WEIGHT = 620;
+/** The largest share of a strip that one entry may take. */
+const MAX_SHARE = 0.62;
+
+/** Return the label of a server's entry: its command, or else its value, or else its term. @param {State} state @param {Server} server @param {number} index @param {Size} size */
+function labelOf(state, server, index, { tagWidth, fonts }) {
+  const entry = heldEntry(server, index);
+  if (!entry || entry.kind === "noop") return "";
+  const { text } = captionOf(state, server, entry);
+  const value = entry.kind === "command" && /** @type {Command|null} */ (entry.data)?.value;
+  const wordings = [text, (text && value) || "", `T${entry.term}`].filter(Boolean);
+  return longestFitting(wordings, MAX_SHARE * tagWidth - 2 * PADDING, fonts.line, WEIGHT);
+}
+
+/** Return the last indices of the longest log, as many as fit. A column of no-ops is narrow. @param {State} state @param {Size} size @returns {Column[]} */
+export function stripColumns(state, size) {
+  const servers = Object.values(state.servers);
+  const columns = [];
+  let left = GAP;
+  for (let index = Math.max(...servers.map(lastIndex)); index > 0 && columns.length < MAX_COLUMNS; index--) {
+    const isHeld = servers.some((server) => heldEntry(server, index));
+    const labels = Object.entries(state.servers).map(([id, server]) => [id, labelOf(state, server, index, size)]);
+    const widths = labels.map(([, label]) => textWidth(label, size.fonts.line, WEIGHT));
+    const width = Math.ceil(isHeld ? Math.max(...widths) : size.fonts.line) + 2 * PADDING;
+    if (width + GAP - left > size.tagWidth) break;
+    left -= width + GAP;
+    columns.unshift({ index, left, width, labels: Object.fromEntries(labels) });
+    // One column stands for everything that all servers have compacted.
+    if (!isHeld) break;
+  }
+  return columns.map((column) => ({ ...column, left: column.left - left }));
+}
+
+/** @param {Column[]} columns */
+const rightEdge = (columns) => Math.max(0, ...columns.map(({ left, width }) => left + width));
+
+/** Return how a server holds an index, in the words of the log table's classes. @param {Server} server @param {number} index */
+export function lookAt(server, index) {
+  if (index > lastIndex(server)) return "missing";
+  if (!heldEntry(server, index)) return "compacted";
+  return index <= knownCommit(server) ? "committed" : index <= server.durable_index ? "stored" : "writing";
+}
+
+/** @param {string} id @param {Server} server @param {Column} column @param {Size} size @param {number} height */
+function drawCell(id, server, { index, left, width, labels }, size, height) {
+  const [entry, look, font] = [heldEntry(server, index), lookAt(server, index), size.fonts.line];
+  const [x, y] = [left + width / 2, height / 2];
+  const content = look === "compacted" && width > font
+    ? svg`<use href="#i-camera" x="${x - font / 2}" y="${y - font / 2}" width="${font}" height="${font}" />`
+    : entry && svg`<text x="${x}" y="${y + 0.36 * font}">${labels[id]}</text>`;
+  return svg`
+    <g class="strip-cell ${termClass(entry?.term ?? 0)}" data-look="${look}" data-index="${index}">
+      <rect x="${left + 0.5}" width="${width - 1}" height="${height}" rx="3" />
+      ${content}
+    </g>
+  `;
+}
+
+/** Return a server's strip and its width. @param {string} id @param {Server} server @param {Column[]} columns @param {Size} size */
+export function drawStrip(id, server, columns, size) {
+  const font = size.fonts.line;
+  const height = 1.45 * font;
+  // Empty cells would not tell how much more is missing before them.
+  if (lastIndex(server) < columns[0].index - 1) {
+    const n = columns[columns.length - 1].index - lastIndex(server);
+    const text = longestFitting([t("{n} entries shorter", { n }), t("{n} shorter", { n })], size.tagWidth, font, 500);
+    return { width: textWidth(text, font, 500), content: svg`<text class="note" y="${1.2 * font}">${text}</text>` };
+  }
+  const committed = rightEdge(columns.filter(({ index }) => index <= Math.min(knownCommit(server), lastIndex(server))));
+  const content = svg`
+    <g class="log-strip" transform="translate(0,1.5)">
+      ${columns.map((column) => drawCell(id, server, column, size, height))}
+      <rect class="strip-commit" y="${height + 1.5}" width="${committed}" height="${0.22 * font}" rx="1.5" />
+    </g>
+  `;
+  return { width: rightEdge(columns), content };
+}

@@ -45,10 +45,28 @@ def test_each_server_shows_its_value_and_a_stale_leader_keeps_the_old_one(page, 
 def test_candidate_has_its_own_vote_at_once_and_a_refusal_is_named(page, server):
     behind = WRITTEN + "isolate S5\nclient c1 put x 2\nrun 1s\ncrash S1\nheal\ntimeout S5\n"
     lab = Lab(page).enter(server.url, behind)
-    expect(lab.stage.locator('[data-server="S5"] .tag')).to_contain_text("1 of 5, needs 3")
+    expect(lab.stage.locator('[data-server="S5"] .tag')).to_contain_text("1 of 5 votes, needs 3")
     page.goto("about:blank")
     lab.enter(server.url, behind + "run 650ms\n")
     expect(lab.stage.locator('[data-server="S2"] .tag')).to_contain_text("refused S5")
+
+
+def test_a_write_and_a_read_can_be_followed_in_the_picture_alone(page, server):
+    lab = Lab(page).enter(server.url, WRITTEN + "client c1 put x 2\nrun 150ms\n")
+    leader, words = lab.stage.locator('[data-server="S1"] .tag'), lab.stage.locator(".msg .words")
+    expect(leader).to_contain_text("1 of 5 copies, needs 3")
+    expect(leader.locator('.strip-cell[data-look="stored"]')).to_have_text("x=2")
+    assert sorted(words.all_text_contents()) == ["Store x=2", "x=2", "x=2", "x=2"]
+
+    for faults, count in (
+        ("partition S1 S2 | S3 S4 S5", "2 of 5 confirm, needs 3"),
+        ("", "3 of 5 confirm: a majority"),
+    ):
+        page.goto("about:blank")
+        lab.enter(server.url, WRITTEN + f"{faults}\nclient c1 get x read=index\nrun 900ms\n")
+        expect(leader).to_contain_text(re.compile(count.replace(" confirm", "( confirm)?")))
+        expect(leader.locator(".meter")).to_have_attribute("data-kind", "read")
+        expect(lab.stage.locator(".loss")).to_have_text([re.compile(r"\d+ lost")] if faults else [])
 
 
 def test_servers_that_disagree_about_the_membership_get_an_outline_each(page, server):

@@ -79,8 +79,9 @@ def test_an_open_question_hides_the_size_of_the_majority(page, server):
     for _ in range(2):
         lab.next_action.click()
     expect(lab.lesson.get_by_text("When will the client get its answer?")).to_be_visible()
-    expect(page.locator(".tally:visible")).to_contain_text("S1 counts entry 1")
-    expect(page.locator(".tally:visible")).not_to_contain_text("needs")
+    expect(page.locator("#stage .meter")).to_be_visible()
+    expect(page.locator("#stage .tag .count")).not_to_contain_text("needs")
+    expect(page.locator("#stage .meter-mark")).to_have_count(0)
 
 
 def test_a_step_marks_no_conflict_that_a_later_step_asks_about(page, server):

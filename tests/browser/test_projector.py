@@ -106,7 +106,7 @@ def test_the_logs_are_large_and_a_snapshot_shows_its_last_term(visitor: Visitor)
 
 def test_text_and_messages_are_enlarged(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
-    names = (".sid", ".lrole", "#headline > p", ".clock b", ".tally", ".mx-row b")
+    names = (".sid", ".lrole", "#headline > p", ".clock b", ".tag .count", ".mx-row b")
     size = "(node) => Number.parseFloat(getComputedStyle(node).fontSize)"
     before = [visitor.page.locator(name).first.evaluate(size) for name in names]
     silhouette = box(visitor.page.locator(".msg .shape").first)["width"]

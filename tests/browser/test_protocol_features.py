@@ -84,7 +84,8 @@ def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
     for leaving in others[2:]:
         says(lab, leaving, "old only")
     # A quorum needs three of the old five and two of the new three. Only two old servers are reachable.
-    expect(lab.page.locator(".tally:visible")).to_contain_text(re.compile(r"of 5 old and \d of 3 new .* needs 3 and 2"))
+    for group, voters in (("old", 5), ("new", 3)):
+        expect(lab.stage.locator(".meter-row", has_text=group).locator(".meter-slot")).to_have_count(voters)
     expect(lab.situation).to_contain_text("Writes wait for an election: 3 of 5 can vote")
 
     lab.stage.get_by_role("button", name="Heal all").click()

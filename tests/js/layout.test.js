@@ -5,6 +5,7 @@ import { withLinksAfter } from "../../static/js/raft/partitions.js";
 import { dropAt } from "../../static/js/views/stage/drag.js";
 import { boxAround, centroid, distance, overlaps, shifted, touches } from "../../static/js/views/stage/geometry.js";
 import { frameOf, isMainSide, ringLayout } from "../../static/js/views/stage/layout.js";
+import { isObstructed } from "../../static/js/views/stage/seating.js";
 import { along, wayBetween } from "../../static/js/views/stage/ways.js";
 import { groupsOf } from "../../static/js/raft/links.js";
 import { initialState } from "./fixtures/cluster_story.js";
@@ -23,13 +24,7 @@ function stage(width, height) {
     { left: width - (isSmall ? 84 : 136), right: width - 6, top: top + 4, bottom: top + (isSmall ? 60 : 90) },
     { left: 0, right: isSmall ? width : 260, top: height - (isSmall ? 46 : 164), bottom: height },
   ];
-  return {
-    width,
-    height,
-    top,
-    obstacles,
-    tagWidth: ({ fonts, lines }) => lines > 0 ? 8.2 * fonts.line : 5 * fonts.role,
-  };
+  return { width, height, top, obstacles };
 }
 
 const STAGES = [[960, 785], [850, 610], [560, 620], [420, 700], [1000, 350], [480, 330], [390, 420]];
@@ -50,7 +45,7 @@ const splitsOf = (ids) =>
     [ids.slice(2), ids.slice(0, 1), ids.slice(1, 2)],
   ].filter((sides) => sides.every(({ length }) => length > 0));
 
-Deno.test("no server, tag, caption or outline covers another, for one to nine servers in any partition", () => {
+Deno.test("no server, tag, caption or outline covers another or a link, for one to nine servers in any partition", () => {
   for (const [width, height] of STAGES) {
     for (const ids of [1, 2, 3, 5, 6, 9].map(names)) {
       for (const sides of splitsOf(ids)) {
@@ -72,6 +67,10 @@ Deno.test("no server, tag, caption or outline covers another, for one to nine se
         texts.forEach((box, i) =>
           assert.ok([...texts.slice(i + 1), ...ring.obstacles].every((other) => !overlaps(box, other, -0.1)), where)
         );
+        for (const side of ring.body >= 10 ? sides : []) {
+          const own = side.map((id) => spotOf(ring, id));
+          assert.ok(own.every((a, i) => own.slice(i + 1).every((b) => !isObstructed(a, b, spots, ring))), where);
+        }
         frames.forEach(({ outline }, i) => {
           const strangers = isMainSide(sides[i], sides) ? [] : spots.filter(({ id }) => !sides[i].includes(id));
           assert.ok(strangers.every((spot) => !touches(outline, spot, ring.timer)), where);
@@ -82,14 +81,17 @@ Deno.test("no server, tag, caption or outline covers another, for one to nine se
 });
 
 Deno.test("five servers are large and stand in a circle, with S1 at the top", () => {
-  for (const [width, height] of STAGES.slice(0, 2)) {
-    const ring = ringLayout(names(5), [names(5)], stage(width, height));
-    const spots = [...ring.spots.values()];
-    const radii = spots.map((spot) => distance(spot, centroid(spots)));
-    assert.ok(ring.body >= 37 && ring.lines === 2, `${ring.body} at ${width}×${height}`);
-    assert.ok(Math.max(...radii) / Math.min(...radii) < 1.15);
-    assert.equal(Math.min(...spots.map(({ y }) => y)), spots[0].y);
-  }
+  const ring = ringLayout(names(5), [names(5)], stage(960, 785));
+  const spots = [...ring.spots.values()];
+  const radii = spots.map((spot) => distance(spot, centroid(spots)));
+  assert.ok(ring.body >= 37 && ring.lines === 2 && ring.hasStrip);
+  assert.ok(Math.max(...radii) / Math.min(...radii) < 1.15);
+  assert.equal(Math.min(...spots.map(({ y }) => y)), spots[0].y);
+});
+
+Deno.test("on a laptop, five servers become smaller before they give up their strips or long wordings", () => {
+  const ring = ringLayout(names(5), [names(5)], stage(850, 610));
+  assert.ok(ring.body >= 28 && ring.lines === 2 && ring.hasStrip && ring.tagWidth > 11 * ring.fonts.line);
 });
 
 Deno.test("a server stays on the side of the stage to which it was dragged", () => {

@@ -2,8 +2,10 @@
 
 import assert from "node:assert/strict";
 import { ringLayout } from "../../static/js/views/stage/layout.js";
-import { flightPart, messageStyleOf, placeMessages } from "../../static/js/views/stage/motion.js";
-import { payloadLabel } from "../../static/js/views/stage/shapes.js";
+import { flightPart, isFlow, placeMessages } from "../../static/js/views/stage/motion.js";
+import { overlaps, touches } from "../../static/js/views/stage/geometry.js";
+import { boxOf, spread } from "../../static/js/views/stage/spread.js";
+import { wordingsOf } from "../../static/js/views/stage/wordings.js";
 import { outcomesOf } from "../../static/js/raft/outcomes.js";
 import { initialState } from "./fixtures/cluster_story.js";
 
@@ -35,11 +37,12 @@ Deno.test("a message shows a single short entry, or else its number of entries",
     data: { op: "put", key, value: "5" },
   });
   const cargo = (/** @type {Entry[]} */ ...entries) =>
-    payloadLabel({ ...message(1, "S1", "S2", 0, 1), type: "AppendEntries", entries });
-  assert.equal(cargo(put("x")), "x=5");
-  assert.equal(cargo(put("altitude")), "[1]");
-  assert.equal(cargo({ index: 1, term: 1, kind: "noop", data: null }), "no-op");
-  assert.equal(cargo(put("x"), put("y")), "[2]");
+    wordingsOf({ ...message(1, "S1", "S2", 0, 1), type: "AppendEntries", entries }, initialState()).join(" | ");
+  assert.equal(cargo(put("x")), "Store x=5 | x=5");
+  assert.equal(cargo(put("altitude")), "Store altitude=5 | 1 entry");
+  assert.equal(cargo({ index: 1, term: 1, kind: "noop", data: null }), "Store no-op | no-op");
+  assert.equal(cargo(put("x"), put("y")), "Store 2 entries | 2 entries");
+  assert.equal(cargo(), "");
 });
 
 Deno.test("a message's progress is proportional to its time in flight", () => {
@@ -73,16 +76,49 @@ Deno.test("manually delivered messages queue at the sender, oldest first", () =>
 
 Deno.test("fast messages are drawn as a flow, but only during playback", () => {
   const state = initialState();
-  assert.equal(messageStyleOf(state, true, 1).flow, false);
-  assert.equal(messageStyleOf(state, true, 10).flow, true);
-  assert.equal(messageStyleOf(state, false, 10).flow, false);
-  assert.ok(messageStyleOf(state, true, 5).tail > messageStyleOf(state, true, 1).tail);
+  assert.equal(isFlow(state, true, 1), false);
+  assert.equal(isFlow(state, true, 10), true);
+  assert.equal(isFlow(state, false, 10), false);
 });
 
-Deno.test("heartbeats are drawn small when many messages are in flight", () => {
+Deno.test("a message's term is written out only if it is older than the receiver's", () => {
   const state = initialState();
-  state.messages = Array.from({ length: 13 }, (_, i) => message(i, "S1", "S2", 0, 100));
-  assert.equal(messageStyleOf(state, false, 1).small, true);
+  state.servers.S3.term = 2;
+  const [current, old] = ["S2", "S3"].map((to) => wordingsOf(message(1, "S1", to, 0, 1), state)[0]);
+  assert.deepEqual([current, old], ["Vote for me?", "Vote for me? · term 1"]);
+});
+
+/** @param {number} count @param {number} height */
+function broadcast(count, height) {
+  const ids = Array.from({ length: count }, (_, at) => `S${at + 1}`);
+  const messages = ids.slice(1).map((to, id) => message(id, "S1", to, 0, 100));
+  return { messages, ring: ringLayout(ids, [ids], { width: 900, height }) };
+}
+
+const askForVotes = () => ["Vote for me?", "Vote?"];
+
+Deno.test("the resting messages of a broadcast cover neither each other nor a label", () => {
+  for (const count of [3, 5, 7]) {
+    const { messages, ring } = broadcast(count, 330);
+    const placed = placeMessages({ messages }, ring, 0);
+    const label = boxOf({ ...placed[0], text: "label" }, ring);
+    const boxes = [label, ...spread(placed, askForVotes, ring, [label], true).map((one) => boxOf(one, ring))];
+    assert.deepEqual(boxes.filter((box, at) => boxes.slice(at + 1).some((other) => overlaps(box, other))), []);
+  }
+});
+
+Deno.test("the words of a travelling broadcast never meet, and halfway one message has the long wording", () => {
+  for (const count of [3, 5, 9]) {
+    const { messages, ring } = broadcast(count, 700);
+    const at = (/** @type {number} */ ms) =>
+      spread(placeMessages({ messages }, ring, ms * 1000), askForVotes, ring, [], false);
+    for (let ms = 0; ms <= 100; ms++) {
+      const boxes = at(ms).filter(({ text }) => text).map((one) => boxOf(one, ring));
+      assert.ok(boxes.every((box, i) => !boxes.slice(i + 1).some((other) => overlaps(box, other))));
+      assert.ok(boxes.every((box) => ![...ring.spots.values()].some((spot) => touches(box, spot, ring.body))));
+    }
+    assert.deepEqual(at(50).map(({ text }) => text).sort(), ["Vote for me?", ...Array(count - 2).fill("Vote?")]);
+  }
 });
 
 /** @param {Partial<Operation>} fields @returns {Operation} */

@@ -78,7 +78,7 @@ Deno.test("every server has a place for a card that covers no server and no tag"
   for (const [width, height] of [[960, 700], [560, 540], [908, 272], [390, 380]]) {
     for (const count of [3, 5]) {
       const ids = Array.from({ length: count }, (_, i) => `S${i + 1}`);
-      const ring = ringLayout(ids, [ids], { width, height, tagWidth: () => 80 });
+      const ring = ringLayout(ids, [ids], { width, height });
       const spots = [...ring.spots.values()];
       const tags = spots.map((spot) => shifted(spot.tag, spot));
       for (const spot of spots) {

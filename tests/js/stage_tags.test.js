@@ -1,26 +1,101 @@
-// The lines of text below a server.
+// The contents of a server's tag: its meter, its strip and its notes.
 
 import assert from "node:assert/strict";
+import { slotsOf } from "../../static/js/views/stage/meter.js";
+import { tallyAt } from "../../static/js/views/stage/meter_model.js";
+import { sizesFor } from "../../static/js/views/stage/sizes.js";
+import { lookAt, stripColumns } from "../../static/js/views/stage/strips.js";
 import { tagOf } from "../../static/js/views/stage/tags.js";
+import { stateSeenBy } from "../../static/js/views/viewpoint/knowledge.js";
 import { initialState } from "./fixtures/cluster_story.js";
 
-/** @import { Server } from "../../static/js/types/state.js" */
+/** @import { Entry, Progress, Server, State } from "../../static/js/types/state.js" */
 /** @import { ViewModel } from "../../static/js/types/view.js" */
 
+const vm = /** @type {ViewModel} */ (/** @type {unknown} */ ({ names: {}, lesson: null, steps: [], time_us: 0 }));
+
+/** Return a log that has a no-op, and then writes of these terms. @param {...number} terms */
+const logOf = (...terms) => ({
+  snapshot: { index: 0, term: 0 },
+  entries: /** @type {Entry[]} */ ([
+    { index: 1, term: 1, kind: "noop", data: null },
+    ...terms.map((term, i) => ({
+      index: i + 2,
+      term,
+      kind: "command",
+      data: { op: "put", key: "x", value: `${i + 1}` },
+    })),
+  ]),
+});
+
+/** Return a cluster that S1 leads in term 2, with one uncommitted write. @param {number[]} matched of S2 to S5 @param {Partial<Server>} [fields] */
+function led(matched, fields = {}) {
+  const state = initialState();
+  const progress = matched.map((match_index, i) => [`S${i + 2}`, /** @type {Progress} */ ({ match_index })]);
+  const leader = { role: "leader", term: 2, log: logOf(2), commit_index: 1, own_match_index: 2, durable_index: 2 };
+  const votes = { granted: ["S1", "S2", "S3"], refused: [] };
+  Object.assign(state.servers.S1, leader, { votes, progress: Object.fromEntries(progress) }, fields);
+  return state;
+}
+
+/** @param {State} state @param {Partial<ViewModel>} [view] */
+const countAt = (state, view = {}) =>
+  tagOf("S1", { ...vm, ...view }, state).lines.flatMap((line) => line.look === "count" ? line.wordings[0] : []).join();
+
 Deno.test("a leader shows its votes only until it commits in its term, even if that entry is compacted", () => {
-  const vm = /** @type {ViewModel} */ (/** @type {unknown} */ ({ names: {}, lesson: null, steps: [], time_us: 0 }));
-  const showsVotes = (/** @type {number} */ snapshotTerm) => {
-    const state = initialState();
-    /** @type {Partial<Server>} */
-    const leader = {
-      role: "leader",
-      term: 2,
-      commit_index: 3,
-      votes: { granted: ["S1", "S2", "S3"], refused: [] },
-      log: { snapshot: { index: 3, term: snapshotTerm }, entries: [{ index: 4, term: 2, kind: "noop", data: null }] },
-    };
-    state.servers.S1 = { ...state.servers.S1, ...leader };
-    return tagOf("S1", vm, state).lines.some(({ look }) => look === "tally");
+  const kindAfter = (/** @type {number} */ term) => {
+    const log = { snapshot: { index: 3, term }, entries: [{ ...logOf().entries[0], index: 4, term: 2 }] };
+    return tallyAt("S1", vm, led([], { commit_index: 3, log }))?.kind;
   };
-  assert.deepEqual([1, 2].map(showsVotes), [true, false]);
+  assert.deepEqual([1, 2].map(kindAfter), ["vote", "index"]);
+});
+
+Deno.test("the meter counts the copies that the leader knows of, and goes when everyone has heard of the commit", () => {
+  const waiting = led([2, 1, 1, 1]);
+  waiting.servers.S3.log = logOf(2);
+  assert.equal(countAt(waiting), "2 of 5 copies, needs 3");
+  const committed = led([2, 2, 1, 1], { commit_index: 2 });
+  assert.equal(countAt(committed), "3 of 5 copies: a majority");
+  for (const server of Object.values(committed.servers)) server.commit_index = 2;
+  assert.equal(countAt(committed), "");
+  assert.equal(countAt(committed, { targets: ["majority"] }), "3 of 5 copies: a majority");
+});
+
+Deno.test("an entry of an older term passes the mark and says why it does not count, unless that is the question", () => {
+  const state = led([2, 2, 1, 1], { log: logOf(1, 2), blocked_entries: 1 });
+  assert.equal(countAt(state), "old term: not counted yet");
+  assert.equal(countAt(state, { awaitsAnswer: true }), "3 of 5 copies");
+});
+
+Deno.test("the meter fills from the left, and does not know who is down", () => {
+  const state = led([], { role: "candidate", votes: { granted: ["S1", "S5"], refused: ["S2"] } });
+  state.servers.S3.up = false;
+  const slots = tallyAt("S1", vm, state)?.circles.flatMap((circle) => slotsOf(circle, "S1"));
+  assert.deepEqual(slots?.map(({ id, stand }) => id || stand), ["S1", "S5", "wait", "wait", "no"]);
+});
+
+Deno.test("all strips show the same indices, and a no-op is narrow", () => {
+  const [size] = sizesFor(5, { lines: 2, hasStrip: true }, "normal");
+  const state = led([1, 1, 1, 1]);
+  const [noop, write] = stripColumns(state, size);
+  assert.ok(noop.width < write.width / 2);
+  assert.deepEqual([1, 2].map((index) => lookAt(state.servers.S1, index)), ["committed", "stored"]);
+  assert.equal(lookAt(state.servers.S2, 2), "missing");
+  state.servers.S2.log = logOf(...Array(20).fill(1));
+  const last = stripColumns(state, size).at(-1);
+  assert.ok(last?.index === 21 && last.left + last.width <= size.tagWidth);
+});
+
+Deno.test("as one server sees it, only that server has a strip and a meter", () => {
+  const seen = stateSeenBy(led([2, 1, 1, 1]), "S1", {});
+  const tags = ["S1", "S2"].map((id) => tagOf(id, { ...vm, viewpoint: "S1" }, seen));
+  assert.deepEqual(tags.map(({ log }) => log !== null), [true, false]);
+  assert.deepEqual(tags.map(({ lines }) => lines.some(({ look }) => look === "meter")), [true, false]);
+});
+
+Deno.test("no text is smaller than 11 px, or 18 px on the projector", () => {
+  for (const [audience, least] of /** @type {const} */ ([["normal", 11], ["beginner", 11], ["projector", 18]])) {
+    const sizes = sizesFor(9, { lines: 3, hasStrip: true }, audience);
+    assert.equal(Math.min(...sizes.flatMap(({ fonts }) => Object.values(fonts))), least);
+  }
 });

@@ -5,14 +5,10 @@ import { clusterMenu } from "../../static/js/input/cluster_menus.js";
 import { layoutOf } from "../../static/js/state/layout.js";
 import { createBrokenEntries } from "../../static/js/views/logs/broken.js";
 import { pointedEntries, serversNamedIn } from "../../static/js/views/pointing.js";
-import { ringLayout } from "../../static/js/views/stage/layout.js";
-import { placeMessages } from "../../static/js/views/stage/motion.js";
-import { boxOf, spread } from "../../static/js/views/stage/spread.js";
-import { overlaps } from "../../static/js/views/stage/geometry.js";
 import { separateHues, TermHues } from "../../static/js/views/term_colours.js";
 import { electionStory, initialState } from "./fixtures/cluster_story.js";
 
-/** @import { Entry, Event, Message, State, Step } from "../../static/js/types/state.js" */
+/** @import { Entry, Event, State, Step } from "../../static/js/types/state.js" */
 /** @import { ClusterMenu, ViewModel } from "../../static/js/types/view.js" */
 
 /** @param {string[]} views */
@@ -153,32 +149,4 @@ Deno.test("the place of a committed entry stays marked after it is overwritten",
 
 Deno.test("a correct run has no broken promises, whatever a stale leader's log holds", () => {
   assert.equal(broken(cluster([[1, 2, 2], [1, 2], [1, 3]], false), 1).size, 0);
-});
-
-Deno.test("the resting messages of a broadcast cover neither each other nor a label", () => {
-  for (const count of [3, 5, 7]) {
-    const ids = Array.from({ length: count }, (_, at) => `S${at + 1}`);
-    const ring = ringLayout(ids, [ids], { width: 900, height: 330 });
-    const entries = [/** @type {Entry} */ ({ index: 1, term: 8, kind: "noop", data: null })];
-    /** @type {Message[]} */
-    const messages = ids.slice(1).map((to, id) => ({
-      id,
-      type: "AppendEntries",
-      from: "S1",
-      to,
-      term: 8,
-      entries,
-      sent_at_us: 0,
-      deliver_at_us: 1000,
-      sent_at_position: 1,
-    }));
-    const placed = placeMessages({ messages }, ring, 0);
-    const label = boxOf(placed[0], ring, false);
-    const boxes = [label, ...spread(placed, ring, false, [label]).map((one) => boxOf(one, ring, false))];
-    assert.deepEqual(
-      boxes.filter((box, at) => boxes.slice(at + 1).some((other) => overlaps(box, other))),
-      [],
-      `${count} servers`,
-    );
-  }
 });

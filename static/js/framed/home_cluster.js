@@ -2,10 +2,11 @@
 
 import { landmark, openLab } from "../lab/main.js";
 import { at, staticSite } from "../page/base.js";
-import { iconButton } from "../page/buttons.js";
+import { button, iconButton } from "../page/buttons.js";
 import { html, render } from "../page/html.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { NoRoom, openRoom } from "../room/session.js";
+import { freeClient, nextValue } from "../views/client/next_request.js";
 import { t } from "../words/translate.js";
 import { roomSource } from "./compact_lab.js";
 
@@ -85,6 +86,15 @@ class HomeCluster {
     this.#pace();
   }
 
+  /** Send a write, because those of the recording end with the first gesture. */
+  #write() {
+    const { store, playhead } = this.#lab;
+    const state = store.stateAt(playhead.branch, playhead.position);
+    if (state) {
+      this.#send({ type: "directive", text: `client ${freeClient(state, "c1")} put x ${nextValue(state, "x")}` });
+    }
+  }
+
   #toggle() {
     this.#isOn = !this.#isOn;
     this.#pace();
@@ -92,9 +102,10 @@ class HomeCluster {
 
   #pace() {
     const [name, label] = this.#isOn ? ["pause", t("Pause")] : ["play", t("Play")];
-    const next = this.#waiting
-      ? html`<p>${t("Click a server to crash it, or drag one away.")}</p>`
-      : html`<a target="_top" href="${this.#sandbox}">${t("Continue in the sandbox")}</a>`;
+    const next = this.#waiting ? html`<p>${t("Click a server to crash it, or drag one away.")}</p>` : [
+      button(t("Write a value"), () => this.#write(), { look: "sm" }),
+      html`<a target="_top" href="${this.#sandbox}">${t("Continue in the sandbox")}</a>`,
+    ];
     render([iconButton(name, label, () => this.#toggle()), next], landmark("bar"));
     if (!this.#waiting?.length) this.#send({ type: this.#isOn && this.#isVisible ? "play" : "pause" });
   }

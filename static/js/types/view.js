@@ -139,6 +139,7 @@
  * @property {Connection} connection
  * @property {{says: string, script: string|null}|null} [ending] the reason why the room ended; includes its script after an internal error
  * @property {Violation[]} violations
+ * @property {string[]} [culprits] the servers that have broken the changed rule by now
  * @property {boolean} calm reduced motion
  * @property {boolean} [projector] projector mode: large text and few panels
  * @property {number} viewers

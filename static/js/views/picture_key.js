@@ -1,11 +1,10 @@
 // The legend for the stage and the logs. Its samples use the same shapes and styles as the real elements.
 
-/** @import { Message, Server } from "../types/state.js" */
+/** @import { Server } from "../types/state.js" */
 
-import { t, tc } from "../words/translate.js";
+import { t } from "../words/translate.js";
 import { html } from "../page/html.js";
 import { logCell, roleGlyph } from "../page/symbols.js";
-import { classOf, shapeParts } from "./stage/shapes.js";
 
 const words = {
   servers: {
@@ -16,13 +15,7 @@ const words = {
     ring: t(
       "the ring around a server: how long it still waits. A follower whose ring runs out asks for votes; a leader sends a sign of life.",
     ),
-  },
-  messages: {
-    vote: tc("messages vote", "asks for a vote"),
-    entries: t("brings entries of the log: one write, such as x=5, or [3] for three entries"),
     heartbeat: t("a sign of life from the leader"),
-    yes: t("an answer: yes"),
-    no: t("an answer: no"),
   },
   logs: {
     band: t("the band: committed in fact, even if a server has not heard of it or has forgotten it"),
@@ -52,15 +45,12 @@ const server = (role, up = true) =>
 /** @param {string} look */
 const box = (look) => logCell(TERM, `mini ${look}`, null);
 
-/** @param {Partial<Message>} fields */
-function message(fields) {
-  const sent = /** @type {Message} */ ({ id: 0, from: "S1", to: "S2", term: TERM, ...fields });
-  return html`
-    <svg class="keymsg" viewBox="-30 -23 60 40">
-      <g class="msg ${classOf(sent)} tk${TERM}">${shapeParts(sent, false)}</g>
+const heartbeat = () =>
+  html`
+    <svg class="keymsg msg tk${TERM}" viewBox="-20 -20 40 40">
+      <circle class="shape" r="6" />
     </svg>
   `;
-}
 
 /** Create an election timer ring with three quarters remaining. */
 const ring = () =>
@@ -78,15 +68,7 @@ const servers = () => ({
   leader: server("leader"),
   down: server("follower", false),
   ring: ring(),
-});
-
-/** @returns {Record<keyof typeof words.messages, unknown>} */
-const messages = () => ({
-  vote: message({ type: "RequestVote" }),
-  entries: message({ type: "AppendEntries", entries: [{ index: 1, term: TERM, kind: "noop", data: null }] }),
-  heartbeat: message({ type: "AppendEntries", entries: [] }),
-  yes: message({ type: "AppendEntriesReply", success: true }),
-  no: message({ type: "RequestVoteReply", vote_granted: false }),
+  heartbeat: heartbeat(),
 });
 
 /** @returns {Record<keyof typeof words.logs, unknown>} */
@@ -126,6 +108,5 @@ export const logKey = () => list(logs(), words.logs);
 /** Create all sections of the legend. */
 export const pictureKey = () => [
   { title: t("Servers"), content: list(servers(), words.servers) },
-  { title: t("Messages"), content: list(messages(), words.messages) },
   { title: t("Logs"), content: logKey() },
 ];

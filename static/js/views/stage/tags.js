@@ -162,7 +162,9 @@ function memberLines(id, vm, state, value) {
   const [progress, ...shorter] = describeProgress(server);
   return [
     // A count that is decided gives way to what is happening now.
-    ...comesFirst ? [...meter, ...count, ...value, ...notes] : [...value, ...notes.length > 0 ? notes : [...meter, ...count]],
+    ...comesFirst
+      ? [...meter, ...count, ...value, ...notes]
+      : [...value, ...notes.length > 0 ? notes : [...meter, ...count]],
     ...line("name", vm.names[id]),
     ...line("note", showsVote && (vote ?? t("has not voted"))),
     ...line("note", vm.full && !isUnknown(server, server.up ? "commit" : "log") && progress, ...shorter),

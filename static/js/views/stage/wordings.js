@@ -34,7 +34,9 @@ function confirmsRead(message, { servers }) {
 function entriesWordings({ entries = [], from }, state) {
   const [[entry], sender] = [entries, state.servers[from]];
   // The caption of a configuration, such as "+S6", depends on the log before it.
-  const text = entryAt(sender, entry.index)?.term === entry.term ? captionOf(state, sender, entry).text : shortText(entry);
+  const text = entryAt(sender, entry.index)?.term === entry.term
+    ? captionOf(state, sender, entry).text
+    : shortText(entry);
   const count = t("{n:entry|entries}", { n: entries.length });
   const command = (entries.length === 1 && text) || count;
   const within = (/** @type {number} */ length) => command.length <= length ? command : count;

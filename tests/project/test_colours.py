@@ -4,6 +4,7 @@ blindness.
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Iterator
 from typing import Final, NamedTuple
@@ -43,14 +44,14 @@ class Figures(NamedTuple):
 
 
 DESIGN: Final = {
-    ("light", "normal"): Figures(31, 18),
-    ("light", "deuteranopia"): Figures(27, 12),
-    ("light", "protanopia"): Figures(22, 14),
-    ("light", "tritanopia"): Figures(24, 12),
+    ("light", "normal"): Figures(32, 18),
+    ("light", "deuteranopia"): Figures(30, 12),
+    ("light", "protanopia"): Figures(34, 13),
+    ("light", "tritanopia"): Figures(26, 13),
     ("dark", "normal"): Figures(25, 14),
-    ("dark", "deuteranopia"): Figures(20, 11),
-    ("dark", "protanopia"): Figures(13, 13),
-    ("dark", "tritanopia"): Figures(19, 10),
+    ("dark", "deuteranopia"): Figures(24, 11),
+    ("dark", "protanopia"): Figures(27, 14),
+    ("dark", "tritanopia"): Figures(20, 10),
 }
 
 
@@ -109,6 +110,15 @@ def trouble(css: str, theme: str) -> list[str]:
 @pytest.mark.parametrize("theme", THEMES)
 def test_colours_are_legible_and_adjacent_terms_are_distinct(theme: str) -> None:
     assert trouble(CSS, theme) == []
+
+
+@pytest.mark.parametrize("theme", THEMES)
+def test_no_term_has_the_hue_of_committed_or_broken(theme: str) -> None:
+    hues = {name: math.degrees(math.atan2(*colour.oklab()[1:])) for name, colour in tokens(CSS, theme).items()}
+    terms = [name for name in hues if re.fullmatch(r"t\d+(-cell|-ink)?", name)]
+    assert len(terms) == 30
+    for status in ("ok", "violation"):
+        assert [name for name in terms if abs(math.remainder(hues[name] - hues[status], 360)) < 35] == []
 
 
 @pytest.mark.parametrize(("theme", "vision"), DESIGN)

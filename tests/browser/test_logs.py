@@ -5,6 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
+from tests.browser.legibility import illegible_at_rest
 
 LEADING = """cluster S1 S2 S3 S4 S5 seed=3 timing=classroom
 timeout S1; run until S1.commit = 1; client c1 put x 1; run until S5.commit = 2 and converged
@@ -35,7 +36,7 @@ def test_the_band_leaves_out_an_entry_that_will_be_overwritten(page, server):
     split = "isolate S1; client c2 put x 2 to=S1; timeout S2; run until S2.commit = 3; crash S2"
     lab = Lab(page).enter(server.url, LEADING + split)
     expect(lab.cell("S1", "x equals 2", "stored, will be overwritten")).to_be_visible()
-    expect(lab.logs.get_by_text("will be overwritten")).to_be_in_viewport(ratio=1)
+    expect(page.get_by_text("Last entry of S1: will be overwritten.")).to_be_in_viewport(ratio=1)
     # The only leader is now the outdated S1, and the committed entry does not give way to it.
     expect(lab.logs.locator(".conflict")).to_have_count(1)
 
@@ -98,12 +99,33 @@ def test_a_step_marks_no_conflict_that_a_later_step_asks_about(page, server):
 
 
 def test_commands_are_not_cut_off_while_the_cells_shrink(page, server):
-    cut_off = """() => [...document.querySelectorAll("#logs .mx-row > .cell > i")]
-      .filter((label) => label.scrollWidth > label.clientWidth).map((label) => label.textContent)"""
     lab = Lab(page)
     for writes in range(3, 8):
         page.goto("about:blank")
         lab.enter(server.url, "cluster S1 S2 S3\ntimeout S1\nrun 1s\n" + "client c1 put a8 88\nrun 100ms\n" * writes)
         expect(lab.cell("S1", ".*", "").nth(writes)).to_be_attached()
+        assert illegible_at_rest(page) == [], writes
+
+
+def test_nine_logs_stay_in_view_above_the_inspector(new_context, server):
+    script = LEADING.replace("S5 seed", "S5 S6 S7 S8 S9 seed") + "isolate S1; client c2 put x 2 to=S1; run 20s"
+    lab = Lab(new_context(1280, 720).new_page()).enter(server.url, script)
+    lab.inspect("State")
+    lab.unfold("Timeline")
+    for number in (1, 9):
+        expect(lab.logs.get_by_role("rowheader", name=f"S{number}, ")).to_be_in_viewport(ratio=1)
+
+
+def test_short_logs_leave_their_width_to_the_stage(page, server):
+    widths = []
+    for writes in (0, 5):
+        page.goto("about:blank")
+        lab = Lab(page).enter(server.url, LEADING + "client c1 put x 2; run 2s\n" * writes)
         lab.settle(page.locator("#logs"))
-        assert page.evaluate(cut_off) == [], writes
+        widths.append(lab.stage.bounding_box()["width"])
+    assert widths[0] > widths[1] + 100
+
+
+def test_the_timeline_labels_each_leadership_once(page, server):
+    lab = Lab(page).enter(server.url, LEADING + "run 5s; isolate S1; timeout S2; run 9s; heal; run 9s")
+    expect(lab.time.locator(".band")).to_have_text(["S1 T1", "", "S2 T2", ""])

@@ -108,9 +108,9 @@ def test_pointing_at_a_server_highlights_it_in_both_views(page: Page, server: Se
     expect(lab.stage.locator(".node.pointed")).to_have_attribute("data-server", "S4")
 
 
-@pytest.mark.parametrize(("motion", "seen"), [("no-preference", {"travelling", "cutting"}), ("reduce", {"struck"})])
+@pytest.mark.parametrize("motion", ["no-preference", "reduce"])
 def test_a_repair_shows_the_old_entry_leave_and_the_new_one_arrive(
-    new_context: NewContext, server: Server, motion: str, seen: set[str]
+    new_context: NewContext, server: Server, motion: str
 ) -> None:
     page = new_context(reduced_motion=motion).new_page()
     lab = Lab(page).enter(server.url, f"{TWO_LEADERS}heal\n")
@@ -118,8 +118,8 @@ def test_a_repair_shows_the_old_entry_leave_and_the_new_one_arrive(
     lab.play.click()
     expect(lab.cell("S1", "no-op", "applied")).to_have_count(2)
     expect(lab.headline).to_have_text("S1 yields to the newer term 2, and discards x=2.")
-    assert set(page.evaluate("[...added]")) & {"travelling", "cutting", "struck"} == seen
-    expect(page.locator(".travelling, .cutting, .struck")).to_have_count(0)
+    assert "struck" in page.evaluate("[...added]")
+    expect(page.locator(".struck")).to_have_count(0)
 
 
 def test_the_entries_kept_behind_a_snapshot_are_drawn(page: Page, server: Server) -> None:

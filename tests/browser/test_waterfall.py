@@ -25,7 +25,9 @@ def test_the_figure_of_a_lesson_follows_the_playhead(new_context, server):
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-path-of-one-write")
     figure, card = page.locator(".fall-figure"), lab.stage.locator('[data-client="c1"]')
-    expect(figure).to_contain_text("No client has written")
+    # Until the first write, the cluster has the figure's place.
+    expect(page.locator("body")).to_have_attribute("data-main", "stage")
+    expect(figure).to_have_count(0)
     expect(card).to_have_count(0)
     read_on(lab, steps=1)
     expect(figure.locator('.fall-line[data-kind="commit"]')).to_be_visible()

@@ -1,12 +1,10 @@
-// The sentence that says what is going on, the tally under the logs, and the size of the log cells.
+// The sentence that says what is going on, and the size of the log cells.
 
 import assert from "node:assert/strict";
 import { withLinksAfter } from "../../static/js/raft/partitions.js";
 import { setPhrases } from "../../static/js/raft/phrases.js";
-import { questionsOf } from "../../static/js/raft/quorum.js";
 import { createNewsFinder } from "../../static/js/views/headline/news.js";
-import { cellSize } from "../../static/js/views/logs/cell_size.js";
-import { describeQuestion, isCommittedInFact } from "../../static/js/views/tally.js";
+import { cellSize, MIN_WIDTHS } from "../../static/js/views/logs/cell_size.js";
 import { initialState } from "./fixtures/cluster_story.js";
 import { SENTENCES, withSentence } from "./fixtures/event_sentences.js";
 
@@ -255,34 +253,12 @@ Deno.test("while the user steps by hand, every step has a sentence with its reas
   assert.match(news([WINS, vote], undefined, { stepping: true }).says, /^S3 voted for S2/);
 });
 
-Deno.test("the tally says how many servers hold an entry, and how many are needed", () => {
-  const [question] = questionsOf(cluster({ S2: LEADER }));
-  assert.equal(describeQuestion(question), "S2 counts entry 2 on 1 of 5 servers. It needs 3.");
-  assert.match(describeQuestion({ ...question, blocked: true }), /, but it is from an old term\.$/);
-  const joint = {
-    ...question,
-    circles: [...question.circles, {
-      needed: 1,
-      yes: 0,
-      stands: new Map([["S6", question.circles[0].stands.get("S1") ?? "wait"]]),
-    }],
-  };
-  assert.equal(describeQuestion(joint), "S2 counts entry 2 on 1 of 5 old and 0 of 1 new servers. It needs 3 and 1.");
-});
-
-Deno.test("a leader's entry counts as committed elsewhere only while safety holds", () => {
-  const state = cluster({ S1: LEADER, S2: { ...LEADER, commit_index: 2 } });
-  assert.equal(isCommittedInFact(state, { asker: "S1", index: 2 }), true);
-  const violations = /** @type {State["violations"]} */ ([{ property: "election_safety" }]);
-  assert.equal(isCommittedInFact({ ...state, violations }, { asker: "S1", index: 2 }), false);
-});
-
 Deno.test("cells shrink as the logs grow, and lose their commands only in a figure about terms", () => {
   const space = {
     room: 376,
     rowHeight: 58,
     scale: 1,
-    chars: 5,
+    labels: MIN_WIDTHS,
     size: /** @type {const} */ ("command"),
     prefersTerms: false,
   };

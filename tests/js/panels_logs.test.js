@@ -13,13 +13,14 @@ import {
   holders,
   isCommitted,
   isConflicting,
-  longestText,
   shortText,
   termRuns,
   writtenAt,
 } from "../../static/js/views/logs/model.js";
 import { describeChange } from "../../static/js/views/logs/captions.js";
 import { moveBy } from "../../static/js/views/logs/places.js";
+import { labelWidths } from "../../static/js/views/logs/cell_size.js";
+import { placeNotes } from "../../static/js/views/logs/notes.js";
 import { LogWindow } from "../../static/js/views/logs/window.js";
 import { sampleServers, sampleState, sampleSteps } from "./fixtures/sample_moment.js";
 
@@ -112,8 +113,10 @@ Deno.test("cells are as wide as the longest command in view", () => {
   const wordy = structuredClone(state);
   const entry = /** @type {Entry} */ (entryAt(wordy.servers.S2, 50));
   entry.data = /** @type {any} */ ({ op: "put", client: "c1", serial: 1, key: "t7", value: "commit" });
-  assert.equal(longestText(wordy, 50, 60), "t7=commit".length);
-  assert.ok(longestText(wordy, 51, 60) < "t7=commit".length);
+  const measure = (/** @type {string} */ text) => text.length;
+  const options = { least: { command: 0, detail: 0, line: 0 }, isFull: false, measure };
+  assert.equal(labelWidths(wordy, [50, 60], options).command, "t7=commit".length);
+  assert.ok(labelWidths(wordy, [51, 60], options).command < "t7=commit".length);
 });
 
 Deno.test("entries with the same index but different terms are distinct", () => {
@@ -185,6 +188,14 @@ Deno.test("only the visible columns and a margin of eight are rendered", () => {
   Object.assign(wrap, { scrollWidth: 300_800, scrollLeft: 300_000 });
   assert.equal(window.adopt(), true);
   assert.equal(window.follow, true, "cells that shrink move the end, and it still follows");
+});
+
+Deno.test("a note that several logs share, or that does not fit in its row, is said once under the logs", () => {
+  const notes = [["S1", "differs"], ["S2", "differs"], ["S3", "short"], ["S4", "much too long"]]
+    .map(([server, text]) => ({ server, text, look: /** @type {const} */ ("fault") }));
+  const { inRows, below } = placeNotes(notes, ({ text }) => text.length < 10);
+  assert.deepEqual(inRows, [notes[2]]);
+  assert.deepEqual(below.map(({ text }) => text), ["S1 and S2: differs.", "S4: much too long."]);
 });
 
 Deno.test("term colours repeat after twelve terms", () => {

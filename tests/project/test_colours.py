@@ -46,7 +46,7 @@ class Figures(NamedTuple):
 DESIGN: Final = {
     ("light", "normal"): Figures(32, 18),
     ("light", "deuteranopia"): Figures(30, 12),
-    ("light", "protanopia"): Figures(34, 13),
+    ("light", "protanopia"): Figures(34, 15),
     ("light", "tritanopia"): Figures(26, 13),
     ("dark", "normal"): Figures(25, 14),
     ("dark", "deuteranopia"): Figures(24, 11),

@@ -32,7 +32,6 @@ import { createSounds } from "../views/sounds.js";
 import { createStage } from "../views/stage/stage.js";
 import { createStageSwitch } from "../views/spacetime/switch.js";
 import { createSuggestions } from "../views/suggestions/suggestions.js";
-import { createTally } from "../views/tally.js";
 import { createTermColours } from "../views/term_colours.js";
 import { createTimeline } from "../views/timeline/timeline.js";
 import { createToasts } from "../views/toast.js";
@@ -134,7 +133,6 @@ const makeViews = (send, asSeen) => [
   asSeen(createTermColours()),
   createTop(landmark("top"), send),
   createColumn(landmark("column")),
-  asSeen(createTally(landmark("column"), landmark("inspector"))),
   createViewStrip(landmark("views"), send),
   asSeen(createStage(landmark("stage"), send)),
   createStageSwitch(landmark("stage"), send),

@@ -1,6 +1,9 @@
 // Computes which panels are open, from the views that the sandbox or the lesson step needs and those that the user has opened.
 
 /** @import { Layout, Needs } from "../types/view.js" */
+/** @import { State } from "../types/state.js" */
+
+import { foregroundClients } from "../raft/outcomes.js";
 
 /** The panels that can be folded, in the order of the page. app/learning/lessons/views.py has the same names. */
 export const PANELS = ["stage", "actions", "clients", "logs", "timeline", "inspector"];
@@ -49,9 +52,9 @@ function defaultPanels({ shown, full, projector, recorded, view }, needed) {
 /**
  * Return the layout of a lesson step on a class's projector. Below the slide, only one view fits beside the cluster: the one that the
  * presenter has opened, or else the step's most important one.
- * @param {Needs} needs @param {readonly string[]} opened @returns {Layout}
+ * @param {readonly string[]} views @param {readonly string[]} opened @returns {Layout}
  */
-function slideLayout({ views }, opened) {
+function slideLayout(views, opened) {
   const needed = views.map(panelOf);
   const beside = [...opened, ...needed].find((panel) => ["logs", "inspector", "picture"].includes(panel));
   return {
@@ -63,13 +66,20 @@ function slideLayout({ views }, opened) {
   };
 }
 
-/** @param {Arrangement} uiState @returns {Layout} */
-export function layoutOf(uiState) {
-  if (uiState.projector && uiState.inClass?.hasSlide && uiState.needs) {
-    return slideLayout(uiState.needs, uiState.opened);
-  }
+/** Return whether a view is a picture of the run that has nothing to show yet. @param {string} view @param {State} state */
+function isEmpty(view, state) {
+  if (view === "live-lease") return Object.values(state.servers).every(({ term }) => term === 0);
+  return view === "waterfall" &&
+    foregroundClients(state).every(([, { operation, recent }]) => !operation && recent.length === 0);
+}
+
+/** @param {Arrangement} uiState @param {State|null} [state] the cluster on show @returns {Layout} */
+export function layoutOf(uiState, state) {
   const { needs, opened, closed } = uiState;
-  const views = needs?.views ?? SANDBOX;
+  const views = needs?.views.map((view) => state && isEmpty(view, state) ? "stage" : view) ?? SANDBOX;
+  if (uiState.projector && uiState.inClass?.hasSlide && uiState.needs) {
+    return slideLayout(views, opened);
+  }
   const needed = views.map(panelOf);
   const open = defaultPanels(uiState, needed);
   return {

@@ -147,7 +147,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     pending: uiState.syncRequest !== null,
     paused: playhead.replaying ? null : pausedAct(uiState, branch),
     shown: uiState.shown,
-    layout: layoutOf(uiState),
+    layout: layoutOf(uiState, state),
     opened: uiState.opened,
     full: uiState.full && !uiState.projector,
     stepping: uiState.stepping,

@@ -4,7 +4,7 @@
 /** @import { State, Step } from "../types/state.js" */
 /** @import { View } from "../types/view.js" */
 
-import { assignHue, HUES, SPARE_HUES, usualHue } from "../page/elements.js";
+import { assignHue, HUES, SPARE_HUES, usualHue } from "../page/term_hues.js";
 import { createFold } from "./fold.js";
 import { termRuns } from "./logs/model.js";
 

@@ -9,9 +9,6 @@ import { committedEntry, committedIn } from "../../raft/committed.js";
 import { t } from "../../words/translate.js";
 import { firstIndex, heldEntry, isSameEntry, lastIndex } from "./model.js";
 
-/** The width that the long label needs. */
-const LONG_LABEL_PX = 250;
-
 /**
  * One row's part of the band.
  * @typedef {object} RowBand
@@ -50,14 +47,14 @@ export function createBandHead() {
     node,
     /**
      * @param {number|null} columns the number of columns that the band covers, or null to hide it
-     * @param {number} width its visible width
      * @param {boolean} guaranteed
+     * @param {(label: string) => boolean} fits
      */
-    update(columns, width, guaranteed) {
+    update(columns, guaranteed, fits) {
       setHidden(node, columns === null);
       setProperty(node, "--c", String(columns ?? 0));
-      const isLong = guaranteed && width >= LONG_LABEL_PX;
-      setText(label, isLong ? t("Committed: every future leader has these") : t("Committed"));
+      const long = guaranteed ? [t("Committed: every future leader has these")] : [];
+      setText(label, [...long, t("Committed")].find(fits) ?? "");
     },
   };
 }

@@ -1,126 +1,98 @@
-// The title of the log matrix, with "go to index" and the cell size once the logs are long, and the line under it.
+// The title of the log matrix, with "go to index" and the cell size once the logs are long, and the lines under it.
 
+import { button } from "../../page/buttons.js";
+import { html, mount, render } from "../../page/html.js";
+import { termClass } from "../../page/term_hues.js";
 import { t } from "../../words/translate.js";
 import { createLogKey } from "./key.js";
-import { el, setAttribute, setHidden, setText, termClass } from "../../page/elements.js";
 
-const SIZE_LABELS = { term: t("Terms only"), command: t("Terms and commands"), full: t("Full commands") };
+const SIZES = { term: t("Terms only"), command: t("Terms and commands"), full: t("Full commands") };
 
-export const SIZES = /** @type {const} */ (["term", "command", "full"]);
-
-/** @typedef {typeof SIZES[number]} Size */
+/** @typedef {keyof typeof SIZES} Size */
 
 /**
- * @param {{resize: (size: Size) => void, goTo: (index: number) => void}} act
+ * @typedef {object} BarState
+ * @property {string|null} [viewpoint] the server from whose point of view the logs are shown
+ * @property {boolean} [hasTools]
+ * @property {boolean} [asksIndex] whether the field of "Go to index" is open
+ * @property {{leader: string, term: number}|null} [marks] whose matchIndex and nextIndex are shown
+ * @property {string|null} [tip] a summary of the hovered entry
  */
+
+/** @param {BarState} state */
+const footer = ({ marks, tip }) => [
+  marks && html`
+    <p class="marks-key ${termClass(marks.term)}">
+      <span class="mkkey m" aria-hidden="true"></span>matchIndex
+      <span class="mkkey n" aria-hidden="true"></span>nextIndex
+      <span>${t("as {leader} believes", { leader: marks.leader })}</span>
+    </p>
+  `,
+  tip && html`<p class="log-tip">${tip}</p>`,
+];
+
+/** @param {{resize: (size: Size) => void, goTo: (index: number) => void}} act */
 export function createBar(act) {
-  const title = el("h2", {}, t("Logs"));
-  const marksKey = createMarksKey();
-  const tip = el("p", { class: "log-tip", hidden: true });
-  const goTo = createGoTo(act.goTo);
-  const tools = el("div", { class: "log-tools", hidden: true }, goTo.button, createSizes(act.resize));
-  return {
-    node: el(
-      "div",
-      { class: "log-h" },
-      title,
-      createLogKey(),
-      el("span", { class: "spacer" }),
-      goTo.form,
-      tools,
-    ),
-    foot: el("div", { class: "log-f" }, marksKey.node, tip),
-    open: goTo.open,
-    /** @param {boolean} offered */
-    offerTools: (offered) => setHidden(tools, !offered),
-    marks: marksKey.update,
-    /** @param {string|null} id the server from whose point of view the logs are shown */
-    seenBy: (id) => setText(title, id ? t("Logs, as far as {id} knows", { id }) : t("Logs")),
-    /**
-     * Show a summary of the hovered entry or remove it if `text` is null.
-     * @param {string|null} text
-     */
-    preview(text) {
-      tip.hidden = text === null;
-      setText(tip, text ?? "");
-    },
-  };
-}
-
-/** Create the key to the marks of matchIndex and nextIndex, which is shown with them. */
-function createMarksKey() {
-  const mark = (/** @type {string} */ look) => el("span", { class: look, "aria-hidden": "true" });
-  const owner = el("span");
-  const node = el("p", { hidden: true }, mark("mkkey m"), "matchIndex", mark("mkkey n"), "nextIndex", owner);
-  return {
-    node,
-    /**
-     * @param {string|null} leader
-     * @param {number} term
-     */
-    update(leader, term) {
-      setHidden(node, leader === null);
-      setText(owner, t("as {leader} believes", { leader: leader ?? "" }));
-      setAttribute(node, "class", `marks-key ${termClass(term)}`);
-    },
-  };
-}
-
-/**
- * @param {(size: Size) => void} resize
- */
-function createSizes(resize) {
-  const options = SIZES.map((size) => el("option", { value: size, selected: size === "command" }, SIZE_LABELS[size]));
-  const select = el("select", { class: "input sizes", "aria-label": t("What the cells show") }, ...options);
-  select.addEventListener("change", () => resize(/** @type {Size} */ (select.value)));
-  return select;
-}
-
-/**
- * @param {(index: number) => void} goTo
- */
-function createGoTo(goTo) {
-  const input = el("input", {
-    class: "input num",
-    type: "text",
-    inputmode: "numeric",
-    size: 5,
-    "aria-label": t("Go to index"),
-  });
-  const form = el("form", { class: "goto", hidden: true }, input);
-  const button = el("button", {
-    class: "btn ghost sm",
-    type: "button",
-    title: t("Go to index (G)"),
-    "data-does": "go-to-index",
-  }, t("Go to index"));
+  const node = mount(html`<div class="log-h"></div>`);
+  const foot = mount(html`<div class="log-f"></div>`);
+  const key = createLogKey();
+  /** @type {BarState} */
+  const state = {};
+  const field = () => /** @type {HTMLInputElement} */ (node.querySelector(".goto input"));
+  const close = () => update({ asksIndex: false });
+  const resize = (/** @type {{target: {value: Size}}} */ { target }) => act.resize(target.value);
 
   function open() {
-    form.hidden = false;
-    button.hidden = true;
-    input.value = "";
-    input.focus();
+    update({ asksIndex: true });
+    field().value = "";
+    field().focus();
   }
 
-  function close() {
-    form.hidden = true;
-    button.hidden = false;
-  }
-
-  button.addEventListener("click", open);
-  form.addEventListener("focusout", close);
-  form.addEventListener("keydown", (event) => {
+  /** @param {KeyboardEvent} event */
+  function cancel(event) {
     if (event.key !== "Escape") return;
     event.stopPropagation();
     close();
-    const next = button.offsetParent ? button : form.closest(".log")?.querySelector(".mx");
+    const opener = /** @type {HTMLElement} */ (node.querySelector('[data-does="go-to-index"]'));
+    const next = opener.offsetParent ? opener : node.parentElement?.querySelector(".mx");
     if (next instanceof HTMLElement) next.focus();
-  });
-  form.addEventListener("submit", (event) => {
+  }
+
+  /** @param {Event} event */
+  function submit(event) {
     event.preventDefault();
-    const index = Number.parseInt(input.value, 10);
+    const index = Number.parseInt(field().value, 10);
     close();
-    if (index > 0) goTo(index);
-  });
-  return { form, button, open };
+    if (index > 0) act.goTo(index);
+  }
+
+  /** @param {BarState} state */
+  function header({ viewpoint, hasTools, asksIndex }) {
+    const goTo = { look: "ghost sm", title: t("Go to index (G)"), "data-does": "go-to-index", hidden: asksIndex };
+    const sizes = Object.entries(SIZES).map(([size, label]) =>
+      html`<option value="${size}" ?selected="${size === "command"}">${label}</option>`
+    );
+    return html`
+      <h2>${viewpoint ? t("Logs, as far as {id} knows", { id: viewpoint }) : t("Logs")}</h2>
+      ${key}
+      <span class="spacer"></span>
+      <form class="goto" ?hidden="${!asksIndex}" @focusout="${close}" @keydown="${cancel}" @submit="${submit}">
+        <input class="input num" type="text" inputmode="numeric" size="5" aria-label="${t("Go to index")}" />
+      </form>
+      <div class="log-tools" ?hidden="${!hasTools}">
+        ${button(t("Go to index"), open, goTo)}
+        <select class="input sizes" aria-label="${t("What the cells show")}" @change="${resize}">${sizes}</select>
+      </div>
+    `;
+  }
+
+  /** @param {BarState} changes */
+  function update(changes) {
+    Object.assign(state, changes);
+    render(header(state), node);
+    render(footer(state), foot);
+  }
+
+  update({});
+  return { node, foot, open, update };
 }

@@ -1,44 +1,89 @@
 // Chooses the size of the log cells. They are large while the logs are short, and shrink in a few steps before the logs have to scroll.
 
+/** @import { State } from "../../types/state.js" */
+
+import { captionOf } from "./captions.js";
+import { fullText, heldEntry, lastIndex } from "./model.js";
+
 /**
  * @typedef {object} Space
  * @property {number} room the width available for the columns
  * @property {number} rowHeight
- * @property {number} scale the size of the text, relative to the usual one
+ * @property {number} scale the size of the text, relative to `TEXT_PX`
  */
 
 /**
- * The content of a cell: its command above "term 1", its command above "1", both on one line, or only its term.
+ * The widths of the longest labels, at `TEXT_PX`.
+ * @typedef {object} LabelWidths
+ * @property {number} command
+ * @property {number} detail a term, or what takes its place
+ * @property {number} line both side by side
+ */
+
+/**
+ * The content of a cell: its command above "term 1", its command above "T1", both on one line, or only its term.
  * @typedef {"wide"|"narrow"|"line"|"term"} CellLook
  */
 
+export const TEXT_PX = 11;
 /** The part of the spare column after the last entry that is kept in view, for the nextIndex marks. */
 export const SPARE_SHARE = .4;
-/** The minimum row heights for the two lines of a wide and of a narrow cell. */
-const WIDE_ROW_PX = 44;
-const NARROW_ROW_PX = 32;
-const TERM_PX = 20;
+/** A row of this height has room for wide cells, and for a second line in its header. */
+export const TALL_ROW_PX = 44;
+/** Enough for "no-op" and "T1", so that the first entries do not resize the cells. @type {LabelWidths} */
+export const MIN_WIDTHS = { command: 33, detail: 14, line: 50 };
+/** Longer commands are truncated. */
+const MAX_COMMAND_PX = { short: 110, full: 200 };
+/** A cell's border and padding, and the gap to the next one. */
+const FRAME_PX = 11;
+const WIDE_TEXT = 14.5 / TEXT_PX;
+const TERM_PX = 22;
 const MAX_TERM_PX = 48;
-const FULL_CHARS = 14;
 
 /**
- * @param {Space & {columns: number, chars: number, size: import("./bar.js").Size, prefersTerms: boolean}} wanted
- * `chars` is the length of the longest command, and `prefersTerms` leaves the commands out if the logs fit only without them.
+ * Measure the labels between two indices.
+ * @param {State} state @param {[number, number]} range
+ * @param {{least: LabelWidths, isFull: boolean, measure: (text: string) => number}} options
+ * @returns {LabelWidths}
+ */
+export function labelWidths(state, [first, last], { least, isFull, measure }) {
+  const widths = { ...least };
+  for (const server of Object.values(state.servers)) {
+    for (let index = first; index <= Math.min(last, lastIndex(server)); index++) {
+      const entry = heldEntry(server, index);
+      if (!entry) continue;
+      const { text, detail } = captionOf(state, server, entry);
+      const command = Math.min(measure(isFull ? fullText(entry) : text), MAX_COMMAND_PX[isFull ? "full" : "short"]);
+      const term = `T${entry.term}`;
+      widths.command = Math.max(widths.command, command);
+      widths.detail = Math.max(widths.detail, measure(detail || term));
+      widths.line = Math.max(widths.line, command + measure(` ${(entry.kind === "command" && detail) || term}`));
+    }
+  }
+  return widths;
+}
+
+/**
+ * @param {Space & {columns: number, labels: LabelWidths, size: import("./bar.js").Size, prefersTerms: boolean}} wanted
+ * `prefersTerms` leaves the commands out if the logs fit only without them.
  * @returns {{width: number, look: CellLook}}
  */
-export function cellSize({ room, rowHeight, scale, columns, chars, size, prefersTerms }) {
-  const length = size === "full" ? FULL_CHARS : chars;
-  const each = room / (columns - 1 + SPARE_SHARE) / scale;
-  const height = rowHeight / scale;
+export function cellSize({ room, rowHeight, scale, columns, labels, size, prefersTerms }) {
+  const each = room / (columns - 1 + SPARE_SHARE);
+  const framed = (/** @type {number} */ width) => Math.ceil(width * scale + FRAME_PX);
+  const narrow = framed(Math.max(labels.command, labels.detail + 2));
+  const wide = Math.max(narrow, framed(labels.command * WIDE_TEXT));
   /** @type {[CellLook, number][]} */
-  const steps = height < NARROW_ROW_PX
-    ? [["line", length * 6.4 + 28]]
-    : [["narrow", length * 6.6 + 18], ["narrow", length * 6.4 + 12]];
-  if (height >= WIDE_ROW_PX) steps.unshift(["wide", length * 8 + 26], ["wide", length * 9 + 9]);
+  const steps = rowHeight < framed(2 * TEXT_PX)
+    ? [["line", framed(labels.line)]]
+    : [["narrow", narrow + 6], ["narrow", narrow]];
+  if (rowHeight >= TALL_ROW_PX * scale) steps.unshift(["wide", wide + 11], ["wide", wide]);
   const fitting = steps.find(([, width]) => width <= each);
   const termsOnly = size === "term" || (size === "command" && !fitting && prefersTerms);
   const [look, width] = termsOnly
-    ? /** @type {const} */ (["term", Math.max(TERM_PX, Math.min(MAX_TERM_PX, each))])
+    ? /** @type {const} */ (["term", Math.max(TERM_PX * Math.sqrt(scale), Math.min(MAX_TERM_PX * scale, each))])
     : fitting ?? steps[steps.length - 1];
-  return { width: Math.floor(width * scale), look };
+  // Logs that scroll show a whole number of columns.
+  const inView = Math.floor(room / width - SPARE_SHARE);
+  return { width: Math.floor(width > each && inView > 0 ? room / (inView + SPARE_SHARE) : width), look };
 }

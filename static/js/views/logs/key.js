@@ -2,8 +2,8 @@
 
 import { partsShown } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
-import { el, icon, setAttribute } from "../../page/elements.js";
-import { render } from "../../page/html.js";
+import { iconButton } from "../../page/buttons.js";
+import { html, mount, render } from "../../page/html.js";
 import { logKey } from "../picture_key.js";
 
 const GAP = 6;
@@ -12,8 +12,7 @@ const SELECTORS = {
   band: ".in-band",
   writing: ".writing",
   stored: ".stored",
-  committed: ".committed",
-  applied: ".applied",
+  committed: ":is(.committed, .applied)",
   conflict: ".conflict",
   doomed: ".doomed",
   overwritten: ".overwritten",
@@ -23,7 +22,7 @@ const SELECTORS = {
 };
 
 /** The items that are always explained, except to beginners. */
-const BASICS = ["band", "stored", "committed", "applied"];
+const BASICS = ["band", "stored", "committed"];
 
 /** Hide the legend items that do not occur in the logs. @param {Element} tip @param {Element|null} logs */
 function filterLegend(tip, logs) {
@@ -41,19 +40,15 @@ function filterLegend(tip, logs) {
 
 export function createLogKey() {
   // Appended to the body, so that it is above every panel.
-  const tip = el("div", { class: "keytip", id: "log-key", hidden: true });
-  const button = el("button", {
-    class: "btn ghost icon sm logkey",
-    type: "button",
-    "aria-label": t("What the boxes mean"),
-    "aria-describedby": "log-key",
-  }, icon("help"));
+  const tip = mount(html`<div class="keytip" id="log-key" role="tooltip" hidden></div>`);
+  const options = { look: "sm logkey", title: null, "aria-describedby": "log-key" };
+  const button = mount(iconButton("help", t("What the boxes mean"), null, options));
   const show = () => {
     render(logKey(), tip);
     if (!tip.isConnected) document.body.append(tip);
     filterLegend(tip, button.closest("#logs"));
     tip.hidden = false;
-    setAttribute(button, "aria-expanded", "true");
+    button.setAttribute("aria-expanded", "true");
     const [place, box] = [button.getBoundingClientRect(), tip.getBoundingClientRect()];
     tip.style.left = `${Math.max(GAP, Math.min(place.left, innerWidth - box.width - GAP))}px`;
     const fitsBelow = place.bottom + GAP + box.height <= innerHeight;
@@ -61,7 +56,7 @@ export function createLogKey() {
   };
   const hide = () => {
     tip.hidden = true;
-    setAttribute(button, "aria-expanded", "false");
+    button.setAttribute("aria-expanded", "false");
   };
   hide();
   for (const type of ["pointerenter", "focus", "click"]) button.addEventListener(type, show);

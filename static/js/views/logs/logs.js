@@ -4,21 +4,23 @@ import { shortcutsEnabled } from "../../page/shell.js";
 import { committedIn } from "../../raft/committed.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { count } from "../../words/numbers.js";
-import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
-import { el, icon, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { html, icon, mount, render } from "../../page/html.js";
+import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
 import { markTargets, pointedEntries } from "../pointing.js";
 import { bandOf, createBandHead, isGuaranteed, rowBand } from "./band.js";
 import { createBar } from "./bar.js";
 import { createBrokenEntries } from "./broken.js";
 import { createMap } from "./map.js";
-import { columnsOf, committedAt, entryAt, isCommitted, longestText, writtenAt } from "./model.js";
+import { columnsOf, committedAt, entryAt, firstIndex, isCommitted, lastIndex, writtenAt } from "./model.js";
 import { carried, hidesOutcome, hoveredServer, incoming, moveBy, preview, progressShown } from "./places.js";
 import { pickableIn } from "../../raft/picking.js";
-import { BROKEN_NOTES, columnOf, createRow } from "./row.js";
+import { notesOf, placeNotes } from "./notes.js";
+import { columnOf, createRow } from "./row.js";
 import { drawPointed } from "./pointed.js";
-import { cellSize } from "./cell_size.js";
-import { createTally } from "../tally.js";
+import { textWidth } from "../stage/measure.js";
+import { cellSize, labelWidths, MIN_WIDTHS, TALL_ROW_PX, TEXT_PX } from "./cell_size.js";
 import { LogWindow } from "./window.js";
 import { isUnknown } from "../../raft/unknown.js";
 
@@ -32,14 +34,8 @@ import { isUnknown } from "../../raft/unknown.js";
 
 /** After a jump over more steps than this, removed entries disappear without animation. */
 const MAX_ANIMATED_STEPS = 64;
-/** At higher playback speeds, entries appear in their cells without travelling there. */
-const MAX_TRAVEL_SPEED = 2;
-/** The command length that fits in a cell of the default width. */
-const DEFAULT_CHARS = 5;
-/** Longer commands are truncated. */
-const MAX_CHARS = 14;
-/** A row of this height has room for a second line of text. */
-const TALL_ROW_PX = 44;
+/** Logs whose commands take up to this width leave more of the window to the stage. */
+const SHORT_LOG_PX = 4 * MIN_WIDTHS.command + 8;
 /** The size of the usual cluster. */
 const FEW_SERVERS = 5;
 
@@ -60,20 +56,19 @@ class LogMatrix {
   #heads = new Map();
   /** @type {Size} */
   #size = "command";
-  #chars = DEFAULT_CHARS;
+  #labels = MIN_WIDTHS;
   #shown = { position: 0, branch: "" };
   /** @type {Place|null} the cell with keyboard focus */
   #active = null;
   /** Whether the panel is folded or on another tab. It is drawn again when it gets a size. */
   #isHidden = false;
-  #tally;
   /** The server or entry under the pointer, as last sent. */
   #pointedAt = "";
 
   #snapHead = el("span", { class: "mx-h snapcol", role: "columnheader", "aria-colindex": 2, hidden: true });
   #headRow = el("div", { class: "mx-row mx-head", role: "row", "aria-rowindex": 1 });
   #bandHead = createBandHead();
-  #alert = el("p", { class: "log-alert", hidden: true });
+  #notes = el("p", { class: "log-notes", hidden: true });
   #column = el("span", { class: "mx-col", hidden: true, "aria-hidden": "true" });
   #matrix = el("div", {
     class: "mx",
@@ -83,7 +78,7 @@ class LogMatrix {
     "aria-readonly": "true",
   });
   #wrap = el("div", { class: "mx-wrap" }, this.#matrix);
-  #tail = el("button", { class: "btn sm tailb", type: "button", hidden: true }, t("Newest entries"), icon("chevr"));
+  #tail = mount(button([t("Newest entries"), icon("chevr")], null, { look: "sm tailb", hidden: true }));
   #empty = el("p", { class: "mx-empty faint", hidden: true });
   #window = new LogWindow(this.#wrap);
   #findBroken = createBrokenEntries();
@@ -105,17 +100,17 @@ class LogMatrix {
     this.#matrix.append(this.#column, this.#headRow);
     root.append(
       this.#bar.node,
-      el("div", { class: "mx-box" }, this.#wrap, this.#tail, this.#empty),
-      this.#map.node,
-      this.#alert,
+      el("div", { class: "mx-box" }, this.#wrap, this.#empty),
+      el("div", { class: "log-map" }, this.#map.node, this.#tail),
+      this.#notes,
       this.#bar.foot,
     );
-    this.#tally = createTally(root, this.#bar.foot);
     this.#listen();
     new ResizeObserver(([{ contentRect }]) => {
       this.#isHidden = contentRect.width === 0;
       this.#measure();
     }).observe(this.#wrap);
+    document.fonts.addEventListener("loadingdone", () => this.#resize(this.#size));
   }
 
   #listen() {
@@ -151,7 +146,6 @@ class LogMatrix {
   update(vm) {
     const before = this.#vm;
     this.#vm = vm;
-    this.#tally.update(vm);
     // The size of the cells depends on the lesson step, so measure again.
     if (
       before !== null &&
@@ -193,6 +187,7 @@ class LogMatrix {
   /** @param {Size} size */
   #resize(size) {
     this.#size = size;
+    this.#labels = MIN_WIDTHS;
     this.#measure();
   }
 
@@ -254,9 +249,11 @@ class LogMatrix {
     this.#drawRows(vm, state);
     markTargets(this.#matrix, vm);
     const marksOf = vm.viewpoint ? null : progressShown(vm, state);
-    this.#bar.marks(marksOf, marksOf ? state.servers[marksOf].term : 0);
-    this.#bar.seenBy(vm.viewpoint ?? null);
-    this.#bar.offerTools(overflows || Boolean(vm.full) || this.#size !== "command");
+    this.#bar.update({
+      marks: marksOf ? { leader: marksOf, term: state.servers[marksOf].term } : null,
+      viewpoint: vm.viewpoint,
+      hasTools: overflows || Boolean(vm.full) || this.#size !== "command",
+    });
     const [from, to] = this.#window.visible;
     this.#map.update(state, columns, overflows, [from, Math.min(to, columns.base + columns.count)]);
     setAttribute(this.#matrix, "aria-rowcount", String(Object.keys(state.servers).length + 1));
@@ -265,11 +262,15 @@ class LogMatrix {
 
   /** Size the cells for the longest command so far and the number of columns. @param {ViewModel} vm @param {State} state */
   #fitCells(vm, state) {
-    this.#chars = Math.max(this.#chars, Math.min(MAX_CHARS, longestText(state, ...this.#window.built)));
+    const { space, built } = this.#window;
+    const measure = (/** @type {string} */ text) => textWidth(text, TEXT_PX * space.scale, 600) / space.scale;
+    this.#labels = labelWidths(state, built, { least: this.#labels, isFull: this.#size === "full", measure });
+    // The class stays, so that the stage does not change its size at every rewind.
+    if (this.#columns.last * this.#labels.command > SHORT_LOG_PX) this.root.classList.add("long");
     const { width, look } = cellSize({
-      ...this.#window.space,
+      ...space,
       columns: this.#columns.count,
-      chars: this.#chars,
+      labels: this.#labels,
       size: this.#size,
       // The figures of the paper and other given logs are about terms, and must be seen whole.
       prefersTerms: vm.lesson !== null
@@ -277,7 +278,7 @@ class LogMatrix {
         : Object.values(vm.origin?.servers ?? {}).some(({ log }) => log.entries.length > 0),
     });
     setAttribute(this.root, "data-cell", look);
-    this.root.classList.toggle("tall", this.#window.space.rowHeight >= TALL_ROW_PX);
+    this.root.classList.toggle("tall", space.rowHeight >= TALL_ROW_PX * space.scale);
     setProperty(this.root, "--cell-w", `${width}px`);
     this.#window.setCellWidth(width);
   }
@@ -285,7 +286,9 @@ class LogMatrix {
   #drawHeads() {
     const { base } = this.#columns;
     const [first, last] = this.#window.built;
+    const [from, to] = this.#window.whole;
     setHidden(this.#snapHead, base === 0);
+    this.#snapHead.classList.toggle("clipped", this.#window.left > 0);
     setText(this.#snapHead, compactedLabel(base));
     for (const [index, node] of this.#heads) {
       if (index >= first && index <= last) continue;
@@ -299,6 +302,7 @@ class LogMatrix {
         this.#heads.set(index, node);
         this.#headRow.append(node);
       }
+      node.classList.toggle("clipped", index < from || index > to);
       setProperty(node, "--i", String(index - base - 1));
       setAttribute(node, "aria-colindex", String(columnOf(this.#columns, index)));
     }
@@ -316,13 +320,12 @@ class LogMatrix {
       this.#rows.delete(id);
     }
     const ahead = vm.position - this.#shown.position;
-    const falls = vm.branch === this.#shown.branch && ahead > 0 && ahead <= MAX_ANIMATED_STEPS;
+    const animates = vm.branch === this.#shown.branch && ahead > 0 && ahead <= MAX_ANIMATED_STEPS;
     const active = document.activeElement === this.#matrix ? this.#active : null;
     const { asked, leader } = this.#columns;
     const broken = this.#findBroken(vm, state, asked ? null : leader, this.#window.built);
     const committed = hidesOutcome(vm) ? null : bandOf(state);
     this.#drawBandHead(state, committed?.index ?? 0);
-    this.#drawAlert(broken);
     // A step that points at some entries has not come to the others yet, and a later question may be about them.
     const pointed = servers.filter((id) => pointedEntries(vm.targets ?? [], id, this.#columns.leader).length > 0);
     const isAhead = (/** @type {string} */ id) =>
@@ -332,18 +335,25 @@ class LogMatrix {
       repeats: Object.keys(committedIn(state)?.repeats ?? {}).length,
       isPaused: !vm.playing,
     };
+    const rows = servers.map((id, order) => ({
+      ...this.#rowProps(vm, state, { id, order, animates, active }),
+      ...shared,
+      broken: broken.get(id),
+      band: committed && rowBand(state, state.servers[id], committed),
+      showsFate: !this.#columns.asked && !isAhead(id),
+    }));
+    const { inRows, below } = placeNotes(
+      rows.flatMap(notesOf),
+      ({ text, server }) => this.#window.fitsAfter(text, lastIndex(state.servers[server])),
+    );
+    setHidden(this.#notes, below.length === 0);
+    render(below.map(({ text, look }) => html`<span data-look="${look}">${text}</span>${" "}`), this.#notes);
     servers.forEach((id, order) => {
       const row = this.#rows.get(id) ?? createRow(id);
       this.#rows.set(id, row);
       const place = this.#matrix.children[order + 2] ?? null;
       if (place !== row.node) this.#matrix.insertBefore(row.node, place);
-      row.update({
-        ...this.#rowProps(vm, state, { id, order, falls, active }),
-        ...shared,
-        broken: broken.get(id),
-        band: committed && rowBand(state, state.servers[id], committed),
-        showsFate: !this.#columns.asked && !isAhead(id),
-      });
+      row.update(rows[order], inRows.find(({ server }) => server === id));
       drawPointed(row.node, pointedEntries(vm.targets ?? [], id, this.#columns.leader), this.#columns.base);
     });
     setAttribute(this.#matrix, "aria-activedescendant", active ? `cell-${active.server}-${active.index}` : null);
@@ -353,23 +363,16 @@ class LogMatrix {
   /** @param {State} state @param {number} index the last committed index */
   #drawBandHead(state, index) {
     const columns = Math.max(0, index - this.#columns.base);
-    this.#bandHead.update(index > 0 ? columns : null, this.#window.visibleWidth(columns), isGuaranteed(state));
-  }
-
-  /** Explain the entries that are marked as broken promises. @param {Map<string, import("./broken.js").Broken>} broken */
-  #drawAlert(broken) {
-    const sentences = /** @type {const} */ (["overwritten", "doomed"]).flatMap((kind) => {
-      const servers = [...broken].filter(([, marks]) => marks[kind].length > 0).map(([id]) => id);
-      return servers.length > 0 ? t("{servers}: {note}.", { servers: list(servers), note: BROKEN_NOTES[kind] }) : [];
-    });
-    setHidden(this.#alert, sentences.length === 0);
-    setText(this.#alert, sentences.join(" "));
+    // The short label may be wider than a band whose start is in view.
+    const fits = (/** @type {string} */ label) =>
+      this.#window.fits(label, this.#window.widthUpTo(index)) || (label === t("Committed") && this.#window.left === 0);
+    this.#bandHead.update(index > 0 ? columns : null, isGuaranteed(state), fits);
   }
 
   /**
    * @param {ViewModel} vm
    * @param {State} state
-   * @param {{id: string, order: number, falls: boolean, active: Place|null}} row
+   * @param {{id: string, order: number, animates: boolean, active: Place|null}} row
    */
   #rowProps(vm, state, row) {
     const { id, active } = row;
@@ -383,6 +386,9 @@ class LogMatrix {
       columns: this.#columns,
       first,
       last,
+      whole: this.#window.whole,
+      snapshotRoom: this.#window.widthUpTo(firstIndex(state.servers[id]) - 1),
+      fits: this.#window.fits.bind(this.#window),
       size: this.#size,
       selected: entry !== null || (vm.selection?.kind === "server" && vm.selection.id === id),
       hovered: hoveredServer(vm) === id,
@@ -393,7 +399,6 @@ class LogMatrix {
       carried: carried(vm, state, id),
       calm: vm.calm,
       isImagined: Boolean(vm.viewpoint) && vm.viewpoint !== id,
-      travels: row.falls && !vm.calm && vm.speed <= MAX_TRAVEL_SPEED && !state.settings.load,
     };
   }
 
@@ -475,7 +480,7 @@ class LogMatrix {
     const vm = this.#vm;
     this.#column.hidden = !cell;
     const described = cell ?? this.#chosenEntry();
-    this.#bar.preview(described && vm?.state ? preview(vm, vm.state, described) : null);
+    this.#bar.update({ tip: described && vm?.state ? preview(vm, vm.state, described) : null });
     if (cell) setProperty(this.#column, "--i", String(cell.index - this.#columns.base - 1));
   }
 

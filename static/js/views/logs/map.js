@@ -1,7 +1,8 @@
 // The minimap below the log matrix: each server's runs of equal terms, and a frame that marks the visible range.
 
 import { numberRange } from "../../words/numbers.js";
-import { el, setAttribute, setHidden, setText, svg, termClass } from "../../page/elements.js";
+import { el, setAttribute, setHidden, setText, svg } from "../../page/elements.js";
+import { termClass } from "../../page/term_hues.js";
 import { isConflicting, lastIndex, termRuns } from "./model.js";
 
 /**

@@ -4,7 +4,7 @@ import { FULL_COMMANDS, SHORT_COMMANDS, SPOKEN_COMMANDS } from "../../raft/comma
 import { t } from "../../words/translate.js";
 import { committedEntry, committedIn } from "../../raft/committed.js";
 import { keptEntries } from "../../state/store.js";
-import { termClass } from "../../page/elements.js";
+import { termClass } from "../../page/term_hues.js";
 
 /**
  * @import { Configuration, Command, Entry, Server, State, Step } from "../../types/state.js"
@@ -124,7 +124,7 @@ export function isConflicting(server, leader, index) {
  */
 
 /**
- * Return the cell for an entry. Its style gets stronger as the entry gets safer: writing, stored, committed, applied.
+ * Return the cell for an entry.
  * @param {Server} server
  * @param {Server|null} leader
  * @param {number} index
@@ -155,23 +155,6 @@ export function shortText(entry) {
   if (entry.kind === "configuration") return t("config");
   const command = /** @type {Command} */ (entry.data);
   return command ? command.text ?? SHORT_COMMANDS[command.op](command) : "";
-}
-
-/**
- * Return the length of the longest short label between two indices.
- * @param {State} state
- * @param {number} first
- * @param {number} last
- */
-export function longestText(state, first, last) {
-  let longest = 0;
-  for (const server of Object.values(state.servers)) {
-    for (let index = first; index <= Math.min(last, lastIndex(server)); index++) {
-      const entry = entryAt(server, index);
-      if (entry && entry.kind !== "configuration") longest = Math.max(longest, shortText(entry).length);
-    }
-  }
-  return longest;
 }
 
 /**

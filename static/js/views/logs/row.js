@@ -3,31 +3,23 @@
 import { roleName } from "../../raft/roles.js";
 import { numberRange } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import {
-  el,
-  roleGlyph,
-  setAttribute,
-  setHidden,
-  setProperty,
-  setText,
-  termChip,
-  termClass,
-} from "../../page/elements.js";
-import { isGuaranteed } from "./band.js";
+import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
+import { html, render } from "../../page/html.js";
+import { roleGlyph, termChip } from "../../page/symbols.js";
+import { termClass } from "../../page/term_hues.js";
 import { captionOf } from "./captions.js";
-import { cellAt, cellLabel, firstIndex, fullText, isConflicting, knownCommit, lastIndex } from "./model.js";
-import { dropOut, flashCommitted, travel } from "./motion.js";
+import { cellAt, cellLabel, firstIndex, fullText, knownCommit, lastIndex } from "./model.js";
+import { fadeIn, flashCommitted, strikeOut } from "./motion.js";
+import { BROKEN_NOTES, isOutdated, outdatedNote, progressOf, rivalAt } from "./notes.js";
 import { isUnknown, termLabel } from "../../raft/unknown.js";
 
 /**
  * @import { Server, State } from "../../types/state.js"
  * @import { Columns } from "./model.js"
+ * @import { Note } from "./notes.js"
  */
 
-export const BROKEN_NOTES = {
-  doomed: t("committed, but the leader has another entry"),
-  overwritten: t("a committed entry was overwritten"),
-};
+const SNAPSHOT_FRAME_PX = 8;
 
 /**
  * @typedef {object} RowProps
@@ -39,6 +31,9 @@ export const BROKEN_NOTES = {
  * @property {Columns} columns
  * @property {number} first first index in the window
  * @property {number} last
+ * @property {[number, number]} whole the indices whose labels are completely in view
+ * @property {number} snapshotRoom the width in view for the snapshot's label
+ * @property {(text: string, width: number) => boolean} fits
  * @property {"term"|"command"|"full"} size
  * @property {boolean} selected
  * @property {boolean} hovered
@@ -47,8 +42,7 @@ export const BROKEN_NOTES = {
  * @property {string} pickable comma-separated indices that can be picked as an answer; the chosen one ends in "!"
  * @property {[number, number]|null} ghosts the range of indices in flight to this server
  * @property {[number, number]|null} carried the range of indices in flight from this server
- * @property {boolean} falls whether to animate removed and committed entries
- * @property {boolean} travels whether a new entry travels from its server on the stage
+ * @property {boolean} animates whether to animate new, removed and committed entries
  * @property {boolean} calm
  * @property {import("./band.js").RowBand|null} band
  * @property {boolean} showsFate whether to mark the entries that conflict with the leader's or will be overwritten
@@ -102,15 +96,15 @@ export function createRow(id) {
 
   return {
     node,
-    /** @param {RowProps} props */
-    update(props) {
+    /** @param {RowProps} props @param {Note} [said] the note after the last entry */
+    update(props, said) {
+      updateNote(parts, props, said);
       if (shown && isSame(shown, props)) return;
       updateHeader(parts, props, shown);
       updateCells(node, cells, props, shown);
       updateSnapshot(parts, props);
       updateFrontier(parts, props);
       updateMarks(parts, props);
-      updateNote(parts, props);
       ghosts = updateGhosts(node, ghosts, props, shown);
       shown = props;
     },
@@ -128,9 +122,10 @@ function isSame(a, b) {
     progressOf(a)?.next_index === progressOf(b)?.next_index && a.columns.base === b.columns.base &&
     a.band?.end === b.band?.end && a.band?.differsFrom === b.band?.differsFrom && a.repeats === b.repeats &&
     a.isImagined === b.isImagined &&
-    a.isPaused === b.isPaused && a.columns.leader === b.columns.leader && a.showsFate === b.showsFate &&
+    a.columns.leader === b.columns.leader && a.showsFate === b.showsFate &&
     a.state.violations.length === b.state.violations.length && a.first === b.first &&
-    a.last === b.last && a.size === b.size &&
+    a.last === b.last && a.size === b.size && String(a.whole) === String(b.whole) &&
+    a.snapshotRoom === b.snapshotRoom &&
     a.selected === b.selected && a.hovered === b.hovered && String(a.carried) === String(b.carried) &&
     a.picked === b.picked && a.active === b.active && a.pickable === b.pickable &&
     JSON.stringify(a.broken) === JSON.stringify(b.broken) && a.ghosts?.[0] === b.ghosts?.[0] &&
@@ -143,9 +138,6 @@ function looksSame(a, b) {
     a.durable_index === b.durable_index && a.term === b.term && a.role === b.role && a.up === b.up &&
     a.unknown === b.unknown);
 }
-
-/** Return the leader's record of this row's server, if it is shown. @param {RowProps} props */
-const progressOf = ({ state, marksOf, id }) => marksOf ? state.servers[marksOf].progress[id] : undefined;
 
 /**
  * @typedef {{node: HTMLElement, header: HTMLElement, band: HTMLElement, front: HTMLElement, match: HTMLElement, next: HTMLElement, note: HTMLElement, snap: HTMLElement}} Parts
@@ -182,12 +174,9 @@ function updateHeader(parts, props, shown) {
     before && before.term === server.term && before.role === server.role && before.up === server.up &&
     before.unknown === server.unknown && before.commit_index === server.commit_index
   ) return;
-  parts.header.replaceChildren(
-    roleGlyph(server),
-    el("b", {}, `${props.id} ${props.label}`.trim()),
-    termChip(server.term, termLabel(server)),
-    el("small", {}, commitLabel(server)),
-  );
+  const name = `${props.id} ${props.label}`.trim();
+  const chip = termChip(server.term, termLabel(server));
+  render(html`${roleGlyph(server)}<b>${name}</b>${chip}<small>${commitLabel(server)}</small>`, parts.header);
   parts.node.classList.toggle("down", !server.up);
 }
 
@@ -196,17 +185,6 @@ function commitLabel(server) {
   if (!server.up) return t("down");
   return isUnknown(server, "commit") ? "" : t("commit {index}", { index: server.commit_index });
 }
-
-/**
- * Return the leader that an entry is compared with. A committed entry is not: a leader that lacks it is outdated, or has broken a rule.
- * @param {RowProps} props @param {number} index
- */
-function rivalAt({ columns, state, band, showsFate }, index) {
-  return columns.leader && showsFate && index > (band?.end ?? 0) ? state.servers[columns.leader] : null;
-}
-
-/** Return whether an entry cannot stay, because it is or follows one that differs from the committed entry. @param {RowProps} props @param {number} index */
-const isOutdated = ({ band, showsFate }, index) => showsFate && index >= (band?.differsFrom ?? Infinity);
 
 /**
  * @param {HTMLElement} node
@@ -219,7 +197,7 @@ function updateCells(node, cells, props, shown) {
   const [start, end] = [firstIndex(server), lastIndex(server)];
   for (const [index, built] of cells) {
     const gone = index > end || index < start;
-    if (gone && index > server.log.snapshot.index && props.falls) dropOut(node, built.node, props.calm);
+    if (gone && index > server.log.snapshot.index && props.animates) strikeOut(built.node, false);
     if (gone || index < props.first || index > props.last) {
       built.node.remove();
       cells.delete(index);
@@ -228,8 +206,6 @@ function updateCells(node, cells, props, shown) {
   const picks = new Map(
     props.pickable ? props.pickable.split(",").map((index) => [Number.parseInt(index), index.endsWith("!")]) : [],
   );
-  /** @type {HTMLElement[]} */
-  const arrived = [];
   const rebased = shown !== null && shown.columns.base !== columns.base;
   for (let index = Math.max(props.first, start); index <= Math.min(props.last, end); index++) {
     const cell = cellAt(server, rivalAt(props, index), index);
@@ -244,7 +220,8 @@ function updateCells(node, cells, props, shown) {
     const caption = captionOf(props.state, server, cell.entry);
     if (broken) look += ` ${broken}`;
     // After a broken rule, such an entry may well stay, so it is not struck out.
-    if (outdated && !cell.conflict && props.state.violations.length === 0) look += " conflict";
+    if (outdated && !cell.conflict) look += props.state.violations.length === 0 ? " conflict" : " differs";
+    if (index < props.whole[0] || index > props.whole[1]) look += " clipped";
     if (index <= (props.band?.end ?? 0)) look += " in-band";
     if (caption.detail && cell.entry.kind === "command") look += " repeat";
     if (props.picked === index) look += " picked";
@@ -255,8 +232,9 @@ function updateCells(node, cells, props, shown) {
     const text = props.size === "full" ? fullText(cell.entry) : caption.text;
     let built = cells.get(index);
     const isReplaced = built !== undefined && built.term !== cell.entry.term;
-    if (built && isReplaced && props.falls) dropOut(node, built.node, props.calm);
+    if (built && isReplaced && props.animates) strikeOut(built.node, true);
     if (!built) {
+      node.querySelector(`[data-struck="${index}"]`)?.remove();
       built = buildCell(props.id, index);
       cells.set(index, built);
       node.append(built.node);
@@ -268,11 +246,10 @@ function updateCells(node, cells, props, shown) {
     fillCell(built, cell.entry.term, look, { text, detail: caption.detail }, label);
     setProperty(built.node, "--i", String(index - columns.base - 1));
     setAttribute(built.node, "aria-colindex", String(columnOf(columns, index)));
-    if (!shown || !props.falls || props.calm) continue;
-    if (isReplaced || index > lastIndex(shown.server)) arrived.push(built.node);
+    if (!shown || !props.animates || props.calm) continue;
+    if (index > lastIndex(shown.server)) fadeIn(built.node);
     else if (index > shown.server.commit_index && index <= server.commit_index) flashCommitted(built.node);
   }
-  if (props.travels && arrived.length > 0) travel(props.id, arrived);
 }
 
 /**
@@ -327,18 +304,13 @@ function updateSnapshot(parts, props) {
   setHidden(parts.snap, snapshot.index === 0);
   if (snapshot.index === 0) return;
   setProperty(parts.snap, "--i", String(snapshot.index - props.columns.base));
-  const key = `${snapshot.index}@${snapshot.term} ${props.columns.base}`;
-  if (parts.snap.dataset.key === key) return;
-  parts.snap.dataset.key = key;
-  parts.snap.replaceChildren(
-    el("span", { class: "snapword" }, t("snapshot")),
-    el(
-      "span",
-      {},
-      `${numberRange(1, snapshot.index)} `,
-      el("span", { class: `snapterm ${termClass(snapshot.term)}` }, `T${snapshot.term}`),
-    ),
-  );
+  const [range, term] = [numberRange(1, snapshot.index), `T${snapshot.term}`];
+  const fits = (/** @type {string} */ text) => props.fits(text, props.snapshotRoom - SNAPSHOT_FRAME_PX);
+  const word = fits(t("snapshot")) && html`<span class="snapword">${t("snapshot")}</span>`;
+  const lastTerm = fits(`${range} ${term}`) && html`
+    <span class="snapterm ${termClass(snapshot.term)}">${term}</span>
+  `;
+  render(html`${word}${fits(range) && html`<span>${range}${lastTerm}</span>`}`, parts.snap);
   setAttribute(
     parts.snap,
     "aria-label",
@@ -383,41 +355,12 @@ function updateMarks(parts, props) {
   setAttribute(parts.next, "title", t("{leader} will send from nextIndex = {index}", { leader, index: next_index }));
 }
 
-/** @param {RowProps} props */
-const outdatedNote = ({ state, band }) =>
-  isGuaranteed(state)
-    ? t("will be overwritten")
-    : t("entry {index} is not what was committed", { index: band?.differsFrom ?? 0 });
-
-/** Say what the viewpoint knows about the rest of another server's log. @param {RowProps} props */
-function beliefNote(props) {
-  const progress = progressOf(props);
-  return progress ? `? matchIndex ${progress.match_index}, nextIndex ${progress.next_index}` : t("unknown");
-}
-
-/**
- * Say after the last entry what is special about it.
- * @param {Parts} parts
- * @param {RowProps} props
- */
-function updateNote({ note }, props) {
-  const { columns, server, broken } = props;
-  const end = lastIndex(server);
-  const leader = rivalAt(props, end);
-  let fault = "";
-  if (isOutdated(props, end)) fault = outdatedNote(props);
-  else if (leader && isConflicting(server, leader, end)) {
-    fault = t("conflicts with {leader}", { leader: columns.leader ?? "" });
-  }
-  // The line under the matrix explains a broken promise.
-  if (broken?.doomed.length || broken?.overwritten.length) fault = "";
-  // During playback, a disk write is over before its note could be read.
-  const unwritten = props.isPaused && server.durable_index < end ? t("not on disk yet") : "";
-  const text = props.isImagined ? beliefNote(props) : fault || unwritten;
-  setHidden(note, !text);
-  note.classList.toggle("fault", fault !== "");
-  setText(note.children[0], text);
-  if (text) setProperty(note, "--i", String(end - columns.base));
+/** @param {Parts} parts @param {RowProps} props @param {Note} [said] */
+function updateNote({ note }, { server, columns }, said) {
+  setHidden(note, !said);
+  setText(note.children[0], said?.text ?? "");
+  note.classList.toggle("fault", said?.look === "fault");
+  if (said) setProperty(note, "--i", String(lastIndex(server) - columns.base));
 }
 
 /**

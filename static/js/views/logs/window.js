@@ -4,10 +4,13 @@
  * @import { Columns } from "./model.js"
  */
 
-import { SPARE_SHARE } from "./cell_size.js";
+import { textWidth } from "../stage/measure.js";
+import { SPARE_SHARE, TEXT_PX } from "./cell_size.js";
 
 const OVERSCAN = 8; // extra columns rendered on each side of the visible range
 const AT_TAIL_PX = 4;
+/** The part of a cell that may be out of view without its label being cut. */
+const MARGIN_PX = 4;
 
 export class LogWindow {
   /** Whether the view follows the newest entries. Scrolling away turns this off. */
@@ -17,6 +20,7 @@ export class LogWindow {
   #cell = 46;
   #row = 0;
   #scale = 1;
+  #notePx = TEXT_PX;
   #head = 84;
   #snap = 70;
   /** @type {Columns} */
@@ -41,6 +45,7 @@ export class LogWindow {
     this.#width = this.wrap.clientWidth;
     this.#row = px("--row-h");
     this.#scale = px("--cell-scale") || 1;
+    this.#notePx = px("--fs-xs");
     this.#head = px("--g");
     this.#snap = px("--snap-w");
   }
@@ -72,9 +77,25 @@ export class LogWindow {
     return this.#width - this.#head;
   }
 
-  /** Return how much of the snapshot column and the first columns is in view. @param {number} columns */
-  visibleWidth(columns) {
-    return Math.min(this.#room, this.#snapWidth + columns * this.#cell - this.left) / this.#scale;
+  /** Return the width in view up to the end of an index's column. @param {number} index */
+  widthUpTo(index) {
+    const columns = Math.max(0, index - this.#columns.base);
+    return Math.max(0, Math.min(this.#room, this.#snapWidth + columns * this.#cell - this.left));
+  }
+
+  /** Return whether a note fits into a width, with a margin. @param {string} text @param {number} width */
+  fits(text, width) {
+    return textWidth(text, this.#notePx, 650) + 2 * MARGIN_PX <= width;
+  }
+
+  /** Return whether a note fits into a row after an index, on one line or two. @param {string} text @param {number} index */
+  fitsAfter(text, index) {
+    if (index < this.whole[0] - 1) return false;
+    const fits = (/** @type {string[]} */ line) => this.fits(line.join(" "), this.#room - this.widthUpTo(index));
+    const words = text.split(" ");
+    // A row ends with the longest log, so a second line would not begin at the edge of a scrolled view.
+    if (this.#row < 2.8 * this.#notePx || this.left < this.furthest - AT_TAIL_PX) return fits(words);
+    return words.some((_, at) => fits(words.slice(0, at)) && fits(words.slice(at)));
   }
 
   get furthest() {
@@ -92,7 +113,8 @@ export class LogWindow {
   /** @param {number} index */
   center(index) {
     this.follow = false;
-    this.scrollTo(this.#snapWidth + (index - this.#columns.base - .5) * this.#cell - this.#room / 2);
+    const before = Math.round(index - this.#columns.base - .5 - this.#room / this.#cell / 2);
+    this.scrollTo(before < 0 ? 0 : this.#snapWidth + before * this.#cell);
     this.follow = this.left >= this.furthest - AT_TAIL_PX;
   }
 
@@ -110,6 +132,12 @@ export class LogWindow {
     const { base } = this.#columns;
     const first = base + 1 + Math.floor((this.left - this.#snapWidth) / this.#cell);
     return [Math.max(base + 1, first), base + Math.ceil((this.left + this.#room - this.#snapWidth) / this.#cell)];
+  }
+
+  /** @returns {[number, number]} the first and the last index whose labels are completely in view */
+  get whole() {
+    const at = (/** @type {number} */ x) => this.#columns.base + (this.left - this.#snapWidth + x) / this.#cell;
+    return [Math.ceil(at(-MARGIN_PX)) + 1, Math.floor(at(this.#room + MARGIN_PX))];
   }
 
   /** @returns {[number, number]} the first and the last index to render */

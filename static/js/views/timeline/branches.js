@@ -3,8 +3,9 @@
 import { createJoin } from "../keyed.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
-import { html, render, repeat } from "../../page/html.js";
+import { el, setAttribute, setHidden, setText } from "../../page/elements.js";
+import { button } from "../../page/buttons.js";
+import { guard, html, icon, mount, render, repeat } from "../../page/html.js";
 import { stepAt } from "../fold.js";
 import { FutureCover } from "./future.js";
 
@@ -19,7 +20,7 @@ export const branchName = (branch) =>
   branch.name === branch.id || !branch.name ? branch.id : t("{id}: {name}", { id: branch.id, name: branch.name });
 
 const MAX_ROWS = 4;
-const PITCH = 7;
+const PITCH = 12;
 
 /**
  * Return whether the history of `branch` includes a position on the branch `holder`.
@@ -156,38 +157,32 @@ const describeFork = (forked_us, root) =>
  * @param {Send} send
  */
 export function createPicker(send) {
-  const name = el("span", { class: "brname" });
-  const button = el(
-    "button",
-    { class: "btn ghost br", type: "button", "aria-haspopup": "true", "aria-expanded": "false" },
-    icon("fork"),
-    name,
-    icon("chevd"),
-  );
-  const items = el("ul", { class: "brlist" });
-  const list = el("div", { class: "brmenu", hidden: true, role: "group", "aria-label": t("Branches") }, items);
-  const node = el("span", { class: "branch" }, button, list);
+  const node = mount(html`<span class="branch"></span>`);
+  let isOpen = false;
   /** The ID of the branch that is being renamed. @type {string|null} */
   let renamed = null;
-  let drawList = () => {};
+  let draw = () => {};
+
+  /** @param {string} selector */
+  function focus(selector) {
+    const target = node.querySelector(selector);
+    if (target instanceof HTMLInputElement) target.select();
+    else if (target instanceof HTMLElement) target.focus();
+  }
 
   /** @param {boolean} open */
   function toggle(open) {
-    list.hidden = !open;
-    setAttribute(button, "aria-expanded", String(open));
+    isOpen = open;
     renamed = null;
-    if (!open) return;
-    drawList();
-    list.querySelector("button")?.focus();
+    draw();
+    if (open) focus(".brpick");
   }
 
   /** Show the form for a branch's name, or go back to its buttons. @param {Branch} branch @param {boolean} isEditing */
   function edit({ id }, isEditing) {
     renamed = isEditing ? id : null;
-    drawList();
-    const target = list.querySelector(isEditing ? "input" : `[data-renames="${CSS.escape(id)}"]`);
-    if (target instanceof HTMLInputElement) target.select();
-    else if (target instanceof HTMLElement) target.focus();
+    draw();
+    focus(isEditing ? "input" : `[data-renames="${CSS.escape(id)}"]`);
   }
 
   /** @param {Branch} branch @param {ViewModel} vm @param {Forks} forks */
@@ -199,7 +194,7 @@ export function createPicker(send) {
     };
     const rename = (/** @type {Event} */ event) => {
       event.preventDefault();
-      const name = list.querySelector("input")?.value.trim();
+      const name = node.querySelector("input")?.value.trim();
       if (name && name !== branch.name) send({ type: "rename", branch: branch.id, name });
       edit(branch, false);
     };
@@ -208,37 +203,48 @@ export function createPicker(send) {
         <input class="input" value="${branch.name}" maxlength="40" aria-label="${label}" />
       </form>
     `;
+    const renames = { look: "ghost sm", "aria-label": label, "data-renames": branch.id, hidden: Boolean(vm.recorded) };
     const buttons = html`
       <button class="brpick" type="button" aria-pressed="${String(branch.id === vm.branch)}" @click="${choose}">
         <b>${branchName(branch)}</b>
         <span class="faint">${describeFork(forks.time(branch), branch.parent === null)}</span>
       </button>
-      <button
-        class="btn ghost sm"
-        type="button"
-        aria-label="${label}"
-        data-renames="${branch.id}"
-        ?hidden="${vm.recorded}"
-        @click="${() => edit(branch, true)}"
-      >
-        ${t("Rename")}
-      </button>
+      ${button(t("Rename"), () => edit(branch, true), renames)}
     `;
     return html`<li>${branch.id === renamed ? form : buttons}</li>`;
   }
 
-  button.addEventListener("click", () => toggle(Boolean(list.hidden)));
+  /** @param {ViewModel} vm @param {Forks} forks */
+  function picker(vm, forks) {
+    const current = vm.branches.find((branch) => branch.id === vm.branch);
+    const name = current ? branchName(current) : vm.branch;
+    const opener = () =>
+      button(html`<span class="brname">${name}</span>${icon("chevd")}`, () => toggle(!isOpen), {
+        look: "ghost br",
+        icon: "fork",
+        "aria-haspopup": "true",
+        "aria-expanded": String(isOpen),
+      });
+    const items = isOpen && repeat(inOrder(vm.branches), ({ id }) => id, (one) => item(one, vm, forks));
+    return html`
+      ${guard([name, isOpen], opener)}
+      <div class="brmenu" ?hidden="${!isOpen}" role="group" aria-label="${t("Branches")}">
+        <ul class="brlist">${items}</ul>
+      </div>
+    `;
+  }
+
   node.addEventListener("keydown", (event) => {
-    if (event.key !== "Escape" || list.hidden) return;
+    if (event.key !== "Escape" || !isOpen) return;
     event.stopPropagation();
     toggle(false);
-    button.focus();
+    focus(".br");
   });
   node.addEventListener("focusout", (event) => {
     if (event.relatedTarget instanceof Node && !node.contains(event.relatedTarget)) toggle(false);
   });
   document.addEventListener("pointerdown", (event) => {
-    if (!list.hidden && event.target instanceof Node && !node.contains(event.target)) toggle(false);
+    if (isOpen && event.target instanceof Node && !node.contains(event.target)) toggle(false);
   });
 
   return {
@@ -246,10 +252,8 @@ export function createPicker(send) {
     /** @param {ViewModel} vm @param {Forks} forks */
     update(vm, forks) {
       node.classList.toggle("several", vm.branches.length > 1);
-      const current = vm.branches.find((branch) => branch.id === vm.branch);
-      setText(name, current ? branchName(current) : vm.branch);
-      drawList = () => void render(repeat(inOrder(vm.branches), ({ id }) => id, (one) => item(one, vm, forks)), items);
-      if (!list.hidden) drawList();
+      draw = () => void render(picker(vm, forks), node);
+      draw();
     },
   };
 }

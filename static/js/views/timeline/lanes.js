@@ -4,8 +4,10 @@ import { createJoin } from "../keyed.js";
 import { FULL_COMMANDS } from "../../raft/commands.js";
 import { seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
-import { el, setAttribute, setText, svg, termClass } from "../../page/elements.js";
+import { el, setAttribute, setText, svg } from "../../page/elements.js";
+import { termClass } from "../../page/term_hues.js";
 import { countUpTo } from "../fold.js";
+import { textWidth } from "../stage/measure.js";
 import { rulerStep, rulerText } from "./axis.js";
 import { FutureCover } from "./future.js";
 
@@ -23,6 +25,9 @@ const RULER_PX = 110; // spacing of ruler labels; the next value applies to narr
 const RULER_NARROW_PX = 54;
 const RULER_EDGE_PX = 26; // minimum space for a label before the right edge
 const FAULT_ROWS = 3;
+const LABEL_PADDING_PX = 9;
+
+/** Returns the width that a bar needs for a label. @typedef {(label: string) => number} Measure */
 
 /**
  * A mark or bar on a lane. `key` is unique among pieces of the same kind.
@@ -35,6 +40,7 @@ const FAULT_ROWS = 3;
  * @property {number|null} position the event it selects
  * @property {string} strong
  * @property {string} text
+ * @property {number} [labelEnd] where its label ends. The label is hidden until the live edge has passed that
  * @property {number} [part] its row, if the lane is split
  * @property {number} [parts]
  */
@@ -46,6 +52,8 @@ const FAULT_ROWS = 3;
 function pieces(parent) {
   /** @type {{node: HTMLElement, x: number, width: number}[]} */
   const open = [];
+  /** @type {{node: HTMLElement, end: number}[]} */
+  const labels = [];
   const join = createJoin(parent, {
     key: (/** @type {Piece} */ piece) => piece.key,
     enter: () => {
@@ -61,6 +69,7 @@ function pieces(parent) {
       setText(/** @type {Element} */ (node.firstChild), piece.strong);
       const text = /** @type {Text} */ (node.lastChild);
       if (text.data !== piece.text) text.data = piece.text;
+      if (piece.labelEnd) labels.push({ node, end: piece.labelEnd });
       if (piece.parts) {
         node.style.top = `${(100 * (piece.part ?? 0)) / piece.parts}%`;
         node.style.height = `${100 / piece.parts}%`;
@@ -72,11 +81,12 @@ function pieces(parent) {
   return {
     /** @param {Piece[]} list */
     draw(list) {
-      open.length = 0;
+      open.length = labels.length = 0;
       join(list);
     },
-    /** Extend unfinished pieces to the live edge. @param {number} x */
-    stretch(x) {
+    /** Extend unfinished pieces to `x`. @param {number} x @param {number} edge the live edge */
+    stretch(x, edge) {
+      for (const { node, end } of labels) node.classList.toggle("unlabelled", end > edge);
       for (const each of open) {
         const width = Math.max(2, Math.round(x - each.x)); // rounded, so that most frames change nothing
         if (width === each.width) continue;
@@ -150,21 +160,25 @@ export class LaneDrawing {
   /**
    * @param {Axis} axis
    * @param {Lanes} lanes
+   * @param {number} textPx the size of the labels
    */
-  draw(axis, lanes) {
+  draw(axis, lanes, textPx) {
+    /** @type {Measure} */
+    const measure = (label) => textWidth(label, textPx, 700) + LABEL_PADDING_PX;
     const flags = marks(axis, lanes.violations, (mark) => [`v${mark.position}`, "vflag", mark.says, mark.position]);
-    this.#numbers.draw(rulerMarks(axis).filter((number) => !flags.some((flag) => covers(flag, number))));
+    this.#numbers.draw(rulerMarks(axis).filter((number) => !flags.some((flag) => covers(flag, number, measure))));
     this.#stars.draw(marks(axis, lanes.interesting, (mark) => [`s${mark.position}`, "star", "", mark.position]));
     this.#flags.draw(flags);
     this.#unread.style.width = `${Math.max(0, axis.x(lanes.unread_us)).toFixed(1)}px`;
-    this.#bands.draw(bands(axis, lanes.slices));
+    this.#unread.classList.toggle("unlabelled", axis.x(lanes.unread_us) < measure(t("not loaded yet")));
+    this.#bands.draw(bands(axis, lanes.slices, measure));
     this.#candidacies.draw(marks(axis, lanes.candidacies, (mark) => [
       `c${mark.position}${mark.server}`,
       `cand ${termClass(mark.term)}`,
       t("{server} asks for votes in term {term}", { server: mark.server, term: mark.term }),
       mark.position,
     ]));
-    this.#bars.draw(faultBars(axis, lanes.faults.bars));
+    this.#bars.draw(faultBars(axis, lanes.faults.bars, measure));
     const rows = lanes.faults.bars.reduce((most, bar) => Math.max(most, bar.row + 1), 0);
     setAttribute(this.faults.node, "data-rows", String(Math.max(1, Math.min(FAULT_ROWS, rows))));
     setText(this.faults.label, t("Faults") + (rows > FAULT_ROWS ? ` +${rows - FAULT_ROWS}` : ""));
@@ -172,9 +186,9 @@ export class LaneDrawing {
     this.#drawCalls(axis, lanes.calls);
   }
 
-  /** @param {number} x the live edge */
-  stretch(x) {
-    for (const lane of [this.#bands, this.#bars, this.#calls]) lane.stretch(x);
+  /** @param {number} x the end of unfinished bars @param {number} edge the live edge */
+  stretch(x, edge) {
+    for (const lane of [this.#bands, this.#bars, this.#calls]) lane.stretch(x, edge);
   }
 
   /**
@@ -264,18 +278,18 @@ function rulerMarks(axis) {
 }
 
 const FLAG_PX = 12;
-const DIGIT_PX = 8;
 
-/** Return whether a violation's flag would cover a number of the ruler. @param {Piece} flag @param {Piece} number */
-const covers = (flag, number) => flag.x + FLAG_PX > number.x && flag.x < number.x + DIGIT_PX * number.strong.length;
+/** Return whether a violation's flag would cover a number of the ruler. @param {Piece} flag @param {Piece} number @param {Measure} measure */
+const covers = (flag, number, measure) => flag.x + FLAG_PX > number.x && flag.x < number.x + measure(number.strong);
 
 /**
  * Return the leadership bands. If several servers lead at once, the lane is split between them.
  * @param {Axis} axis
  * @param {Slice[]} slices
+ * @param {Measure} measure
  * @returns {Piece[]}
  */
-function bands(axis, slices) {
+export function bands(axis, slices, measure) {
   /** @type {Piece[]} */
   const drawn = [];
   let last = -Infinity;
@@ -290,12 +304,15 @@ function bands(axis, slices) {
     slice.leaders.forEach((leader, part) => {
       const begins = leader.from_us === slice.from_us;
       const continues = after.some((other) => other.server === leader.server && other.term === leader.term);
-      const wide = end === null || end - x > 24;
-      const roomy = slice.leaders.length === 1 && (end === null || end - x > 60);
-      // If a leader's first band is too narrow for its label, label the next one.
-      const office = `${leader.server}T${leader.term}`;
-      const named = wide && (begins || x < 0 || roomy || !labelled.has(office));
-      if (named) labelled.add(office);
+      // A leadership is labelled once, in its first band that has room. Only its last band may leave out the term.
+      const office = `${leader.server} T${leader.term}`;
+      const wordings = labelled.has(office) || slice.leaders.length > 2
+        ? []
+        : continues
+        ? [office]
+        : [office, leader.server];
+      const label = wordings.find((each) => x + measure(each) <= Math.min(end ?? Infinity, axis.width));
+      if (label) labelled.add(office);
       drawn.push({
         key: `${slice.from_us}${office}`,
         x,
@@ -305,8 +322,9 @@ function bands(axis, slices) {
         }`,
         title: t("{server} leads term {term}", { server: leader.server, term: leader.term }),
         position: null,
-        strong: named ? leader.server : "",
-        text: named ? ` T${leader.term}` : "",
+        strong: label ? leader.server : "",
+        text: label === office ? ` T${leader.term}` : "",
+        labelEnd: x + measure(label ?? ""),
         part,
         parts: slice.leaders.length,
       });
@@ -324,9 +342,10 @@ const describeFault = (bar) =>
 /**
  * @param {Axis} axis
  * @param {Fault[]} bars
+ * @param {Measure} measure
  * @returns {Piece[]}
  */
-function faultBars(axis, bars) {
+function faultBars(axis, bars, measure) {
   /** @type {Piece[]} */
   const drawn = [];
   const ends = new Array(FAULT_ROWS).fill(-Infinity);
@@ -336,7 +355,7 @@ function faultBars(axis, bars) {
     const x = Math.max(axis.x(bar.from_us), -8);
     if (x > axis.width || (end !== null && (end < 0 || end - ends[bar.row] < 1.5))) continue;
     ends[bar.row] = end ?? Infinity;
-    const named = end === null || end - x > 22;
+    const labelEnd = x + measure(bar.says);
     drawn.push({
       key: `${bar.kind}${bar.position}${bar.says}`,
       x,
@@ -345,7 +364,8 @@ function faultBars(axis, bars) {
       title: describeFault(bar),
       position: bar.position,
       strong: "",
-      text: named ? bar.says : "",
+      text: labelEnd <= Math.min(end ?? Infinity, axis.width) ? bar.says : "",
+      labelEnd,
     });
   }
   return drawn;

@@ -53,6 +53,7 @@ class Timeline {
   /** @type {{x: number, position: number|null, branch: string|null, moved: boolean}|null} */
   #press = null;
   #drawn = "";
+  #textPx = 0;
   #spoken = 0;
   #pointerMoved_ms = -HOVER_FREEZE_MS;
   /**
@@ -121,6 +122,7 @@ class Timeline {
   }
 
   #resize() {
+    this.#textPx = Number.parseFloat(getComputedStyle(this.#slider).getPropertyValue("--fs-micro"));
     this.#axis.resize(this.#drawing.ruler.track.clientWidth);
     this.#draw();
   }
@@ -133,14 +135,14 @@ class Timeline {
     const edge_us = vm.live ? Math.min(vm.time_us, vm.edge.time_us) : vm.edge.time_us;
     const edge = axis.x(edge_us);
     const key = `${vm.branch} ${lanes.changes} ${axis.changes}`;
-    if (key !== this.#drawn) this.#drawing.draw(axis, lanes);
+    if (key !== this.#drawn) this.#drawing.draw(axis, lanes, this.#textPx);
     this.#drawn = key;
     const way = vm.rate && !axis.isGrowing ? this.#waypointsAlong(axis) : null;
     const ahead = vm.live ? way : null;
     const reach = ahead ? this.#lookAhead.beyond(key, axis, edge_us, vm.rate ?? 0) : Math.min(edge, axis.width);
     // Other branches may extend past this branch's live edge.
     const alone = vm.branches.length === 1;
-    this.#drawing.stretch(reach);
+    this.#drawing.stretch(reach, edge);
     this.#branches.draw(axis, vm, this.#forks, Math.round(alone ? reach : edge));
     this.#drawing.future.update(vm, ahead, edge);
     this.#branches.node.classList.toggle("alone", alone);

@@ -1,10 +1,11 @@
 // The playback controls around the lanes: step, play, speed, clock, branch and live edge.
 
-import { t } from "../../words/translate.js";
-import { count, seconds } from "../../words/numbers.js";
 import { SPEEDS } from "../../input/keys.js";
-import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
+import { button, iconButton } from "../../page/buttons.js";
+import { guard, html, icon, mount, render } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";
+import { count, seconds } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
 import { createPicker } from "./branches.js";
 
 /**
@@ -12,151 +13,128 @@ import { createPicker } from "./branches.js";
  * @import { Forks } from "./branches.js"
  */
 
-/**
- * @param {string} name
- * @param {string} label
- * @param {() => void} act
- */
-function button(name, label, act) {
-  return el("button", {
-    class: `btn ghost icon ${name}`,
-    type: "button",
-    "aria-label": label,
-    title: label,
-    on: { click: act },
-  }, icon(name));
-}
+/** @typedef {number|"auto"} Speed */
 
-/** @param {number|"auto"} speed */
+/** @param {Speed} speed */
 const speedName = (speed) => speed === "auto" ? t("Auto") : `${speed}×`;
 
-/** @param {Send} send */
-function createSpeed(send) {
-  const node = el("button", {
-    class: "btn ghost speed",
-    type: "button",
-    "aria-haspopup": "menu",
-    "aria-expanded": "false",
-  });
-  const popup = createPopup(node, "speedm", document.getElementById("overlay") ?? document.body);
-  /** @type {number|"auto"} */
-  let current = "auto";
-  node.addEventListener("click", () => popup.toggle());
-  popup.onopen = () => {
-    const items = [/** @type {const} */ ("auto"), ...SPEEDS.toReversed()].map((value) => {
-      const click = () => {
-        popup.close();
-        send({ type: "speed", value });
-      };
-      const attributes = {
-        role: "menuitemradio",
-        "aria-checked": String(value === current),
-        tabindex: -1,
-        title: value === "auto" ? t("Slows down while something happens") : null,
-        on: { click },
-      };
-      return el("li", attributes, icon("check"), el("span", {}, speedName(value)));
-    });
-    popup.fill(t("Speed"), el("ul", { role: "none" }, ...items));
-  };
-  return {
-    node,
-    /** @param {number|"auto"} speed */
-    update(speed) {
-      current = speed;
-      setText(node, speedName(speed));
-      setAttribute(node, "aria-label", t("Speed: {speed}", { speed: speedName(speed) }));
-    },
-  };
+/** @param {Speed} current @param {(speed: Speed) => void} choose */
+function speedMenu(current, choose) {
+  const items = [/** @type {const} */ ("auto"), ...SPEEDS.toReversed()].map((speed) =>
+    html`
+      <li
+        role="menuitemradio"
+        aria-checked="${String(speed === current)}"
+        tabindex="-1"
+        title="${speed === "auto" && t("Slows down while something happens")}"
+        @click="${() => choose(speed)}"
+      >
+        ${icon("check")}<span>${speedName(speed)}</span>
+      </li>
+    `
+  );
+  return html`<ul role="none">${items}</ul>`;
 }
+
+/** @param {Partial<ViewModel>} vm @param {Send} send */
+function stepButtons({ playing, held, live, inClass }, send) {
+  // Recorded steps can still be replayed while a question is open.
+  const waits = held && live && !playing;
+  const onward = { "aria-disabled": (waits || inClass?.follows) && "true" };
+  const label = playing ? t("Pause") : waits ? t("Play, once you have answered the question") : t("Play");
+  const verb = playing ? "pause" : "play";
+  const play = { look: "primary icon play", icon: verb, "aria-label": label, title: label, ...onward };
+  /** @param {string} name @param {string} says @param {"step"|"interesting"} type @param {1|-1} by */
+  const move = (name, says, type, by) =>
+    iconButton(name, says, () => send({ type, by }), { look: name, ...(by > 0 && onward) });
+  return [
+    move("previ", t("Back to previous interesting event"), "interesting", -1),
+    move("stepb", t("Back one event"), "step", -1),
+    button(null, () => send({ type: verb }), play),
+    move("stepf", t("Forward one event"), "step", 1),
+    move("nexti", t("Forward to next interesting event"), "interesting", 1),
+  ];
+}
+
+/** @param {ViewModel} vm @param {Send} send */
+const runButtons = ({ branches, compare, live, recorded }, send) => [
+  button(html`<span>${t("Compare")}</span>`, () => send({ type: "compare", branch: "previous" }), {
+    look: "ghost compare",
+    icon: "compare",
+    title: t("Compare with the previous branch (M)"),
+    hidden: branches.length < 2,
+    "aria-pressed": String(Boolean(compare)),
+  }),
+  button(html`<span>${recorded ? t("End") : t("Latest")}</span>`, () => send({ type: "live" }), {
+    look: "live",
+    icon: "live",
+    title: !recorded && t("Go to the latest moment of the run"),
+    "aria-pressed": String(live),
+  }),
+];
+
+/** @param {ViewModel} vm */
+const clock = ({ time_us, layout, position }) =>
+  html`
+    <span class="clock">
+      <b>${seconds(time_us, layout?.folded.includes("timeline") ? 1 : 3)}</b>
+      <span class="faint">${t("s")}</span>
+      <span class="faint ev">${guard([position], () => t("event {position}", { position: count(position) }))}</span>
+    </span>
+  `;
 
 /** @param {Send} send */
 export function createTransport(send) {
-  /** @type {ViewModel|null} */
-  let vm = null;
-  let shown = "";
-  const toggle = () => send({ type: vm?.playing ? "pause" : "play" });
-  const playIcon = icon("play");
-  const play = el("button", { class: "btn primary icon play", type: "button", on: { click: toggle } }, playIcon);
-  const onward = [
-    button("stepf", t("Forward one event"), () => send({ type: "step", by: 1 })),
-    button("nexti", t("Forward to next interesting event"), () => send({ type: "interesting", by: 1 })),
-  ];
-  const group = el(
-    "div",
-    { class: "tgroup", role: "group", "aria-label": t("Transport") },
-    button("previ", t("Back to previous interesting event"), () => send({ type: "interesting", by: -1 })),
-    button("stepb", t("Back one event"), () => send({ type: "step", by: -1 })),
-    play,
-    ...onward,
-  );
-  const speed = createSpeed(send);
-  const heldFor = el("span");
-  const held = el("span", { class: "held", hidden: true }, icon("lock"), heldFor);
-  const clock = el("b");
-  const event = el("span", { class: "faint ev" });
+  const start = mount(html`<div class="transport"></div>`);
+  const end = mount(html`<div class="transport end"></div>`);
   const picker = createPicker(send);
-  const edge = el("span");
-  const live = el(
-    "button",
-    { class: "btn live", type: "button", on: { click: () => send({ type: "live" }) } },
-    icon("live"),
-    edge,
+  /** @type {Speed} */
+  let speed = "auto";
+
+  /** @param {Partial<ViewModel>} vm */
+  function controls(vm) {
+    const speedButton = button(speedName(speed), () => popup.toggle(), {
+      look: "ghost speed",
+      "aria-label": t("Speed: {speed}", { speed: speedName(speed) }),
+      "aria-haspopup": "menu",
+      "aria-expanded": "false",
+    });
+    // The presenter resumes by closing the vote, not by answering.
+    const reason = vm.inClass?.vote?.closes ? t("Waiting for the vote") : t("Waiting for your answer");
+    return html`
+      <div class="tgroup" role="group" aria-label="${t("Transport")}">${stepButtons(vm, send)}</div>
+      ${speedButton}
+      <span class="held" ?hidden="${!vm.held}">${icon("lock")}<span>${reason}</span></span>
+    `;
+  }
+
+  /** @param {Speed} value */
+  function choose(value) {
+    popup.close();
+    send({ type: "speed", value });
+  }
+
+  render(guard([], () => controls({})), start);
+  const popup = createPopup(
+    start.querySelector(".speed"),
+    "speedm",
+    document.getElementById("overlay") ?? document.body,
   );
-  const compare = el(
-    "button",
-    {
-      class: "btn ghost compare",
-      type: "button",
-      title: t("Compare with the previous branch (M)"),
-      on: { click: () => send({ type: "compare", branch: "previous" }) },
-    },
-    icon("compare"),
-    el("span", {}, t("Compare")),
-  );
-  const start = el("div", { class: "transport" }, group, speed.node, held);
-  const end = el(
-    "div",
-    { class: "transport end" },
-    el("span", { class: "clock" }, clock, el("span", { class: "faint" }, t("s")), event),
-    picker.node,
-    compare,
-    live,
-  );
+  popup.onopen = () => popup.fill(t("Speed"), speedMenu(speed, choose));
 
   return {
     start,
     end,
-    /**
-     * @param {ViewModel} next
-     * @param {Forks} forks
-     */
-    update(next, forks) {
-      vm = next;
-      setText(clock, seconds(next.time_us, next.layout?.folded.includes("timeline") ? 1 : 3));
-      picker.update(next, forks);
-      setAttribute(start, "aria-busy", next.pending ? "true" : null);
-      setHidden(compare, next.branches.length < 2);
-      setAttribute(compare, "aria-pressed", String(Boolean(next.compare)));
-      // The presenter resumes by closing the vote, not by answering.
-      setText(heldFor, next.inClass?.vote?.closes ? t("Waiting for the vote") : t("Waiting for your answer"));
-      const follows = Boolean(next.inClass?.follows);
-      const look = `${follows} ${next.position} ${next.playing} ${next.held} ${next.auto || next.speed} ${next.live}`;
-      if (look === shown) return;
-      shown = look;
-      setText(event, t("event {position}", { position: count(next.position) }));
-      setAttribute(/** @type {Element} */ (playIcon.firstChild), "href", next.playing ? "#i-pause" : "#i-play");
-      // Recorded steps can still be replayed while a question is open.
-      const waits = next.held && next.live && !next.playing;
-      for (const one of [play, ...onward]) setAttribute(one, "aria-disabled", waits || follows ? "true" : null);
-      const label = next.playing ? t("Pause") : waits ? t("Play, once you have answered the question") : t("Play");
-      setAttribute(play, "aria-label", label);
-      setAttribute(play, "title", label);
-      setHidden(held, !next.held);
-      speed.update(next.auto ? "auto" : next.speed);
-      setAttribute(live, "aria-pressed", String(next.live));
-      setText(edge, next.recorded ? t("End") : t("Latest"));
-      setAttribute(live, "title", next.recorded ? null : t("Go to the latest moment of the run"));
+    /** @param {ViewModel} vm @param {Forks} forks */
+    update(vm, forks) {
+      const { playing, held, live, inClass } = vm;
+      speed = vm.auto ? "auto" : vm.speed;
+      if (vm.pending) start.setAttribute("aria-busy", "true");
+      else start.removeAttribute("aria-busy");
+      picker.update(vm, forks);
+      render(guard([playing, held, live, speed, inClass?.follows, inClass?.vote?.closes], () => controls(vm)), start);
+      const buttons = guard([live, vm.branches.length, !vm.compare, !vm.recorded], () => runButtons(vm, send));
+      render([clock(vm), picker.node, buttons], end);
     },
   };
 }

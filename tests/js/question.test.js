@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { choiceOf, pickableIn, pickedBy, pickingOf, pickLook } from "../../static/js/raft/picking.js";
 import { openQuestion } from "../../static/js/state/view_model.js";
 import { isPast } from "../../static/js/views/question/decided.js";
-import { parseNumber } from "../../static/js/views/question/number.js";
+import { parseNumber } from "../../static/js/views/answers/number.js";
 import { groupsOf, inPlace } from "../../static/js/views/question/order.js";
-import { moved } from "../../static/js/views/question/order_items.js";
+import { moved } from "../../static/js/views/answers/order.js";
 import { pickWords } from "../../static/js/views/question/pick.js";
 
 /** @import { Question } from "../../static/js/types/frames.js" */

@@ -1,6 +1,7 @@
 // A student's progress in graded exercises, for the page of the problems and for the pages that list them.
 
-import { el, icon } from "../page/elements.js";
+import { html, icon } from "../page/html.js";
+import { linkButton } from "../page/buttons.js";
 import { shownPoints } from "../words/numbers.js";
 import { t, tc } from "../words/translate.js";
 
@@ -38,15 +39,14 @@ export function drawTries(page, exercise, current) {
   const links = exercise.results.map((result, index) => {
     const state = result === null ? "sent" : result ? "right" : "wrong";
     const label = RESULT_LABELS[state](index + 1);
-    const mark = el("i", { class: state }, result !== null && icon(result ? "check" : "cross"));
-    return el("a", {
-      href: problemUrl(page, exercise, index + 1),
-      "aria-label": label,
-      title: label,
-      "aria-current": index + 1 === current ? "page" : null,
-    }, mark);
+    const href = problemUrl(page, exercise, index + 1);
+    return html`
+      <a href="${href}" aria-label="${label}" title="${label}" aria-current="${index + 1 === current && "page"}">
+        <i class="${state}">${result !== null && icon(result ? "check" : "cross")}</i>
+      </a>
+    `;
   });
-  return el("div", { class: "tries" }, ...links.slice(-SHOWN));
+  return html`<div class="tries">${links.slice(-SHOWN)}</div>`;
 }
 
 /** Draw an exercise as a row of a list. @param {string} page @param {ExerciseProgress} exercise @param {string} [title] */
@@ -61,16 +61,15 @@ export function drawExercise(
     : isStarted
     ? tc("exercise", "Continue")
     : tc("exercise", "Start");
-  const link = el("a", {
-    class: exercise.next === null ? "btn ghost" : "btn",
-    href: problemUrl(page, exercise),
-    "aria-label": `${label}: ${title}`,
-  }, label);
-  return el(
-    "div",
-    { class: "exercise", "data-exercise": exercise.id },
-    el("div", { class: "exercise-text" }, el("b", {}, title), el("span", {}, describePoints(exercise))),
-    drawTries(page, exercise),
-    (isStarted || exercise.next !== null) && link,
-  );
+  const link = linkButton(label, problemUrl(page, exercise), {
+    look: exercise.next === null && "ghost",
+    subject: title,
+  });
+  return html`
+    <div class="exercise" data-exercise="${exercise.id}">
+      <div class="exercise-text"><b>${title}</b><span>${describePoints(exercise)}</span></div>
+      ${drawTries(page, exercise)}
+      ${(isStarted || exercise.next !== null) && link}
+    </div>
+  `;
 }

@@ -1,9 +1,9 @@
 // The picture and the fields of one part of a problem, in one state: open for answers, read-only, or judged.
 
-import { el } from "../page/elements.js";
+import { html, keyed } from "../page/html.js";
 import { PICTURES, WIDGETS } from "./registry.js";
 
-/** @import { Field, Mark, Part, Response, Verdict, Widget, WidgetContext } from "./types.js" */
+/** @import { Controls, Field, Mark, Part, Response, Verdict, Widget, WidgetContext } from "./types.js" */
 
 let formCount = 0;
 
@@ -26,96 +26,78 @@ export function askedFields(fields, values) {
 
 /**
  * @param {Part} part
- * @param {{response: Response|null, verdict: Verdict|null, marks?: Mark[], disabled: boolean, onChange?: () => void} & Pick<WidgetContext, "preview"|"hints"|"submit">} state
+ * @param {{response: Response|null, verdict: Verdict|null, marks?: Mark[]} & Pick<WidgetContext, "disabled"|"redraw"|"preview"|"hints"|"submit">} state
  */
-export function createForm(part, { response, verdict, marks = [], disabled, onChange, preview, hints, submit }) {
+export function createForm(part, { response, marks = [], ...host }) {
+  const { verdict, disabled } = host;
   const id = `problem-${++formCount}`;
   const values = { ...response };
+  const answers = { ...response };
   const solution = verdict?.correct && response ? response : verdict?.solution;
   const shown = verdict?.picture ?? part.picture;
   const picture = PICTURES[shown.kind](shown, { marks: verdict?.marks ?? marks, verdict });
-  const groups = new Map(
-    part.fields.map((field) => [field, el("fieldset", { class: "problem-field", "data-field": field.name })]),
-  );
-  /** @type {Map<Field, Widget>} */
+  /** The widgets as they were last drawn. @type {Map<Field, Widget>} */
   const widgets = new Map();
-  let updating = false;
+  /** @type {Record<string, any>} */
+  const widgetStates = {};
+  const focus = (/** @type {string} */ selector) =>
+    /** @type {HTMLElement|null} */ (document.querySelector(`#${id} ${selector}`))?.focus();
 
   /** @param {Field} field */
   function isVisible(field) {
     // Without a student or a verdict, as on a worksheet, any field may be needed.
     if (disabled && !response && !verdict) return true;
-    return [values, solution ?? {}].some((each) => askedFields(part.fields, each).includes(field));
+    return [answers, solution ?? {}].some((each) => askedFields(part.fields, each).includes(field));
   }
 
-  /** @param {Field} field */
-  function createWidget(field) {
+  /** Return a field's label and widget, and add to the picture's controls. @param {Field} field @param {Controls} controls */
+  function drawField(field, controls) {
     const { name } = field;
-    /** @param {unknown} value */
-    const change = (value) => {
-      values[name] = value;
-      if (updating) return;
-      update();
-      onChange?.();
-    };
-    const context = {
+    const widget = WIDGETS[field.kind](field, {
+      ...host,
       id: `${id}-${name}`,
       part,
       picture,
+      taken: controls,
       value: values[name],
-      disabled,
       solution: solution?.[name],
-      verdict,
-      change,
-      preview,
-      hints,
-      submit,
-    };
-    return WIDGETS[field.kind](field, context);
+      remember: (create) => widgetStates[name] ??= create(),
+      change(value, selector) {
+        values[name] = value;
+        host.redraw();
+        if (selector) focus(`[data-field="${name}"] ${selector}`);
+      },
+    });
+    widgets.set(field, widget);
+    Object.assign(controls, widget.controls);
+    if (!disabled) answers[name] = "answer" in widget ? widget.answer : values[name];
+    return html`<legend>${field.label}</legend>${widget.view}`;
   }
-
-  /** Create the widgets of the fields that are now asked, and remove the others. */
-  function update() {
-    updating = true;
-    for (const [field, group] of groups) {
-      group.hidden = !isVisible(field);
-      if (group.hidden) {
-        widgets.get(field)?.destroy?.();
-        widgets.delete(field);
-        group.replaceChildren();
-      } else if (!widgets.has(field)) {
-        const widget = createWidget(field);
-        widgets.set(field, widget);
-        group.append(el("legend", {}, field.label), widget.node);
-      }
-    }
-    updating = false;
-  }
-  update();
 
   return {
-    node: el(
-      "div",
-      { class: "problem-form" },
-      el("div", { class: "problem-picture" }, picture.node),
-      ...groups.values(),
-    ),
+    view() {
+      /** @type {Controls} */
+      const controls = {};
+      widgets.clear();
+      const fields = part.fields.map((field) => {
+        const content = isVisible(field) && drawField(field, controls);
+        return html`<fieldset class="problem-field" data-field="${field.name}" ?hidden="${!content}">${content}</fieldset>`;
+      });
+      const drawing = html`<div class="problem-picture">${picture.draw(controls)}</div>`;
+      return keyed(id, html`<div class="problem-form" id="${id}">${drawing}${fields}</div>`);
+    },
     /** @returns {Response} */
-    response: () => Object.fromEntries(askedFields(part.fields, values).map(({ name }) => [name, values[name]])),
+    response: () => Object.fromEntries(askedFields(part.fields, answers).map(({ name }) => [name, answers[name]])),
     /** Return the first field that is asked and has no value. */
-    missing: () => askedFields(part.fields, values).find(({ name }) => values[name] === undefined),
+    missing: () => askedFields(part.fields, answers).find(({ name }) => answers[name] === undefined),
     /** Return whether to submit the response. A widget may ask the student first. */
     async confirm() {
-      for (const widget of widgets.values()) if (await widget.confirm?.() === false) return false;
+      for (const widget of [...widgets.values()]) if (await widget.confirm?.() === false) return false;
       return true;
     },
     /** @param {Field} field */
-    focus(field) {
-      const widget = widgets.get(field);
-      if (widget?.focus) return widget.focus();
-      const control = widget?.node.querySelector("input, select, button, [tabindex]");
-      /** @type {HTMLElement|null|undefined} */ (control)?.focus();
-    },
+    focus: (field) =>
+      focus(widgets.get(field)?.focus ?? `[data-field="${field.name}"] :is(input, select, button, [tabindex])`),
     destroy() {
       for (const widget of widgets.values()) widget.destroy?.();
       picture.destroy?.();

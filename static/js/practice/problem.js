@@ -1,10 +1,12 @@
 // One practice problem, mounted in any element. It knows neither the page around it nor how answers reach the server.
 // It needs the style sheets in templates/problem_sheets.html, and the page's icons.
 
-import { el, icon } from "../page/elements.js";
+import { guard, html, icon, keyed, mount, render } from "../page/html.js";
+import { button } from "../page/buttons.js";
 import { t } from "../words/translate.js";
 import { canDraw, createForm } from "./form.js";
 import { createHints } from "./hints.js";
+import { errorLine, Task } from "./task.js";
 import { drawVerdict } from "./verdict.js";
 
 /** @import { Answer, Demonstration, Part, Response, Result, Verdict } from "./types.js" */
@@ -23,9 +25,9 @@ import { drawVerdict } from "./verdict.js";
  * @property {Result[]} [results] the parts that were already judged
  * @property {(results: Result[]) => void} [onVerdict] called after each new verdict
  * @property {(demonstration: Demonstration) => void|Promise<void>} [showMe] open a demonstration, as `showInLab` does
- * @property {(proof: Part, showMe: Options["showMe"]) => {button: HTMLElement, section: HTMLElement, destroy: () => void}} [offerProof]
+ * @property {(proof: Part, showMe: Options["showMe"], redraw: () => void) => {button: () => unknown, section: HTMLElement, destroy: () => void}} [offerProof]
  *   create the offer of a verdict's proof, as `offerProof` does. Without it, there is none.
- * @property {() => Node|null} [footer] create what follows the last verdict, such as a button for the next problem
+ * @property {() => unknown} [footer] return the template that follows the last verdict, such as a button for the next problem
  */
 
 /**
@@ -34,154 +36,131 @@ import { drawVerdict } from "./verdict.js";
  * @param {Part} problem
  * @param {Options} [options]
  */
-export function mountProblem(
-  element,
-  problem,
-  {
-    submit,
-    submitLabel = t("Check my answer"),
-    sent = null,
-    preview,
-    hints,
-    counts = true,
-    results: earlier = [],
-    onVerdict,
-    showMe,
-    offerProof,
-    footer,
-  } = {},
-) {
-  const results = [...earlier];
-  const root = el("div", { class: "problem" });
+export function mountProblem(element, problem, options = {}) {
+  const { submit, submitLabel = t("Check my answer"), preview, hints, counts = true, showMe } = options;
+  const results = [...options.results ?? []];
+  const root = mount(html`<div class="problem"></div>`);
+  let sent = options.sent ?? null;
   let position = Math.max(0, results.length - 1);
-  /** @type {ReturnType<typeof createForm>|null} */
-  let form = null;
-  /** @type {ReturnType<NonNullable<Options["offerProof"]>>|undefined} */
-  let proof;
+  /** @type {ReturnType<typeof createPart>|null} */
+  let shown = null;
+  let isSending = false;
   let destroyed = false;
 
-  const partAt = (
-    /** @type {number} */ index,
-  ) => /** @type {Part} */ (index === 0 ? problem : results[index - 1].verdict.next_part);
+  /** @param {number} index */
+  const partAt = (index) => /** @type {Part} */ (index === 0 ? problem : results[index - 1].verdict.next_part);
   const find = (/** @type {string} */ selector) => /** @type {HTMLElement|null} */ (root.querySelector(selector));
 
-  function render() {
-    const part = partAt(position);
-    const result = results.at(position);
-    form?.destroy();
-    form = null;
-    proof?.destroy();
-    proof = result?.verdict.proof && offerProof?.(result.verdict.proof, showMe);
-    if (!canDraw(part)) {
-      return root.replaceChildren(
-        el("p", { class: "problem-error", role: "alert" }, t("This page cannot show this problem. Reload it.")),
-      );
-    }
-    const error = el("p", { class: "problem-error", role: "alert" });
-    const disabled = !submit || result !== undefined || sent !== null;
-    const onChange = () => error.replaceChildren();
-    const loadHints = hints && !disabled ? () => hints(part.digest) : undefined;
-    form = createForm(part, {
+  /** Create the state of the part on show. @param {Part} part @param {Result|undefined} result */
+  function createPart(part, result) {
+    const isOpen = Boolean(submit) && !result && !sent;
+    const loadHints = hints && isOpen ? () => hints(part.digest) : undefined;
+    const task = new Task(draw);
+    const form = createForm(part, {
       response: result?.response ?? sent,
       verdict: result?.verdict ?? null,
-      disabled,
-      onChange,
+      disabled: !isOpen,
+      redraw() {
+        task.error = "";
+        draw();
+      },
       preview: preview && ((response) => preview({ digest: part.digest, response })),
       hints: counts ? undefined : loadHints,
-      submit: () => find("[data-does=check]")?.click(),
+      submit: () => void check(),
     });
-    const help = loadHints && createHints(loadHints, error, counts);
+    const help = loadHints && createHints(loadHints, counts, draw);
+    const proof = result?.verdict.proof && options.offerProof?.(result.verdict.proof, showMe, draw);
+    return { part, result, isOpen, task, form, help, proof };
+  }
+
+  function closePart() {
+    shown?.form.destroy();
+    shown?.proof?.destroy();
+  }
+
+  /** @param {number} index */
+  function showPart(index) {
+    closePart();
+    position = index;
+    shown = canDraw(partAt(index)) ? createPart(partAt(index), results.at(index)) : null;
+    draw();
+  }
+
+  /** @returns {void} */
+  function draw() {
+    if (!shown) return void render(errorLine(t("This page cannot show this problem. Reload it.")), root);
+    const { part, result, isOpen, task, form, help, proof } = shown;
     const number = position + 1;
     const counter = problem.parts
       ? t("Part {number} of {parts}", { number, parts: problem.parts })
       : (position > 0 || result?.verdict.next_part) && t("Part {number}", { number });
-    root.dataset.state = result ? "judged" : disabled ? "read-only" : "open";
-    root.replaceChildren(el(
-      "div",
-      { class: "problem-part" },
-      el(
-        "p",
-        { class: "problem-question", tabindex: -1 },
-        counter && el("span", { class: "chip" }, counter),
-        part.question,
-      ),
-      form.node,
-      help?.list,
-      result && drawVerdict(result, showMe),
-      sent && el("p", { class: "problem-sent", tabindex: -1 }, icon("check"), t("Your answer was sent.")),
-      el(
-        "div",
-        { class: "problem-actions" },
-        ...(result
-          ? [nextStep(result.verdict), proof?.button]
-          : disabled
-          ? []
-          : [checkButton(error), help?.button, error]),
-      ),
-      proof?.section,
-    ));
+    const label = isSending ? t("Checking…") : submitLabel;
+    const actions = result ? html`${guard([], () => nextStep(result.verdict))}${proof?.button()}` : isOpen && html`
+      ${button(label, check, { look: "primary", "data-does": "check", ...task.buttonState })}
+      ${help?.button()}
+      ${errorLine(task.error || help?.task.error)}
+    `;
+    const content = html`
+      <div class="problem-part">
+        <p class="problem-question" tabindex="-1">
+          ${counter && html`<span class="chip">${counter}</span>`}${part.question}
+        </p>
+        ${form.view()}
+        ${help?.list()}
+        ${result && drawVerdict(result, showMe, task)}
+        ${sent && html`<p class="problem-sent" tabindex="-1">${icon("check")}${t("Your answer was sent.")}</p>`}
+        <div class="problem-actions">${actions}</div>
+        ${proof?.section}
+      </div>
+    `;
+    root.dataset.state = result ? "judged" : isOpen ? "open" : "read-only";
+    render(keyed(shown, content), root);
   }
 
   /** @param {Verdict} verdict */
   function nextStep(verdict) {
-    if (!verdict.next_part) return footer?.();
-    const click = () => {
-      position++;
-      render();
+    if (!verdict.next_part) return options.footer?.();
+    const advance = () => {
+      showPart(position + 1);
       focus();
     };
-    return el(
-      "button",
-      { class: "btn primary", type: "button", "data-does": "next-part", on: { click } },
-      t("Continue with the next part"),
-      icon("chevr"),
-    );
+    const label = [t("Continue with the next part"), icon("chevr")];
+    return button(label, advance, { look: "primary", "data-does": "next-part" });
   }
 
-  /** @param {HTMLElement} error */
-  function checkButton(error) {
-    const button = el(
-      "button",
-      { class: "btn primary", type: "button", "data-does": "check", on: { click } },
-      submitLabel,
-    );
-    async function click() {
-      if (!form || !submit || button.ariaDisabled) return;
-      const missing = form.missing();
-      error.textContent = missing ? t("Answer this first: {label}", { label: missing.label }) : "";
-      if (missing) return form.focus(missing);
-      // A disabled button would lose the focus.
-      button.ariaDisabled = "true";
-      if (!await form.confirm()) return void (button.ariaDisabled = null);
-      button.textContent = t("Checking…");
-      try {
-        await send(submit, form.response());
-      } catch (failure) {
-        error.textContent = failure instanceof Error ? failure.message : String(failure);
-        button.ariaDisabled = null;
-        button.textContent = submitLabel;
-      }
+  /** @returns {Promise<void>} */
+  async function check() {
+    if (!shown?.isOpen || !submit) return;
+    const { form, task } = shown;
+    const missing = form.missing();
+    if (missing) {
+      task.error = t("Answer this first: {label}", { label: missing.label });
+      draw();
+      return form.focus(missing);
     }
-    return button;
+    await task.run(async () => await form.confirm() && send(submit, form.response()));
   }
 
   /** @param {NonNullable<Options["submit"]>} submit @param {Response} response */
   async function send(submit, response) {
     const responses = [...results.map((result) => result.response ?? result.verdict.solution), response];
-    const verdict = await submit(responses.map((each, index) => ({ digest: partAt(index).digest, response: each })));
+    const answers = responses.map((each, index) => ({ digest: partAt(index).digest, response: each }));
+    isSending = true;
+    draw();
+    const verdict = await submit(answers).finally(() => isSending = false);
     if (destroyed || results.length >= responses.length) return;
     sent = response;
     if (verdict) reveal(verdict);
-    else render();
+    else showPart(position);
     focus();
   }
 
   /** Show the verdict on the open part. If no answer was sent, show the solution. @param {Verdict} verdict */
   function reveal(verdict) {
-    position = results.push({ response: sent, verdict }) - 1;
+    results.push({ response: sent, verdict });
     sent = null;
-    onVerdict?.([...results]);
-    render();
+    options.onVerdict?.([...results]);
+    showPart(results.length - 1);
   }
 
   /** Move the focus to the verdict, or else to the question, so that a screen reader reads it. */
@@ -191,15 +170,14 @@ export function mountProblem(
     target?.scrollIntoView({ block: "nearest" });
   }
 
-  render();
+  showPart(position);
   element.replaceChildren(root);
   return {
     reveal,
     focus,
     destroy() {
       destroyed = true;
-      form?.destroy();
-      proof?.destroy();
+      closePart();
       root.remove();
     },
   };

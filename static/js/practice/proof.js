@@ -1,7 +1,8 @@
 // The offer to prove a verdict by building a failing run in the lab. It is a puzzle that is never graded.
 
 import { ask } from "../api/client.js";
-import { el, icon } from "../page/elements.js";
+import { html, mount } from "../page/html.js";
+import { button } from "../page/buttons.js";
 import { t } from "../words/translate.js";
 import { mountProblem } from "./problem.js";
 
@@ -11,17 +12,15 @@ import { mountProblem } from "./problem.js";
  * Create the button that opens the proof in the lab, and the section that then shows its moves and its verdict.
  * @param {Part} proof
  * @param {((demonstration: Demonstration) => void|Promise<void>)|undefined} showMe
+ * @param {() => void} redraw
  */
-export function offerProof(proof, showMe) {
-  const section = el("section", { class: "problem-proof", "aria-label": t("Your proof"), hidden: true });
-  const createButton = (/** @type {string} */ label) =>
-    el("button", { class: "btn", type: "button", "data-does": "prove", on: { click: begin } }, icon("flag"), label);
-  const button = createButton(t("Prove it yourself (not graded)"));
+export function offerProof(proof, showMe, redraw) {
+  const section = mount(html`<section class="problem-proof" aria-label="${t("Your proof")}" hidden></section>`);
+  const beginButton = (/** @type {string} */ label) => button(label, begin, { icon: "flag", "data-does": "prove" });
   /** @type {ReturnType<typeof mountProblem>|undefined} */
   let mounted;
 
   function begin() {
-    button.remove();
     section.hidden = false;
     mounted = mountProblem(section, proof, {
       counts: false,
@@ -29,12 +28,17 @@ export function offerProof(proof, showMe) {
       preview: (answer) => ask("POST", "/proofs/preview", answer).then(({ preview }) => preview),
       hints: (digest) => ask("GET", `/proofs/hints?digest=${digest}`).then(({ hints }) => hints),
       showMe,
-      footer: () => createButton(t("Try it again")),
+      footer: () => beginButton(t("Try it again")),
     });
+    redraw();
     const play = /** @type {HTMLElement|null} */ (section.querySelector("[data-does=play-puzzle]"));
     play?.focus();
     play?.click();
   }
 
-  return { button, section, destroy: () => mounted?.destroy() };
+  return {
+    button: () => !mounted && beginButton(t("Prove it yourself (not graded)")),
+    section,
+    destroy: () => mounted?.destroy(),
+  };
 }

@@ -1,18 +1,18 @@
 // The widgets and pictures of problems, by the `kind` of their Python class.
 
-import { createChoice } from "./fields/choice.js";
-import { createEntry } from "./fields/entry.js";
-import { createIndex } from "./fields/index.js";
-import { createLine } from "./fields/line.js";
-import { createMoments } from "./fields/moments.js";
-import { createMoves } from "./fields/moves.js";
-import { createNumber } from "./fields/number.js";
-import { createOperation } from "./fields/operation.js";
-import { createPlan } from "./fields/plan.js";
-import { createOrder } from "./fields/order.js";
-import { createReaction } from "./fields/reaction.js";
-import { createServers } from "./fields/servers.js";
-import { createSide } from "./fields/side.js";
+import { drawChoice } from "./fields/choice.js";
+import { drawEntry } from "./fields/entry.js";
+import { drawIndex } from "./fields/index.js";
+import { drawLine } from "./fields/line.js";
+import { drawMoments } from "./fields/moments.js";
+import { drawMoves } from "./fields/moves.js";
+import { drawNumber } from "./fields/number.js";
+import { drawOperation } from "./fields/operation.js";
+import { drawPlan } from "./fields/plan.js";
+import { drawOrder } from "./fields/order.js";
+import { drawReaction } from "./fields/reaction.js";
+import { drawServers } from "./fields/servers.js";
+import { drawSide } from "./fields/side.js";
 import { drawCode } from "./pictures/code.js";
 import { drawHistory } from "./pictures/history.js";
 import { drawLeases } from "./pictures/leases.js";
@@ -26,29 +26,29 @@ import { drawTable } from "./pictures/table.js";
 import { drawWrite } from "./pictures/write.js";
 
 /**
- * To add a widget, write `fields/KIND.js` with a `CreateWidget` function (see types.js; `fields/choice.js` is the shortest), and list it
- * here. A widget is created for one state: the part is drawn again when its verdict arrives. Use native controls where possible, and
+ * To add a widget, write `fields/KIND.js` with a `DrawWidget` function (see types.js; `fields/choice.js` is the shortest), and list it
+ * here. It is called at every redraw. Build it from the controls of `views/answers`, which lessons use too, and use
  * `outcomeOf` and `outcomeTag` of `fields/outcome.js` to compare with the solution.
  *
  * A style sheet of its own goes in templates/problem_sheets.html. A problem may be as narrow as 280 px on any
  * screen, so use `@container problem` instead of `@media`. tests/browser/practice.py opens a given problem in a browser.
- * @type {Record<string, import("./types.js").CreateWidget>}
+ * @type {Record<string, import("./types.js").DrawWidget>}
  */
 export const WIDGETS = {
-  choice: createChoice,
-  entry: createEntry,
-  index: createIndex,
-  line: createLine,
-  moments: createMoments,
-  moves: createMoves,
-  number: createNumber,
-  operation: createOperation,
-  plan: createPlan,
-  order: createOrder,
-  reaction: createReaction,
-  rows: createServers,
-  servers: createServers,
-  side: createSide,
+  choice: drawChoice,
+  entry: drawEntry,
+  index: drawIndex,
+  line: drawLine,
+  moments: drawMoments,
+  moves: drawMoves,
+  number: drawNumber,
+  operation: drawOperation,
+  plan: drawPlan,
+  order: drawOrder,
+  reaction: drawReaction,
+  rows: drawServers,
+  servers: drawServers,
+  side: drawSide,
 };
 
 /**

@@ -1,25 +1,31 @@
 // Show me: opens a demonstration in the lab, with a panel that has its caption and the way back.
 
 import { at } from "../page/base.js";
-import { el, icon, setProperty, setText } from "../page/elements.js";
+import { guard, html, mount, render } from "../page/html.js";
+import { button, linkButton } from "../page/buttons.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { narrate } from "../raft/narrate.js";
 import { openRoom } from "../room/session.js";
 import { t, tc } from "../words/translate.js";
 import { readFromTab, saveInTab } from "./tab_storage.js";
 
-const WORDS = {
-  button: {
-    ready: tc("demonstration", "Play"),
-    playing: tc("demonstration", "Pause"),
-    paused: tc("demonstration", "Play"),
-    ended: t("Watch again"),
+/** The play button and the status line in each state of the playback. */
+const STATES = {
+  ready: {
+    symbol: "play",
+    label: tc("demonstration", "Play"),
+    status: t("The run starts here. Drag the timeline back to see how the cluster got here."),
   },
-  status: {
-    ready: t("The run starts here. Drag the timeline back to see how the cluster got here."),
-    playing: "",
-    paused: t("Use the timeline to step through the run, and Why to see the rule behind each step."),
-    ended: t("That is the end of the run. Step back through it, or take over and try something else."),
+  playing: { symbol: "pause", label: tc("demonstration", "Pause"), status: "" },
+  paused: {
+    symbol: "play",
+    label: tc("demonstration", "Play"),
+    status: t("Use the timeline to step through the run, and Why to see the rule behind each step."),
+  },
+  ended: {
+    symbol: "restart",
+    label: t("Watch again"),
+    status: t("That is the end of the run. Step back through it, or take over and try something else."),
   },
 };
 
@@ -46,7 +52,7 @@ export async function showInLab({ title, caption, script, start, tab }, home) {
  * @typedef {object} Shared
  * @property {string} title
  * @property {string} caption
- * @property {HTMLElement[]} exits the buttons that replace the link back to the problem
+ * @property {unknown[]} exits the buttons that replace the link back to the problem
  * @property {boolean} follows somebody else controls the playback
  * @property {(play: () => void) => void} onReady called once the start is on the screen. `play` does nothing if playback has begun.
  */
@@ -63,37 +69,38 @@ export async function createDemonstration(root, room, start, shared) {
   await fetchSheet("demonstration");
   const { title = t("Demonstration"), caption = "", tab = null, back = at("/practice"), home = null } = shared ??
     readFromTab(`demonstration.${room}`) ?? {};
-  const playButton = el(
-    "button",
-    { class: "btn primary", type: "button", "data-does": "watch", on: { click: toggle } },
-    WORDS.button.ready,
-  );
-  const backLink = el("a", { class: "btn", href: back, "data-does": "back" }, icon("chevl"), t("Back to the problem"));
-  const bar = el("div", { class: "demonstration-bar", "aria-hidden": "true" });
-  const status = el("p", { class: "muted", role: "status" });
-  // The lab's narrator already announces these to screen readers.
-  const story = el("ol", { class: "demonstration-story" });
-  const harm = el("p", { class: "demonstration-harm" });
-  playButton.setAttribute("aria-describedby", "demonstration-caption");
-  const panel = el(
-    "div",
-    { class: "demonstration" },
-    el("span", { class: "eyebrow" }, t("Show me")),
-    el("h1", {}, title),
-    el("p", { class: "narr", id: "demonstration-caption" }, caption),
-    !shared?.follows && el("div", { class: "demonstration-buttons" }, playButton, ...shared?.exits ?? [backLink]),
-    bar,
-    harm,
-    story,
-    !shared?.follows && status,
-  );
+  const panel = mount(html`<div class="demonstration"></div>`);
   /** @type {Lab|null} */
   let lab = null;
   /** The last position of the demonstration. The student may continue the run beyond it. @type {{branch: string, position: number}|null} */
   let end = null;
   /** @type {"ready"|"playing"|"paused"|"ended"|null} */
   let state = null;
-  let told = "";
+
+  /** @param {{done?: number, harm?: string, story?: unknown}} progress */
+  function view({ done = 0, harm, story }) {
+    const { symbol, label, status } = STATES[state ?? "ready"];
+    const isOver = state === "ended";
+    const play = button(label, toggle, {
+      look: !isOver && "primary",
+      icon: symbol,
+      "data-does": "watch",
+      "aria-describedby": "demonstration-caption",
+    });
+    const exits = shared?.exits ??
+      linkButton(t("Back to the problem"), back, { look: isOver && "primary", icon: "chevl", "data-does": "back" });
+    // The story is not a live region, because the lab's narrator already announces its events.
+    return html`
+      <span class="eyebrow">${t("Show me")}</span>
+      <h1>${title}</h1>
+      <p class="narr" id="demonstration-caption">${caption}</p>
+      ${!shared?.follows && html`<div class="demonstration-buttons">${play}${exits}</div>`}
+      <div class="demonstration-bar" aria-hidden="true" .style="--done: ${done.toFixed(3)}"></div>
+      <p class="demonstration-harm">${harm}</p>
+      <ol class="demonstration-story">${story}</ol>
+      ${!shared?.follows && html`<p class="muted" role="status">${state && status}</p>`}
+    `;
+  }
 
   function toggle() {
     if (!lab || !end) return;
@@ -102,10 +109,8 @@ export async function createDemonstration(root, room, start, shared) {
     lab.send({ type: "play" });
   }
 
-  /** List the last notable events since the start, and the property that they broke. @param {Lab} lab @param {ViewModel} vm */
-  function tell({ store }, { branch, position, violations }) {
-    if (told === `${branch} ${position}`) return;
-    told = `${branch} ${position}`;
+  /** List the last notable events since the start. @param {Lab} lab @param {ViewModel} vm */
+  function drawStory({ store }, { branch, position }) {
     /** @type {string[]} */
     const sentences = [];
     for (let each = position; each > start && sentences.length < MAX_SENTENCES; each--) {
@@ -114,8 +119,7 @@ export async function createDemonstration(root, room, start, shared) {
         sentences.unshift(...narrate(step, store.stateAt(branch, each), store.stateAt(branch, each - 1)));
       }
     }
-    story.replaceChildren(...sentences.slice(-MAX_SENTENCES).map((says) => el("li", {}, says)));
-    setText(harm, violations.at(0)?.says ?? "");
+    return sentences.slice(-MAX_SENTENCES).map((says) => html`<li>${says}</li>`);
   }
 
   /** Prepare playback once the start is on the screen. @param {Lab} lab */
@@ -125,13 +129,14 @@ export async function createDemonstration(root, room, start, shared) {
     uiState.seen = lab.joined;
     if (tab) lab.send({ type: "tab", tab });
     lab.send({ type: "panel", panel: "lesson" });
-    playButton.focus();
+    /** @type {HTMLElement|null} */ (panel.querySelector("[data-does=watch]"))?.focus();
     shared?.onReady(() => state === "ready" && toggle());
     return { branch: playhead.branch, position: lab.joined };
   }
 
   /** @param {Lab} lab @param {ViewModel} vm @param {number} last */
-  function draw({ playhead, store }, vm, last) {
+  function draw(lab, vm, last) {
+    const { playhead, store } = lab;
     const isOver = playhead.live || playhead.position > last;
     const now = vm.playing
       ? "playing"
@@ -142,17 +147,9 @@ export async function createDemonstration(root, room, start, shared) {
       : "paused";
     const from_us = store.timeOf(playhead.branch, start) ?? 0;
     const part = isOver ? 1 : (playhead.time_us - from_us) / Math.max(1, playhead.edge.time_us - from_us);
-    setProperty(bar, "--done", Math.max(0, part).toFixed(3));
-    if (now === state) return;
-    state = now;
-    panel.dataset.state = now;
-    playButton.replaceChildren(
-      icon({ ready: "play", playing: "pause", paused: "play", ended: "restart" }[now]),
-      WORDS.button[now],
-    );
-    playButton.classList.toggle("primary", now !== "ended");
-    backLink.classList.toggle("primary", now === "ended");
-    setText(status, WORDS.status[now]);
+    if (now !== state) panel.dataset.state = state = now;
+    const story = guard([vm.branch, vm.position], () => drawStory(lab, vm));
+    render(view({ done: Math.max(0, part), harm: vm.violations.at(0)?.says, story }), panel);
   }
 
   return {
@@ -161,6 +158,7 @@ export async function createDemonstration(root, room, start, shared) {
       document.body.dataset.demonstration = "";
       if (home) document.querySelector("a.brand")?.setAttribute("href", home);
       root.setAttribute("aria-label", t("Show me"));
+      render(view({}), panel);
       root.append(panel);
     },
     update(vm) {
@@ -175,7 +173,6 @@ export async function createDemonstration(root, room, start, shared) {
       // Stop on the point of the demonstration, instead of letting the cluster run on.
       if (playhead.replaying && playhead.branch === end.branch) lab.resumeAtEdge = false;
       draw(lab, vm, end.position);
-      tell(lab, vm);
     },
   };
 }

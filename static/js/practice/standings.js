@@ -1,7 +1,7 @@
 // Fills in the student's mastery on server-rendered pages: the home page and the practice pages.
 
 import { at } from "../page/base.js";
-import { el, icon, setProperty } from "../page/elements.js";
+import { html, icon, mount, render } from "../page/html.js";
 import { t } from "../words/translate.js";
 import { chooseNext, coreStanding, outcomeStanding, standing } from "./mastery.js";
 
@@ -29,45 +29,42 @@ export function drawResults({ recent, window }) {
   const marks = Array.from({ length: window }, (_, index) => {
     const result = recent.at(index);
     return result === undefined
-      ? el("i")
-      : el("i", { class: result ? "right" : "wrong" }, icon(result ? "check" : "cross"));
+      ? html`<i></i>`
+      : html`<i class="${result ? "right" : "wrong"}">${icon(result ? "check" : "cross")}</i>`;
   });
-  return el("span", { class: "results", "aria-hidden": "true" }, ...marks);
+  return html`<span class="results" aria-hidden="true">${marks}</span>`;
+}
+
+/** Fill in a progress bar and its caption. @param {HTMLElement} node @param {number} share @param {string} caption */
+function showProgress(node, share, caption) {
+  node.classList.toggle("mastered", share === 1);
+  node.style.setProperty("--done", String(share));
+  const place = node.querySelector(".outcome-count");
+  if (place) render(share === 1 ? [icon("check"), t("Mastered")] : caption, place);
 }
 
 /** Update the page's outcomes, links to levels, and Continue button. @param {Attempt[]} attempts @param {Syllabus} syllabus */
 export function showStandings(attempts, syllabus) {
   for (const node of all("[data-outcome-number]")) {
     const { done, total, mastered } = outcomeStanding(attempts, syllabus, Number(node.dataset.outcomeNumber));
-    node.classList.toggle("mastered", mastered);
-    setProperty(node, "--done", String(mastered ? 1 : done / total));
-    node.querySelector(".outcome-count")?.replaceChildren(
-      ...(mastered ? [icon("check"), t("Mastered")] : [t("{done} of {total:level|levels} mastered", { done, total })]),
-    );
+    showProgress(node, mastered ? 1 : done / total, t("{done} of {total:level|levels} mastered", { done, total }));
   }
   for (const node of all("[data-core]")) {
     const { done, total, minutes } = coreStanding(attempts, syllabus);
-    node.classList.toggle("mastered", done === total);
-    setProperty(node, "--done", String(done / total));
     const left = t("{done} of {total} mastered, about {minutes:minute|minutes} left", { done, total, minutes });
-    node.querySelector(".outcome-count")?.replaceChildren(
-      ...(done === total ? [icon("check"), t("Mastered")] : done ? [left] : []),
-    );
+    showProgress(node, done / total, done ? left : "");
   }
   for (const link of all("a[data-level]")) {
     const type = syllabus.types.find(({ name }) => name === link.dataset.type);
-    if (!type) continue;
+    const place = link.querySelector(".level-state");
+    if (!type || !place) continue;
     const { mastered, recent, correct, needed } = standing(attempts, type, Number(link.dataset.level));
-    const spoken = el(
-      "span",
-      { class: "vh" },
-      mastered ? t("Mastered") : t("{correct} of the {needed} correct answers needed", { correct, needed }),
-    );
-    const shown = mastered
-      ? icon("check")
-      : el("span", { class: "num", "aria-hidden": "true" }, `${correct}/${needed}`);
+    const spoken = mastered
+      ? t("Mastered")
+      : t("{correct} of the {needed} correct answers needed", { correct, needed });
+    const shown = mastered ? icon("check") : html`<span class="num" aria-hidden="true">${correct}/${needed}</span>`;
     link.classList.toggle("mastered", mastered);
-    link.querySelector(".level-state")?.replaceChildren(...(recent.length ? [shown, spoken] : []));
+    render(recent.length ? html`${shown}<span class="vh">${spoken}</span>` : null, place);
   }
   const choice = chooseNext(attempts, syllabus);
   const title = describeChoice(syllabus, choice);
@@ -75,7 +72,7 @@ export function showStandings(attempts, syllabus) {
   for (const link of all("[data-does=continue]")) {
     link.replaceChildren(
       attempts.length ? t("Continue with {choice}", { choice: title }) : t("Start with {choice}", { choice: title }),
-      icon("chevr"),
+      mount(icon("chevr")),
     );
   }
 }

@@ -38,22 +38,28 @@
 /** @typedef {{response: Response|null, verdict: Verdict}} Result a judged part. An answer key has no response. */
 
 /**
- * A drawn picture. The optional properties are places for the controls of widgets that are answered in the picture.
- * @typedef {object} PictureView
- * @property {HTMLElement} node
- * @property {Map<string, HTMLElement>} [servers] for each server, the element that gets its checkbox. A click anywhere in the nearest
- *   positioned ancestor toggles it.
- * @property {Map<string, HTMLElement[]>} [entries] for each server, the positioned elements of its entries
- * @property {HTMLElement[]} [sides] the positioned boxes around the sides of a partition
- * @property {{node: HTMLElement, count: number}} [columns] an empty element that covers `count` equal columns, for indices 1 and up
- * @property {Map<string, OperationPlace>} [operations] for each client, the place of its operation
- * @property {Map<string, {says: string, isWrong: boolean}>} [items] after the verdict, a remark on each item of an order
- * @property {() => void} [destroy]
+ * The templates that widgets put into a picture. Each place is used by at most one widget.
+ * @typedef {object} Controls
+ * @property {(name: string) => unknown} [server] before a server's name. A click anywhere in the nearest positioned ancestor toggles it.
+ * @property {(server: string, index: number, term: number) => unknown} [entry] over a log entry
+ * @property {(number: number) => unknown} [side] in the box around a side of a partition
+ * @property {unknown} [columns] over the equal columns of the logs, for indices 1 and up
+ * @property {(number: number, source: string) => unknown} [line] in a line of code
+ * @property {(client: string) => unknown} [operation] in the row of a client's operation
+ * @property {(client: string) => unknown} [track] over the equal slots of time in that row
  */
 
 /**
- * An operation in a history. `track` is a positioned element that covers `slots` equal slots of time, and `name` says what it does.
- * @typedef {{row: HTMLElement, track: HTMLElement, slots: number, name: string, isUnknown: boolean}} OperationPlace
+ * A picture. The optional properties tell widgets which places it has.
+ * @typedef {object} PictureView
+ * @property {(controls: Controls) => unknown} draw return the template
+ * @property {string[]} [servers]
+ * @property {number} [sides]
+ * @property {number} [columns]
+ * @property {number} [slots]
+ * @property {Map<string, {name: string, isUnknown: boolean}>} [operations] what each client does, and whether it timed out
+ * @property {Map<string, {says: string, isWrong: boolean}>} [items] after the verdict, a remark on each item of an order
+ * @property {() => void} [destroy]
  */
 
 /** @typedef {(picture: any, context: {marks: Mark[], verdict: Verdict|null}) => PictureView} DrawPicture */
@@ -63,13 +69,15 @@
  * @property {string} id a prefix for element IDs and radio names that is unique in the page
  * @property {Part} part
  * @property {PictureView} picture
+ * @property {Controls} taken the places in the picture that earlier fields use
  * @property {any} value the value to show, or undefined if there is none yet
  * @property {boolean} disabled the value cannot be changed: after the verdict, on the projector and in print
  * @property {any} solution the right value, to show beside the student's. It is undefined before the verdict. If the student was
  *   right, it is their own value, because a judge may accept several.
  * @property {Verdict|null} verdict
- * @property {(value: any) => void} change report a new value, or undefined while it is incomplete. A widget whose initial state is a
- *   valid answer calls this when it is created.
+ * @property {(value: any, focus?: string) => void} change set the value, redraw, and focus the field's element that matches the selector
+ * @property {<T>(create: () => T) => T} remember return the widget's state besides its value, which is created on first use
+ * @property {() => void} redraw
  * @property {((response: Response) => Promise<any>)|undefined} preview ask the server about an unfinished response, if the host can
  * @property {() => Promise<string[]>} [hints] fetch the hints, for a widget that covers the page and may show them itself
  * @property {() => void} submit press the button that submits the answer
@@ -77,12 +85,14 @@
 
 /**
  * @typedef {object} Widget
- * @property {HTMLElement} node shown below the field's label
- * @property {() => void} [focus] focus the control, if it is not the first one in `node`
+ * @property {unknown} view the template below the field's label
+ * @property {Controls} [controls] the templates in the picture
+ * @property {any} [answer] what to submit, if that is not the value itself: a default, or undefined while the value is incomplete
+ * @property {string} [focus] selects the control in the form, if it is not the first one in `view`
  * @property {() => Promise<boolean>} [confirm] return whether to submit the value, after asking the student if it looks unfinished
- * @property {() => void} [destroy] remove whatever the widget added outside `node`
+ * @property {() => void} [destroy] remove whatever the widget added outside the form
  */
 
-/** @typedef {(field: any, context: WidgetContext) => Widget} CreateWidget */
+/** @typedef {(field: any, context: WidgetContext) => Widget} DrawWidget */
 
 export {};

@@ -1,8 +1,10 @@
 // The widget for one log entry, which is clicked in the picture.
 
-import { el } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
-import { outcomeOf, outcomeTag } from "./outcome.js";
+import { choiceInput } from "../../views/answers/option.js";
+import { radioFor, selection } from "./option.js";
+import { outcomeTag } from "./outcome.js";
 
 /** @typedef {{server: string, index: number}} Entry */
 
@@ -11,57 +13,33 @@ import { outcomeOf, outcomeTag } from "./outcome.js";
  * @param {import("../types.js").WidgetContext} context
  * @returns {import("../types.js").Widget}
  */
-export function createEntry({ lengths }, context) {
-  const { id, disabled } = context;
-  const status = el("p", { class: "problem-hint", hidden: disabled });
-  const describe = (/** @type {Entry|undefined} */ entry) => {
-    status.textContent = entry
-      ? t("Selected: {names}", { names: t("{server}, index {index}", { server: entry.server, index: entry.index }) })
-      : t("No entry is selected.");
-  };
-  describe(context.value);
+export function drawEntry({ lengths }, context) {
+  const servers = Object.keys(lengths).filter((server) => lengths[server] > 0);
+  const describe = (/** @type {Entry} */ { server, index }) => t("{server}, index {index}", { server, index });
 
-  const rows = Object.entries(lengths).filter(([, length]) => length > 0).map(([server, length], row) =>
-    (context.picture.entries?.get(server) ?? []).slice(0, length).map((cell, column) => {
-      const entry = { server, index: column + 1 };
-      const isThis = (/** @type {Entry|undefined} */ other) => other?.server === server && other.index === entry.index;
-      const on = {
-        change() {
-          describe(entry);
-          context.change(entry);
-        },
-        keydown: (/** @type {KeyboardEvent} */ event) => moveVertically(event, row, column),
-      };
-      const name = `${t("{server}, index {index}", { server, index: entry.index })}, ${cell.textContent}`;
-      const input = el("input", {
-        type: "radio",
-        name: id,
-        "aria-label": name,
-        checked: isThis(context.value),
-        disabled,
-        on,
-      });
-      const outcome = outcomeOf(context, isThis);
-      const pick = el("span", { class: "entry-pick", "data-outcome": outcome }, input, outcome && outcomeTag(outcome));
-      cell.append(pick);
-      return { pick, input };
-    })
-  );
-
-  /** Move between logs. Browsers treat Up and Down like Left and Right. @param {KeyboardEvent} event @param {number} row @param {number} column */
-  function moveVertically(event, row, column) {
+  /** Move between logs. Browsers treat Up and Down like Left and Right. @param {Entry} from */
+  const moveVertically = (from) => (/** @type {KeyboardEvent} */ event) => {
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
     if (!step) return;
     event.preventDefault();
-    const cells = rows[row + step];
-    const input = cells?.[Math.min(column, cells.length - 1)].input;
-    input?.focus();
-    input?.click();
+    const server = servers[servers.indexOf(from.server) + step];
+    if (!server) return;
+    context.change({ server, index: Math.min(from.index, lengths[server]) });
+    [...document.getElementsByName(context.id)].find((input) => input.matches(":checked"))?.focus();
+  };
+
+  /** @param {string} server @param {number} index @param {number} term */
+  function entry(server, index, term) {
+    if (index > (lengths[server] ?? 0)) return null;
+    const radio = radioFor(context, { server, index }, (other) => other?.server === server && other.index === index);
+    const spoken = `${describe({ server, index })}, ${t("term {term}", { term })}`;
+    return html`
+      <span class="entry-pick" data-outcome="${radio.outcome}" @keydown="${moveVertically({ server, index })}">
+        ${choiceInput({ ...radio, value: `${server}:${index}`, spoken })}${outcomeTag(radio.outcome)}
+      </span>
+    `;
   }
 
-  return {
-    node: status,
-    focus: () => rows[0][0].input.focus(),
-    destroy: () => rows.flat().forEach(({ pick }) => pick.remove()),
-  };
+  const view = selection(context, context.value && describe(context.value), t("No entry is selected."));
+  return { view, controls: { entry }, focus: ".entry-pick input" };
 }

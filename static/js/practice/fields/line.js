@@ -1,9 +1,10 @@
 // The widget for one line of a listing, which is clicked in the picture `code`.
 
-import { el } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
-import { createOption } from "./option.js";
-import { outcomeOf, outcomeTag } from "./outcome.js";
+import { choiceInput } from "../../views/answers/option.js";
+import { fieldOption, optionRow, radioFor, selection } from "./option.js";
+import { outcomeTag } from "./outcome.js";
 
 const NO_LINE = 0;
 
@@ -12,54 +13,22 @@ const NO_LINE = 0;
  * @param {import("../types.js").WidgetContext} context
  * @returns {import("../types.js").Widget}
  */
-export function createLine({ numbers, no_line }, context) {
-  const { id, disabled, picture } = context;
-  const status = el("p", { class: "problem-hint", hidden: disabled });
-  const describe = (/** @type {number|undefined} */ number) =>
-    status.textContent = number
-      ? t("Selected: {names}", { names: t("Line {number}", { number }) })
-      : t("No line is selected.");
-  describe(context.value);
+export function drawLine({ numbers, no_line }, context) {
+  const describe = (/** @type {number} */ number) => t("Line {number}", { number });
 
-  /** @param {number} number @param {string} [name] */
-  function createRadio(number, name) {
-    const change = () => {
-      describe(number);
-      context.change(number);
-    };
-    return el("input", {
-      type: "radio",
-      name: id,
-      value: number,
-      "aria-label": name,
-      checked: number === context.value,
-      disabled,
-      on: { change },
-    });
+  /** @param {number} number @param {string} source */
+  function line(number, source) {
+    const radio = { ...radioFor(context, number), spoken: `${describe(number)}: ${source}` };
+    // "Wrong" beside a line would seem to describe the code.
+    const label = radio.outcome === "wrong" ? tc("line of code", "not here") : tc("line of code", "here");
+    return numbers.includes(number) && html`
+      <span class="line-pick" data-outcome="${radio.outcome}">${choiceInput(radio)}</span>
+      ${outcomeTag(radio.outcome, label)}
+    `;
   }
 
-  const picks = numbers.map((number) => {
-    const line = /** @type {HTMLElement} */ (picture.node.querySelector(`[data-line="${number}"]`));
-    const outcome = outcomeOf(context, (chosen) => chosen === number);
-    const input = createRadio(number, `${t("Line {number}", { number })}: ${line.querySelector("code")?.textContent}`);
-    const pick = el("span", { class: "line-pick", "data-outcome": outcome }, input);
-    const tag = outcome ? outcomeTag(outcome) : null;
-    // "Wrong" beside a line would seem to describe the code.
-    tag?.lastElementChild?.replaceChildren(
-      outcome === "wrong" ? tc("line of code", "not here") : tc("line of code", "here"),
-    );
-    line.append(pick, tag ?? "");
-    return { pick, tag, input };
-  });
-  const none = no_line &&
-    el(
-      "div",
-      { class: "problem-options inline" },
-      createOption(createRadio(NO_LINE), no_line, outcomeOf(context, (chosen) => chosen === NO_LINE)),
-    );
-  return {
-    node: none ? el("div", { class: "line-field" }, none, status) : status,
-    focus: () => picks[0].input.focus(),
-    destroy: () => picks.forEach(({ pick, tag }) => [pick, tag].forEach((node) => node?.remove())),
-  };
+  const status = selection(context, context.value && describe(context.value), t("No line is selected."));
+  const none = no_line && optionRow(fieldOption(radioFor(context, NO_LINE), no_line));
+  const view = none ? html`<div class="line-field">${none}${status}</div>` : status;
+  return { view, controls: { line }, focus: ".line-pick input" };
 }

@@ -1,8 +1,11 @@
 // The moves of a puzzle. The student makes them in the lab, which opens in a frame over the page.
 
 import { at } from "../../page/base.js";
-import { el, icon } from "../../page/elements.js";
-import { NoRoom, openRoom, releaseRoom } from "../../room/session.js";
+import { html, render } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
+import { showDialog } from "../../page/dialog.js";
+import { errorLine, Task } from "../task.js";
+import { openRoom, releaseRoom } from "../../room/session.js";
 import { describeTimerRule } from "../../raft/puzzles.js";
 import { t } from "../../words/translate.js";
 
@@ -39,23 +42,22 @@ const movesIn = (lines) => lines.filter((line) => !/^(run|step|settle)\b/.test(l
  * @param {PuzzleHost} host
  */
 function showLab(host) {
-  const frame = Object.assign(el("iframe", { src: at("/puzzle"), title: t("The puzzle in the lab") }), {
-    puzzle: host,
-  });
-  // The lab covers this button once it has loaded. If it never does, the student can still leave.
-  const leave = el("button", { class: "btn", type: "button", on: { click: host.close } }, t("Back to the problem"));
-  const dialog = el(
-    "dialog",
-    { class: "puzzle-dialog", "aria-label": t("The puzzle in the lab"), on: { close: host.close } },
-    leave,
-    frame,
-  );
-  frame.addEventListener("load", () => {
-    leave.hidden = Boolean(frame.contentDocument?.querySelector("#bar h1"));
-    if (leave.hidden) frame.contentWindow?.focus();
-  });
-  document.body.append(dialog);
-  dialog.showModal();
+  const title = t("The puzzle in the lab");
+  // The lab covers the button once it has loaded. If it never does, the student can still leave.
+  const view = (/** @type {boolean} */ isLoaded) =>
+    html`
+      ${button(t("Back to the problem"), host.close, { hidden: isLoaded })}
+      <iframe src="${at("/puzzle")}" title="${title}" .puzzle="${host}" @load="${onLoad}"></iframe>
+    `;
+  /** @param {{target: HTMLIFrameElement}} event */
+  function onLoad({ target }) {
+    const isLoaded = Boolean(target.contentDocument?.querySelector("#bar h1"));
+    render(view(isLoaded), dialog);
+    if (isLoaded) target.contentWindow?.focus();
+  }
+  const dialog = showDialog("puzzle-dialog", view(false));
+  dialog.ariaLabel = title;
+  dialog.addEventListener("close", host.close);
   addEventListener("pagehide", host.close);
   return () => {
     removeEventListener("pagehide", host.close);
@@ -66,51 +68,61 @@ function showLab(host) {
 
 /** Ask whether to submit a run that has not reached the goal. @returns {Promise<boolean>} */
 function askAboutUnsolved() {
-  const choice = (/** @type {string} */ value, /** @type {string} */ label, isDefault = false) =>
-    el("button", { class: isDefault ? "btn primary" : "btn", value, "data-does": value, autofocus: isDefault }, label);
-  const dialog = el(
-    "dialog",
-    { class: "puzzle-confirm", "aria-labelledby": "puzzle-confirm-title" },
-    el("h2", { id: "puzzle-confirm-title" }, t("This run has not reached the goal")),
-    el("p", {}, t("If you submit it, it is your final answer to this puzzle. Trying things in the lab costs nothing.")),
-    el(
-      "form",
-      { method: "dialog" },
-      choice("submit-anyway", t("Submit it anyway")),
-      choice("keep-trying", t("Keep trying"), true),
-    ),
-  );
-  document.body.append(dialog);
-  dialog.showModal();
+  /** @param {string} value @param {string} label */
+  const choice = (value, label, isDefault = false) =>
+    button(label, null, {
+      type: "submit",
+      look: isDefault && "primary",
+      value,
+      "data-does": value,
+      autofocus: isDefault,
+    });
+  const content = html`
+    <h2>${t("This run has not reached the goal")}</h2>
+    <p>${t("If you submit it, it is your final answer to this puzzle. Trying things in the lab costs nothing.")}</p>
+    <form method="dialog">
+      ${choice("submit-anyway", t("Submit it anyway"))}${choice("keep-trying", t("Keep trying"), true)}
+    </form>
+  `;
+  const dialog = showDialog("puzzle-confirm", content);
   return new Promise((resolve) =>
-    dialog.addEventListener("close", () => {
-      dialog.remove();
-      resolve(dialog.returnValue === "submit-anyway");
-    })
+    dialog.addEventListener("close", () => resolve(dialog.returnValue === "submit-anyway"))
   );
 }
 
+/** @param {MovesField} field */
+const hasTimers = ({ verbs }) => verbs.includes("delay");
+
 /** @param {MovesField} field @param {WidgetContext} context @returns {Widget} */
-export function createMoves(field, { part, value, disabled, change, preview, hints, submit }) {
-  const { script, start } = /** @type {Picture & {script: string, start: number}} */ (part.picture);
-  const hasTimers = field.verbs.includes("delay");
-  const made = el("div", { class: "puzzle-made" });
-  const error = el("p", { class: "problem-error", role: "alert" });
-  const button = el("button", {
-    class: "btn primary",
-    type: "button",
+export function drawMoves(field, context) {
+  const { id, value, disabled } = context;
+  const { task, open, confirm, destroy } = context.remember(() => createPuzzle(field, context));
+  const moves = movesIn(value ?? []).map((line) => html`<li class="mono">${line}</li>`);
+  const made = moves.length > 0
+    ? html`<span>${t("Your moves:")}</span><ol>${moves}</ol>`
+    : disabled && value && t("You made no move.");
+  const play = button(value?.length ? t("Continue in the lab") : t("Solve it in the lab"), open, {
+    id,
+    look: "primary",
+    icon: "play",
     "data-does": "play-puzzle",
     "aria-haspopup": "dialog",
-    on: { click: open },
+    ...task.buttonState,
   });
-  const node = el(
-    "div",
-    { class: "puzzle-field" },
-    el("p", { class: "muted" }, describeTimerRule(hasTimers)),
-    made,
-    !disabled && button,
-    !disabled && error,
-  );
+  const view = html`
+    <div class="puzzle-field">
+      <p class="muted">${describeTimerRule(hasTimers(field))}</p>
+      <div class="puzzle-made">${made}</div>
+      ${!disabled && [play, errorLine(task.error)]}
+    </div>
+  `;
+  return { view, confirm, destroy };
+}
+
+/** Create the connection between the field and its lab. @param {MovesField} field @param {WidgetContext} context */
+function createPuzzle(field, { id, part, value, change, redraw, preview, hints, submit }) {
+  const { script, start } = /** @type {Picture & {script: string, start: number}} */ (part.picture);
+  const task = new Task(redraw);
   /** @type {string[]} */
   let lines = value ?? [];
   /** @type {(() => void)|null} */
@@ -120,29 +132,16 @@ export function createMoves(field, { part, value, disabled, change, preview, hin
   /** The run that was confirmed in the lab, so that submitting it does not ask again. @type {string[]|null} */
   let confirmed = null;
 
-  function draw() {
-    const moves = movesIn(lines).map((line) => el("li", { class: "mono" }, line));
-    made.replaceChildren(
-      ...(moves.length > 0
-        ? [el("span", {}, t("Your moves:")), el("ol", {}, ...moves)]
-        : disabled && value
-        ? [t("You made no move.")]
-        : []),
-    );
-    button.replaceChildren(icon("play"), lines.length > 0 ? t("Continue in the lab") : t("Solve it in the lab"));
-  }
-
   /** @param {string[]} run */
   function report(run) {
     lines = [...run];
     change(lines.length > 0 ? lines : undefined);
-    draw();
   }
 
   function close() {
     removeLab?.();
     removeLab = null;
-    button.focus();
+    document.getElementById(id)?.focus();
   }
 
   /** @param {string[]} run */
@@ -172,11 +171,8 @@ export function createMoves(field, { part, value, disabled, change, preview, hin
     open();
   }
 
-  async function open() {
-    if (button.ariaDisabled) return;
-    button.ariaDisabled = "true";
-    error.replaceChildren();
-    try {
+  const open = () =>
+    task.run(async () => {
       const seat = await openRoom({ script: script + lines.join("\n") });
       if (destroyed) return releaseRoom(seat);
       const previewRun = preview && ((/** @type {string[]} */ run) => preview({ [field.name]: run }));
@@ -185,7 +181,7 @@ export function createMoves(field, { part, value, disabled, change, preview, hin
         goal: part.question,
         start,
         field,
-        hasTimers,
+        hasTimers: hasTimers(field),
         preview: previewRun,
         hints,
         report,
@@ -193,17 +189,11 @@ export function createMoves(field, { part, value, disabled, change, preview, hin
         close,
         reopen,
       });
-    } catch (failure) {
-      if (!(failure instanceof NoRoom)) throw failure;
-      error.textContent = failure.message;
-    } finally {
-      button.ariaDisabled = null;
-    }
-  }
+    });
 
-  draw();
   return {
-    node,
+    task,
+    open,
     confirm: async () => lines === confirmed || await confirmRun(lines),
     destroy() {
       destroyed = true;

@@ -1,8 +1,7 @@
 // The widget for an order, with the list of the lessons' ordering questions.
 
-import { el, icon, setText } from "../../page/elements.js";
-import { render } from "../../page/html.js";
-import { drawMovableItems } from "../../views/question/order_items.js";
+import { html, icon } from "../../page/html.js";
+import { fixedOrder, movableOrder } from "../../views/answers/order.js";
 import { t } from "../../words/translate.js";
 
 /**
@@ -10,44 +9,29 @@ import { t } from "../../words/translate.js";
  * @param {import("../types.js").WidgetContext} context
  * @returns {import("../types.js").Widget}
  */
-export function createOrder({ label, options }, context) {
+export function drawOrder({ label, options }, context) {
   const labels = new Map(options.map((option) => [option.value, option.label]));
   const says = (/** @type {string} */ id) => labels.get(id) ?? id;
   /** @type {string[]|undefined} */
   const given = context.value ?? context.solution;
-  const initial = given ?? [...labels.keys()];
+  const order = given ?? [...labels.keys()];
 
   if (context.disabled) {
-    const items = initial.map((id) => {
+    const items = order.map((id) => {
       const note = context.picture.items?.get(id);
-      const remark = note && el("small", { class: "num" }, note.isWrong && icon("cross"), note.says);
-      return el("li", { "data-outcome": note?.isWrong ? "wrong" : null }, el("span", {}, says(id)), remark);
+      const mark = note && html`<small class="num">${note.isWrong && icon("cross")}${note.says}</small>`;
+      return { says: says(id), mark, isWrong: note?.isWrong };
     });
     // A worksheet has empty boxes in place of the numbers.
-    return { node: el("ol", { class: `order fixed${given ? "" : " unnumbered"}` }, ...items) };
+    return { view: fixedOrder(items, { look: !given && "unnumbered" }) };
   }
 
-  const list = el("ol", { class: "order", "aria-label": label });
-  const status = el("p", { class: "vh", role: "status" });
-
-  /** @param {string[]} order @param {string} [focus] */
-  function change(order, focus) {
-    render(drawMovableItems({ order, says, mayMove: true, change }), list);
-    context.change(order);
-    const button = focus ? list.querySelector(focus) : null;
-    if (!(button instanceof HTMLElement)) return;
-    button.focus();
-    const id = button.parentElement?.dataset.item ?? "";
-    setText(status, t("{item}: place {place}", { item: says(id), place: order.indexOf(id) + 1 }));
+  const state = context.remember(() => ({ status: "" }));
+  /** @param {string[]} changed @param {string} [focus] @param {string} [id] */
+  function change(changed, focus, id) {
+    if (id) state.status = t("{item}: place {place}", { item: says(id), place: changed.indexOf(id) + 1 });
+    context.change(changed, focus);
   }
-  change(initial);
-  return {
-    node: el(
-      "div",
-      {},
-      el("p", { class: "problem-hint" }, t("Put what happens first at the top. Drag the lines, or use the arrows.")),
-      list,
-      status,
-    ),
-  };
+  const list = movableOrder({ order, says, mayMove: true, change }, label, "problem-hint");
+  return { view: html`${list}<p class="vh" role="status">${state.status}</p>`, answer: order };
 }

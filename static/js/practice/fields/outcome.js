@@ -1,6 +1,6 @@
 // The comparison of a student's choice with the solution, shared by all widgets.
 
-import { el, icon } from "../../page/elements.js";
+import { html, icon } from "../../page/html.js";
 import { tc } from "../../words/translate.js";
 
 /** @import { WidgetContext } from "../types.js" */
@@ -27,13 +27,9 @@ export function outcomeOf({ value, solution, verdict }, includes) {
   return Array.isArray(value) ? "missed" : "solution";
 }
 
-/** Create a tag that states an outcome with an icon and a word, so that it does not depend on colour. @param {Outcome} outcome */
-export function outcomeTag(outcome) {
+/** Return a tag that states an outcome with an icon and a word, so that it does not depend on colour. @param {Outcome|null} outcome */
+export function outcomeTag(outcome, label = outcome && OUTCOME_LABELS[outcome]) {
+  if (!outcome) return null;
   const symbol = { right: "check", wrong: "cross", missed: "plus", solution: "check" }[outcome];
-  return el(
-    "span",
-    { class: "outcome", "data-outcome": outcome },
-    icon(symbol),
-    el("span", {}, OUTCOME_LABELS[outcome]),
-  );
+  return html`<span class="outcome" data-outcome="${outcome}">${icon(symbol)}<span>${label}</span></span>`;
 }

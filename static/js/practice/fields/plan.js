@@ -1,8 +1,10 @@
 // The widget for a plan of membership changes. The student chooses an action, and a click on a server appends the step.
 
-import { el, icon } from "../../page/elements.js";
+import { html } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
 import { t } from "../../words/translate.js";
-import { createOption } from "./option.js";
+import { toggled } from "../../views/answers/option.js";
+import { fieldOption } from "./option.js";
 
 /**
  * @typedef {{verb: string, label: string, several: boolean}} Action
@@ -14,104 +16,78 @@ import { createOption } from "./option.js";
  * @param {import("../types.js").WidgetContext} context
  * @returns {import("../types.js").Widget}
  */
-export function createPlan({ actions, servers, limit }, context) {
+export function drawPlan({ actions, servers, limit }, context) {
   const { id, disabled, verdict } = context;
   // The picture of a verdict shows the steps that ran, and its text has the solution.
-  if (verdict) return { node: el("p", { class: "problem-hint", hidden: true }) };
+  if (verdict) return { view: html`<p class="problem-hint" hidden></p>` };
   /** @type {Step[]} */
-  let steps = context.value ?? [];
-  let action = actions[0];
-  const list = el("ol", { class: "plan-steps" });
-  const targets = el("div", { class: "problem-options inline plan-targets", role: "group" });
-  const hint = el("p", { class: "problem-hint" });
-  const status = el("p", { class: "vh", role: "status" });
+  const steps = context.value ?? [];
+  const state = context.remember(() => ({ action: actions[0], voters: /** @type {string[]} */ ([]), status: "" }));
+  const { action, voters } = state;
+  const full = steps.length >= limit && t("The plan is full. Delete a step to add another.");
   const describe = (/** @type {Step} */ step) =>
     `${actions.find(({ verb }) => verb === step.verb)?.label}: ${step.servers.join(", ")}`;
 
-  /** @param {Step[]} changed @param {string} announcement */
-  function setSteps(changed, announcement) {
-    steps = changed;
-    status.textContent = announcement;
-    drawSteps();
-    context.change(steps.length ? steps : undefined);
+  /** @param {Partial<typeof state>} changes @param {Step[]} [plan] @param {string} [focus] */
+  function update(changes, plan = steps, focus) {
+    Object.assign(state, changes);
+    context.change(plan.length ? plan : undefined, focus);
   }
 
   /** @param {string[]} names */
   function append(names) {
     const step = { verb: action.verb, servers: names };
-    if (steps.length >= limit) status.textContent = t("The plan is full. Delete a step to add another.");
-    else if (names.length) {
-      setSteps([...steps, step], t("Step {number}: {step}", { number: steps.length + 1, step: describe(step) }));
-    }
+    const status = t("Step {number}: {step}", { number: steps.length + 1, step: describe(step) });
+    if (full) update({ status: full });
+    else if (names.length) update({ status }, [...steps, step]);
   }
 
-  /** @param {number} index */
-  function deleteButton(index) {
-    const click = () => {
-      setSteps(steps.filter((_, i) => i !== index), t("Step {number} was deleted.", { number: index + 1 }));
-      (list.querySelectorAll("button")[Math.min(index, steps.length - 1)] ?? radios[actions.indexOf(action)]).focus();
-    };
-    return el("button", {
-      class: "btn",
-      type: "button",
-      "aria-label": t("Delete step {number}", { number: index + 1 }),
-      on: { click },
-    }, icon("cross"));
+  /** @param {number} number */
+  function remove(number) {
+    const rest = steps.toSpliced(number - 1, 1);
+    const focus = rest.length ? `li:nth-child(${Math.min(number, rest.length)}) button` : ":checked";
+    update({ status: t("Step {number} was deleted.", { number }) }, rest, focus);
   }
 
-  function drawSteps() {
-    list.replaceChildren(...Array.from({ length: limit }, (_, i) => {
-      if (i >= steps.length) return el("li", { class: "free", "aria-hidden": "true" });
-      return el("li", {}, el("span", {}, describe(steps[i])), !disabled && deleteButton(i));
-    }));
-    const isFull = steps.length >= limit;
-    hint.textContent = isFull
-      ? t("The plan is full. Delete a step to add another.")
-      : action.several
-      ? t("Select all voters of the new configuration.")
-      : t("Choose an action, then click its server.");
-    // A disabled button would lose the focus.
-    for (const button of targets.querySelectorAll("button")) button.ariaDisabled = isFull ? "true" : null;
-  }
-
-  function drawTargets() {
-    const button = (/** @type {string} */ label, /** @type {() => string[]} */ names) =>
-      el("button", { class: "btn", type: "button", on: { click: () => append(names()) } }, label);
-    targets.ariaLabel = action.label;
-    if (!action.several) return targets.replaceChildren(...servers.map((name) => button(name, () => [name])));
-    const boxes = servers.map((name) => el("input", { type: "checkbox", value: name }));
-    const checked = () => boxes.filter((box) => box.checked).map((box) => box.value);
-    targets.replaceChildren(
-      ...boxes.map((box) => createOption(box, box.value, null)),
-      button(t("Add this step"), checked),
-    );
-  }
-
-  const radios = actions.map((each) => {
-    const change = () => {
-      action = each;
-      drawTargets();
-      drawSteps();
-    };
-    return el("input", { type: "radio", name: id, value: each.verb, checked: each === action, on: { change } });
+  const items = Array.from({ length: limit }, (_, i) => {
+    if (i >= steps.length) return html`<li class="free" aria-hidden="true"></li>`;
+    const label = t("Delete step {number}", { number: i + 1 });
+    const removal = !disabled && button(null, () => remove(i + 1), { icon: "cross", "aria-label": label });
+    return html`<li><span>${describe(steps[i])}</span>${removal}</li>`;
   });
-  drawTargets();
-  drawSteps();
+  const list = html`<ol class="plan-steps">${items}</ol>`;
   if (disabled) {
-    const key = el(
-      "p",
-      { class: "plan-key" },
-      t("Actions: {names}", { names: actions.map(({ label }) => label).join(" · ") }),
-    );
-    return { node: el("div", { class: "plan" }, list, key) };
+    const key = t("Actions: {names}", { names: actions.map(({ label }) => label).join(" · ") });
+    return { view: html`<div class="plan">${list}<p class="plan-key">${key}</p></div>` };
   }
-  const options = actions.map(({ label }, i) => createOption(radios[i], label, null));
-  const verbs = el("div", {
-    class: "problem-options inline",
-    role: "radiogroup",
-    "aria-label": t("The action of the next step"),
-  }, ...options);
-  return {
-    node: el("div", { class: "plan" }, el("div", { class: "plan-controls" }, verbs, hint, targets), list, status),
-  };
+
+  const verbs = actions.map((each) => {
+    const choose = () => update({ action: each, voters: [] });
+    return fieldOption({ name: id, value: each.verb, checked: each === action, choose }, each.label);
+  });
+  const boxes = servers.map((value) => {
+    const choose = () => update({ voters: toggled(servers, voters, value) });
+    return fieldOption({ type: "checkbox", value, checked: voters.includes(value), choose }, value);
+  });
+  /** A disabled button would lose the focus. @param {string} label @param {string[]} names */
+  const add = (label, names) => button(label, () => append(names), { "aria-disabled": full && "true" });
+  const hint = action.several
+    ? t("Select all voters of the new configuration.")
+    : t("Choose an action, then click its server.");
+  const view = html`
+    <div class="plan">
+      <div class="plan-controls">
+        <div class="problem-options inline" role="radiogroup" aria-label="${t("The action of the next step")}">
+          ${verbs}
+        </div>
+        <p class="problem-hint">${full || hint}</p>
+        <div class="problem-options inline plan-targets" role="group" aria-label="${action.label}">
+          ${action.several ? [...boxes, add(t("Add this step"), voters)] : servers.map((name) => add(name, [name]))}
+        </div>
+      </div>
+      ${list}
+      <p class="vh" role="status">${state.status}</p>
+    </div>
+  `;
+  return { view };
 }

@@ -1,11 +1,13 @@
 // The widget for a server's whole reaction: its card, which starts in the current state and is edited in place.
 
-import { el, icon } from "../../page/elements.js";
+import { html } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
 import { t, tc } from "../../words/translate.js";
+import { toggled } from "../../views/answers/option.js";
 import { outcomeTag } from "./outcome.js";
-import { createKeys, createNumberList, createStepper } from "./reaction/controls.js";
-import { createLog, formatLog } from "./reaction/log.js";
-import { blankMessage, createMessage, formatMessage } from "./reaction/message.js";
+import { keyRow, numberList, stepper } from "./reaction/controls.js";
+import { drawLog, formatLog } from "./reaction/log.js";
+import { blankMessage, drawMessage, formatMessage, withField } from "./reaction/message.js";
 
 /**
  * @import { Widget, WidgetContext } from "../types.js"
@@ -18,6 +20,7 @@ import { blankMessage, createMessage, formatMessage } from "./reaction/message.j
  * @property {string[]} votes
  * @property {Record<string, number>} match_index
  * @typedef {{state: State, saved: string[], message: import("./reaction/message.js").Outgoing}} Reaction
+ * @typedef {Reaction & {hasOwnTerm?: boolean}} Draft the message's term follows currentTerm until the student sets it
  * @typedef {{server: string, servers: string[], initial: State, entries: number[], messages: string[], max_term: number, max_index: number}} ReactionField
  * @typedef {keyof State|"saved"|"message"} Aspect
  */
@@ -63,161 +66,98 @@ const FORMATS = {
  * @param {WidgetContext} context
  * @returns {Widget}
  */
-export function createReaction(field, context) {
+export function drawReaction(field, context) {
   const { initial, messages } = field;
+  const { disabled, verdict, value, solution } = context;
   /** @type {Reaction} */
   const start = { state: initial, saved: [], message: blankMessage(messages[0] ?? "none", initial.current_term) };
-  const body = el("fieldset", { class: "card-body", disabled: context.disabled });
-  const open = (/** @type {Reaction} */ reaction) =>
-    body.replaceChildren(...createRows(field, context, start, reaction));
-  const on = { click: () => open(start) };
-  const reset = !context.disabled &&
-    el(
-      "button",
-      { class: "btn", type: "button", "data-does": "reset", on },
-      icon("restart"),
-      tc("server card", "Start over"),
-    );
-  const title = el("p", { class: "card-title" }, el("b", {}, t("{server} (you)", { server: field.server })), reset);
-  const shown = context.value ?? context.solution;
-  open(shown ?? start);
-  const blanks = context.disabled && !shown && createBlanks(messages.length > 0);
-  return {
-    node: el("div", { class: "server-card" }, title, body, blanks),
-    focus: () => /** @type {HTMLElement|null} */ (body.querySelector(".card-fields input"))?.focus(),
-  };
+  /** @type {Draft} */
+  const draft = value ?? solution ?? start;
+  const reaction = toReaction(field, draft);
+  const { role } = draft.state;
+  const isBlank = disabled && draft === start;
+  const { wrong = [] } = /** @type {{wrong?: string[]}} */ (value && verdict?.picture || {});
+
+  /** Draw a labelled row. After a wrong answer, it says what its value should be. @param {[Aspect, unknown]} row */
+  function drawRow([aspect, control]) {
+    if (!(aspect in initial) && (isBlank || messages.length === 0)) return null;
+    const format = FORMATS[aspect];
+    const isHidden = (aspect === "votes" && role !== "candidate") || (aspect === "match_index" && role !== "leader");
+    const isWrong = wrong.includes(aspect) || (aspect === "message" && wrong.includes("decision"));
+    const label = aspect === "message" && messages.length === 1 ? `${LABELS.message} ${messages[0]}` : LABELS[aspect];
+    const before = aspect in initial && format(start);
+    const was = before && before !== format(reaction) && t("was {value}", { value: before });
+    const expected = isWrong && t("should be {value}", { value: format(solution) });
+    return html`
+      <div class="card-row" role="group" aria-label="${label}" data-aspect="${aspect}"
+        data-outcome="${isWrong && "wrong"}" ?hidden="${isHidden}">
+        <span class="card-label"><span>${label}</span><small class="card-was">${was}</small></span>
+        ${control}
+        ${expected && html`<p class="card-expected">${outcomeTag("wrong")}${expected}</p>`}
+      </div>
+    `;
+  }
+
+  const reset = !disabled &&
+    button(tc("server card", "Start over"), () => context.change(start), { icon: "restart", "data-does": "reset" });
+  const linesOnPaper = [t("Changes to your state"), ...messages.length > 0 ? [LABELS.saved, LABELS.message] : []];
+  const view = html`
+    <div class="server-card">
+      <p class="card-title"><b>${t("{server} (you)", { server: field.server })}</b>${reset}</p>
+      <fieldset class="card-body" ?disabled="${disabled}">${drawControls(field, context, draft).map(drawRow)}</fieldset>
+      ${isBlank && html`<div class="card-blanks">${linesOnPaper.map((label) => html`<p>${label}</p>`)}</div>`}
+    </div>
+  `;
+  const isComplete = !Object.values(draft.message.fields).includes(undefined);
+  return { view, answer: isComplete ? reaction : undefined, focus: ".card-fields input" };
 }
 
-/** Create the lines on which a student answers on paper. @param {boolean} canAct */
-function createBlanks(canAct) {
-  const labels = canAct
-    ? [t("Changes to your state"), t("Write to disk first"), tc("server card", "Send")]
-    : [t("Changes to your state")];
-  return el("div", { class: "card-blanks" }, ...labels.map((label) => el("p", {}, label)));
-}
+/** @param {ReactionField} field */
+const peersOf = ({ server, servers }) => servers.filter((name) => name !== server);
 
 /**
- * @param {ReactionField} field
- * @param {WidgetContext} context
- * @param {Reaction} start
- * @param {Reaction} shown
+ * Leave out what the chosen role does not have. A draft keeps votes and matchIndex, so that a slip loses nothing.
+ * @param {ReactionField} field @param {Draft} draft @returns {Reaction}
  */
-function createRows(field, context, start, shown) {
-  const { id, disabled } = context;
-  const { initial, servers, entries, max_index } = field;
-  const peers = servers.filter((name) => name !== field.server);
-  // The draft keeps votes and matchIndex while another role is selected, so that a slip loses nothing.
-  const draft = structuredClone(shown);
-  draft.state.match_index = Object.fromEntries(peers.map((peer) => [peer, shown.state.match_index[peer] ?? 0]));
+function toReaction(field, { state, saved, message }) {
+  const followers = state.role === "leader" ? peersOf(field) : [];
+  const match_index = Object.fromEntries(followers.map((peer) => [peer, state.match_index[peer] ?? 0]));
+  return { state: { ...state, votes: state.role === "candidate" ? state.votes : [], match_index }, saved, message };
+}
 
-  /** @template {keyof State} K @param {K} name @returns {(value: State[K]) => void} */
-  const setter = (name) => (value) => {
-    draft.state[name] = value;
-    update();
-  };
-  /** @template {keyof State} K @param {K} name @param {[State[K], string][]} options */
+/** @param {ReactionField} field @param {WidgetContext} context @param {Draft} draft @returns {[Aspect, unknown][]} */
+function drawControls(field, { id, disabled, change }, draft) {
+  const { initial, servers, entries, max_index } = field;
+  const { state, saved, message } = draft;
+  const peers = peersOf(field);
+  const update = (/** @type {Partial<Draft>} */ changes) => change({ ...draft, ...changes });
+  const set = (/** @type {Partial<State>} */ changes) => update({ state: { ...state, ...changes } });
+  /** @param {keyof State} name @param {[unknown, string][]} options */
   const radios = (name, options) =>
-    createKeys("radio", `${id}-${name}`, options, [draft.state[name]], ([value]) => setter(name)(value));
+    keyRow("radio", `${id}-${name}`, options, [state[name]], (value) => set({ [name]: value }));
   /** @template T @param {T[]} values @returns {[T, string][]} */
   const plain = (values) => values.map((value) => [value, String(value ?? tc("server card", "none"))]);
 
-  const message = createMessage(field, id, draft.message, draft.state.current_term, (next) => {
-    draft.message = next;
-    update();
+  const setTerm = (/** @type {number} */ term) =>
+    update({
+      state: { ...state, current_term: term },
+      message: draft.hasOwnTerm ? message : withField(message, "term", term),
+    });
+  const toggleVote = (/** @type {string} */ peer) => set({ votes: toggled(peers, state.votes, peer) });
+  const toggleSaved = (/** @type {string} */ name) => update({ saved: toggled(SAVABLE, saved, name) });
+  const matches = peers.map((peer) => {
+    const setIndex = (/** @type {number} */ index) => set({ match_index: { ...state.match_index, [peer]: index } });
+    return numberList(peer, state.match_index[peer] ?? 0, max_index, setIndex);
   });
-  /** @type {Partial<Record<Aspect, HTMLElement>>} */
-  const controls = {
-    role: radios("role", /** @type {[State["role"], string][]} */ (Object.entries(ROLE_LABELS))),
-    current_term: createStepper(LABELS.current_term, draft.state.current_term, field.max_term, (term) => {
-      message.followTerm(term);
-      setter("current_term")(term);
-    }).node,
-    voted_for: radios("voted_for", plain([null, ...servers])),
-    votes: createKeys("checkbox", `${id}-votes`, plain(peers), draft.state.votes, setter("votes")),
-    log: createLog({ initial: initial.log, entries, length: max_index, disabled }, draft.state.log, setter("log")),
-    commit_index: radios("commit_index", plain([...Array(max_index + 1).keys()])),
-    match_index: el(
-      "div",
-      { class: "card-fields" },
-      ...peers.map((peer) =>
-        createNumberList(
-          peer,
-          draft.state.match_index[peer],
-          max_index,
-          (index) => setter("match_index")({ ...draft.state.match_index, [peer]: index }),
-        )
-      ),
-    ),
-  };
-  const isBlank = disabled && shown === start;
-  if (field.messages.length > 0 && !isBlank) {
-    controls.saved = createKeys(
-      "checkbox",
-      `${id}-saved`,
-      SAVABLE.map((name) => [String(name), LABELS[name]]),
-      draft.saved,
-      (saved) => {
-        draft.saved = saved;
-        update();
-      },
-    );
-    controls.message = message.node;
-  }
-  const rows = Object.entries(controls).map(([aspect, control]) =>
-    createRow(/** @type {Aspect} */ (aspect), control, field, context)
-  );
-
-  function update() {
-    const { role, votes, match_index } = draft.state;
-    const state = {
-      ...draft.state,
-      votes: role === "candidate" ? votes : [],
-      match_index: role === "leader" ? match_index : {},
-    };
-    const reaction = { ...draft, state };
-    for (const { aspect, node, was } of rows) {
-      node.hidden = (aspect === "votes" && role !== "candidate") || (aspect === "match_index" && role !== "leader");
-      const before = aspect in initial ? FORMATS[aspect](start) : "";
-      was.textContent = before && before !== FORMATS[aspect](reaction) ? t("was {value}", { value: before }) : "";
-    }
-    if (!disabled) context.change(Object.values(draft.message.fields).includes(undefined) ? undefined : reaction);
-  }
-  update();
-  return rows.map(({ node }) => node);
-}
-
-/**
- * Create a labelled row. After a wrong answer, it says what its value should be.
- * @param {Aspect} aspect
- * @param {HTMLElement} control
- * @param {ReactionField} field
- * @param {WidgetContext} context
- */
-function createRow(aspect, control, { messages }, { verdict, value, solution }) {
-  const { wrong = [] } = /** @type {{wrong?: string[]}} */ (value && verdict?.picture || {});
-  const isWrong = wrong.includes(aspect) || (aspect === "message" && wrong.includes("decision"));
-  const label = aspect === "message" && messages.length === 1
-    ? `${tc("server card", "Send")} ${messages[0]}`
-    : LABELS[aspect];
-  const was = el("small", { class: "card-was" });
-  const node = el(
-    "div",
-    {
-      class: "card-row",
-      role: "group",
-      "aria-label": label,
-      "data-aspect": aspect,
-      "data-outcome": isWrong && "wrong",
-    },
-    el("span", { class: "card-label" }, el("span", {}, label), was),
-    control,
-    isWrong &&
-      el(
-        "p",
-        { class: "card-expected" },
-        outcomeTag("wrong"),
-        t("should be {value}", { value: FORMATS[aspect](solution) }),
-      ),
-  );
-  return { aspect, node, was };
+  return [
+    ["role", radios("role", Object.entries(ROLE_LABELS))],
+    ["current_term", stepper(LABELS.current_term, state.current_term, field.max_term, setTerm)],
+    ["voted_for", radios("voted_for", plain([null, ...servers]))],
+    ["votes", keyRow("checkbox", `${id}-votes`, plain(peers), state.votes, toggleVote)],
+    ["log", drawLog({ initial: initial.log, entries, length: max_index, disabled }, state.log, (log) => set({ log }))],
+    ["commit_index", radios("commit_index", plain([...Array(max_index + 1).keys()]))],
+    ["match_index", html`<div class="card-fields">${matches}</div>`],
+    ["saved", keyRow("checkbox", `${id}-saved`, SAVABLE.map((name) => [name, LABELS[name]]), saved, toggleSaved)],
+    ["message", drawMessage(field, id, draft, update)],
+  ];
 }

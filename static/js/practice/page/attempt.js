@@ -1,7 +1,8 @@
 // A problem that fills a page. Without a seed in the URL, the server draws a new problem, which counts towards mastery.
 
 import { ApiError, ask } from "../../api/client.js";
-import { el } from "../../page/elements.js";
+import { html, mount } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
 import { tc } from "../../words/translate.js";
 import { createHelp } from "./example.js";
 import { openMisconception } from "../mastery.js";
@@ -23,7 +24,7 @@ import { readFromTab, saveInTab } from "../tab_storage.js";
  * @property {string} [topic]
  * @property {(attempt: {isSaved: boolean, isIgnored: boolean, isHinted?: boolean}) => void} onOpen `isIgnored`: the problem is unanswered, but will not count. It is called again after a hint, with `isHinted`.
  * @property {(correct: boolean) => void} onResult called after the last verdict on a problem that counts
- * @property {(key: Drawn, correct: boolean) => Node} footer create what follows the last verdict
+ * @property {(key: Drawn, correct: boolean) => unknown} footer return the template that follows the last verdict
  */
 
 /**
@@ -123,10 +124,6 @@ export async function loadAttempt(container, options) {
 
 /** Say why a problem could not be loaded. @param {HTMLElement} container @param {ApiError} error @param {() => unknown} retry */
 export function showFailure(container, error, retry) {
-  const button = el(
-    "button",
-    { class: "btn", type: "button", on: { click: () => void retry() } },
-    tc("problem", "Try again"),
-  );
-  container.replaceChildren(el("div", { class: "solving-error" }, el("p", { role: "alert" }, error.whole), button));
+  const again = button(tc("problem", "Try again"), retry);
+  container.replaceChildren(mount(html`<div class="solving-error"><p role="alert">${error.whole}</p>${again}</div>`));
 }

@@ -1,9 +1,11 @@
 // Entry point of a scenario's challenge: a practice problem that also completes the scenario.
 
-import { el, icon } from "../../page/elements.js";
+import { html, render } from "../../page/html.js";
+import { linkButton } from "../../page/buttons.js";
 import { completion, listenToProgress, readProgress, saveProgress } from "../../room/progress.js";
 import { t } from "../../words/translate.js";
 import { loadAttempt } from "./attempt.js";
+import { achievement, nextLink } from "./footer.js";
 
 const container = /** @type {HTMLElement} */ (document.getElementById("problem"));
 const note = /** @type {HTMLElement} */ (document.getElementById("note"));
@@ -18,19 +20,15 @@ const [replay, onward] = ["replay", "onward"].map((
 function showCompletion() {
   if (!status || !replay) return;
   const { state, skipped, needsChallenge } = completion(readProgress(), scenarioId, true);
-  if (state === "done") return status.replaceChildren(t("This scenario is done."));
+  if (state === "done") return void render(t("This scenario is done."), status);
   const first = needsChallenge
     ? t("Solve one problem to complete this scenario. If you get it wrong, you get another.")
     : t("You have solved the challenge.");
-  if (state === "seen" && skipped === 0) return status.replaceChildren(first);
-  const link = el(
-    "a",
-    { href: replay.href },
-    state === "seen"
-      ? t("You also need to replay the scenario and answer {skipped:skipped question|skipped questions}.", { skipped })
-      : t("You also need to finish the scenario's steps."),
-  );
-  status.replaceChildren(first, " ", link);
+  const missing = state === "seen"
+    ? skipped > 0 &&
+      t("You also need to replay the scenario and answer {skipped:skipped question|skipped questions}.", { skipped })
+    : t("You also need to finish the scenario's steps.");
+  render(html`${first}${missing && html`${" "}<a href="${replay.href}">${missing}</a>`}`, status);
 }
 
 /** Return the links that follow the verdict. @param {unknown} _key @param {boolean} correct */
@@ -39,30 +37,11 @@ function nextLinks(_key, correct) {
   query.delete("seed");
   const { state, needsChallenge } = completion(readProgress(), scenarioId, true);
   const isSolved = correct && !needsChallenge;
-  const links = document.createDocumentFragment();
-  if (isSolved) {
-    links.append(
-      el(
-        "p",
-        { class: "just-mastered" },
-        icon("flag"),
-        state === "done" ? t("This scenario is done.") : t("You have solved the challenge."),
-      ),
-    );
-  }
-  if (isSolved && onward) {
-    links.append(
-      el("a", { class: "btn primary", href: onward.href, "data-does": "next" }, onward.textContent, icon("chevr")),
-    );
-  }
-  links.append(
-    el(
-      "a",
-      { class: isSolved ? "btn" : "btn primary", href: `?${query}`, "data-does": "another" },
-      t("Try another problem"),
-    ),
-  );
-  return links;
+  return html`
+    ${isSolved && achievement(state === "done" ? t("This scenario is done.") : t("You have solved the challenge."))}
+    ${isSolved && onward && nextLink(onward.href, onward.textContent)}
+    ${linkButton(t("Try another problem"), `?${query}`, { look: !isSolved && "primary", "data-does": "another" })}
+  `;
 }
 
 showCompletion();

@@ -1,6 +1,7 @@
 // "How to solve this": another problem of the same level, solved step by step in its picture.
 
-import { el, icon } from "../../page/elements.js";
+import { html, icon, mount, render } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
 import { ApiError, ask } from "../../api/client.js";
 import { t } from "../../words/translate.js";
 import { createForm } from "../form.js";
@@ -15,66 +16,38 @@ import { ruleUrl } from "../verdict.js";
 
 /** Create the collapsed help for a level. It loads the example when it is opened. @param {string} type @param {number} level */
 export function createHelp(type, level, topic = "") {
-  const body = el("div", { class: "worked-example" });
-  const help = el(
-    "details",
-    { class: "problem-help" },
-    el("summary", {}, t("How to solve this: a worked example")),
-    body,
-    el("h2", { class: "own-problem" }, t("Your problem")),
-  );
+  const help = mount(html`<details class="problem-help" @toggle="${load}"></details>`);
   let isLoaded = false;
-  help.addEventListener("toggle", async () => {
-    if (!help.hasAttribute("open") || isLoaded) return;
-    body.replaceChildren(el("p", { class: "muted" }, t("Loading…")));
-    try {
-      showExample(
-        body,
-        await ask("GET", `/practice/${type}/example?${new URLSearchParams({ level: `${level}`, topic })}`),
-        help,
-      );
-      isLoaded = true;
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      body.replaceChildren(el("p", { role: "alert" }, error.whole));
-    }
-  });
-  return help;
-}
-
-/** @param {HTMLElement} body @param {Example} example @param {HTMLElement} help */
-function showExample(body, { parts, scenario }, help) {
-  // Each part has a step for each hint, and a last one for the solution.
-  const steps = parts.flatMap((part) => Array.from({ length: part.hints.length + 1 }, (_, at) => ({ ...part, at })));
-  const heading = el("h2");
-  const drawing = el("div", { class: "problem-part" });
-  const told = el("div", { class: "problem-hints", "aria-live": "polite" });
-  const back = el(
-    "button",
-    { class: "btn", type: "button", on: { click: () => show(position - 1) } },
-    t("Previous step"),
-  );
-  const next = el("button", { class: "btn primary", type: "button", "data-does": "next-step", on: { click: advance } });
-  const link = scenario &&
-    el(
-      "a",
-      { class: "verdict-review", href: ruleUrl(scenario) },
-      t("Learn the rule in “{title}”", { title: scenario.title }),
-    );
-  let position = 0;
   /** @type {ReturnType<typeof createForm>|undefined} */
   let form;
 
-  function advance() {
-    if (position < steps.length - 1) return show(position + 1);
-    help.removeAttribute("open");
-    help.querySelector("summary")?.focus();
-    show(0);
+  /** @param {unknown} body */
+  function draw(body) {
+    const content = html`
+      <summary>${t("How to solve this: a worked example")}</summary>
+      <div class="worked-example">${body}</div>
+      <h2 class="own-problem">${t("Your problem")}</h2>
+    `;
+    render(content, help);
   }
 
-  /** @param {number} index */
-  function show(index) {
-    position = Math.max(0, index);
+  async function load() {
+    if (!help.hasAttribute("open") || isLoaded) return;
+    draw(html`<p class="muted">${t("Loading…")}</p>`);
+    try {
+      showStep(await ask("GET", `/practice/${type}/example?${new URLSearchParams({ level: `${level}`, topic })}`), 0);
+      isLoaded = true;
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      draw(html`<p role="alert">${error.whole}</p>`);
+    }
+  }
+
+  /** @param {Example} example @param {number} position */
+  function showStep(example, position) {
+    const { parts, scenario } = example;
+    // Each part has a step for each hint, and a last one for the solution.
+    const steps = parts.flatMap((part) => Array.from({ length: part.hints.length + 1 }, (_, at) => ({ ...part, at })));
     const { part, hints, marks, verdict, at } = steps[position];
     const isSolved = at === hints.length;
     form?.destroy();
@@ -84,34 +57,45 @@ function showExample(body, { parts, scenario }, help) {
       marks: at === hints.length - 1 ? marks : [],
       disabled: true,
       preview: undefined,
+      redraw() {},
       submit() {},
     });
-    heading.textContent = t("Another problem, solved: step {step} of {steps}", {
-      step: position + 1,
-      steps: steps.length,
-    });
-    drawing.replaceChildren(el("p", { class: "problem-question" }, part.question), form.node);
-    told.replaceChildren(...hints.slice(0, at + 1).map(drawHint));
-    if (isSolved) {
-      const answer = Object.values(verdict.solution_text).join("; ");
-      told.append(
-        el("p", {}, el("b", {}, t("The rest")), " ", verdict.explanation.join(" ")),
-        el("p", {}, el("b", {}, t("Right answer: {answer}", { answer }))),
-      );
+
+    /** @param {number} next */
+    function goTo(next) {
+      showStep(example, next % steps.length);
+      if (next === 0) /** @type {HTMLElement} */ (help.querySelector("[data-does=next-step]")).focus();
+      if (next < steps.length) return;
+      help.removeAttribute("open");
+      help.querySelector("summary")?.focus();
     }
-    const isLast = position === steps.length - 1;
-    next.replaceChildren(isLast ? t("Back to my problem") : t("Next step"), icon("chevr"));
-    back.hidden = position === 0;
-    if (back.hidden && document.activeElement === back) next.focus();
+    const onward = position === steps.length - 1 ? t("Back to my problem") : t("Next step");
+    const rule = scenario && t("Learn the rule in “{title}”", { title: scenario.title });
+    draw(html`
+      <h2>${t("Another problem, solved: step {step} of {steps}", { step: position + 1, steps: steps.length })}</h2>
+      <div class="problem">
+        <div class="problem-part">
+          <div class="problem-part"><p class="problem-question">${part.question}</p>${form.view()}</div>
+          <div class="problem-hints" aria-live="polite">
+            ${hints.slice(0, at + 1).map(drawHint)}${isSolved && drawSolution(verdict)}
+          </div>
+          <div class="problem-actions">
+            ${button([onward, icon("chevr")], () => goTo(position + 1), { look: "primary", "data-does": "next-step" })}
+            ${button(t("Previous step"), () => goTo(position - 1), { hidden: position === 0 })}
+            ${scenario && html`<a class="verdict-review" href="${ruleUrl(scenario)}">${rule}</a>`}
+          </div>
+        </div>
+      </div>
+    `);
   }
 
-  body.replaceChildren(
-    heading,
-    el(
-      "div",
-      { class: "problem" },
-      el("div", { class: "problem-part" }, drawing, told, el("div", { class: "problem-actions" }, next, back, link)),
-    ),
-  );
-  show(0);
+  draw(null);
+  return help;
 }
+
+/** @param {Verdict} verdict */
+const drawSolution = ({ explanation, solution_text }) =>
+  html`
+    <p><b>${t("The rest")}</b>${" "}${explanation.join(" ")}</p>
+    <p><b>${t("Right answer: {answer}", { answer: Object.values(solution_text).join("; ") })}</b></p>
+  `;

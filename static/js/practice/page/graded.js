@@ -3,9 +3,11 @@
 import { ApiError, ask as askServer } from "../../api/client.js";
 import { shownDate } from "../../words/dates.js";
 import { at } from "../../page/base.js";
-import { el, icon } from "../../page/elements.js";
+import { html, mount, render } from "../../page/html.js";
+import { button, linkButton } from "../../page/buttons.js";
 import { t, tc } from "../../words/translate.js";
 import { createHelp } from "./example.js";
+import { achievement, nextLink } from "./footer.js";
 import { describePoints, describeRule, drawExercise, drawTries, problemUrl } from "../exercises.js";
 import { mountProblem } from "../problem.js";
 import { offerProof } from "../proof.js";
@@ -27,6 +29,7 @@ const IDENTITY_ERRORS = {
 
 const root = /** @type {HTMLElement} */ (document.getElementById("graded"));
 const back = /** @type {HTMLAnchorElement} */ (document.getElementById("back"));
+const placeholder = [...root.children];
 const page = location.pathname;
 
 /** @param {"GET"|"POST"} method @param {string} path @param {Record<string, unknown>} [body] */
@@ -41,8 +44,11 @@ const titleOf = (set, exercise) =>
 /** Return the URL of the list that the student came from. Homework lists its exercises with its scenarios. @param {ProblemSetProgress} set */
 const overviewOf = (set) => Object.keys(set.scenarios).length > 0 ? at(set.home) : page;
 
-/** @param {string} href @param {string} label */
-const nextLink = (href, label) => el("a", { class: "btn primary", href, "data-does": "next" }, label, icon("chevr"));
+/** Render the page in place of the server's placeholder. @param {unknown} content */
+function show(content) {
+  for (const node of placeholder) node.remove();
+  render(content, root);
+}
 
 /** @param {ProblemSetProgress} set */
 function showList(set) {
@@ -65,15 +71,14 @@ function showList(set) {
     isHeld && t("You will see the results when the quiz closes."),
   ];
   document.title = `${title} | Orbital Raft`;
-  root.replaceChildren(
-    el("header", { class: "solving-head" }, el("h1", {}, title)),
-    el("p", { class: "graded-facts" }, facts.filter(Boolean).join(" ")),
-    el(
-      "ol",
-      { class: "graded-list" },
-      ...exercises.map((each) => el("li", {}, drawExercise(page, each, titleOf(set, each)))),
-    ),
-  );
+  const rows = exercises.map((each) => html`<li>${drawExercise(page, each, titleOf(set, each))}</li>`);
+  show(html`
+    <header class="solving-head">
+      <h1>${title}</h1>
+    </header>
+    <p class="graded-facts">${facts.filter(Boolean).join(" ")}</p>
+    <ol class="graded-list">${rows}</ol>
+  `);
 }
 
 /** Return the link to what follows a finished problem. @param {ProblemSetProgress} set @param {ExerciseProgress} exercise */
@@ -101,56 +106,42 @@ async function showProblem(set, id, number) {
   const { part, results, sent } = await ask("GET", path);
   const exercise = () => /** @type {ExerciseProgress} */ (set.exercises.find((each) => each.id === id));
   const isHeld = set.quiz && set.open;
-  const standing = el("div", { class: "solving-level" });
-  const container = el("div", { id: "problem" });
-  const afterSent = el("div", { class: "problem-actions" });
+  const title = titleOf(set, exercise());
+  const container = mount(html`<div id="problem"></div>`);
 
-  function drawStanding() {
+  function draw() {
     const says = [
       describeRule(exercise()),
       isHeld && t("You will see the results when the quiz closes."),
       describePoints(exercise()),
     ].filter(Boolean).join(" ");
-    standing.replaceChildren(el("p", {}, says), drawTries(page, exercise(), number));
-    if (isHeld && exercise().next === null) afterSent.replaceChildren(onward(set, exercise()));
+    show(html`
+      <header class="solving-head">
+        <div>
+          <p class="eyebrow">${set.title}</p>
+          <h1>${title}</h1>
+        </div>
+      </header>
+      <div class="solving-level"><p>${says}</p>${drawTries(page, exercise(), number)}</div>
+      ${container}
+      <div class="problem-actions">${isHeld && exercise().next === null && onward(set, exercise())}</div>
+      <footer class="solving-foot">
+        ${linkButton(t("All problems of this assignment"), overviewOf(set), { look: "ghost", icon: "chevl" })}
+      </footer>
+    `);
   }
 
   function footer() {
     const { next, earned, points, tries } = exercise();
-    const links = document.createDocumentFragment();
-    if (next === null && set.open && tries > 1) {
-      links.append(
-        earned === points
-          ? el("p", { class: "just-mastered" }, icon("flag"), t("You have completed this exercise."))
-          : el(
-            "p",
-            { class: "graded-over" },
-            t("This exercise has no more problems. You keep the points that you earned."),
-          ),
-      );
-    }
-    links.append(onward(set, exercise()));
-    return links;
+    const over = t("This exercise has no more problems. You keep the points that you earned.");
+    const ending = earned === points
+      ? achievement(t("You have completed this exercise."))
+      : html`<p class="graded-over">${over}</p>`;
+    return html`${next === null && set.open && tries > 1 && ending}${onward(set, exercise())}`;
   }
 
-  const title = titleOf(set, exercise());
   document.title = `${title} | ${set.title} | Orbital Raft`;
-  root.replaceChildren(
-    el(
-      "header",
-      { class: "solving-head" },
-      el("div", {}, el("p", { class: "eyebrow" }, set.title), el("h1", {}, title)),
-    ),
-    standing,
-    container,
-    afterSent,
-    el(
-      "footer",
-      { class: "solving-foot" },
-      el("a", { class: "btn ghost", href: overviewOf(set) }, icon("chevl"), t("All problems of this assignment")),
-    ),
-  );
-  drawStanding();
+  draw();
   mountProblem(container, part, {
     results,
     sent,
@@ -158,7 +149,7 @@ async function showProblem(set, id, number) {
     submit: !set.open ? undefined : async (answers) => {
       const { verdict, progress } = await ask("POST", `${path}/answers`, { answers });
       set = progress;
-      drawStanding();
+      draw();
       return verdict;
     },
     preview: (answer) => ask("POST", `${path}/preview`, answer).then(({ preview }) => preview),
@@ -184,20 +175,13 @@ async function start() {
     await showProblem(set, exercise.id, number);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    const retry = el(
-      "button",
-      { class: "btn", type: "button", on: { click: () => void start() } },
-      tc("problem", "Try again"),
-    );
-    root.replaceChildren(
-      el(
-        "div",
-        { class: "solving-error" },
-        el("h1", { role: "alert" }, error.message),
-        error.then && el("p", {}, error.then),
-        retry,
-      ),
-    );
+    show(html`
+      <div class="solving-error">
+        <h1 role="alert">${error.message}</h1>
+        ${error.then && html`<p>${error.then}</p>`}
+        ${button(tc("problem", "Try again"), start)}
+      </div>
+    `);
   }
 }
 

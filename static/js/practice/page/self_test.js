@@ -1,6 +1,7 @@
 // Entry point of the self-test: one problem of each level of the core set, and then what to revise. It lasts as long as the tab.
 
-import { el, icon } from "../../page/elements.js";
+import { html, icon, mount, render } from "../../page/html.js";
+import { button, linkButton } from "../../page/buttons.js";
 import { ApiError, ask } from "../../api/client.js";
 import { t } from "../../words/translate.js";
 import { mountProblem } from "../problem.js";
@@ -41,7 +42,7 @@ function update() {
   const recent = test.items.flatMap(({ result }, index) =>
     result || index < test.position ? [Boolean(result?.correct)] : []
   );
-  byId("standing").replaceChildren(drawResults({ recent, window: test.items.length }));
+  render(drawResults({ recent, window: test.items.length }), byId("standing"));
   skip.hidden = recent.length > test.position || test.position >= test.items.length;
 }
 
@@ -76,53 +77,38 @@ async function showProblem(item) {
     },
     showMe: showInLab,
     offerProof,
-    footer: () =>
-      el(
-        "button",
-        { class: "btn primary", type: "button", "data-does": "next", on: { click: advance } },
-        label,
-        icon("chevr"),
-      ),
+    footer: () => button([label, icon("chevr")], advance, { look: "primary", "data-does": "next" }),
   });
   const title = t("Problem {number}: {title}", { number: test.position + 1, title: problem.title });
-  container.prepend(el("h2", { class: "test-title" }, title));
+  container.prepend(mount(html`<h2 class="test-title">${title}</h2>`));
   mounted.focus();
 }
 
 /** Draw a level to revise, with the mistake and the rule behind it. @param {Item} item */
 function drawRevision({ type, level, result }) {
   const says = !result ? t("You skipped this problem.") : result.misconception?.feedback;
-  const rule = result?.scenario &&
-    el("a", { href: ruleUrl(result.scenario) }, t("Review the rule in “{title}”", { title: result.scenario.title }));
+  const scenario = result?.scenario;
+  const rule = scenario &&
+    html`<a href="${ruleUrl(scenario)}">${t("Review the rule in “{title}”", { title: scenario.title })}</a>`;
   const title = describeChoice(syllabus, { type, level });
   const href = problemUrl({ type, level, misconception: result?.misconception?.name });
-  return el(
-    "li",
-    {},
-    el("div", {}, el("h3", {}, title), el("p", {}, says ?? "", " ", rule)),
-    el("a", { class: "btn", href, "aria-label": t("Practise {choice}", { choice: title }) }, t("Practise")),
-  );
+  const link = linkButton(t("Practise"), href, { "aria-label": t("Practise {choice}", { choice: title }) });
+  return html`<li><div><h3>${title}</h3><p>${says}${" "}${rule}</p></div>${link}</li>`;
 }
 
 function showSummary() {
   const missed = test.items.filter(({ result }) => !result?.correct);
   const total = test.items.length;
   const score = t("You solved {count} of {total} problems.", { count: total - missed.length, total });
-  const title = el(
-    "h2",
-    { class: "test-title", tabindex: -1 },
-    score,
-    " ",
-    missed.length ? t("Revise these:") : t("There is nothing to revise."),
-  );
-  const again = el(
-    "button",
-    { class: "btn", type: "button", on: { click: () => goTo(createTest()) } },
-    t("Start a new self-test"),
-  );
-  const list = missed.length > 0 && el("ul", { class: "types card" }, ...missed.map(drawRevision));
-  container.replaceChildren(el("div", { class: "test-summary" }, title, list, again));
-  title.focus();
+  const advice = missed.length ? t("Revise these:") : t("There is nothing to revise.");
+  container.replaceChildren(mount(html`
+    <div class="test-summary">
+      <h2 class="test-title" tabindex="-1">${score}${" "}${advice}</h2>
+      ${missed.length > 0 && html`<ul class="types card">${missed.map(drawRevision)}</ul>`}
+      ${button(t("Start a new self-test"), () => goTo(createTest()))}
+    </div>
+  `));
+  container.querySelector("h2")?.focus();
 }
 
 async function show() {
@@ -131,7 +117,7 @@ async function show() {
   if (test.position >= test.items.length) return showSummary();
   // A second click must not skip a problem that has not arrived yet.
   skip.hidden = true;
-  container.replaceChildren(el("p", { class: "muted" }, t("Loading…")));
+  container.replaceChildren(mount(html`<p class="muted">${t("Loading…")}</p>`));
   try {
     await showProblem(test.items[test.position]);
   } catch (error) {

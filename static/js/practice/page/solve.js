@@ -1,11 +1,13 @@
 // Entry point of the page of one practice problem.
 
-import { el, icon, setAttribute } from "../../page/elements.js";
+import { html, render } from "../../page/html.js";
+import { linkButton } from "../../page/buttons.js";
 import { t } from "../../words/translate.js";
 import { chooseNext, standing } from "../mastery.js";
 import { isSameProblem, listenToPractice, readPractice } from "../progress.js";
 import { describeChoice, drawResults, problemUrl, readSyllabus, showStandings } from "../standings.js";
 import { loadAttempt } from "./attempt.js";
+import { achievement, nextLink } from "./footer.js";
 
 /**
  * @import { ProblemType, Syllabus } from "../mastery.js"
@@ -26,7 +28,7 @@ function showLevel() {
     about.toggleAttribute("hidden", about.getAttribute("data-about-level") !== shown);
   }
   for (const link of document.querySelectorAll(".levels a")) {
-    setAttribute(link, "aria-current", link.getAttribute("data-level") === shown ? "true" : null);
+    link.ariaCurrent = link.getAttribute("data-level") === shown ? "true" : null;
   }
   return Number(shown);
 }
@@ -41,12 +43,8 @@ function showMastery() {
   const { attempts } = readPractice();
   const now = standing(attempts, type, level);
   const says = now.mastered ? t("You have mastered this level.") : describeRule(now);
-  const spoken = el(
-    "span",
-    { class: "vh" },
-    t("{correct} of the {needed} correct answers needed", { correct: now.correct, needed: now.needed }),
-  );
-  byId("standing").replaceChildren(drawResults(now), el("span", {}, says, " ", spoken));
+  const spoken = t("{correct} of the {needed} correct answers needed", { correct: now.correct, needed: now.needed });
+  render(html`${drawResults(now)}<span>${says}${" "}<span class="vh">${spoken}</span></span>`, byId("standing"));
   showStandings(attempts, syllabus);
 }
 
@@ -61,20 +59,11 @@ function nextLinks(key) {
   const wasMastered = (/** @type {number} */ count) => standing(attempts.slice(0, count), type, level).mastered;
   const justMastered = isLast && wasMastered(attempts.length) && !wasMastered(attempts.length - 1);
   const label = isSame ? t("Next problem") : t("Continue with {choice}", { choice: describeChoice(syllabus, next) });
-  const links = document.createDocumentFragment();
-  if (justMastered) {
-    links.append(
-      el(
-        "p",
-        { class: "just-mastered", role: "status" },
-        icon("flag"),
-        t("You have mastered level {level}.", { level }),
-      ),
-    );
-  }
-  links.append(el("a", { class: "btn primary", href: problemUrl(next), "data-does": "next" }, label, icon("chevr")));
-  if (!isSame) links.append(el("a", { class: "btn", href: problemUrl(here) }, t("Another one like this")));
-  return links;
+  return html`
+    ${justMastered && achievement(t("You have mastered level {level}.", { level }))}
+    ${nextLink(problemUrl(next), label)}
+    ${!isSame && linkButton(t("Another one like this"), problemUrl(here))}
+  `;
 }
 
 byId("share").addEventListener("click", async () => {

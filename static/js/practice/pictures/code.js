@@ -1,6 +1,6 @@
 // The picture of a listing in Python or Rust. Long lines wrap, so that nothing scrolls sideways.
 
-import { el, setProperty } from "../../page/elements.js";
+import { classes, html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 const KEYWORDS = "def|fn|let|mut|if|else|for|in|while|return|and|or|not|is";
@@ -14,45 +14,43 @@ const TOKEN = new RegExp(
  * @returns {import("../types.js").PictureView}
  */
 export function drawCode({ code, note, marked, correction }) {
-  const lines = code.map((text, i) => drawLine(text, i + 1));
-  for (const number of marked) lines[number - 1].classList.add("marked");
-  const corrected = correction.length > 0 &&
-    el(
-      "div",
-      { class: "code-correction" },
-      el("b", {}, t("The correct code")),
-      el("div", { class: "code-lines" }, ...correction.map((text) => drawLine(text))),
-    );
-  const listing = el("div", { class: "code-lines" }, ...lines);
+  const corrected = correction.length > 0 && html`
+    <div class="code-correction">
+      <b>${t("The correct code")}</b>
+      <div class="code-lines">${correction.map((text) => drawLine(text))}</div>
+    </div>
+  `;
   return {
-    node: el(
-      "div",
-      { class: "code-picture", translate: "no" },
-      listing,
-      el("p", { class: "code-note" }, note),
-      corrected,
-    ),
+    draw: ({ line }) =>
+      html`
+        <div class="code-picture" translate="no">
+          <div class="code-lines">
+            ${code.map((text, i) => drawLine(text, i + 1, marked.includes(i + 1), line?.(i + 1, text.trimStart())))}
+          </div>
+          <p class="code-note">${note}</p>
+          ${corrected}
+        </div>
+      `,
   };
 }
 
-/** @param {string} text @param {number} [number] */
-function drawLine(text, number) {
+/** @param {string} text @param {number} [number] @param {boolean} [isMarked] @param {unknown} [control] */
+function drawLine(text, number, isMarked, control) {
   const source = text.trimStart();
-  const code = el("code", {}, ...highlight(source));
-  setProperty(code, "--depth", String((text.length - source.length) / 4));
-  return el(
-    "div",
-    { class: "code-line", "data-line": number },
-    el("span", { class: "code-number num" }, String(number ?? "")),
-    code,
-  );
+  return html`
+    <div class="${classes("code-line", isMarked && "marked")}" data-line="${number}">
+      <span class="code-number num">${number}</span>
+      <code .style="--depth: ${(text.length - source.length) / 4}">${highlight(source)}</code>
+      ${control}
+    </div>
+  `;
 }
 
 /** @param {string} source */
 function highlight(source) {
   return [...source.matchAll(TOKEN)].map(({ 0: token, groups = {} }) => {
     const kind = Object.keys(groups).find((name) => groups[name]);
-    if (kind) return el("span", { class: `code-${kind}` }, token);
-    return token === "(" ? el("span", {}, token, el("wbr")) : token;
+    if (kind) return html`<span class="code-${kind}">${token}</span>`;
+    return token === "(" ? html`<span>(<wbr></span>` : token;
   });
 }

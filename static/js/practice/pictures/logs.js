@@ -1,10 +1,11 @@
 // The picture of a cluster's logs, with the cells and term colours of the lab.
 
-import { el, setProperty, termClass } from "../../page/elements.js";
+import { classes, html } from "../../page/html.js";
+import { logCell } from "../../page/symbols.js";
 import { t, tc } from "../../words/translate.js";
 
 /**
- * @import { Mark, PictureView } from "../types.js"
+ * @import { Controls, Mark, PictureView } from "../types.js"
  * @typedef {{label: string, value: number|string}} Fact
  * @typedef {{name: string, log: number[], role: string, facts: Fact[]}} LogRow
  * @typedef {{type: string, source: string, facts: Fact[]}} MessageCard
@@ -16,80 +17,98 @@ import { t, tc } from "../../words/translate.js";
  * @returns {PictureView}
  */
 export function drawLogs({ rows, message }, { marks }) {
-  const count = Math.max(1, ...rows.map(({ log }) => log.length));
-  const drawn = rows.map((row) => drawRow(row, count, marks.filter(({ server }) => server === row.name)));
-  const head = el(
-    "div",
-    { class: "logs-row logs-head", role: "row" },
-    el("span", { class: "logs-server", role: "columnheader" }, el("span", {}, tc("problem", "index"))),
-    ...Array.from(
-      { length: count },
-      (_, i) => el("span", { class: "logs-slot num", role: "columnheader" }, el("span", {}, String(i + 1))),
-    ),
-    el("span", { class: "vh", role: "columnheader" }, tc("problem", "notes")),
-  );
-  const columns = el("div", { class: "logs-columns" });
-  const table = el(
-    "div",
-    { role: "table", "aria-label": t("The logs. Each entry shows its term.") },
-    head,
-    ...drawn.map(({ node }) => node),
-  );
-  const grid = el("div", { class: "logs-grid" }, table, columns);
-  setProperty(grid, "--columns", String(count));
+  const places = placesIn(rows);
   return {
-    node: el(
-      "div",
-      { class: "logs-picture" },
-      message && drawMessage(message),
-      grid,
-      el("p", { class: "logs-key", "aria-hidden": "true" }, t("The logs. Each entry shows its term.")),
-    ),
-    servers: new Map(drawn.map(({ name, header }) => [name, header])),
-    entries: new Map(drawn.map(({ name, entries }) => [name, entries])),
-    columns: { node: columns, count },
+    ...places,
+    draw(controls) {
+      const body = rows.map((row) => drawRow(row, places.columns, marks, controls));
+      const grid = drawGrid(body, places.columns, controls);
+      return html`<div class="logs-picture">${message && drawMessage(message)}${grid}</div>`;
+    },
   };
 }
 
-/** Draw a message with its fields. @param {MessageCard} message */
-export function drawMessage({ type, source, facts }) {
-  const title = el("p", {}, el("b", {}, type), " ", el("span", { class: "muted" }, t("from {source}", { source })));
-  return el("div", { class: "message-card" }, title, drawFacts(facts));
+/** @param {LogRow[]} rows */
+export const placesIn = (rows) => ({
+  servers: rows.map(({ name }) => name),
+  columns: Math.max(1, ...rows.map(({ log }) => log.length)),
+});
+
+/** Draw the table around the rows. @param {unknown} rows @param {number} columns @param {Controls} controls */
+export function drawGrid(rows, columns, controls) {
+  const key = t("The logs. Each entry shows its term.");
+  const indices = [...Array(columns).keys()]
+    .map((i) => html`<span class="logs-slot num" role="columnheader"><span>${i + 1}</span></span>`);
+  return html`
+    <div class="logs-grid" .style="--columns: ${columns}">
+      <div role="table" aria-label="${key}">
+        <div class="logs-row logs-head" role="row">
+          <span class="logs-server" role="columnheader"><span>${tc("problem", "index")}</span></span>
+          ${indices}
+          <span class="vh" role="columnheader">${tc("problem", "notes")}</span>
+        </div>
+        ${rows}
+      </div>
+      <div class="logs-columns">${controls.columns}</div>
+    </div>
+    <p class="logs-key" aria-hidden="true">${key}</p>
+  `;
 }
 
-/** Draw labelled values, such as currentTerm. @param {Fact[]} facts */
+/** @param {MessageCard} message */
+const drawMessage = ({ type, source, facts }) =>
+  html`
+    <div class="message-card">
+      <p><b>${type}</b>${" "}<span class="muted">${t("from {source}", { source })}</span></p>
+      ${drawFacts(facts)}
+    </div>
+  `;
+
+/** Draw labelled values, such as currentTerm. @param {{label: string, value: unknown}[]} facts */
 export function drawFacts(facts) {
   const items = facts.map(({ label, value }) =>
-    el("div", {}, el("dt", {}, label), el("dd", { class: "num" }, String(value)))
+    html`
+      <div>
+        <dt>${label}</dt>
+        <dd class="num">${value}</dd>
+      </div>
+    `
   );
-  return items.length ? el("dl", { class: "problem-facts" }, ...items) : null;
+  return items.length > 0 && html`<dl class="problem-facts">${items}</dl>`;
 }
 
 /** Draw a log entry. @param {number} term */
 export function drawEntry(term) {
-  const number = el("b", { class: "num", "aria-hidden": "true", "data-term": term });
-  return el(
-    "span",
-    { class: `cell problem-entry ${termClass(term)}` },
-    number,
-    el("span", { class: "vh" }, t("term {term}", { term })),
-  );
+  const spoken = html`<span class="vh">${t("term {term}", { term })}</span>`;
+  return logCell(term, "problem-entry", html`<b class="num" aria-hidden="true" data-term="${term}"></b>${spoken}`);
 }
 
-/** @param {LogRow} row @param {number} count @param {Mark[]} marks */
-function drawRow({ name, log, role, facts }, count, marks) {
-  const title = el("span", { class: "logs-name" }, el("b", {}, name), role && el("small", {}, role));
-  const header = el("span", { class: "logs-server", role: "rowheader" }, title);
-  const slots = Array.from({ length: count }, (_, i) => {
-    const slot = el("span", { class: "logs-slot", role: "cell" }, i < log.length && drawEntry(log[i]));
-    slot.classList.toggle("marked", marks.some(({ index }) => index === i + 1));
-    return slot;
+/**
+ * @param {LogRow} row @param {number} columns @param {Mark[]} marks @param {Controls} controls
+ * @param {string} [spoken] what screen readers say after the server's name
+ */
+export function drawRow({ name, log, role, facts }, columns, marks, controls, spoken) {
+  const own = marks.filter(({ server }) => server === name);
+  const slots = Array.from({ length: columns }, (_, i) => {
+    const isMarked = own.some(({ index }) => index === i + 1);
+    const content = i < log.length
+      ? html`${drawEntry(log[i])}${controls.entry?.(name, i + 1, log[i])}`
+      : i === 0 && html`<span class="logs-empty">${t("empty log")}</span>`;
+    return html`<span class="${classes("logs-slot", isMarked && "marked")}" role="cell">${content}</span>`;
   });
-  if (log.length === 0) slots[0].append(el("span", { class: "logs-empty" }, t("empty log")));
-  const remarks = marks.map(({ index, says }) =>
-    el("p", { class: "logs-mark" }, index !== null && el("b", {}, `${tc("problem", "index")} ${index}: `), says)
-  );
-  const notes = el("div", { class: "logs-notes", role: "cell" }, drawFacts(facts), ...remarks);
-  const node = el("div", { class: "logs-row", role: "row", "data-server": name }, header, ...slots, notes);
-  return { name, node, header, entries: slots.slice(0, log.length) };
+  const remarks = own.map(({ index, says }) => {
+    const place = index !== null && `${tc("problem", "index")} ${index}: `;
+    return html`<p class="logs-mark">${place && html`<b>${place}</b>`}${says}</p>`;
+  });
+  return html`
+    <div class="logs-row" role="row" data-server="${name}">
+      <span class="logs-server" role="rowheader">
+        ${controls.server?.(name)}
+        <span class="logs-name"><b>${name}</b>${role && html`<small>${role}</small>`}</span>
+        ${spoken && html`<span class="vh">${spoken}</span>`}
+      </span>
+      ${slots}
+      <div class="logs-notes" role="cell">${drawFacts(facts)}${remarks}</div>
+    </div>
+  `;
 }

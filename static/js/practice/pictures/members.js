@@ -1,6 +1,6 @@
 // The picture of a series of configurations: one row for each group of voters, and one column for each server.
 
-import { el, icon, setProperty } from "../../page/elements.js";
+import { classes, html, icon } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
 
 /** @typedef {{label: string, seats: (keyof typeof SEAT_LABELS|"")[], note: string, fails: boolean}} MembersRow */
@@ -18,41 +18,32 @@ const SEAT_LABELS = {
  * @returns {import("../types.js").PictureView}
  */
 export function drawMembers({ servers, notes, rows }) {
-  const head = el(
-    "div",
-    { class: "members-row members-head", role: "row" },
-    el(
-      "span",
-      { class: "members-label", role: "columnheader" },
-      el("span", { class: "vh" }, tc("members", "configuration")),
-    ),
-    ...servers.map((name, i) =>
-      el("span", { role: "columnheader" }, el("b", {}, name), " ", el("small", {}, notes[i]))
-    ),
+  const heads = servers.map((name, i) =>
+    html`<span role="columnheader"><b>${name}</b>${" "}<small>${notes[i]}</small></span>`
   );
-  const node = el(
-    "div",
-    { class: "members", role: "table", "aria-label": t("The members of each configuration") },
-    head,
-    ...rows.map(drawRow),
-  );
-  setProperty(node, "--columns", String(servers.length));
-  return { node };
+  const label = t("The members of each configuration");
+  const table = html`
+    <div class="members" role="table" aria-label="${label}" .style="--columns: ${servers.length}">
+      <div class="members-row members-head" role="row">
+        <span class="members-label" role="columnheader"><span class="vh">${tc("members", "configuration")}</span></span>
+        ${heads}
+      </div>
+      ${rows.map(drawRow)}
+    </div>
+  `;
+  return { draw: () => table };
 }
 
 /** @param {MembersRow} row */
 function drawRow({ label, seats, note, fails }) {
-  const count = note && el("small", {}, icon(fails ? "cross" : "check"), note);
-  return el(
-    "div",
-    { class: fails ? "members-row fails" : "members-row", role: "row" },
-    el("span", { class: "members-label", role: "rowheader" }, el("b", {}, label), " ", count),
-    ...seats.map((seat) =>
-      el(
-        "span",
-        { class: "members-seat", role: "cell", "data-seat": seat },
-        seat ? SEAT_LABELS[seat] : el("span", { class: "vh" }, tc("members", "not included")),
-      )
-    ),
+  const count = note && html`<small>${icon(fails ? "cross" : "check")}${note}</small>`;
+  const absent = html`<span class="vh">${tc("members", "not included")}</span>`;
+  const cells = seats.map((seat) =>
+    html`<span class="members-seat" role="cell" data-seat="${seat}">${seat ? SEAT_LABELS[seat] : absent}</span>`
   );
+  return html`
+    <div class="${classes("members-row", fails && "fails")}" role="row">
+      <span class="members-label" role="rowheader"><b>${label}</b>${" "}${count}</span>${cells}
+    </div>
+  `;
 }

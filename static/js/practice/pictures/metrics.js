@@ -1,6 +1,7 @@
 // The picture of a cluster's metrics. After the verdict, it plays their response to the treatment.
 
-import { el, setAttribute, setText } from "../../page/elements.js";
+import { html, mount, render } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
 import { MetricBoard } from "../../views/inspector/metric_board.js";
 import { formatSeconds } from "../../views/inspector/metric_labels.js";
 import { t } from "../../words/translate.js";
@@ -22,14 +23,19 @@ const spanOf = (readings) => ({ from_us: readings[0].time_us, to_us: readings[re
 export function drawMetrics(picture) {
   const { readings, treated_at_us } = picture;
   const board = new MetricBoard();
-  const servers = new Map(Object.keys(readings[0].servers).map((id) => [id, board.slot(id)]));
-  const node = el("div", { class: "incident" }, board.node);
-  if (treated_at_us === null) {
-    board.show({ readings, span: spanOf(readings) });
-    return { node, servers };
+  const servers = Object.keys(readings[0].servers);
+  const slots = servers.map((id) => board.slot(id));
+  const playback = treated_at_us === null ? null : createPlayback(board, picture, treated_at_us);
+  const node = mount(html`<div class="incident">${board.node}${playback?.node}</div>`);
+  /** @type {PictureView["draw"]} */
+  function draw({ server }) {
+    servers.forEach((id, i) => render(html`${server?.(id)}`, slots[i]));
+    return node;
   }
-  const playback = createPlayback(board, picture, treated_at_us);
-  node.append(playback.node);
+  if (!playback) {
+    board.show({ readings, span: spanOf(readings) });
+    return { draw, servers };
+  }
   const observer = new IntersectionObserver((entries) => {
     if (!entries.some(({ intersectionRatio }) => intersectionRatio >= VISIBLE)) return;
     observer.disconnect();
@@ -42,7 +48,7 @@ export function drawMetrics(picture) {
     node.scrollIntoView({ block: "nearest" });
   });
   return {
-    node,
+    draw,
     servers,
     destroy() {
       observer.disconnect();
@@ -56,13 +62,7 @@ function createPlayback(board, { readings, evidence, symptoms }, treated_at_us) 
   const first = readings.findLastIndex(({ time_us }) => time_us <= treated_at_us);
   const last = readings.length - 1;
   const span = spanOf(readings);
-  const before = el(
-    "button",
-    { class: "btn sm", type: "button", on: { click: () => showOnly(first) } },
-    t("Before the treatment"),
-  );
-  const after = el("button", { class: "btn sm", type: "button", on: { click: play } }, t("After the treatment"));
-  const status = el("span");
+  const node = mount(html`<p class="incident-phase"></p>`);
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
 
@@ -73,19 +73,14 @@ function createPlayback(board, { readings, evidence, symptoms }, treated_at_us) 
     stop();
     const marked = at === first ? evidence : at === last ? symptoms : [];
     board.show({ readings: readings.slice(0, at + 1), span, marked, changes_us: [readings[first].time_us] });
-    setAttribute(before, "aria-pressed", String(at === first));
-    setAttribute(after, "aria-pressed", String(at > first));
-    const note = marked.length === 0
-      ? ""
-      : at === first
-      ? t("The marked values reveal the cause.")
-      : t("The marked values are not healthy.");
-    setText(
-      status,
-      at === first
-        ? note
-        : `${t("{time} later.", { time: formatSeconds(readings[at].time_us - readings[first].time_us) })} ${note}`,
-    );
+    const note = at === first ? t("The marked values reveal the cause.") : t("The marked values are not healthy.");
+    const later = t("{time} later.", { time: formatSeconds(readings[at].time_us - readings[first].time_us) });
+    const content = html`
+      ${button(t("Before the treatment"), () => showOnly(first), { look: "sm", "aria-pressed": String(at === first) })}
+      ${button(t("After the treatment"), play, { look: "sm", "aria-pressed": String(at > first) })}
+      <span>${at > first && `${later} `}${marked.length > 0 && note}</span>
+    `;
+    render(content, node);
   }
 
   /** @param {number} at */
@@ -101,5 +96,5 @@ function createPlayback(board, { readings, evidence, symptoms }, treated_at_us) 
   }
 
   showOnly(first);
-  return { node: el("p", { class: "incident-phase" }, before, after, status), play, stop };
+  return { node, play, stop };
 }

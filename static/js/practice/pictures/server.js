@@ -1,8 +1,8 @@
 // The picture of the input that reaches a server. The server's own state is in the widget `reaction`.
 
-import { el, icon } from "../../page/elements.js";
+import { html, icon } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
-import { drawEntry } from "./logs.js";
+import { drawEntry, drawFacts } from "./logs.js";
 
 /**
  * @import { PictureView, Verdict } from "../types.js"
@@ -18,24 +18,19 @@ export function drawServer({ incoming: { title, source, facts, entries, note }, 
   const current = !verdict ? "now" : verdict.correct ? "done" : "failed";
   const pips = Array.from(
     { length: turns },
-    (_, i) => el("i", { "data-turn": i + 1 < turn ? "done" : i + 1 === turn && current }),
+    (_, i) => html`<i data-turn="${i + 1 < turn ? "done" : i + 1 === turn && current}"></i>`,
   );
-  const progress = el("span", {
-    class: "server-turns",
-    role: "img",
-    "aria-label": t("Turn {turn} of {turns}", { turn, turns }),
-  }, ...pips);
-  const fact = (/** @type {string} */ label, /** @type {(Node|string)[]} */ ...value) =>
-    el("div", {}, el("dt", {}, label), el("dd", { class: "num" }, ...value));
-  const items = facts.map(({ label, value }) => fact(label, String(value)));
-  if (entries) items.push(fact("entries", ...(entries.length ? entries.map(drawEntry) : [tc("server card", "none")])));
-  return {
-    node: el(
-      "div",
-      { class: "server-picture" },
-      el("p", { class: "server-input" }, icon(source ? "transfer" : "bolt"), el("b", {}, title), progress),
-      items.length > 0 && el("dl", { class: "problem-facts" }, ...items),
-      note && el("p", { class: "server-note" }, note),
-    ),
-  };
+  const progress = t("Turn {turn} of {turns}", { turn, turns });
+  const cells = entries?.length ? entries.map(drawEntry) : tc("server card", "none");
+  const card = html`
+    <div class="server-picture">
+      <p class="server-input">
+        ${icon(source ? "transfer" : "bolt")}<b>${title}</b>
+        <span class="server-turns" role="img" aria-label="${progress}">${pips}</span>
+      </p>
+      ${drawFacts(entries ? [...facts, { label: "entries", value: cells }] : facts)}
+      ${note && html`<p class="server-note">${note}</p>`}
+    </div>
+  `;
+  return { draw: () => card };
 }

@@ -1,6 +1,6 @@
 // The picture of a small table, whose rows can be selected.
 
-import { el, setProperty } from "../../page/elements.js";
+import { html } from "../../page/html.js";
 
 /**
  * @param {{head: string[], rows: string[][], note: string}} picture
@@ -8,18 +8,28 @@ import { el, setProperty } from "../../page/elements.js";
  * @returns {import("../types.js").PictureView}
  */
 export function drawTable({ head, rows, note }, { marks }) {
-  const drawn = rows.map(([name, ...values]) => {
-    const header = el("span", { role: "rowheader" }, el("span", {}, name));
-    const cells = values.map((value) => el("span", { role: "cell" }, value));
+  /** @param {string[]} row @param {unknown} control */
+  function drawRow([name, ...values], control) {
     const mark = marks.find(({ server }) => server === name);
-    const remark = mark && el("span", { class: "table-mark", role: "cell" }, mark.says);
-    return { name, header, node: el("div", { role: "row" }, header, ...cells, remark) };
-  });
-  const titles = el("div", { role: "row" }, ...head.map((title) => el("span", { role: "columnheader" }, title)));
-  const table = el("div", { role: "table" }, titles, ...drawn.map(({ node }) => node));
-  setProperty(table, "--columns", String(head.length));
+    return html`
+      <div role="row">
+        <span role="rowheader">${control}<span>${name}</span></span>
+        ${values.map((value) => html`<span role="cell">${value}</span>`)}
+        ${mark && html`<span class="table-mark" role="cell">${mark.says}</span>`}
+      </div>
+    `;
+  }
   return {
-    node: el("div", { class: "table-picture", "data-columns": head.length }, note && el("p", {}, note), table),
-    servers: new Map(drawn.map(({ name, header }) => [name, header])),
+    servers: rows.map(([name]) => name),
+    draw: ({ server }) =>
+      html`
+        <div class="table-picture" data-columns="${head.length}">
+          ${note && html`<p>${note}</p>`}
+          <div role="table" .style="--columns: ${head.length}">
+            <div role="row">${head.map((title) => html`<span role="columnheader">${title}</span>`)}</div>
+            ${rows.map((row) => drawRow(row, server?.(row[0])))}
+          </div>
+        </div>
+      `,
   };
 }

@@ -1,7 +1,6 @@
 // The picture of a write: a table of link and disk times and, after the verdict, the lessons' waterfall.
 
-import { el } from "../../page/elements.js";
-import { render } from "../../page/html.js";
+import { html } from "../../page/html.js";
 import { waterfallChart } from "../../views/pictures/waterfall_chart.js";
 import { t, tc } from "../../words/translate.js";
 
@@ -15,31 +14,22 @@ const ROLE_LABELS = { leader: tc("lane", "leader"), follower: "", down: tc("lane
  * @returns {import("../types.js").PictureView}
  */
 export function drawWrite({ speeds, crash_ms, waterfall, times_ms, misplaced }) {
-  /** @param {string} title @param {(speed: Speed) => number} timeOf */
-  const row = (title, timeOf) =>
-    el(
-      "tr",
-      {},
-      el("th", { scope: "row" }, title),
-      ...speeds.map((speed) => el("td", { class: "num" }, timeOf(speed) ? t("{ms} ms", { ms: timeOf(speed) }) : "–")),
-    );
+  const cell = (/** @type {number} */ ms) => html`<td class="num">${ms ? t("{ms} ms", { ms }) : "–"}</td>`;
+  /** @param {string} title @param {"link_ms"|"disk_ms"} key */
+  const row = (title, key) => html`<tr><th scope="row">${title}</th>${speeds.map((speed) => cell(speed[key]))}</tr>`;
   const heads = speeds.map(({ server, role }) =>
-    el("th", { scope: "col", "data-role": role }, server, " ", el("small", {}, ROLE_LABELS[role]))
-  );
-  const table = el(
-    "table",
-    { class: "write-speeds" },
-    el("thead", {}, el("tr", {}, el("td"), ...heads)),
-    el(
-      "tbody",
-      {},
-      row(t("Link to the leader, each way"), ({ link_ms }) => link_ms),
-      row(t("Disk write"), ({ disk_ms }) => disk_ms),
-    ),
+    html`<th scope="col" data-role="${role}">${server}${" "}<small>${ROLE_LABELS[role]}</small></th>`
   );
   const servers = speeds.map(({ server, role }) => ({ id: server, isDown: role === "down" }));
-  const node = el("div", { class: "write-picture" }, table);
-  if (waterfall) render(waterfallChart(waterfall, { servers, crash_us: crash_ms * 1000 }), node);
+  const drawing = html`
+    <div class="write-picture">
+      <table class="write-speeds">
+        <thead><tr><td></td>${heads}</tr></thead>
+        <tbody>${row(t("Link to the leader, each way"), "link_ms")}${row(t("Disk write"), "disk_ms")}</tbody>
+      </table>
+      ${waterfall && waterfallChart(waterfall, { servers, crash_us: crash_ms * 1000 })}
+    </div>
+  `;
   const items = Object.entries(times_ms).map(([step, ms]) => {
     const isWrong = step === misplaced;
     return /** @type {const} */ ([step, {
@@ -47,5 +37,5 @@ export function drawWrite({ speeds, crash_ms, waterfall, times_ms, misplaced }) 
       says: isWrong ? t("only at {time}", { time: t("{ms} ms", { ms }) }) : t("{ms} ms", { ms }),
     }]);
   });
-  return { node, items: new Map(items) };
+  return { draw: () => drawing, items: new Map(items) };
 }

@@ -16,9 +16,10 @@ const toSeconds = (ms) => Number((ms / 1000).toFixed(2));
 /**
  * Return the bars.
  * @param {{clocks: Clock[], is_real_time: boolean}} picture
- * @param {{axisMs?: number, pins?: Pin[]}} [options] `axisMs` fixes the length of the axis
+ * @param {{axisMs?: number, pins?: Pin[], control?: (server: string) => unknown}} [options] `axisMs` fixes the length of the axis,
+ *   and `control` returns what goes before a server's name
  */
-export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [] } = {}) {
+export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control } = {}) {
   const length = axisMs ?? Math.max(...clocks.map(({ until_ms }) => until_ms ?? 0));
   const leaseEnd = clocks[0].until_ms ?? 0;
 
@@ -67,6 +68,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [] } = {}) 
     return html`
       <div class="lease-row" data-server="${clock.server}">
         <div class="lease-server">
+          ${control?.(clock.server)}
           <span class="lease-name"><b>${clock.server}</b>${" "}<span>${t("clock ×{rate}", {
             rate: clock.rate / 100,
           })}</span>${trip}</span>

@@ -21,5 +21,14 @@
  */
 export const shownAnswer = ({ question, draft, open }) => open ? draft : question.chosen;
 
+/** Return the radio button for one answer. @param {QuestionContext} asking @param {string} value */
+export const radioFor = (asking, value) => ({
+  name: `question-${asking.question.id}`,
+  value,
+  checked: shownAnswer(asking) === value,
+  disabled: !asking.open || !asking.mayAnswer,
+  choose: () => asking.choose(value),
+});
+
 /** Return whether the answer has been marked right or wrong. @param {Question} question */
 export const isJudged = ({ state }) => state === "right" || state === "wrong";

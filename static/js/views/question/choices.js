@@ -1,8 +1,9 @@
 // Single-choice questions: predictions and design choices.
 
 import { t } from "../../words/translate.js";
-import { classes, html, icon, live } from "../../page/html.js";
-import { isJudged, shownAnswer } from "./asking.js";
+import { classes, html, icon } from "../../page/html.js";
+import { option } from "../answers/option.js";
+import { isJudged, radioFor, shownAnswer } from "./asking.js";
 
 /** @import { QuestionContext } from "./asking.js" */
 
@@ -10,37 +11,20 @@ export const LETTERS = "abcd";
 
 /** @param {QuestionContext} asking */
 export function drawChoices(asking) {
-  return asking.question.options.map((option, order) => drawOption(asking, option, order));
-}
-
-/**
- * @param {QuestionContext} asking
- * @param {{id: string, says: string}} option
- * @param {number} order
- */
-function drawOption(asking, option, order) {
-  const { question, open, mayAnswer } = asking;
-  const chosen = shownAnswer(asking) === option.id;
+  const { question, open } = asking;
   const revealed = !open && isJudged(question);
-  // For a design choice, each branch reveals only the result of its own option.
-  const right = revealed && question.kind === "predict" && question.came_true === option.id;
-  const mark = right || (revealed && chosen) ? icon(right || question.state === "right" ? "check" : "cross") : null;
-  const key = open && t("Key {letter}", { letter: (LETTERS[order] ?? "").toUpperCase() });
-  return html`
-    <label class="${classes("opt", chosen && "on", !open && "fixed", right && "right")}" title="${key}">
-      <input
-        type="radio"
-        name="question-${question.id}"
-        value="${option.id}"
-        .checked="${live(chosen)}"
-        ?disabled="${!open || !mayAnswer}"
-        @change="${() => asking.choose(option.id)}"
-      />
-      <span>${option.says}</span>
-      ${mark}
-      ${right && html`<span class="vh">${t("This is what happened")}</span>`}
-    </label>
-  `;
+  return question.options.map(({ id, says }, order) => {
+    const chosen = shownAnswer(asking) === id;
+    // For a design choice, each branch reveals only the result of its own option.
+    const right = revealed && question.kind === "predict" && question.came_true === id;
+    return option(radioFor(asking, id), says, {
+      look: classes("opt", chosen && "on", !open && "fixed", right && "right"),
+      title: open && t("Key {letter}", { letter: (LETTERS[order] ?? "").toUpperCase() }),
+      mark: right
+        ? html`${icon("check")}<span class="vh">${t("This is what happened")}</span>`
+        : revealed && chosen && icon(question.state === "right" ? "check" : "cross"),
+    });
+  });
 }
 
 /**

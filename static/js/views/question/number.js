@@ -2,20 +2,10 @@
 
 import { t } from "../../words/translate.js";
 import { html, icon } from "../../page/html.js";
+import { numberInput } from "../answers/number.js";
 import { isJudged } from "./asking.js";
 
 /** @import { QuestionContext } from "./asking.js" */
-
-const NUMBER = /^-?\d{1,9}(?:\.\d{1,6})?$/;
-
-/**
- * Normalize a typed number, or return null if it is invalid. Spaces are ignored and a decimal comma is accepted.
- * @param {string} typed
- */
-export function parseNumber(typed) {
-  const text = typed.replaceAll(/\s/g, "").replace(",", ".");
-  return NUMBER.test(text) ? text : null;
-}
 
 /** @param {string|null} unit */
 const drawUnit = (unit) => unit && html`<span class="unit">${unit}</span>`;
@@ -49,23 +39,11 @@ const describeTolerance = (off, unit) =>
 export function drawNumber(asking) {
   const { question: { unit, tolerance }, open, mayAnswer, draft } = asking;
   if (!open) return drawAnswer(asking);
-  const type = (/** @type {{target: HTMLInputElement}} */ { target }) => asking.choose(parseNumber(target.value));
+  const label = [t("Your answer"), unit].filter(Boolean).join(", ");
   const submit = (/** @type {KeyboardEvent} */ { key }) => key === "Enter" && draft !== null && asking.lock();
-  // The attribute `value` is only the initial text, so drawing does not interrupt typing.
   return html`
-    <div class="numberf">
-      <input
-        class="input mono"
-        type="text"
-        inputmode="decimal"
-        autocomplete="off"
-        maxlength="18"
-        value="${draft}"
-        aria-label="${[t("Your answer"), unit].filter(Boolean).join(", ")}"
-        ?disabled="${!mayAnswer}"
-        @input="${type}"
-        @keydown="${submit}"
-      />
+    <div class="numberf" @keydown="${submit}">
+      ${numberInput({ label, initial: draft, disabled: !mayAnswer, change: asking.choose })}
       ${drawUnit(unit)}
     </div>
     ${tolerance ? html`<p class="how">${describeTolerance(tolerance, unit)}</p>` : null}

@@ -1,9 +1,9 @@
 // Ordering questions.
 
 import { t } from "../../words/translate.js";
-import { classes, html, icon } from "../../page/html.js";
+import { html, icon } from "../../page/html.js";
 import { isJudged, shownAnswer } from "./asking.js";
-import { drawMovableItems } from "./order_items.js";
+import { fixedOrder, movableOrder } from "../answers/order.js";
 
 /** @import { QuestionContext } from "./asking.js" */
 
@@ -35,34 +35,23 @@ export function drawOrder(asking) {
   const order = orderOf(asking);
   const right = isJudged(question) && question.chosen !== null ? inPlace(order, question.came_true ?? "") : null;
   const says = (/** @type {string} */ id) => labelOf(asking, id);
-  const items = open
-    ? drawMovableItems({
-      order,
-      says,
-      mayMove: asking.mayAnswer,
-      change: (changed, focus) => asking.choose(changed.join(), focus),
-    })
-    : order.map((id) => drawFixedItem(says(id), right?.includes(id)));
+  if (open) {
+    /** @param {string[]} changed @param {string} [focus] */
+    const change = (changed, focus) => asking.choose(changed.join(), focus);
+    return movableOrder({ order, says, mayMove: asking.mayAnswer, change }, t("Your order"), "how");
+  }
+  const items = order.map((id) => {
+    const isWrong = right?.includes(id) === false;
+    return { says: says(id), isWrong, mark: right && icon(isWrong ? "cross" : "check") };
+  });
   return html`
-    ${open && html`<p class="how">${t("Put what happens first at the top. Drag the lines, or use the arrows.")}</p>`}
-    <ol class="${classes("order", !open && "fixed")}" aria-label="${t("Your order")}">${items}</ol>
-    ${question.state === "wrong" && question.came_true && drawActualOrder(asking)}
+    ${fixedOrder(items, { label: t("Your order") })}
+    ${question.state === "wrong" && question.came_true && drawActualOrder(question.came_true, says)}
   `;
 }
 
-/** Draw the order in which the items actually happened. @param {QuestionContext} asking */
-function drawActualOrder(asking) {
-  const groups = groupsOf(asking.question.came_true ?? "").map((group) => group.map((id) => labelOf(asking, id)));
-  return html`
-    <p class="how">${t("This is what happened:")}</p>
-    <ol class="order fixed went">${groups.map((labels) =>
-      html`<li>${labels.join(t(", at the same moment: "))}</li>`
-    )}</ol>
-  `;
-}
-
-/** @param {string} says @param {boolean|undefined} isRight undefined until the answer is judged */
-function drawFixedItem(says, isRight) {
-  const mark = isRight !== undefined && icon(isRight ? "check" : "cross");
-  return html`<li class="${isRight === false && "off"}"><span>${says}</span>${mark}</li>`;
+/** Draw the order in which the items actually happened. @param {string} came_true @param {(id: string) => string} says */
+function drawActualOrder(came_true, says) {
+  const items = groupsOf(came_true).map((group) => ({ says: group.map(says).join(t(", at the same moment: ")) }));
+  return html`<p class="how">${t("This is what happened:")}</p>${fixedOrder(items, { look: "went" })}`;
 }

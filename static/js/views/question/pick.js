@@ -2,8 +2,9 @@
 // stage.
 
 import { t } from "../../words/translate.js";
-import { classes, html, icon, live } from "../../page/html.js";
-import { isJudged, shownAnswer } from "./asking.js";
+import { classes, html, icon } from "../../page/html.js";
+import { option } from "../answers/option.js";
+import { isJudged, radioFor, shownAnswer } from "./asking.js";
 
 /** @import { QuestionContext } from "./asking.js" */
 
@@ -37,26 +38,15 @@ export function drawPick(asking) {
  * @param {string|null} picked
  */
 function drawServer(asking, id, picked) {
-  const { question, open, mayAnswer, send } = asking;
+  const { question, open, send } = asking;
   const on = picked === id;
   // The pick is stored as the selection, which keeps the stage, the logs and this list in sync.
   const select = () => send({ type: "select", selection: { kind: "server", id } });
   const right = isJudged(question) && (question.came_true ?? "").split(",").includes(id);
-  return html`
-    <label class="${classes("pickchip", on && "on", right && "right", !open && "fixed")}">
-      <input
-        type="radio"
-        class="vh"
-        name="question-${question.id}"
-        value="${id}"
-        .checked="${live(on)}"
-        ?disabled="${!open || !mayAnswer}"
-        @change="${select}"
-      />
-      <span>${id}</span>
-      ${on ? judgedMark(asking) : right && icon("check")}
-    </label>
-  `;
+  return option({ ...radioFor(asking, id), look: "vh", choose: select }, id, {
+    look: classes("pickchip", on && "on", right && "right", !open && "fixed"),
+    mark: on ? judgedMark(asking) : right && icon("check"),
+  });
 }
 
 /** @param {QuestionContext} asking */

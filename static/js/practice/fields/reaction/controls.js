@@ -1,67 +1,55 @@
 // The compact controls of a server's card.
 
-import { el, icon } from "../../../page/elements.js";
+import { html, icon, live } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
+import { option } from "../../../views/answers/option.js";
 
 /**
- * Create a row of radio buttons or checkboxes that look like keys.
+ * Return a row of radio buttons or checkboxes that look like keys.
  * @template T
  * @param {"radio"|"checkbox"} type
  * @param {string} name
  * @param {[T, string][]} options values with their labels
- * @param {T[]} chosen
- * @param {(chosen: T[]) => void} change
+ * @param {unknown[]} chosen
+ * @param {(value: T) => void} press
  */
-export function createKeys(type, name, options, chosen, change) {
-  const on = { change: () => change(options.filter((_, i) => inputs[i].checked).map(([value]) => value)) };
-  const inputs = options.map(([value]) =>
-    el("input", { type, name, value: String(value), checked: chosen.includes(value), on })
-  );
-  return el(
-    "div",
-    { class: "card-keys" },
-    ...options.map(([, label], i) => el("label", { class: "card-key" }, inputs[i], el("span", {}, label))),
-  );
+export function keyRow(type, name, options, chosen, press) {
+  const keys = options.map(([value, label]) => {
+    const choice = { type, name, value, checked: chosen.includes(value), choose: () => press(value) };
+    return option(choice, label, { look: "card-key" });
+  });
+  return html`<div class="card-keys">${keys}</div>`;
 }
 
-/**
- * Create a number from 0 to `highest` between two buttons.
- * @param {string} label
- * @param {number} value
- * @param {number} highest
- * @param {(value: number) => void} change
- */
-export function createStepper(label, value, highest, change) {
-  const output = el("output", { class: "num", "aria-label": label }, String(value));
-  const show = (/** @type {number} */ next) => output.textContent = String(value = next);
-  /** @param {number} step @param {string} symbol @param {string} name */
-  function button(step, symbol, name) {
-    const click = () => {
-      show(Math.min(highest, Math.max(0, value + step)));
-      change(value);
-    };
-    return el("button", { type: "button", "aria-label": name, "data-step": step, on: { click } }, icon(symbol));
+/** @typedef {(name: string, value: number, highest: number, change: (value: number) => void) => unknown} NumberControl */
+
+/** Return a number from 0 to `highest` between two buttons. @type {NumberControl} */
+export function stepper(name, value, highest, change) {
+  /** @param {number} step @param {string} symbol @param {string} label */
+  function key(step, symbol, label) {
+    const click = () => change(Math.min(highest, Math.max(0, value + step)));
+    return html`<button type="button" aria-label="${label}" data-step="${step}" @click="${click}">${
+      icon(symbol)
+    }</button>`;
   }
-  const buttons = [
-    button(-1, "minus", t("Decrease {name}", { name: label })),
-    button(1, "plus", t("Increase {name}", { name: label })),
-  ];
-  return { node: el("span", { class: "card-stepper" }, buttons[0], output, buttons[1]), show };
+  return html`
+    <span class="card-stepper">
+      ${key(-1, "minus", t("Decrease {name}", { name }))}
+      <output class="num" aria-label="${name}">${value}</output>
+      ${key(1, "plus", t("Increase {name}", { name }))}
+    </span>
+  `;
 }
 
-/**
- * Create a labelled list of the numbers from 0 to `highest`, for values that may be far from where they start.
- * @param {string} label
- * @param {number} value
- * @param {number} highest
- * @param {(value: number) => void} change
- */
-export function createNumberList(label, value, highest, change) {
-  const options = Array.from({ length: highest + 1 }, (_, i) => el("option", { selected: i === value }, String(i)));
-  const select = el(
-    "select",
-    { class: "num", name: label, on: { change: () => change(Number(select.value)) } },
-    ...options,
+/** Return a labelled list of the numbers from 0 to `highest`, for values that may be far from where they start. @type {NumberControl} */
+export function numberList(name, value, highest, change) {
+  const numbers = [...Array(highest + 1).keys()].map((i) =>
+    html`<option .selected="${live(i === value)}">${i}</option>`
   );
-  return el("label", { class: "card-number" }, el("span", {}, label), select);
+  const read = (/** @type {{target: HTMLSelectElement}} */ { target }) => change(Number(target.value));
+  return html`
+    <label class="card-number">
+      <span>${name}</span><select class="num" name="${name}" @change="${read}">${numbers}</select>
+    </label>
+  `;
 }

@@ -1,8 +1,8 @@
 // The message that a server sends, on its card.
 
-import { el } from "../../../page/elements.js";
+import { html } from "../../../page/html.js";
 import { tc } from "../../../words/translate.js";
-import { createKeys, createNumberList, createStepper } from "./controls.js";
+import { keyRow, numberList, stepper } from "./controls.js";
 
 /** @typedef {{type: string, fields: Record<string, number|boolean|undefined>}} Outgoing */
 
@@ -30,80 +30,34 @@ export function formatMessage({ type, fields }) {
 }
 
 /**
- * The message's term follows currentTerm until the student changes it.
  * @param {{messages: string[], max_term: number, max_index: number}} field
  * @param {string} id
- * @param {Outgoing} message
- * @param {number} currentTerm
- * @param {(message: Outgoing) => void} change
+ * @param {import("../reaction.js").Draft} draft
+ * @param {(changes: Partial<import("../reaction.js").Draft>) => void} change
  */
-export function createMessage({ messages, max_term, max_index }, id, message, currentTerm, change) {
-  const fields = el("div", { class: "card-fields" });
-  let followsTerm = true;
-  /** @type {ReturnType<typeof createStepper>|null} */
-  let stepper = null;
-  const set = (/** @type {string} */ name, /** @type {number|boolean} */ value) =>
-    change(message = { ...message, fields: { ...message.fields, [name]: value } });
-
-  /** @param {string} name */
-  function createField(name) {
+export function drawMessage({ messages, max_term, max_index }, id, { message, state, hasOwnTerm }, change) {
+  const fields = FIELDS[message.type].map((name) => {
     const value = message.fields[name];
-    const group = (/** @type {HTMLElement} */ control) =>
-      el(
-        "div",
-        { class: "card-number", role: "group", "aria-label": name, "data-name": name },
-        el("span", {}, name),
-        control,
-      );
-    if (DECISIONS.includes(name)) {
-      /** @type {[boolean, string][]} */
-      const options = [[true, "true"], [false, "false"]];
-      return group(
-        createKeys(
-          "radio",
-          `${id}-decision`,
-          options,
-          value === undefined ? [] : [Boolean(value)],
-          ([chosen]) => set(name, chosen),
-        ),
-      );
-    }
-    if (name !== "term") {
-      return createNumberList(
-        name,
-        Number(value),
-        name === "lastLogIndex" ? max_index : max_term,
-        (next) => set(name, next),
-      );
-    }
-    stepper = createStepper(name, Number(value), max_term, (next) => {
-      followsTerm = false;
-      set(name, next);
-    });
-    return group(stepper.node);
-  }
-
-  function paint() {
-    stepper = null;
-    fields.replaceChildren(...FIELDS[message.type].map(createField));
-  }
-  paint();
-
+    const set = (/** @type {number|boolean} */ next) =>
+      change({ message: withField(message, name, next), hasOwnTerm: hasOwnTerm || name === "term" });
+    if (name === "lastLogIndex") return numberList(name, Number(value), max_index, set);
+    if (name === "lastLogTerm") return numberList(name, Number(value), max_term, set);
+    const control = name === "term"
+      ? stepper(name, Number(value), max_term, set)
+      : keyRow("radio", `${id}-decision`, [[true, "true"], [false, "false"]], [value], set);
+    return html`
+      <div class="card-number" role="group" aria-label="${name}"
+        data-name="${name}"><span>${name}</span>${control}</div>
+    `;
+  });
   /** @type {[string, string][]} */
   const types = messages.map((type) => [type, type === "none" ? tc("server card", "nothing") : type]);
-  const choice = types.length > 1 && createKeys("radio", `${id}-type`, types, [message.type], ([type]) => {
-    followsTerm = true;
-    change(message = blankMessage(type, currentTerm));
-    paint();
-  });
-  return {
-    node: el("div", { class: "card-message" }, choice, fields),
-    /** @param {number} term */
-    followTerm(term) {
-      currentTerm = term;
-      if (!followsTerm || !stepper) return;
-      stepper.show(term);
-      set("term", term);
-    },
-  };
+  const setType = (/** @type {string} */ type) =>
+    change({ message: blankMessage(type, state.current_term), hasOwnTerm: false });
+  const choice = types.length > 1 && keyRow("radio", `${id}-type`, types, [message.type], setType);
+  return html`<div class="card-message">${choice}<div class="card-fields">${fields}</div></div>`;
 }
+
+/** Return the message with one field changed, if it has that field. @param {Outgoing} message @param {string} name @param {number|boolean} value */
+export const withField = (message, name, value) =>
+  name in message.fields ? { ...message, fields: { ...message.fields, [name]: value } } : message;

@@ -1,14 +1,15 @@
-// The items of a list that the user puts in order: by dragging, with their up and down buttons, or with Alt and an arrow key.
+// A list that the user puts in order: by dragging, with their up and down buttons, or with Alt and an arrow key.
 
 import { t } from "../../words/translate.js";
-import { html, icon, repeat } from "../../page/html.js";
+import { classes, html, icon, repeat } from "../../page/html.js";
 
 /**
  * @typedef {object} Ordering
  * @property {string[]} order the IDs of the items
  * @property {(id: string) => string} says
  * @property {boolean} mayMove
- * @property {(order: string[], focus?: string) => void} change `focus` selects the button to focus again, because an element loses the focus when it moves
+ * @property {(order: string[], focus?: string, item?: string) => void} change `item` is the one that a button or key moved.
+ *   `focus` selects the button to focus again, because an element loses the focus when it moves
  */
 
 /**
@@ -23,16 +24,32 @@ export function moved(order, item, to) {
   return [...rest.slice(0, place), item, ...rest.slice(place)];
 }
 
-/** Draw the items for a list with the class `order`. @param {Ordering} ordering */
-export const drawMovableItems = (ordering) =>
-  repeat(ordering.order, (id) => id, (id, at) => drawItem(ordering, id, at));
+/** Return the list with its instructions. @param {Ordering} ordering @param {string} label @param {string} hintClass */
+export const movableOrder = (ordering, label, hintClass) =>
+  html`
+    <p class="${hintClass}">${t("Put what happens first at the top. Drag the lines, or use the arrows.")}</p>
+    <ol class="order" aria-label="${label}">
+      ${repeat(ordering.order, (id) => id, (id, at) => drawItem(ordering, id, at))}
+    </ol>
+  `;
+
+/**
+ * Return a list that can no longer be changed.
+ * @param {{says: string, mark?: unknown, isWrong?: boolean}[]} items @param {{look?: string|false, label?: string}} options
+ */
+export function fixedOrder(items, { look, label }) {
+  const rows = items.map(({ says, mark, isWrong }) =>
+    html`<li class="${isWrong && "off"}" data-outcome="${isWrong && "wrong"}"><span>${says}</span>${mark}</li>`
+  );
+  return html`<ol class="${classes("order fixed", look)}" aria-label="${label}">${rows}</ol>`;
+}
 
 /** @param {Ordering} ordering @param {string} id @param {number} at */
 function drawItem(ordering, id, at) {
   const { order, mayMove } = ordering;
   const says = ordering.says(id);
   const move = (/** @type {number} */ to, /** @type {string} */ button) =>
-    ordering.change(moved(order, id, to), `[data-item="${CSS.escape(id)}"] .${button}`);
+    ordering.change(moved(order, id, to), `[data-item="${CSS.escape(id)}"] .${button}`, id);
   const button = (/** @type {"up"|"down"} */ way, /** @type {number} */ to) =>
     html`
       <button

@@ -4,7 +4,7 @@
 
 import "./home.js";
 import { at } from "../page/base.js";
-import { el, setAttribute, setHidden } from "../page/elements.js";
+import { html, mount } from "../page/html.js";
 import { fetchTrials } from "../room/election_trials.js";
 import { connectSearchForm } from "../search/form.js";
 import { createElectionTimes, setTrialsLoader } from "../views/pictures/election_times.js";
@@ -29,10 +29,10 @@ function play(figure, ending, fragment = "") {
   const src = at(`/handbook/runs/${figure.dataset.run}/${ending}${fragment}`);
   // Navigating the old frame would add an entry to the browser's history.
   figure.querySelector("iframe")?.remove();
-  figure.append(el("iframe", { src, title: figure.dataset.title, loading: "lazy" }));
+  figure.append(mount(html`<iframe loading="lazy" src="${src}" title="${figure.dataset.title}"></iframe>`));
   figure.dataset.playing = ending;
   for (const button of all(figure, "button")) {
-    setAttribute(button, "aria-pressed", String(button.dataset.ending === ending));
+    button.ariaPressed = String(button.dataset.ending === ending);
   }
 }
 
@@ -45,13 +45,13 @@ function toggleRun(link, event) {
   const wasOpen = link.ariaExpanded === "true";
   for (const other of runLinks) other.ariaExpanded = "false";
   for (const other of all(document, ".hb-links + .hb-run")) {
-    setHidden(other, true);
+    other.hidden = true;
     other.querySelector("iframe")?.remove();
   }
   if (wasOpen) return;
   const figure = /** @type {HTMLElement} */ (link.parentElement?.nextElementSibling);
   link.ariaExpanded = "true";
-  setHidden(figure, false);
+  figure.hidden = false;
   play(figure, link.dataset.ending ?? "", link.hash);
   figure.scrollIntoView({ block: "nearest" });
 }

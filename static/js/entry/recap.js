@@ -1,6 +1,6 @@
 // Entry point of a lesson's recap: adds what the learner still has to do, and the questions that they missed.
 
-import { el } from "../page/elements.js";
+import { html, render } from "../page/html.js";
 import { completion, listenToProgress, missedQuestions, readProgress } from "../room/progress.js";
 import { t, tc } from "../words/translate.js";
 
@@ -21,15 +21,15 @@ function describeMiss(result, step) {
 
 /** @param {Answered} question @param {string} lab the URL of its scenario */
 function drawMissed({ result, step, prompt, answer, feedback }, lab) {
-  return el(
-    "div",
-    { class: "missed" },
-    el("p", { class: "missed-label" }, describeMiss(result, step + 1)),
-    el("p", { class: "missed-prompt" }, prompt),
-    answer && el("p", {}, t("Right answer: {answer}", { answer })),
-    feedback && el("p", { class: "muted" }, feedback),
-    el("a", { href: lab }, t("Replay the scenario from its start")),
-  );
+  return html`
+    <div class="missed">
+      <p class="missed-label">${describeMiss(result, step + 1)}</p>
+      <p class="missed-prompt">${prompt}</p>
+      ${answer && html`<p>${t("Right answer: {answer}", { answer })}</p>`}
+      ${feedback && html`<p class="muted">${feedback}</p>`}
+      <a href="${lab}">${t("Replay the scenario from its start")}</a>
+    </div>
+  `;
 }
 
 /** Fill in a scenario's row, and return whether the scenario is done. @param {HTMLElement} row @param {Progress} progress */
@@ -37,11 +37,12 @@ function showScenario(row, progress) {
   const { scenarioId = "", challenge } = row.dataset;
   const lab = row.querySelector("a")?.href ?? "";
   const { state, needsChallenge } = completion(progress, scenarioId, challenge !== undefined);
-  const toChallenge = state === "seen" && needsChallenge && el("a", { href: challenge }, t("Solve the challenge"));
-  row.querySelector(".recap-result")?.replaceChildren(
-    el("p", { class: "recap-state", "data-state": state }, STATES[state], toChallenge && " · ", toChallenge),
-    ...missedQuestions(progress.scenarios[scenarioId]).map((question) => drawMissed(question, lab)),
-  );
+  const link = state === "seen" && needsChallenge && html`<a href="${challenge}">${t("Solve the challenge")}</a>`;
+  const result = html`
+    <p class="recap-state" data-state="${state}">${STATES[state]}${link && " · "}${link}</p>
+    ${missedQuestions(progress.scenarios[scenarioId]).map((question) => drawMissed(question, lab))}
+  `;
+  render(result, /** @type {Element} */ (row.querySelector(".recap-result")));
   return state === "done";
 }
 

@@ -1,6 +1,6 @@
 // The search form on the handbook's first page. It searches as the reader types, and loads the search on first use.
 
-import { setHidden } from "../page/elements.js";
+import { render } from "../page/html.js";
 import { t } from "../words/translate.js";
 
 /** @param {HTMLElement} page */
@@ -29,8 +29,8 @@ export function connectSearchForm(page) {
     const { count, parts, says } = query ? await find(query) : { count: 0, parts: [], says: "" };
     if (query !== input.value.trim()) return;
     status.textContent = says;
-    results.replaceChildren(...parts.filter((each) => each !== null));
-    setHidden(part(".hb-browse"), count > 0);
+    render(parts, results);
+    part(".hb-browse").hidden = count > 0;
   }
 
   function search() {

@@ -3,7 +3,7 @@
 /** @import { Corpus, Hit } from "./index.js" */
 
 import { at } from "../page/base.js";
-import { el } from "../page/elements.js";
+import { html } from "../page/html.js";
 import { fragmentOf } from "../room/share.js";
 import { t } from "../words/translate.js";
 import { createSearch } from "./index.js";
@@ -12,20 +12,24 @@ import { createSearch } from "./index.js";
 async function createResult({ entry, anchor, excerpt }, edition) {
   const kinds = { idea: t("Idea"), question: t("Question"), scenario: t("Lesson"), variant: t("Broken rule") };
   const fragment = entry.script ? await fragmentOf(entry.script, edition, null) : anchor && `#${anchor}`;
-  return el(
-    "li",
-    { class: "hb-hit" },
-    el("a", { href: at(entry.path) + fragment }, entry.title),
-    el("span", { class: "hb-kind" }, kinds[entry.kind]),
-    el("p", {}, ...excerpt.map((piece, place) => place % 2 ? el("mark", {}, piece) : piece)),
-  );
+  return html`
+    <li class="hb-hit">
+      <a href="${at(entry.path) + fragment}">${entry.title}</a>
+      <span class="hb-kind">${kinds[entry.kind]}</span>
+      <p>${excerpt.map((piece, place) => place % 2 ? html`<mark>${piece}</mark>` : piece)}</p>
+    </li>
+  `;
 }
 
 /** Return a copy of the glossary's entry for a query that is just one of its terms. @param {string} query */
 function findDefinition(query) {
   const terms = [...document.querySelectorAll("#glossary dt")];
   const term = terms.find((each) => each.textContent?.toLowerCase() === query.toLowerCase());
-  return term ? el("dl", {}, el("div", {}, term.cloneNode(true), term.nextElementSibling?.cloneNode(true))) : null;
+  return term && html`
+    <dl>
+      <div>${term.cloneNode(true)}${term.nextElementSibling?.cloneNode(true)}</div>
+    </dl>
+  `;
 }
 
 /** Load the corpus, and return the function that renders a query's results. Rejects if the request fails. */
@@ -37,6 +41,6 @@ export async function loadSearch() {
   const search = createSearch(corpus);
   return async (/** @type {string} */ query) => {
     const results = await Promise.all(search(query).map((hit) => createResult(hit, corpus.edition)));
-    return { count: results.length, parts: [findDefinition(query), el("ol", {}, ...results)] };
+    return { count: results.length, parts: [findDefinition(query), html`<ol>${results}</ol>`] };
   };
 }

@@ -2,7 +2,7 @@
 
 /** @import { Python } from "./python.js" */
 
-import { el, setAttribute, setHidden, setText } from "../page/elements.js";
+import { classes, html, render } from "../page/html.js";
 import { t } from "../words/translate.js";
 import { DOWNLOADED } from "./download.js";
 
@@ -49,34 +49,32 @@ export class Estimate {
 
 /** Show a worker's status while the page needs the worker. @param {Python} python */
 export function showLoading(python) {
-  const says = el("span", { role: "status" });
-  // Outside of the status, so that a screen reader does not announce every second.
-  const time = el("span", { class: "num" });
-  const bar = el("progress", { max: 100, "aria-label": t("Downloading the simulator…") });
-  const notice = el("div", { class: "python-status", hidden: true }, says, time, bar);
+  const end = document.body.appendChild(document.createComment(""));
   const estimate = new Estimate();
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
   document.querySelector(".python-status")?.remove();
-  document.body.append(notice);
   python.onChange = () => {
     const { status, waitingSince_ms } = python;
-    const [isWaiting, now_s] = [status.type === "loading" && waitingSince_ms !== null, performance.now() / 1000];
+    const now_s = performance.now() / 1000;
+    const isLoading = status.type === "loading";
+    if (isLoading) estimate.note(status.percent, now_s);
+    const wait = isLoading && waitingSince_ms !== null && estimate.describe(waitingSince_ms / 1000, now_s);
+    // The time is outside of the status, so that a screen reader does not announce every second.
+    const notice = html`
+      <div class="${classes("python-status", wait && "waiting")}" title="${status.type === "failed" && status.says}"
+        ?hidden="${!python.isNeeded || status.type === "ready"}">
+        <span role="status">${describe(python)}</span>
+        <span class="num" ?hidden="${!wait}">${wait}</span>
+        <progress max="100" value="${isLoading && status.percent}" aria-label="${t("Downloading the simulator…")}"
+          ?hidden="${!isLoading}"></progress>
+      </div>
+    `;
+    render(notice, document.body, { renderBefore: end });
     document.documentElement.dataset.python = status.type;
-    setHidden(notice, !python.isNeeded || status.type === "ready");
-    notice.classList.toggle("waiting", isWaiting);
-    setText(says, describe(python));
-    setHidden(bar, status.type !== "loading");
-    setHidden(time, !isWaiting);
-    if (status.type === "loading") {
-      setAttribute(bar, "value", String(status.percent));
-      estimate.note(status.percent, now_s);
-    } else dispatchEvent(new Event(python.isReady ? "python-ready" : "python-failed"));
-    if (status.type === "failed") notice.title = status.says;
+    if (!isLoading) dispatchEvent(new Event(python.isReady ? "python-ready" : "python-failed"));
     clearTimeout(timer);
-    if (!isWaiting || waitingSince_ms === null) return;
-    setText(time, estimate.describe(waitingSince_ms / 1000, now_s));
-    timer = setTimeout(() => python.onChange(), 1000);
+    if (wait) timer = setTimeout(() => python.onChange(), 1000);
   };
   python.onChange();
 }

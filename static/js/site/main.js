@@ -5,7 +5,7 @@
 /** @import { Recording } from "./recorded_room.js" */
 
 import { at } from "../page/base.js";
-import { el } from "../page/elements.js";
+import { html, mount } from "../page/html.js";
 import { t } from "../words/translate.js";
 import { showLoading } from "./loading.js";
 import { Build } from "./offline.js";
@@ -16,12 +16,12 @@ import { WorkerSocket } from "./worker_socket.js";
 const SAVED = /^\/api\/(rules|home-cluster|handbook\/(corpus|runs\/.*))$/;
 const A_YEAR_S = 31_536_000;
 
-const html = document.documentElement;
+const page = document.documentElement;
 /** @type {{root: string, version: string, languages: string[], sandboxes: number, panels: string[]}} */
-const config = JSON.parse(html.dataset.site ?? "");
+const config = JSON.parse(page.dataset.site ?? "");
 const root = new URL(config.root, location.href).pathname;
 const folderOf = (/** @type {string} */ tag) => tag === "en" ? root : `${root}${tag}/`;
-const base = folderOf(html.lang).slice(0, -1);
+const base = folderOf(page.lang).slice(0, -1);
 const data = `${root}data/v-${config.version}/`;
 const fetchFile = fetch.bind(globalThis);
 /** The recordings of the rooms that this page has opened, by the path of their socket. @type {Map<string, Recording>} */
@@ -57,7 +57,7 @@ export const site = {
 
   /** @param {string} server @param {number} position */
   async openCrash(server, position) {
-    const name = `${html.lang}_home_cluster`;
+    const name = `${page.lang}_home_cluster`;
     const [opening, exchanges] = await Promise.all(
       [`openings/${name}`, `crashes/${server}-${position}`].map(fetchData),
     );
@@ -82,9 +82,9 @@ function preferredLanguage() {
   const chosen = /(?:^|; )language=([\w-]+)/.exec(document.cookie)?.[1];
   const primary = (/** @type {string} */ tag) => tag.split("-")[0];
   // Without cookies, a visitor who comes from another page of the site may have chosen English there.
-  const mayGuess = html.lang === "en" && !document.referrer.startsWith(location.origin + root);
+  const mayGuess = page.lang === "en" && !document.referrer.startsWith(location.origin + root);
   const wanted = [...chosen ? [chosen] : [], ...mayGuess ? navigator.languages : []];
-  return wanted.flatMap((tag) => config.languages.filter((each) => primary(each) === primary(tag)))[0] ?? html.lang;
+  return wanted.flatMap((tag) => config.languages.filter((each) => primary(each) === primary(tag)))[0] ?? page.lang;
 }
 
 /** Return a recording of the build, or null if it cannot be had. @param {string} name */
@@ -108,7 +108,7 @@ function addRoom(name, recording) {
 async function openRecorded({ lesson, scenario, ...others }) {
   if (Object.keys(others).length > 0 || Boolean(lesson) !== Boolean(scenario)) return null;
   const seed = 1 + Math.floor(Math.random() * config.sandboxes);
-  const name = [html.lang, lesson ?? "sandbox", scenario ?? seed].join("_");
+  const name = [page.lang, lesson ?? "sandbox", scenario ?? seed].join("_");
   const recording = await fetchData(`openings/${encodeURIComponent(name)}`);
   return recording &&
     Response.json({ room: addRoom(name, recording), control: "control", watch: "watch" }, { status: 201 });
@@ -175,7 +175,7 @@ function prepare() {
 /** Run nothing in a frame that is newer than the page around it, because they share Python. @param {{build?: Build}} outer */
 function refuseOtherBuild(outer) {
   document.querySelectorAll("meta[name=module]").forEach((module) => module.remove());
-  document.body.replaceChildren(el("p", { class: "other-build" }, t("There is a new version of this site.")));
+  document.body.replaceChildren(mount(html`<p class="other-build">${t("There is a new version of this site.")}</p>`));
   outer.build?.lookForUpdate();
 }
 
@@ -184,5 +184,5 @@ addEventListener("click", download);
 if (parent !== window) {
   const outer = findOuterSite();
   if (outer && outer.build?.version !== config.version) refuseOtherBuild(outer);
-} else if (preferredLanguage() === html.lang) prepare();
+} else if (preferredLanguage() === page.lang) prepare();
 else location.replace(inLanguage(preferredLanguage()));

@@ -1,7 +1,8 @@
 // The site's copy for use without a network, and the offer of a newer build. The copy is the work of
 // app/site/build/browser/service_worker.js.
 
-import { el, setText } from "../page/elements.js";
+import { html, mount, render } from "../page/html.js";
+import { button } from "../page/buttons.js";
 import { t } from "../words/translate.js";
 import { keepStorage } from "./storage.js";
 
@@ -54,7 +55,7 @@ export class Build {
       return;
     }
     document.documentElement.toggleAttribute("data-offline", true);
-    document.querySelector(".foot span")?.after(el("p", {}, t("This site now works without a network.")));
+    document.querySelector(".foot span")?.after(mount(html`<p>${t("This site now works without a network.")}</p>`));
     // Firefox would ask the user, who has not saved anything yet.
     if (!navigator.userAgent.includes("Firefox")) keepStorage();
   }
@@ -84,20 +85,18 @@ export class Build {
   #offer() {
     if (this.#isOffered) return;
     this.#isOffered = true;
-    const says = el("span", {}, t("There is a new version of this site."));
+    const offer = mount(html`<div class="site-update" role="status"></div>`, document.body);
     const update = async () => {
       const waiting = (await findRegistration())?.waiting;
-      if (waiting && !await activate(waiting)) return setText(says, t("Close this site's other tabs first."));
+      if (waiting && !await activate(waiting)) return draw(t("Close this site's other tabs first."));
       this.onReplaced();
       location.reload();
     };
-    const offer = el(
-      "div",
-      { class: "site-update", role: "status" },
-      says,
-      el("button", { class: "btn sm primary", type: "button", on: { click: update } }, t("Reload")),
-      el("button", { class: "btn sm ghost", type: "button", on: { click: () => offer.remove() } }, t("Later")),
-    );
-    document.body.append(offer);
+    /** @param {string} says */
+    function draw(says) {
+      const later = button(t("Later"), () => offer.remove(), { look: "sm ghost" });
+      render(html`<span>${says}</span>${button(t("Reload"), update, { look: "sm primary" })}${later}`, offer);
+    }
+    draw(t("There is a new version of this site."));
   }
 }

@@ -1,6 +1,6 @@
 // Keeping what a visitor has saved in the browser.
 
-import { el } from "../page/elements.js";
+import { html, mount } from "../page/html.js";
 import { t } from "../words/translate.js";
 
 /** Ask the browser not to delete the site's storage when the disk is nearly full. It may refuse. */
@@ -14,5 +14,5 @@ export function protectCode(editor) {
   // Every browser on iOS has Safari's engine, and names this vendor.
   if (!navigator.vendor.startsWith("Apple")) return;
   const says = t("Safari deletes your code after seven days without a visit to this site. Download a copy.");
-  editor.before(el("p", { class: "storage-limit" }, says));
+  editor.before(mount(html`<p class="storage-limit">${says}</p>`));
 }

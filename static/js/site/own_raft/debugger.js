@@ -6,7 +6,6 @@
 /** @import { Playhead, Remote } from "./cluster.js" */
 /** @import { Trace } from "./trace.js" */
 
-import { setHidden } from "../../page/elements.js";
 import { render } from "../../page/html.js";
 import { debuggerPanel } from "./debugger_panel.js";
 import { byId, editor, showFile } from "./source.js";
@@ -173,7 +172,7 @@ export class Debugger {
 
   #drawPanel() {
     const view = this.#view;
-    setHidden(this.#root, !this.#run || (!this.#lab && !view?.trace?.lines.length));
+    this.#root.hidden = !this.#run || (!this.#lab && !view?.trace?.lines.length);
     this.#root.classList.toggle("folded", this.#isFolded);
     const state = {
       view,

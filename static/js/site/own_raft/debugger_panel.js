@@ -3,6 +3,7 @@
 /** @import { View } from "./debugger.js" */
 /** @import { Trace, Value } from "./trace.js" */
 
+import { iconButton } from "../../page/buttons.js";
 import { classes, html, icon, live, repeat } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { compareItems, textOf, variablesAt } from "./trace.js";
@@ -142,12 +143,7 @@ function stepper({ lines }, cursor, { moveTo }) {
     ? t("{count:line|lines} ran", { count })
     : t("{number} of {count}", { number: cursor + 1, count });
   const button = (/** @type {string} */ label, /** @type {string} */ look, /** @type {number} */ by) =>
-    html`
-      <button class="btn ghost icon sm" type="button" title="${label}" aria-label="${label}" @click="${() =>
-        go((at + by + count + 1) % (count + 1))}">
-        ${icon(look)}
-      </button>
-    `;
+    iconButton(look, label, () => go((at + by + count + 1) % (count + 1)), { look: "sm" });
   return html`
     <div class="debug-stepper">
       ${button(t("Previous line"), "chevl", -1)}

@@ -1,6 +1,5 @@
 // The versions of a student's code that Start again or a file has replaced. They are kept in the browser's storage.
 
-import { setHidden } from "../../page/elements.js";
 import { html, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
@@ -56,7 +55,7 @@ export class EarlierCode {
 
   #draw() {
     const options = read().map((version) => html`<option .value="${version.code}">${label(version)}</option>`);
-    setHidden(this.select, options.length === 0);
+    this.select.hidden = options.length === 0;
     render(html`<option hidden selected>${t("Earlier code")}</option>${options}`, this.select);
   }
 }

@@ -2,7 +2,7 @@
 
 /** @import { Failure } from "./results.js" */
 
-import { setAttribute, setHidden, setText } from "../../page/elements.js";
+import { mount, render } from "../../page/html.js";
 import { recall, save } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
 import { showLoading } from "../loading.js";
@@ -49,10 +49,11 @@ function startSandbox() {
 function setActivity(next, says) {
   activity = next;
   check = "";
-  setText(byId("status"), says);
-  for (const id of ["progress", "cluster", "error", "printed"]) byId(id).replaceChildren();
-  setHidden(byId("stop"), next === "idle");
-  setHidden(output, next === "playing");
+  byId("status").textContent = says;
+  for (const id of ["progress", "error", "printed"]) byId(id).replaceChildren();
+  render(null, byId("cluster"));
+  byId("stop").hidden = next === "idle";
+  output.hidden = next === "playing";
   resetStages("running");
   debug.setBusy(next === "testing");
 }
@@ -101,31 +102,31 @@ function test(stops = true) {
   output.replaceChildren();
   entries = [];
   resetStages("passed", "failed", "not_attempted");
-  for (const id of ["report", "test-all"]) setHidden(byId(id), true);
+  for (const id of ["report", "test-all"]) byId(id).hidden = true;
   const states = /** @type {string[]} */ ([]);
   sandbox.call({ type: "test", source: ran, stage: lastStage.value, earlier, stops, ...last && { last } }, (event) => {
     if (event.type === "check") {
       resetStages("running");
       if (stateOf(event.stage) === "waiting") setStage(event.stage, "running");
       [check, check_s] = [`${event.stage}: ${event.title}`, 0];
-      setText(byId("progress"), check);
+      byId("progress").textContent = check;
     } else if (event.type === "failure") {
       earlier = event.earlier;
       setStage(event.stage, "failed");
       addFailure(event);
-      if (!stops) setText(byId("status"), t("A check failed. The others are still running."));
+      if (!stops) byId("status").textContent = t("A check failed. The others are still running.");
     } else if (event.type === "stopped") {
-      setHidden(byId("test-all"), false);
+      byId("test-all").hidden = false;
       setActivity("idle", t("Stopped at the first failure."));
     } else if (event.type === "stage") {
       states.push(event.state);
       setStage(event.stage, event.state);
       const hasEntry = output.querySelector(`[data-of="${CSS.escape(event.stage)}"]`);
-      if (event.notes.length > 0 && !hasEntry) output.append(drawNotes(event));
+      if (event.notes.length > 0 && !hasEntry) mount(drawNotes(event), output);
     } else if (event.type === "report") {
       const source = { "my_raft.py": ran, "protocol.py": /** @type {typeof editor} */ (byId("protocol")).value };
       report = JSON.stringify({ ...JSON.parse(event.text), source }, null, 1);
-      setHidden(byId("report"), false);
+      byId("report").hidden = false;
       if (entries.length === 0) [earlier, last] = [[], null];
       const passed = states.filter((state) => state === "passed").length;
       setActivity("idle", t("{passed} of {count:stage|stages} passed.", { passed, count: states.length }));
@@ -136,7 +137,7 @@ function test(stops = true) {
 /** Show the first error of the code that plays, and mark its line. Return whether this was it. @param {string} says */
 function showError(says) {
   if (byId("error").textContent || !lineIn(says)) return false;
-  setText(byId("error"), says);
+  byId("error").textContent = says;
   if (editor.value === ran) markLineOf(says);
   return true;
 }
@@ -160,9 +161,9 @@ function play(from) {
         onOpen: (lab) => debug.open({ source, room: event.room }, lab),
         onMove: (playhead) => debug.follow(playhead),
       }, t("Your cluster"));
-      byId("cluster").replaceChildren(frame);
+      render(frame, byId("cluster"));
     } else if (event.type === "printed") {
-      setText(printed, `${printed.textContent}${event.lines.join("\n")}\n`.slice(-MAX_PRINTED_CHARACTERS));
+      printed.textContent = `${printed.textContent}${event.lines.join("\n")}\n`.slice(-MAX_PRINTED_CHARACTERS);
       printed.scrollTop = printed.scrollHeight;
     } else stop(t("The cluster could not be started."));
   });
@@ -170,18 +171,18 @@ function play(from) {
 
 // The schedules of a stage are one check, which can take a minute.
 setInterval(() => {
-  if (check && ++check_s > 2) setText(byId("progress"), t("{check}, {seconds} s", { check, seconds: check_s }));
+  if (check && ++check_s > 2) byId("progress").textContent = t("{check}, {seconds} s", { check, seconds: check_s });
 }, 1000);
 editor.addEventListener("edit", () => {
   // Replacing the worker now has it ready for the next test.
   if (activity === "testing") stop(t("Stopped."));
-  if (ran) setText(byId("progress"), editor.value === ran ? "" : t("The code has changed since."));
+  if (ran) byId("progress").textContent = editor.value === ran ? "" : t("The code has changed since.");
 });
 byId("test").addEventListener("click", () => test());
 byId("test-all").addEventListener("click", () => test(false));
 byId("play").addEventListener("click", () => play());
 byId("wide").addEventListener("click", () => {
-  setAttribute(byId("wide"), "aria-pressed", String(document.body.toggleAttribute("data-wide")));
+  byId("wide").ariaPressed = String(document.body.toggleAttribute("data-wide"));
 });
 byId("stop").addEventListener("click", () => {
   if (activity === "playing") stopPlaying();

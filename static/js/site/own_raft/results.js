@@ -4,7 +4,8 @@
 /** @import { Debugger } from "./debugger.js" */
 
 import { at } from "../../page/base.js";
-import { el, icon, setAttribute, setText } from "../../page/elements.js";
+import { classes, html, keyed, mount, render } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
 import { t } from "../../words/translate.js";
 import { lineIn } from "./source.js";
 
@@ -40,7 +41,7 @@ export function setStage(name, state) {
   const stage = stages.find((each) => each.dataset.stage === name);
   if (!stage) return;
   stage.dataset.state = state;
-  setText(/** @type {HTMLElement} */ (stage.querySelector(".stage-state")), STATES[state]);
+  stage.querySelector(".stage-state")?.replaceChildren(STATES[state]);
 }
 
 /** Reset the stages that have one of the given states. @param {...string} states */
@@ -51,17 +52,30 @@ export function resetStages(...states) {
 /** @param {string} name */
 export const stateOf = (name) => stages.find((each) => each.dataset.stage === name)?.dataset.state;
 
-/** Create a frame with the lab. @param {Run} run @param {string} title */
+/** Return a frame with the lab, which is loaded anew for each run. @param {Run} run @param {string} title */
 export const drawCluster = (run, title) =>
-  Object.assign(el("iframe", { class: "own-cluster", src: at("/own-raft-cluster"), title }), { run });
+  keyed(
+    run,
+    html`<iframe class="own-cluster" src="${at("/own-raft-cluster")}" title="${title}" .run="${run}"></iframe>`,
+  );
 
-/** @param {string[][]} facts pairs of a name and a text, which may be empty */
-const drawFacts = (facts) =>
-  el("dl", {}, ...facts.flatMap(([name, text]) => text ? [el("dt", {}, name), el("dd", { lang: "en" }, text)] : []));
+/** @param {string} name @param {string} text */
+const drawFact = (name, text) =>
+  text && html`
+    <dt>${name}</dt>
+    <dd lang="en">${text}</dd>
+  `;
 
 /** @param {string} name @param {string} text */
 const drawListing = (name, text) =>
-  text ? el("details", {}, el("summary", {}, name), el("pre", { tabindex: 0 }, text)) : null;
+  text && html`
+    <details>
+      <summary>${name}</summary>
+      <pre tabindex="0">${text}</pre>
+    </details>
+  `;
+
+/** A step that a failure's entry offers. Null is the last position. @typedef {{name: string, says: string, position: number|null, targets: string[]}} Offer */
 
 /** Return the lab's targets for a server and a log index. @param {string|undefined} server @param {number|null|undefined} index */
 const targetsOf = (server, index) => [...server ? [server] : [], ...index ? [`${server ?? "all"}:${index}`] : []];
@@ -70,55 +84,28 @@ const targetsOf = (server, index) => [...server ? [server] : [], ...index ? [`${
 export class FailureEntry {
   /** @type {Remote|null} */
   #lab = null;
-  #frame = el("div", { class: "own-lab" });
-  /** The steps that the entry offers, the first one first. A position of null is the last step. */
+  /** @type {Run|null} */
+  #run = null;
+  #position = -1;
+  /** The likely cause, if there is one, and the failure. @type {Offer[]} */
   #steps;
 
   /** @param {Failure} failure @param {string} source the code that failed @param {Debugger} debug @param {(time_us: number) => void} playOn */
   constructor(failure, source, debug, playOn) {
-    const { stage, title, says, waits, figure_2, rule, script, printed, index } = this.failure = failure;
+    const { stage, says, index } = this.failure = failure;
     this.source = source;
     this.debug = debug;
-    const cause = lineIn(says) ? null : failure.cause;
-    this.#steps = [
-      ...cause ? [this.#step(t("Likely cause"), cause.says, cause.step, targetsOf(cause.server, cause.index))] : [],
-      this.#step(t("Failure"), says, null, targetsOf(undefined, index)),
-    ];
-    const play = () => playOn(this.#lab?.timeOf(this.#steps[0].position ?? this.#lab.last) ?? 0);
-    const help = t("Run this schedule with your current code, and stop just before it went wrong");
-    const actions = el(
-      "div",
-      { class: "own-actions" },
-      el("button", { class: "btn ghost sm", type: "button", "data-brief": stage }, t("Read the brief")),
-      failure.recording && script
-        ? el(
-          "button",
-          { class: "btn sm", type: "button", title: help, on: { click: play } },
-          icon("play"),
-          t("Play from here"),
-        )
-        : null,
-    );
-    this.node = el(
-      "details",
-      { class: "own-failure", name: "failure", "data-of": stage },
-      el("summary", {}, el("b", {}, stage), " ", el("span", { lang: "en" }, title)),
-      actions,
-      el(
-        "div",
-        { class: failure.recording ? "own-view with-lab" : "own-view" },
-        el("div", { class: "own-steps" }, ...this.#steps.flatMap(({ button, text }) => [button, text])),
-        this.#frame,
-      ),
-      drawFacts([
-        ...figure_2.filter((line) => line !== cause?.says).map((line) => [t("Figure 2"), line]),
-        [t("Why nothing more happens"), waits],
-        [t("This check tests"), rule],
-      ]),
-      drawListing(t("What your code printed"), printed),
-      drawListing(t("The schedule"), script),
-    );
+    this.playOn = playOn;
+    const cause = this.cause = lineIn(says) ? null : failure.cause;
+    this.#steps = [{ name: t("Failure"), says, position: null, targets: targetsOf(undefined, index) }];
+    if (cause) {
+      const targets = targetsOf(cause.server, cause.index);
+      this.#steps.unshift({ name: t("Likely cause"), says: cause.says, position: cause.step, targets });
+    }
+    const entry = html`<details class="own-failure" name="failure" data-of="${stage}"></details>`;
+    this.node = /** @type {HTMLDetailsElement} */ (mount(entry));
     this.node.addEventListener("toggle", () => this.node.open ? this.open() : this.#close());
+    this.#draw();
   }
 
   /** Load the lab, which opens at the first step on offer. */
@@ -126,39 +113,63 @@ export class FailureEntry {
     const { recording, inputs } = this.failure;
     const run = { source: this.source, inputs };
     if (!recording) return this.debug.open(run, null);
-    const frame = drawCluster({
+    this.#run = {
       recording,
       onOpen: (lab) => {
         this.debug.open(run, this.#lab = lab);
-        this.#steps[0].button.click();
+        this.#show(this.#steps[0]);
       },
       onMove: (playhead) => {
-        for (const { button, position } of this.#steps) {
-          setAttribute(button, "aria-current", playhead.position === (position ?? this.#lab?.last) ? "step" : null);
-        }
+        this.#position = playhead.position;
+        this.#draw();
         this.debug.follow(playhead);
       },
-    }, t("The failed run"));
-    this.#frame.replaceChildren(frame);
+    };
+    this.#draw();
   }
 
   #close() {
-    this.#frame.replaceChildren();
+    this.#run = null;
+    this.#draw();
     // Another entry may have opened already.
     if (!document.querySelector(".own-failure[open]")) this.debug.close();
   }
 
-  /** @param {string} name @param {string} says @param {number|null} position @param {string[]} targets */
-  #step(name, says, position, targets) {
-    const click = () => this.#lab?.show(position ?? this.#lab.last, targets);
-    const button = this.failure.recording
-      ? el("button", { class: "btn sm", type: "button", on: { click } }, name)
-      : el("b", {}, name);
-    return {
-      position,
-      button,
-      text: el("p", { class: position === null ? "own-says" : null, lang: "en" }, says),
-    };
+  /** @param {Offer} step */
+  #show({ position, targets }) {
+    this.#lab?.show(position ?? this.#lab.last, targets);
+  }
+
+  #draw() {
+    const { stage, title, waits, figure_2, rule, script, printed, recording } = this.failure;
+    const play = () => this.playOn(this.#lab?.timeOf(this.#steps[0].position ?? this.#lab.last) ?? 0);
+    const help = t("Run this schedule with your current code, and stop just before it went wrong");
+    const steps = this.#steps.map((step) => {
+      const options = { look: "sm", "aria-current": this.#position === (step.position ?? this.#lab?.last) && "step" };
+      return html`
+        ${recording ? button(step.name, () => this.#show(step), options) : html`<b>${step.name}</b>`}
+        <p class="${step.position === null && "own-says"}" lang="en">${step.says}</p>
+      `;
+    });
+    const content = html`
+      <summary><b>${stage}</b>${" "}<span lang="en">${title}</span></summary>
+      <div class="own-actions">
+        ${button(t("Read the brief"), null, { look: "ghost sm", "data-brief": stage })}
+        ${recording && script && button(t("Play from here"), play, { look: "sm", icon: "play", title: help })}
+      </div>
+      <div class="${classes("own-view", recording && "with-lab")}">
+        <div class="own-steps">${steps}</div>
+        <div class="own-lab">${this.#run && drawCluster(this.#run, t("The failed run"))}</div>
+      </div>
+      <dl>
+        ${figure_2.filter((line) => line !== this.cause?.says).map((line) => drawFact(t("Figure 2"), line))}
+        ${drawFact(t("Why nothing more happens"), waits)}
+        ${drawFact(t("This check tests"), rule)}
+      </dl>
+      ${drawListing(t("What your code printed"), printed)}
+      ${drawListing(t("The schedule"), script)}
+    `;
+    render(content, this.node);
   }
 }
 
@@ -167,10 +178,4 @@ export class FailureEntry {
  * @param {{stage: string, state: keyof typeof STATES, notes: string[]}} result
  */
 export const drawNotes = ({ stage, state, notes }) =>
-  el(
-    "p",
-    { class: "own-notes" },
-    el("b", {}, `${stage}: ${STATES[state]}.`),
-    " ",
-    el("span", { lang: "en" }, notes.join(" ")),
-  );
+  html`<p class="own-notes"><b>${`${stage}: ${STATES[state]}.`}</b>${" "}<span lang="en">${notes.join(" ")}</span></p>`;

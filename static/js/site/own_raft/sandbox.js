@@ -2,7 +2,7 @@
 
 /** @import { Files } from "../download.js" */
 
-import { el } from "../../page/elements.js";
+import { html, mount } from "../../page/html.js";
 import { DOWNLOADED, downloadPython, FOR_EDITOR } from "../download.js";
 import { Python } from "../python.js";
 
@@ -32,7 +32,7 @@ export class Sandbox extends Python {
    * @param {() => void} onStuck
    */
   constructor(folder, onStuck) {
-    const frame = el("iframe", { sandbox: "allow-scripts", hidden: true });
+    const frame = /** @type {HTMLIFrameElement} */ (mount(html`<iframe sandbox="allow-scripts" hidden></iframe>`));
     const post = (/** @type {object} */ message) => frame.contentWindow?.postMessage(message, "*");
     downloaded ??= Promise.all([
       fetchText(`${folder}sandbox.html`),

@@ -1,7 +1,6 @@
 // The student's code: its editor, its copy in the browser's storage, and its files.
 
 import { textOf } from "../../input/text_of_file.js";
-import { setAttribute, setHidden, setText } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
 import { saveFile } from "../main.js";
 import { EarlierCode } from "./earlier_code.js";
@@ -34,8 +33,8 @@ const earlier = new EarlierCode(/** @type {HTMLSelectElement} */ (byId("earlier"
 export function showFile(id) {
   for (const button of document.querySelectorAll("[data-file]")) {
     const file = button.getAttribute("data-file") ?? "";
-    setAttribute(button, "aria-pressed", String(file === id));
-    setHidden(byId(file), file !== id);
+    button.ariaPressed = String(file === id);
+    byId(file).hidden = file !== id;
   }
 }
 
@@ -52,9 +51,9 @@ export function markLineOf(says) {
 function save() {
   try {
     localStorage.setItem(KEY, editor.value);
-    setText(byId("saved"), t("Saved"));
+    byId("saved").textContent = t("Saved");
   } catch {
-    setText(byId("saved"), t("Not saved. Download your code before you leave."));
+    byId("saved").textContent = t("Not saved. Download your code before you leave.");
   }
 }
 

@@ -2,19 +2,12 @@
 
 import { NEXT_ACTION_EVENT } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
-import { el, setAttribute } from "../../page/elements.js";
-import { classes, html, icon, render } from "../../page/html.js";
-import { firstMissing, instruction, splitAction } from "./gestures.js";
+import { createActButton } from "./act_button.js";
+import { firstMissing, splitAction } from "./gestures.js";
 
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
-/**
- * An action. If it is done by hand, `prompt` asks for the gesture, and the button is only a hint.
- * @typedef {{id: string, says: string, button: HTMLButtonElement, prompt: Element|null}} Act
- */
-
-/** @param {string} mark the name of an icon @param {unknown} label */
-const buttonContent = (mark, label) => html`<span class="actmark">${icon(mark)}</span><span>${label}</span>`;
+/** @typedef {ReturnType<typeof createActButton> & {id: string}} Act */
 
 export class LessonActs {
   /** @type {Act[]} the actions in the step's text, in order, excluding those in hints */
@@ -104,12 +97,8 @@ export class LessonActs {
 
   /** @param {Element} place @param {string} step @param {string} id @returns {Act} */
   #createButton(place, step, id) {
-    const says = place.textContent ?? "";
-    const does = place.getAttribute("data-do") ?? "";
-    const button = el("button", { class: "act", type: "button", "data-do": does });
-    render(buttonContent("play", says), button);
-    button.addEventListener("click", () => {
-      if (this.#pending) return this.#press(button);
+    const click = () => {
+      if (this.#pending) return this.#press(act.button);
       const first = id && !this.#isDone(id) ? this.#acts.find((act) => !this.#isDone(act.id)) : null;
       const skips = first && first.id !== id ? first.says : "";
       if (this.#busy) {
@@ -122,23 +111,23 @@ export class LessonActs {
           says: t("“{act}” comes first. To do this one anyway, press it again.", { act: skips }),
         });
       } else {
-        this.#markSent(id, button);
-        this.send({ type: "act", text: does, step, id });
+        this.#markSent(act);
+        this.send({ type: "act", text: act.does, step, id });
       }
-    });
-    const prompt = id && place.hasAttribute("data-by-hand") ? el("span", { class: "gesture", role: "status" }) : null;
-    place.replaceWith(...prompt ? [prompt] : [], button);
-    return { id, says, button, prompt };
+    };
+    /** @type {Act} */
+    const act = { id, ...createActButton(place, id !== "" && place.hasAttribute("data-by-hand"), click) };
+    return act;
   }
 
-  /** Show a press at once, without waiting for the next animation frame. @param {string} id @param {HTMLButtonElement} button */
-  #markSent(id, button) {
+  /** Show a press at once, without waiting for the next animation frame. @param {Act} act */
+  #markSent({ id, button, draw }) {
+    if (button === this.ready) draw({ state: "sent" });
     this.#pressed.add(id);
     this.#awaited = null;
     this.#pending = true;
     this.#sent = button;
     this.#ready = null;
-    button.classList.replace("next", "sent");
   }
 
   /**
@@ -151,19 +140,19 @@ export class LessonActs {
    */
   #awaitGestures(act, { state, branch, edge, position, movedAt = 0 }, isReady) {
     if (this.#awaited?.act !== act || this.#awaited?.branch !== branch) this.#awaited = null;
-    if (!act?.prompt || !state) return undefined;
+    if (!act?.isByHand || !state) return undefined;
     const awaited = this.#awaited;
     if (position < edge.position) return awaited ? firstMissing(awaited.gestures, state) : undefined;
     if (awaited && !firstMissing(awaited.gestures, state)) {
       // Another page may control the same room, and only the one where the gestures were made continues.
       if (movedAt <= awaited.from) return undefined;
-      const { id, button } = act;
-      this.#markSent(id, button);
+      const { id } = act;
+      this.#markSent(act);
       // Actions must not be sent in the middle of drawing.
       queueMicrotask(() => this.send({ type: "act_by_hand", rest: awaited.rest, id, from: awaited.from }));
       return undefined;
     }
-    const parts = isReady ? splitAction(act.button.dataset.do ?? "", state) : null;
+    const parts = isReady ? splitAction(act.does, state) : null;
     if (parts && firstMissing(parts.gestures, state)) {
       this.#awaited = { act, branch, from: awaited?.from ?? position, ...parts };
     }
@@ -178,11 +167,7 @@ export class LessonActs {
   /** Search the run for the actions that were completed before a reload. @param {string} step @param {string} branch */
   recall(step, branch) {
     const ticked = this.#ticked?.branch === branch ? this.#ticked.ids : [];
-    const acts = this.#acts.map(({ id, button }) => ({
-      id,
-      text: button.dataset.do ?? "",
-      ticked: ticked.includes(id),
-    }));
+    const acts = this.#acts.map(({ id, does }) => ({ id, text: does, ticked: ticked.includes(id) }));
     if (acts.length > 0) this.send({ type: "recall", step, acts });
   }
 
@@ -264,7 +249,7 @@ export class LessonActs {
     const gesture = this.#awaitGestures(this.#acts[next], vm, isReady);
     const before = this.#ready;
     this.#ready = null;
-    this.#acts.forEach(({ id, says, button, prompt }, at) => {
+    this.#acts.forEach(({ id, says, button, isByHand, draw }, at) => {
       const done = this.#isDone(id);
       const running = showing ? showing === id : busy && id === last;
       const state = running
@@ -278,27 +263,15 @@ export class LessonActs {
         : "";
       const asked = state === "next" ? gesture : undefined;
       if (state === "next") this.#ready = { button, gesture };
-      setAttribute(button, "class", classes("act", state, asked && "hinted"));
-      if (prompt) render(asked ? html`<b>${says}</b>${" "}<span>${instruction(asked)}</span>` : "", prompt);
+      const label = id === paused ? t("Go on: {says}", { says }) : says;
+      const isBlocked = (waits || (this.#inOrder && at !== next)) && !done;
+      draw({ state, gesture: asked, label, isDone: done, isBlocked, mayAct });
       // An action inside a sentence stays with that sentence.
       const item = button.closest("li") ??
-        (prompt || button.parentElement?.textContent?.trim() === button.textContent ? button.parentElement : null);
+        (isByHand || button.parentElement?.textContent?.trim() === button.textContent ? button.parentElement : null);
       item?.classList.toggle("finished", item.querySelector(".act:not(.done)") === null);
-      setAttribute(button, "aria-disabled", (waits || (this.#inOrder && at !== next)) && !done ? "true" : null);
-      const label = asked
-        ? html`${t("Do it for me")}<span class="vh">${`: ${says}`}</span>`
-        : id === paused
-        ? t("Go on: {says}", { says })
-        : says;
-      render(buttonContent(done && !running ? "check" : "play", label), button);
-      setAttribute(button, "aria-label", done && state !== "sent" ? t("Done: {says}", { says }) : null);
-      setAttribute(
-        button,
-        "title",
-        state === "next" ? t("Key Q does this") : done && mayAct ? t("See it again") : null,
-      );
     });
-    for (const { button } of this.#offered) setAttribute(button, "aria-disabled", waits ? "true" : null);
+    for (const { draw } of this.#offered) draw({ isBlocked: waits });
     return this.ready === before?.button && gesture === before.gesture ? null : this.ready;
   }
 }

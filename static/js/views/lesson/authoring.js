@@ -2,8 +2,7 @@
 
 import { at } from "../../page/base.js";
 import { t, tc } from "../../words/translate.js";
-import { el } from "../../page/elements.js";
-import { html, render } from "../../page/html.js";
+import { html, mount, render } from "../../page/html.js";
 
 /** @import { Lesson } from "../../types/frames.js" */
 
@@ -13,8 +12,10 @@ const POLL_MS = 1500;
 
 /** @param {HTMLElement} root */
 export function createAuthoring(root) {
-  const node = el("aside", { class: "authoring", "aria-label": t("Authoring"), "aria-live": "polite", hidden: true });
-  root.append(node);
+  const node = mount(
+    html`<aside class="authoring" aria-label="${t("Authoring")}" aria-live="polite" hidden></aside>`,
+    root,
+  );
   let address = "";
   let restartUrl = "";
   let opened = "";

@@ -1,7 +1,7 @@
 // Collapses the finished parts of a step into one line, as far as is needed for the rest to be visible without scrolling.
 
 import { t } from "../../words/translate.js";
-import { el, icon, setAttribute, setHidden, setText } from "../../page/elements.js";
+import { html, icon, mount, render } from "../../page/html.js";
 import { toTop } from "./reading.js";
 
 /** The values of `data-collapsed`: nothing, the finished actions and goals, the text that led to them, and the verdict's evidence. */
@@ -10,8 +10,7 @@ const LEVELS = [null, "finished", "finished text", "finished text evidence"];
 const IMPORTANT = ".predict, .reveal, .act.next";
 
 export class Collapse {
-  #says = el("span");
-  node = el("button", { class: "sofar", type: "button", hidden: true }, icon("check"), this.#says, icon("chevd"));
+  node = mount(html`<button class="sofar" type="button" hidden></button>`);
   #body;
   #level = 0;
   #maxLevel = 0;
@@ -84,17 +83,15 @@ export class Collapse {
   }
 
   #draw() {
-    setAttribute(this.#body, "data-collapsed", this.#expanded ? null : LEVELS[this.#level]);
-    setHidden(this.node, this.#level === 0);
-    setAttribute(this.node, "aria-expanded", String(this.#expanded));
-    setAttribute(this.node, "title", this.#expanded ? null : t("Show the whole step"));
-    setText(
-      this.#says,
-      this.#expanded
-        ? t("Hide what is finished")
-        : this.#finished.length > 0
-        ? t("Done so far: {items}", { items: this.#finished.join(" · ") })
-        : t("Show the whole step"),
-    );
+    const collapsed = !this.#expanded && LEVELS[this.#level];
+    if (collapsed) this.#body.dataset.collapsed = collapsed;
+    else delete this.#body.dataset.collapsed;
+    const title = this.#expanded ? "" : t("Show the whole step");
+    const summary = this.#finished.length > 0
+      ? t("Done so far: {items}", { items: this.#finished.join(" · ") })
+      : title;
+    const says = this.#expanded ? t("Hide what is finished") : summary;
+    Object.assign(this.node, { hidden: this.#level === 0, ariaExpanded: String(this.#expanded), title });
+    render(html`${icon("check")}<span>${says}</span>${icon("chevd")}`, this.node);
   }
 }

@@ -1,6 +1,7 @@
 // The notice that the learner has changed what a lesson step assumes, with the way back.
 
-import { classes, html, icon } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
+import { classes, html } from "../../page/html.js";
 import { HARMLESS_VERBS } from "../../types/frames.js";
 import { t } from "../../words/translate.js";
 import { areMet } from "./scenario.js";
@@ -65,13 +66,11 @@ export class Disturbance {
 
   /** @param {StepStatus} status @param {() => void} restart */
   notice(status, restart) {
-    const look = classes("btn sm", disturbedQuestion(status) && "primary");
+    const look = classes("sm", disturbedQuestion(status) && "primary");
     return html`
       <div class="disturbed" ?hidden="${!this.isShown}">
         <p role="status">${this.#says}</p>
-        <button class="${look}" type="button" ?hidden="${status.vm.role !== "control"}" @click="${restart}">
-          ${icon("restart")}${t("Start this step again")}
-        </button>
+        ${button(t("Start this step again"), restart, { look, icon: "restart", hidden: status.vm.role !== "control" })}
       </div>
     `;
   }

@@ -1,6 +1,7 @@
 // The head of the lesson panel: the titles, and a marker for each step.
 
-import { classes, html, icon } from "../../page/html.js";
+import { iconButton } from "../../page/buttons.js";
+import { classes, html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 /** @param {string} title @param {number|undefined} number @param {number|undefined} of */
@@ -18,8 +19,7 @@ export function lessonHead({ vm, lesson, scenario, step, at }, send) {
     <div class="${classes("lesson-head taught", at === 0 && "first-step")}">
       <div class="eyebrow-row">
         <span class="eyebrow">${scenarioLabel(lesson.title, scenario.number, scenario.of)}</span>
-        <button class="btn ghost icon sm anew" type="button" aria-label="${t("Start over")}" title="${t("Start over")}"
-          ?hidden="${!mayRestart}" @click="${restart}">${icon("restart")}</button>
+        ${iconButton("restart", t("Start over"), restart, { look: "sm anew", hidden: !mayRestart })}
       </div>
       <h1 tabindex="-1">${scenario.title}</h1>
       <div class="steps" role="img" aria-label="${progress}">${markers}</div>

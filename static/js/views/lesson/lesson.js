@@ -1,7 +1,7 @@
 // The place of the lesson in the lab. It shows the current step, or without a lesson a recording's details, or nothing.
 
-import { el, icon } from "../../page/elements.js";
-import { render } from "../../page/html.js";
+import { iconButton } from "../../page/buttons.js";
+import { html, icon, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { createLessonPanel } from "./panel.js";
 import { recordingPanel } from "./recording.js";
@@ -16,16 +16,14 @@ import { recordingPanel } from "./recording.js";
  */
 export function createLesson(root, send, region) {
   const rail = () => send({ type: "rail", side: "lesson" });
-  const button = (/** @type {string} */ look, /** @type {string} */ label, /** @type {string} */ name) =>
-    el("button", { class: look, type: "button", "aria-label": label, on: { click: rail } }, icon(name));
+  const toggles = html`
+    <button class="railbtn" type="button" aria-label="${t("Show the lesson")}" @click="${rail}">${icon("rail")}</button>
+    ${iconButton("cross", t("Hide the lesson"), rail, { look: "foldbtn" })}
+  `;
   // Other panels are appended to `root` too, so the templates end at this marker.
-  const end = document.createComment("");
-  root.append(
-    button("railbtn", t("Show the lesson"), "rail"),
-    button("btn ghost icon foldbtn", t("Hide the lesson"), "cross"),
-    end,
-  );
-  const draw = (/** @type {unknown} */ template) => render(template, root, { renderBefore: end });
+  const end = root.appendChild(document.createComment(""));
+  const draw = (/** @type {unknown} */ template) => render(html`${toggles}${template}`, root, { renderBefore: end });
+  draw(null);
   /** @type {View|undefined} */
   let panel;
   let isFirst = true;

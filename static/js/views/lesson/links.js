@@ -2,7 +2,7 @@
 // navigates in the same tab.
 
 import { at } from "../../page/base.js";
-import { el, icon } from "../../page/elements.js";
+import { html, icon, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 const KEY = "orbital-raft.watched";
@@ -47,12 +47,11 @@ export class LessonLinks {
 
   /** Create a link to a recording, which is ticked off like an action once it is opened. @param {string} href @param {string} says */
   #recording(href, says) {
-    const mark = el("span", { class: "actmark" });
-    const link = el("a", { class: "watch", href, target: "_blank", rel: "noopener" }, mark, el("span", {}, says));
+    const link = mount(html`<a class="watch" href="${href}" target="_blank" rel="noopener"></a>`);
     const draw = () => {
       const done = watched().has(href);
       link.classList.toggle("done", done);
-      mark.replaceChildren(icon(done ? "check" : "eye"));
+      render(html`<span class="actmark">${icon(done ? "check" : "eye")}</span><span>${says}</span>`, link);
     };
     const follow = () => {
       try {

@@ -1,8 +1,11 @@
 // Server names in lesson text. Hovering over one highlights its server, and clicking selects it.
 
-import { el } from "../../page/elements.js";
+import { html, mount } from "../../page/html.js";
 
 /** @import { Send } from "../../types/view.js" */
+
+/** @param {string} text */
+const unbroken = (text) => mount(html`<span class="nobreak">${text}</span>`);
 
 /**
  * Replace each marked server name with a button that highlights that server.
@@ -10,11 +13,8 @@ import { el } from "../../page/elements.js";
  */
 export function linkServers(root) {
   for (const name of root.querySelectorAll(".srv")) {
-    const button = el(
-      "button",
-      { type: "button", class: "sname", "data-server": name.getAttribute("data-server") },
-      name.textContent,
-    );
+    const id = name.getAttribute("data-server");
+    const button = mount(html`<button type="button" class="sname" data-server="${id}">${name.textContent}</button>`);
     name.replaceWith(button);
     keepPunctuation(button);
   }
@@ -33,7 +33,7 @@ export function keepPunctuation(button) {
   if (!opens && !ends) return;
   if (before instanceof Text) before.deleteData(before.length - opens.length, opens.length);
   if (after instanceof Text) after.deleteData(0, ends.length);
-  const whole = el("span", { class: "nobreak" });
+  const whole = unbroken("");
   word.replaceWith(whole);
   whole.append(opens, word, ends);
 }
@@ -45,10 +45,8 @@ const MAX_WORD_LENGTH = 24;
 export function keepCommands(root) {
   for (const command of root.querySelectorAll(":not(pre) > code")) {
     const words = (command.textContent ?? "").split(" ");
-    command.replaceChildren(
-      ...words.flatMap((word) => [" ", word.length > MAX_WORD_LENGTH ? word : el("span", { class: "nobreak" }, word)])
-        .slice(1),
-    );
+    const parts = words.flatMap((word) => [" ", word.length > MAX_WORD_LENGTH ? word : unbroken(word)]);
+    command.replaceChildren(...parts.slice(1));
   }
 }
 

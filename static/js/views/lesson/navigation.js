@@ -1,5 +1,6 @@
 // The buttons at the bottom of the lesson panel, and where Next leads after a scenario's last step.
 
+import { button } from "../../page/buttons.js";
 import { at } from "../../page/base.js";
 import { classes, html, icon } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
@@ -77,9 +78,7 @@ export function lessonNavigation(status, acts, { showsReason, hasMore, back, for
   return html`
     <div class="${classes("lesson-nav", hasMore && "has-more")}">
       ${!reason && optionalChallenge(status)}
-      <button class="btn ghost" type="button" ?disabled="${status.at === 0}" @click="${back}">
-        ${icon("chevl")}${tc("lesson back", "Back")}
-      </button>
+      ${button(tc("lesson back", "Back"), back, { look: "ghost", icon: "chevl", disabled: status.at === 0 })}
       ${goalPips(status)}
       <button
         class="${classes("btn next", !reason && "ready", !acts.ready && "alone")}"
@@ -94,9 +93,7 @@ export function lessonNavigation(status, acts, { showsReason, hasMore, back, for
       >
         <span>${onward.label}</span>${icon("chevr")}
       </button>
-      <button class="btn primary resume" type="button" ?hidden="${!resumes}" @click="${resume}">
-        ${icon("play")}${t("Go on")}
-      </button>
+      ${button(t("Go on"), resume, { look: "primary resume", icon: "play", hidden: !resumes })}
       <p class="nextwhy" role="status">${(showsReason && reason) || waits}</p>
       <button class="more" type="button" ?hidden="${!hasMore}" @click="${readOn}">
         ${t("Read on")}${icon("chevd")}

@@ -1,7 +1,6 @@
 // The panel for a scenario of a lesson. Each update computes the step's status, draws it, and then scrolls to what is new.
 
-import { el, setAttribute, setHidden } from "../../page/elements.js";
-import { html, icon, render } from "../../page/html.js";
+import { html, icon, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { createFold } from "../fold.js";
 import { markTargets } from "../pointing.js";
@@ -40,7 +39,7 @@ import { showTooltips } from "./words.js";
  * @returns {View}
  */
 export function createLessonPanel(root, draw, send, region) {
-  const body = el("div", { class: "lesson-body", tabindex: 0 });
+  const body = mount(html`<div class="lesson-body" tabindex="0"></div>`);
   const bookmark = new Bookmark(send);
   const recall = new Recall();
   const acts = new LessonActs(send);
@@ -139,9 +138,11 @@ export function createLessonPanel(root, draw, send, region) {
       </button>
     `;
     render(content, body);
-    setHidden(text.conclusion, !status.showsConclusion);
-    setAttribute(body, "aria-busy", vm.pending ? "true" : null);
-    setAttribute(/** @type {Element} */ (root.closest(".lab")), "data-asks", questionBox.asks);
+    text.conclusion.toggleAttribute("hidden", !status.showsConclusion);
+    body.ariaBusy = vm.pending ? "true" : null;
+    const { dataset } = /** @type {HTMLElement} */ (root.closest(".lab"));
+    if (!questionBox.asks) delete dataset.asks;
+    else if (dataset.asks !== questionBox.asks) dataset.asks = questionBox.asks;
     markTargets(body, vm);
   }
 

@@ -1,8 +1,8 @@
 // The question box. It handles the states common to all kinds of question: open, chosen, locked in, then right or wrong.
 
 import { t } from "../../words/translate.js";
-import { el, setAttribute, setHidden } from "../../page/elements.js";
-import { classes, html, icon, keyed, render } from "../../page/html.js";
+import { button } from "../../page/buttons.js";
+import { classes, html, icon, keyed, mount, render } from "../../page/html.js";
 import { drawChoices, optionOf } from "../question/choices.js";
 import { drawDecided, eventLink, isPast } from "../question/decided.js";
 import { drawNumber } from "../question/number.js";
@@ -80,14 +80,11 @@ function drawButtons({ question, vm, draft, mayAnswer, lock }, isRetry, leave) {
   const vote = voteOn(question, vm);
   if (vm.recorded) return html`<p class="feedback">${t("Nobody had answered when this was recorded.")}</p>`;
   if (vote?.closes) return vote.node;
+  const label = question.kind === "design" ? t("Choose this design") : t("Lock in answer");
   return html`
     <div class="predict-f">
-      <button class="btn primary" type="button" ?disabled="${draft === null || !mayAnswer}" @click="${lock}">
-        ${question.kind === "design" ? t("Choose this design") : t("Lock in answer")}
-      </button>
-      <button class="btn ghost" type="button" ?disabled="${!mayAnswer}" @click="${leave}">
-        ${isRetry ? t("Keep this one") : t("Skip")}
-      </button>
+      ${button(label, lock, { look: "primary", disabled: draft === null || !mayAnswer })}
+      ${button(isRetry ? t("Keep this one") : t("Skip"), leave, { look: "ghost", disabled: !mayAnswer })}
       ${vote?.node}
     </div>
   `;
@@ -122,11 +119,8 @@ function drawFeedback({ question, vm, mayAnswer, send }, isStepDone, retry) {
   // Repeat the chosen option, because the feedback refers to it and it may be scrolled out of view.
   const chosen = state === "wrong" && kind === "predict" && question.options.find(({ id }) => id === question.chosen);
   const split = vm.inClass?.splits.get(question.id);
-  const again = question.again && mayAnswer && html`
-    <button class="${classes("btn sm again", state === "wrong" && "primary")}" type="button" @click="${retry}">
-      ${icon("fork")}${t("Try another design")}
-    </button>
-  `;
+  const again = question.again && mayAnswer &&
+    button(t("Try another design"), retry, { look: classes("sm again", state === "wrong" && "primary"), icon: "fork" });
   return html`
     <p class="feedback">${chosen && t("You said: “{option}”. ", { option: chosen.says })}${says}${" "}${link}</p>
     ${split && drawSplit(split)}
@@ -147,7 +141,7 @@ const drawWayBack = (moment, send) =>
   `;
 
 export class QuestionBox {
-  node = el("div", { class: "predict", role: "group", "aria-labelledby": "question", hidden: true });
+  node = mount(html`<div class="predict" role="group" aria-labelledby="question" hidden></div>`);
   #send;
   /** The arguments of the last update. @type {{question: Question, vm: ViewModel, isStepDone: boolean}|null} */
   #shown = null;
@@ -229,7 +223,7 @@ export class QuestionBox {
   /** @param {string} [focus] the selector of the element to focus */
   #draw(focus) {
     const asking = this.#asking;
-    setHidden(this.node, asking === null);
+    this.node.toggleAttribute("hidden", asking === null);
     if (!asking) return void render(null, this.node);
     const { question } = asking;
     const isRetry = this.#isRetry;
@@ -250,7 +244,8 @@ export class QuestionBox {
       ${left && drawWayBack(left, this.#send)}
       ${foot}
     `;
-    setAttribute(this.node, "class", classes("predict", stage, question.kind, left && "left"));
+    const look = classes("predict", stage, question.kind, left && "left") ?? "";
+    if (this.node.className !== look) this.node.className = look;
     render(keyed(question.id, content), this.node);
     keepEquations(this.node);
     if (focus) /** @type {HTMLElement|null} */ (this.node.querySelector(focus))?.focus();

@@ -2,12 +2,13 @@
 
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
+import { button } from "../../page/buttons.js";
 import { at } from "../../page/base.js";
 import { shownTimestamp } from "../../words/dates.js";
 import { count, seconds } from "../../words/numbers.js";
 import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
-import { html, icon } from "../../page/html.js";
+import { html } from "../../page/html.js";
 
 /** @import { Imported } from "../../types/view.js" */
 /** @import { Recorded } from "../../types/view.js" */
@@ -116,11 +117,9 @@ export function recordingPanel(vm, send) {
   // Lessons open recordings in a new tab, and a tab may only close itself if it has no history.
   const isFromLesson = location.pathname.startsWith(at("/recordings/")) && history.length === 1;
   const help = () => send({ type: "help" });
-  const button = isFromLesson
-    ? html`<button class="btn" type="button" @click="${() => close()}">${icon("chevl")}${
-      t("Back to the lesson")
-    }</button>`
-    : html`<button class="btn ghost" type="button" @click="${help}">${icon("help")}${t("Keys")}</button>`;
+  const action = isFromLesson
+    ? button(t("Back to the lesson"), () => close(), { icon: "chevl" })
+    : button(t("Keys"), help, { look: "ghost", icon: "help" });
   return html`
     <div class="lesson-head">
       <span class="eyebrow">${imported && !imported.program ? t("Log") : t("Recording")}</span>
@@ -130,6 +129,6 @@ export function recordingPanel(vm, send) {
       <p class="narr">${introductionOf(vm)}</p>
       <dl class="recfacts">${facts.map(drawFact)}</dl>
     </div>
-    <div class="lesson-nav">${button}</div>
+    <div class="lesson-nav">${action}</div>
   `;
 }

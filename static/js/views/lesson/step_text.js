@@ -1,7 +1,6 @@
 // A step's text, conclusion and hints. The server sends them as HTML, in which names, links and actions are then made interactive.
 
-import { el } from "../../page/elements.js";
-import { html, icon } from "../../page/html.js";
+import { html, icon, mount } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { LessonLinks } from "./links.js";
 import { keepCommands, linkServers } from "./names.js";
@@ -21,10 +20,10 @@ const hintLabel = (opened, all) =>
   all === 1 ? t("Hint") : t("Hint {next} of {all}", { next: Math.min(opened + 1, all), all });
 
 export class StepText {
-  narrative = el("div", { class: "narr" });
+  narrative = mount(html`<div class="narr"></div>`);
   /** The actions and text that follow the question. */
-  rest = el("div", { class: "narr rest" });
-  conclusion = el("div", { class: "narr reveal", hidden: true });
+  rest = mount(html`<div class="narr rest"></div>`);
+  conclusion = mount(html`<div class="narr reveal" hidden></div>`);
   /** The open hints. @type {HTMLElement[]} */
   hints = [];
   #acts;
@@ -87,11 +86,11 @@ export class StepText {
 
   /** @param {LessonStep} step */
   #addHint(step) {
-    const hint = el("div", { class: "hint" });
+    const hint = mount(html`<div class="hint"></div>`);
     const isSolution = this.hints.length === step.hints.length;
     this.#fill(hint, hintsOf(step)[this.hints.length]);
     this.hints.push(hint);
-    if (isSolution) hint.prepend(el("p", {}, t("One solution, from the start of this step:")));
+    if (isSolution) hint.prepend(mount(html`<p>${t("One solution, from the start of this step:")}</p>`));
     if (this.#path === null) return hint;
     if (isSolution) this.#acts.begin(hint, step);
     else this.#acts.offer(hint, step.id);

@@ -1,6 +1,5 @@
 // Marks the lesson texts that appear in English on a page in another language, because their translation is missing or outdated.
 
-import { setAttribute } from "../../page/elements.js";
 import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
@@ -40,7 +39,9 @@ export function markEnglish(panel, status) {
   if (english.length === 0) return;
   for (const [selector, path] of placesOf(status.step, status.question)) {
     const language = english.includes(ALL_TEXTS) || english.includes(path) ? "en" : document.documentElement.lang;
-    for (const node of panel.querySelectorAll(selector)) setAttribute(node, "lang", language);
+    for (const node of panel.querySelectorAll(selector)) {
+      if (node.getAttribute("lang") !== language) node.setAttribute("lang", language);
+    }
   }
 }
 

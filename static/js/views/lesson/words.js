@@ -2,9 +2,10 @@
 
 import { at } from "../../page/base.js";
 import { t, tc } from "../../words/translate.js";
-import { el } from "../../page/elements.js";
+import { html, mount } from "../../page/html.js";
 import { keepPunctuation } from "./names.js";
 
+/** @type {Record<string, string>} */
 const SECTION_TITLES = {
   "§1": t("Introduction"),
   "§2": t("Replicated state machines"),
@@ -33,36 +34,33 @@ export function linkWords(root) {
   for (const place of root.querySelectorAll("span.word")) {
     const says = place.getAttribute("data-says") ?? "";
     const name = place.textContent ?? "";
-    const button = el("button", {
-      type: "button",
-      class: "word",
-      "aria-label": t("{word}: {says}", { word: name, says }),
-      "data-says": says,
-    }, name);
+    const label = t("{word}: {says}", { word: name, says });
+    const button = mount(
+      html`<button type="button" class="word" aria-label="${label}" data-says="${says}">${name}</button>`,
+    );
     place.replaceWith(button);
     keepPunctuation(button);
   }
   for (const place of root.querySelectorAll("span.cite")) {
     const name = place.textContent ?? "";
     const book = name.startsWith("dissertation");
-    const sections = /** @type {Record<string, string>} */ (SECTION_TITLES);
     const [, work] = /^\[(\w+)\]$/.exec(name) ?? [];
     const says = work
       ? t("A work that this lesson cites. Click for its title.")
       : book
       ? t("A section of the book about Raft. Click for the source.")
-      : sections[name]
-      ? t("“{title}”, a section of the Raft paper. Click for the source.", { title: sections[name] })
+      : SECTION_TITLES[name]
+      ? t("“{title}”, a section of the Raft paper. Click for the source.", { title: SECTION_TITLES[name] })
       : t("A section or figure of the Raft paper. Click for the source.");
     const href = at(`/handbook#${work ?? (book ? "dissertation" : "paper")}`);
-    place.replaceWith(el("a", { class: "cite", href, target: "_blank", rel: "noopener", "data-says": says }, name));
+    const link = html`<a class="cite" href="${href}" target="_blank" rel="noopener" data-says="${says}">${name}</a>`;
+    place.replaceWith(mount(link));
   }
 }
 
 /** Show a tooltip for the hovered or focused term or citation under `root`. @param {Element} root */
 export function showTooltips(root) {
-  const tip = el("p", { class: "wordtip", "aria-hidden": "true", hidden: true });
-  document.body.append(tip);
+  const tip = mount(html`<p class="wordtip" aria-hidden="true" hidden></p>`, document.body);
   /** @type {Element|null} */
   let current = null;
   const hide = () => {

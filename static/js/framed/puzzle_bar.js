@@ -2,7 +2,7 @@
 
 import { MOVE_ICONS } from "../input/move_menus.js";
 import { button, iconButton } from "../page/buttons.js";
-import { html, mount, render } from "../page/html.js";
+import { html, render } from "../page/html.js";
 import { setData } from "../page/shell.js";
 import { createHints } from "../practice/hints.js";
 import { describeTimerRule, MOVE_LABELS } from "../raft/puzzles.js";
@@ -57,8 +57,9 @@ const control = (does, icon, label, click, { isDisabled = false, isPrimary = fal
  * @param {() => void} check
  */
 export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, hasTimers, hints, close }, send, check) {
-  const error = mount(html`<p class="puzzle-error" role="alert"></p>`);
-  const help = hints && createHints(hints, error, false);
+  /** @type {Partial<Situation>} */
+  let shown = {};
+  const help = hints && createHints(hints, false, () => update(shown));
   const undo = () => send({ type: "undo" });
   const restart = () => send({ type: "begin_anew" });
 
@@ -68,7 +69,7 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
       <div class="puzzle-goal">
         <h1 tabindex="-1">${goal}</h1>
         <p class="muted">${describeTimerRule(hasTimers)}</p>
-        ${help && [help.list, error]}
+        ${help && html`${help.list()}<p class="puzzle-error" role="alert">${help.task.error}</p>`}
       </div>
       <div class="puzzle-tools">
         <p class="puzzle-score">
@@ -77,7 +78,7 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
         </p>
         ${control("undo", "stepb", tc("puzzle", "Undo"), undo, { isDisabled: !canUndo })}
         ${control("again", "restart", tc("puzzle", "Start again"), restart, { isDisabled: !hasBegun })}
-        ${help?.button}
+        ${help?.button()}
         ${control("check", "check", t("Submit my answer"), check, { isPrimary: state === "solved" })}
       </div>
       ${iconButton("cross", t("Back to the problem"), close, { "data-does": "close" })}
@@ -108,6 +109,7 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
 
   /** @param {Partial<Situation>} situation empty until the run has loaded */
   function update(situation) {
+    shown = situation;
     setData(document.body, "puzzle", situation.state ?? null);
     render(goalBar(situation), roots.bar);
     render(moveBar(situation), roots.moves);

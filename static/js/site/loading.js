@@ -2,7 +2,7 @@
 
 /** @import { Python } from "./python.js" */
 
-import { classes, html, render } from "../page/html.js";
+import { classes, createRenderer, html } from "../page/html.js";
 import { t } from "../words/translate.js";
 import { DOWNLOADED } from "./download.js";
 
@@ -49,7 +49,7 @@ export class Estimate {
 
 /** Show a worker's status while the page needs the worker. @param {Python} python */
 export function showLoading(python) {
-  const end = document.body.appendChild(document.createComment(""));
+  const draw = createRenderer(document.body);
   const estimate = new Estimate();
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
@@ -70,7 +70,7 @@ export function showLoading(python) {
           ?hidden="${!isLoading}"></progress>
       </div>
     `;
-    render(notice, document.body, { renderBefore: end });
+    draw(notice);
     document.documentElement.dataset.python = status.type;
     if (!isLoading) dispatchEvent(new Event(python.isReady ? "python-ready" : "python-failed"));
     clearTimeout(timer);

@@ -2,6 +2,7 @@
 
 import { t } from "../../words/translate.js";
 import { html, icon, mount, render } from "../../page/html.js";
+import { setData } from "../../page/shell.js";
 import { toTop } from "./reading.js";
 
 /** The values of `data-collapsed`: nothing, the finished actions and goals, the text that led to them, and the verdict's evidence. */
@@ -83,9 +84,7 @@ export class Collapse {
   }
 
   #draw() {
-    const collapsed = !this.#expanded && LEVELS[this.#level];
-    if (collapsed) this.#body.dataset.collapsed = collapsed;
-    else delete this.#body.dataset.collapsed;
+    setData(this.#body, "collapsed", this.#expanded ? null : LEVELS[this.#level]);
     const title = this.#expanded ? "" : t("Show the whole step");
     const summary = this.#finished.length > 0
       ? t("Done so far: {items}", { items: this.#finished.join(" · ") })

@@ -1,7 +1,7 @@
 // The place of the lesson in the lab. It shows the current step, or without a lesson a recording's details, or nothing.
 
 import { iconButton } from "../../page/buttons.js";
-import { html, icon, render } from "../../page/html.js";
+import { createRenderer, html, icon } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { createLessonPanel } from "./panel.js";
 import { recordingPanel } from "./recording.js";
@@ -20,9 +20,8 @@ export function createLesson(root, send, region) {
     <button class="railbtn" type="button" aria-label="${t("Show the lesson")}" @click="${rail}">${icon("rail")}</button>
     ${iconButton("cross", t("Hide the lesson"), rail, { look: "foldbtn" })}
   `;
-  // Other panels are appended to `root` too, so the templates end at this marker.
-  const end = root.appendChild(document.createComment(""));
-  const draw = (/** @type {unknown} */ template) => render(html`${toggles}${template}`, root, { renderBefore: end });
+  const renderInRoot = createRenderer(root);
+  const draw = (/** @type {unknown} */ template) => renderInRoot(html`${toggles}${template}`);
   draw(null);
   /** @type {View|undefined} */
   let panel;

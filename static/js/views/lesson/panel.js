@@ -1,6 +1,7 @@
 // The panel for a scenario of a lesson. Each update computes the step's status, draws it, and then scrolls to what is new.
 
 import { html, icon, mount, render } from "../../page/html.js";
+import { setData } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
 import { createFold } from "../fold.js";
 import { markTargets } from "../pointing.js";
@@ -139,10 +140,8 @@ export function createLessonPanel(root, draw, send, region) {
     `;
     render(content, body);
     text.conclusion.toggleAttribute("hidden", !status.showsConclusion);
-    body.ariaBusy = vm.pending ? "true" : null;
-    const { dataset } = /** @type {HTMLElement} */ (root.closest(".lab"));
-    if (!questionBox.asks) delete dataset.asks;
-    else if (dataset.asks !== questionBox.asks) dataset.asks = questionBox.asks;
+    if (Boolean(body.ariaBusy) !== Boolean(vm.pending)) body.ariaBusy = vm.pending ? "true" : null;
+    setData(/** @type {HTMLElement} */ (root.closest(".lab")), "asks", questionBox.asks);
     markTargets(body, vm);
   }
 

@@ -6,11 +6,12 @@ import argparse
 import secrets
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, NamedTuple
+from typing import TYPE_CHECKING, Final
 
 from app.cli.files import FileError, check_writable, print_error
 from app.cli.grade import add_lesson_options, assignments_for, roster_in
 from app.cli.keys import add_key_options, key_of
+from app.teaching.grading.toolchains import LANGUAGES, Toolchain
 
 if TYPE_CHECKING:
     from app.learning.judging.assignment import Assignment
@@ -23,36 +24,6 @@ OWNERSHIP_NOTE: Final = (
     "traces that were recorded outside of a class do not say whose they are: they count for the student who hands "
     "them in, and the result says so"
 )
-
-
-class Toolchain(NamedTuple):
-    """The build command, run command and Debian packages for a starter project of `orbital-raft new`.
-
-    Such a project has the `main_file`, and needs the `programs`.
-    """
-
-    build: str
-    run: str
-    packages: str
-    main_file: str = ""
-    programs: tuple[str, ...] = ()
-
-
-LANGUAGES: Final = {
-    "cpp": Toolchain("make", "./my-raft", "g++ make", "main.cpp", ("g++", "make")),
-    "go": Toolchain(
-        "GOCACHE=$HOME/.cache GOFLAGS=-mod=mod go build -o my-raft", "./my-raft", "golang-go", "go.mod", ("go",)
-    ),
-    "java": Toolchain(
-        "javac -d build *.java",
-        "java -Xshare:auto -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp build Main",
-        "openjdk-17-jdk-headless",
-        "Main.java",
-        ("javac",),
-    ),
-    "python": Toolchain("true", "python3 my_raft.py", "", "my_raft.py", ("python3",)),
-    "rust": Toolchain("cargo build --release --offline", "target/release/my-raft", "cargo", "Cargo.toml", ("cargo",)),
-}
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:

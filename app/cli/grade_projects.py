@@ -13,7 +13,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, TextIO
 
 from app.cli.files import FileError, check_writable, print_error, read_bytes, tell
-from app.cli.grade_package import LANGUAGES, SEED_LIMIT, Toolchain
+from app.cli.grade_package import SEED_LIMIT
+from app.teaching.grading.toolchains import MAIN_FILES, MEMORY_MIB, NO_BUILD, find_toolchain
+from raft_core.text import printable
 
 if TYPE_CHECKING:
     from app.learning.judging.assignment import Assignment
@@ -24,10 +26,6 @@ BAD_INPUT: Final = 2
 MAX_NOTES_LENGTH: Final = 1_500
 
 
-class NotTestedError(Exception):
-    """A hand-in gets no score, because staff must decide about it or install something first."""
-
-
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
     """Register the subcommand and its arguments."""
     parser = commands.add_parser(
@@ -35,7 +33,8 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         help="test the programs that a course's students handed in",
         description=(
             "Builds and tests each student's source code in the sandbox of the Gradescope autograder, and writes the "
-            "file that Import scores reads. It needs root on Linux. The exit code is 1 if a hand-in got no score."
+            "file that Import scores reads. It needs root on Linux. The exit code is 1 if a hand-in got no score. "
+            "A hand-in that does not start with --build and --run is tried with the commands of its language."
         ),
     )
     parser.add_argument("archive", metavar="HAND-INS", type=Path, help="the ZIP file from the project's Check scores")
@@ -44,6 +43,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--run", metavar="COMMAND", help="starts a server, in the same folder (as for its language)")
     parser.add_argument("--seed", type=int, metavar="N", help="the source of every random draw (a new one each time)")
     parser.add_argument("--schedules", type=int, default=300, metavar="N", help="schedules of faults a stage (300)")
+    parser.add_argument(
+        "--memory", type=int, default=MEMORY_MIB, metavar="MIB", help=f"for each process; 0 is no limit ({MEMORY_MIB})"
+    )
     parser.set_defaults(execute=execute)
 
 
@@ -59,14 +61,14 @@ def execute(args: argparse.Namespace) -> int:
         with _open_private(args.out, args.archive.stat()) as out:
             _isolate(args.archive.resolve())
             out.truncate(0)
-            untested = _grade_all(assignment, hand_ins, args, out)
+            tested, untested = _grade_all(assignment, hand_ins, args, out)
     except IsolationError as error:
         print_error(f"orbital-raft: no program was run, because programs cannot be isolated here: {error}")
         return BAD_INPUT
     except (FileError, OSError) as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
-    tell(f"{args.out}: {len(hand_ins) - untested} of {len(hand_ins)} hand-ins tested, with --seed {args.seed}")
+    tell(f"{args.out}: {tested} of {tested + untested} hand-ins tested, with --seed {args.seed}")
     return INCOMPLETE if untested else 0
 
 
@@ -96,23 +98,27 @@ def _open_private(name: str, like: os.stat_result) -> TextIO:
 def _isolate(archive: Path) -> None:
     """Set up and test the sandbox, because a broken one would give every student 0. Raises IsolationError."""
     from app.checking.own_raft.host import IsolationError, prepare
-    from app.teaching.grading.program_autograder import sandboxed
+    from app.checking.own_raft.sandbox import sandboxed
 
     if (mode := archive.stat().st_mode) & stat.S_IROTH:
         archive.chmod(mode & ~stat.S_IRWXO)
         print_error(f"{archive} is no longer readable by everybody, so that no program can run a classmate's code")
     prepare()
     script = 'if test -r "$0"; then echo "they can read $0; move it to a Linux file system" >&2; exit 1; fi'
-    command = sandboxed("play", Path("/"), ("sh", "-c", script, str(archive)))
-    trial = subprocess.run(command, check=False, capture_output=True, text=True)  # noqa: S603 - our own script
+    with tempfile.TemporaryDirectory() as place:
+        command = sandboxed("play", Path(tempfile.mkdtemp(dir=place)), ("sh", "-c", script, str(archive)))
+        trial = subprocess.run(command, check=False, capture_output=True, text=True)  # noqa: S603 - our own script
     if trial.returncode:
         raise IsolationError(trial.stderr.strip().rpartition("\n")[2])
 
 
-def _grade_all(assignment: Assignment, hand_ins: list[HandIn], args: argparse.Namespace, out: TextIO) -> int:
-    """Write each score as soon as it is known, and return the number of hand-ins that got none."""
+def _grade_all(
+    assignment: Assignment, hand_ins: list[HandIn], args: argparse.Namespace, out: TextIO
+) -> tuple[int, int]:
+    """Write each score as soon as it is known, and return the numbers of hand-ins with and without one."""
     from app.teaching.grading.formats.tables import csv_text
     from app.teaching.grading.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN, find_identical
+    from app.teaching.grading.program_autograder import NotTestedError
 
     def write(*cells: object) -> None:
         out.write(csv_text([cells]).removeprefix("\ufeff"))
@@ -122,33 +128,37 @@ def _grade_all(assignment: Assignment, hand_ins: list[HandIn], args: argparse.Na
     out.write("\ufeff")
     write("Name", "SID", "Email", "Total Score", "Max Points", "Reported Score", ID_COLUMN, STAGES_COLUMN, NOTES_COLUMN)
     possible, stages = assignment.possible_score, " ".join(stage.id for stage in assignment.scenarios)
-    untested = 0
+    tested, untested, best = 0, 0, dict[str, float]()
     for each in hand_ins:
+        if each.at_most <= best.get(each.student, -1):
+            continue
         person, reported = each.person, round(each.reported * possible, 2)
         try:
             result = _grade(assignment, each, args)
         except NotTestedError as error:
             untested += 1
-            tell(f"{person.name}: not tested, because {error}")
-            continue
-        write(
-            person.name, person.id, person.email, result["score"], possible, reported, each.id, stages, _notes(result)
-        )
-        claim = f"; the report claims {reported:g}" if reported > result["score"] else ""
-        tell(f"{person.name}: {result['score']:g} of {possible:g}{claim}")
+            score, notes = "", _shorten(str(error), MAX_NOTES_LENGTH)
+            reason = "\n    ".join(map(printable, notes.splitlines()))
+            tell(f"{person.name}: not tested, because {reason[:1].lower()}{reason[1:]}")
+        else:
+            tested += 1
+            score, notes = result["score"], _notes(result)
+            best[each.student] = max(best.get(each.student, 0), result["score"] / possible * each.kept)
+            claim = f"; the report claims {reported:g}" if reported > result["score"] else ""
+            tell(f"{person.name}: {score:g} of {possible:g}{claim}")
+        write(person.name, person.id, person.email, score, possible, reported, each.id, stages, notes)
     for what, groups in find_identical(hand_ins).items():
         for names in groups:
             tell(f"The same {what}: {'; '.join(names)}")
-    return untested
+    return tested, untested
 
 
 def _grade(assignment: Assignment, hand_in: HandIn, args: argparse.Namespace) -> dict[str, Any]:
     """Return the autograder's results for a hand-in. Raises NotTestedError."""
     from app.checking.own_raft.host import kill_leftovers
-    from app.teaching.grading.program_autograder import Course, grade_program, submission_root
+    from app.teaching.grading.program_autograder import Course, NotTestedError, grade_program
 
-    if not hand_in.files:
-        raise NotTestedError("it has no source code")
+    commands, errors = _commands(hand_in, args), []
     with tempfile.TemporaryDirectory() as place:
         for name, content in hand_in.files.items():
             path = Path(place, name)
@@ -156,26 +166,39 @@ def _grade(assignment: Assignment, hand_in: HandIn, args: argparse.Namespace) ->
             path.write_bytes(content)
             # An upload does not say which files are scripts.
             path.chmod(0o755)
-        usual = Toolchain("true", args.run, "") if args.run else _toolchain(submission_root(Path(place)))
-        course = Course(args.build or usual.build, usual.run, args.seed, args.schedules)
-        try:
-            return grade_program(Path(place), course, assignment)
-        finally:
-            kill_leftovers()
+        for build, run in commands:
+            try:
+                return grade_program(
+                    Path(place), Course(build, run, args.seed, args.schedules, args.memory), assignment
+                )
+            except NotTestedError as error:
+                errors.append(str(error))
+            finally:
+                kill_leftovers()
+    raise NotTestedError("\n".join(errors))
 
 
-def _toolchain(folder: Path) -> Toolchain:
-    """Return the toolchain of the starter project that a hand-in grew from. Raises NotTestedError."""
+def _commands(hand_in: HandIn, args: argparse.Namespace) -> list[tuple[str, str]]:
+    """Return the pairs of build and run commands to try: the given ones, then the language's. Raises NotTestedError."""
     from app.checking.own_raft.isolation import PATH
+    from app.teaching.grading.program_autograder import NotTestedError
 
-    found = next((each for each in LANGUAGES.values() if (folder / each.main_file).exists()), None)
-    if found is None:
-        names = ", ".join(each.main_file for each in LANGUAGES.values())
-        raise NotTestedError(f"it has none of {names}; give --build and --run")
-    for program in found.programs:
-        if shutil.which(program, path=PATH) is None:
-            raise NotTestedError(f"{program} is not installed in {PATH}")
-    return found
+    if not hand_in.files:
+        raise NotTestedError("It has no source code.")
+    usual = find_toolchain(hand_in.files)
+    missing = [each for each in usual.programs if shutil.which(each, path=PATH) is None] if usual else []
+    if usual is not None and not missing:
+        return list(dict.fromkeys([(args.build or usual.build, args.run or usual.run), (usual.build, usual.run)]))
+    if args.run:
+        return [(args.build or NO_BUILD, args.run)]
+    if missing:
+        raise NotTestedError(f"It needs {missing[0]}, which is not installed in {PATH}.")
+    raise NotTestedError(f"It has none of {MAIN_FILES}. Staff can test it with --build and --run.")
+
+
+def _shorten(text: str, length: int) -> str:
+    """Remove the middle of a long message, because a traceback has its error at the end."""
+    return text if len(text) <= length else f"{text[: length // 4]} … {text[-(length * 3 // 4) :]}"
 
 
 def _notes(result: dict[str, Any]) -> str:
@@ -183,5 +206,5 @@ def _notes(result: dict[str, Any]) -> str:
     failed = [test for test in result["tests"] if test["score"] < test["max_score"]]
     if not failed:
         return "All checks passed."
-    first = failed[0]["output"].partition("\n\nThe schedule")[0].strip()[: MAX_NOTES_LENGTH // 2]
+    first = _shorten(failed[0]["output"].partition("\n\nThe schedule")[0].strip(), MAX_NOTES_LENGTH * 2 // 3)
     return f"Checks without a point: {'; '.join(test['name'] for test in failed)[: MAX_NOTES_LENGTH // 2]}. {first}"

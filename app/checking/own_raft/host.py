@@ -15,12 +15,13 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
+from app.checking.own_raft.isolation import CLONE_NEWNS, MS_PRIVATE
+
 SHARED_FOLDERS: Final = ("/tmp", "/var/tmp", "/dev/shm", "/dev/mqueue", "/run/lock")  # noqa: S108 - only checked
 WORK_FOLDER: Final = "/dev/shm"  # noqa: S108 - replaced by a folder that only root can write to
-CLONE_NEWNS: Final = 0x20000
 MOUNT_SETATTR: Final = 442
 AT_FDCWD, AT_RECURSIVE = -100, 0x8000
-MOUNT_ATTR_RDONLY, MS_PRIVATE = 1, 1 << 18
+MOUNT_ATTR_RDONLY: Final = 1
 PR_SET_CHILD_SUBREAPER: Final = 36
 
 

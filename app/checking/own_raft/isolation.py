@@ -1,9 +1,12 @@
 """A sandbox that runs an untrusted program as an unprivileged user without network access.
 
-This is a standalone script: `python isolation.py MODE USER FOLDER COMMAND...`. In `play` mode, each server runs as a
-separate user and cannot write files. `build` mode may write to its folder. `sweep` kills a user's remaining processes.
-The command is not started if the sandbox cannot be set up.
+This is a standalone script: `python isolation.py MODE USER MEMORY_MIB FOLDER COMMAND...`. In `play` mode, each server
+runs as a separate user, and gets FOLDER to itself, whose parent must contain nothing else. `build` mode runs as USER.
+`sweep` kills a user's remaining processes. The command is not started if the sandbox cannot be set up.
 """
+
+# Importing pathlib would slow each start.
+# ruff: noqa: PTH101, PTH102, PTH103, PTH114, PTH118, PTH120
 
 import ctypes
 import os
@@ -14,6 +17,12 @@ import sys
 FIRST_USER = 20_000
 USERS = 40_000
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+MAX_TASKS = {"play": 128, "build": 1024}
+"""The maximum number of a user's processes and threads."""
+MAX_FILE_BYTES = 1024**3
+TMP = "/tmp"  # noqa: S108 - replaced by a private folder
+CLONE_NEWNS = 0x20000
+MS_BIND, MS_REC, MS_PRIVATE = 1 << 12, 1 << 14, 1 << 18
 
 NO_NEW_PRIVILEGES = 38
 SECCOMP = 22
@@ -81,29 +90,66 @@ def switch_user(user: int) -> None:
     os.setresuid(user, user, user)
 
 
+def user_of(process: int) -> int:
+    """Return the user as whom a server's process runs."""
+    return FIRST_USER + process % USERS
+
+
+def give_folder(folder: str, user: int) -> None:
+    """Let only one user into a folder. Root keeps its parent, so that they cannot open it to other servers."""
+    os.chown(os.path.dirname(folder), 0, user)
+    os.chmod(os.path.dirname(folder), 0o710)  # noqa: S103 - the group has only this user
+    for parent, _, names in os.walk(folder):
+        for path in (parent, *(os.path.join(parent, name) for name in names)):
+            if not os.path.islink(path):
+                os.chown(path, user, user)
+                os.chmod(path, 0o700)
+
+
+def replace_tmp(folder: str) -> None:
+    """Make a folder this process's /tmp, unless it runs in a container that may not mount."""
+    library = ctypes.CDLL(None)
+    if not library.unshare(CLONE_NEWNS) and not library.mount(
+        None, b"/", None, ctypes.c_ulong(MS_REC | MS_PRIVATE), None
+    ):
+        library.mount(os.fsencode(folder), TMP.encode(), None, ctypes.c_ulong(MS_BIND), None)
+
+
 def main(arguments: list[str]) -> None:
     """Set up the sandbox and execute the command."""
     # Imported here, because `grade-package` loads this module on Windows too.
     import resource
 
-    mode, user, folder, *command = arguments
-    os.chdir(folder)
-    os.umask(0o022)
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    if mode == "play":
-        resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
-        switch_user(FIRST_USER + os.getpid() % USERS)
-    else:
-        switch_user(int(user))
+    mode, user, memory_mib, folder, *command = arguments
     if mode == "sweep":
+        switch_user(int(user))
         os.kill(-1, signal.SIGKILL)
         return
-    block_communication()
-    environment = {"PATH": PATH, "HOME": folder, "LANG": "C.UTF-8"}
-    if mode == "build":
+    os.chdir(folder)
+    os.umask(0o022)
+    if mode == "play":
+        temporary = os.path.join(os.path.dirname(folder), "tmp")
+        os.mkdir(temporary)
+        for each in (folder, temporary):
+            give_folder(each, user_of(os.getpid()))
+        if not any(path.startswith(f"{TMP}/") for path in (folder, *command)):
+            replace_tmp(temporary)
+        switch_user(user_of(os.getpid()))
+    else:
+        switch_user(int(user))
         # Compilers need temporary files, and the shared folders are closed. Go ignores a module in TMPDIR itself.
-        environment["TMPDIR"] = os.path.join(folder, ".tmp")  # noqa: PTH118 - pathlib would slow each start
-        os.makedirs(environment["TMPDIR"], exist_ok=True)  # noqa: PTH103
+        temporary = os.path.join(folder, ".tmp")
+        os.makedirs(temporary, exist_ok=True)
+    block_communication()
+    limits = {resource.RLIMIT_CORE: 0, resource.RLIMIT_FSIZE: MAX_FILE_BYTES, resource.RLIMIT_NPROC: MAX_TASKS[mode]}
+    if int(memory_mib):
+        # Unlike RLIMIT_AS, this does not count the address space that Java and Go only reserve.
+        limits[resource.RLIMIT_DATA] = int(memory_mib) * 1024**2
+    for name, maximum in limits.items():
+        inherited = resource.getrlimit(name)[1]
+        if inherited == resource.RLIM_INFINITY or maximum < inherited:
+            resource.setrlimit(name, (maximum, maximum))
+    environment = {"PATH": PATH, "HOME": folder, "TMPDIR": temporary, "LANG": "C.UTF-8"}
     # The new user may be unable to read Python's modules, so `env` searches the PATH instead of `os.execvpe`.
     os.execve("/usr/bin/env", ["env", *command], environment)  # noqa: S606
 

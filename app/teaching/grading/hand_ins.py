@@ -30,7 +30,8 @@ _PATH: Final = re.compile(rf"{_NAME}(?:/{_NAME}){{0,7}}")
 class HandIn:
     """A student's upload. `reported` is the share of the points that its report claims, and `files` are its source.
 
-    `report` and `source` are digests, which are empty if they are unknown.
+    `report` and `source` are digests, which are empty if they are unknown. `kept` is the share that the late penalty
+    leaves. The upload needs no test once another of the student's has earned the share `at_most`, after its penalty.
     """
 
     id: str
@@ -39,6 +40,13 @@ class HandIn:
     report: str = ""
     source: str = ""
     files: Mapping[str, bytes] = field(default_factory=dict)
+    kept: float = 1
+    at_most: float = 1
+
+    @property
+    def student(self) -> str:
+        """The ID of the student."""
+        return self.id.partition("/")[0]
 
 
 def find_unsafe_path(files: Mapping[str, object]) -> str | None:
@@ -53,22 +61,24 @@ def find_identical(hand_ins: Sequence[HandIn]) -> dict[str, list[list[str]]]:
     """Return the names of the students who share a "source" or a "report", in groups."""
     found = {}
     for what in ("source", "report"):
-        groups: dict[str, list[str]] = {}
+        groups: dict[str, dict[str, str]] = {}
         for each in hand_ins:
-            groups.setdefault(getattr(each, what), []).append(each.person.name)
-        found[what] = [names for digest, names in groups.items() if digest and len(names) > 1]
+            groups.setdefault(getattr(each, what), {})[each.student] = each.person.name
+        found[what] = [list(names.values()) for digest, names in groups.items() if digest and len(names) > 1]
     return found
 
 
 def write_hand_ins(stages: Sequence[str], hand_ins: Sequence[HandIn]) -> bytes:
-    """Return an archive with a folder for each student who has handed in source code."""
+    """Return an archive with a folder for each hand-in that has source code."""
     files: dict[str, bytes] = {}
     entries = []
     for number, each in enumerate(hand_ins, 1):
         folder = "-".join([f"{number:03}", *re.findall(r"\w+", each.person.name)])[:60]
         files |= {f"{folder}/{path}": content for path, content in each.files.items()}
         entries.append(asdict(replace(each, files={})) | {"files": folder})
-    manifest = {"format": FORMAT, "version": VERSION, "stages": list(stages), "hand_ins": entries}
+    # The command of 0.3.0 refuses unknown fields in a hand-in.
+    shares = {each["id"]: {name: each.pop(name) for name in ("kept", "at_most")} for each in entries}
+    manifest = {"format": FORMAT, "version": VERSION, "stages": list(stages), "hand_ins": entries, "shares": shares}
     return write_archive({MANIFEST: json.dumps(manifest, ensure_ascii=False, indent=1).encode(), **files})
 
 
@@ -82,12 +92,15 @@ def read_hand_ins(content: bytes) -> tuple[list[str], list[HandIn]]:
     try:
         manifest = json.loads(files[MANIFEST])
         hand_ins = [
-            HandIn(**each | {"person": Person(**each["person"]), "files": folders.get(each["files"], {})})
+            HandIn(
+                **each | {"person": Person(**each["person"]), "files": folders.get(each["files"], {})},
+                **manifest.get("shares", {}).get(each["id"], {}),
+            )
             for each in manifest["hand_ins"]
         ]
         is_known = (manifest["format"], manifest["version"]) == (FORMAT, VERSION)
         if not is_known or any(find_unsafe_path(each.files) is not None for each in hand_ins):
             raise ValueError("another format")
         return list(manifest["stages"]), hand_ins
-    except (KeyError, TypeError) as error:
+    except (KeyError, TypeError, AttributeError) as error:
         raise ValueError("another format") from error

@@ -1,7 +1,7 @@
 """The entry point of the autograder that `grade-package --program` builds.
 
 The grader runs as root, and only root can read its files. The student's program is built and run as unprivileged users
-without network access, and cannot write files while it runs. See `app.checking.own_raft.isolation`.
+without network access, and with limited memory. See `app.checking.own_raft.sandbox`.
 """
 
 from __future__ import annotations
@@ -11,7 +11,6 @@ import os
 import shlex
 import shutil
 import subprocess
-import sys
 import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -23,6 +22,7 @@ from app.checking.own_raft import isolation
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.report import document
 from app.checking.own_raft.running import Plan, StageRunner
+from app.checking.own_raft.sandbox import SandboxedProgram, large_entries, sandboxed
 from app.checking.own_raft.stage import STAGES
 from app.checking.own_raft.trial import Program
 from app.learning.judging.assignment import Assignment, read_assignment
@@ -32,11 +32,13 @@ from app.teaching.grading.formats.document import VISIBLE, gradescope_document
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.sheet import Sheet
 from app.teaching.grading.stages import grade_report
+from app.teaching.grading.toolchains import MEMORY_MIB
 from app.teaching.grading.work import processors
 
 COURSE: Final = "program.json"
 BUILD_TIMEOUT_S: Final = 900
 """The build timeout, generous enough that only a hung build reaches it."""
+BUILD_MEMORY_MIB: Final = 4_096
 MAX_BUILD_OUTPUT: Final = 4_000
 """The number of characters shown from the end of a failed build's output."""
 
@@ -49,10 +51,11 @@ class Course:
     run: str
     seed: int
     schedules: int
+    memory_mib: int = MEMORY_MIB
 
 
-class BuildError(Exception):
-    """The build failed. The message includes its output."""
+class NotTestedError(Exception):
+    """A program cannot be built or started. The message ends with its output."""
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -69,49 +72,49 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
     """Build and test a submission, and return the Gradescope results."""
     assignment = read_assignment(json.loads((source / ASSIGNMENT).read_text(encoding="utf-8")))
     course = Course(**json.loads((source / COURSE).read_text(encoding="utf-8")))
-    return grade_program(submission, course, assignment, about.created_s)
+    try:
+        return grade_program(submission, course, assignment, about.created_s)
+    except NotTestedError as error:
+        # Gradescope needs a score, and its students see the error at once.
+        return _zero_score(assignment, str(error))
 
 
 def grade_program(submission: Path, course: Course, assignment: Assignment, created_s: int = 0) -> dict[str, Any]:
-    """Build and test the program in a folder, and return the results in Gradescope's format."""
+    """Build and test the program in a folder, and return the results in Gradescope's format. Raises NotTestedError."""
     try:
         with built(submission, course.build) as folder:
-            command = sandboxed("play", folder, shlex.split(course.run))
-            report = run_stages(command, course, assignment)
-    except BuildError as error:
-        return _zero_score(assignment, str(error))
+            command = tuple(shlex.split(course.run))
+            program = SandboxedProgram(command, Timeouts(), folder, large_entries(folder), course.memory_mib)
+            if says := program.start_error():
+                raise NotTestedError(f"The program does not start with `{course.run}`: {says}")
+            report = run_stages(program, course, assignment)
     except OSError as error:
-        return _zero_score(assignment, f"The program cannot be started: {error.strerror or error}.")
+        raise NotTestedError(f"The program cannot be started: {error.strerror or error}.") from None
     results = grade_report(assignment, "", json.dumps(report).encode(), created_s)
     return gradescope_document(Sheet("", assignment, tuple(results)))
 
 
-def run_stages(command: tuple[str, ...], course: Course, assignment: Assignment) -> dict[str, Any]:
+def run_stages(program: Program, course: Course, assignment: Assignment) -> dict[str, Any]:
     """Run the stages up to the last graded one and return the report."""
     last = max(number for number, stage in enumerate(STAGES, 1) if assignment.scenario(stage.name) is not None)
-    program, workers = Program(command, Timeouts()), worker_count(processors())
+    workers = worker_count(processors())
     plan = Plan(program, STAGES[:last], course.seed, course.schedules, workers)
     return document((), course.seed, list(StageRunner(plan).stages()))
-
-
-def sandboxed(mode: str, folder: Path, command: Sequence[str], user: int = 0) -> tuple[str, ...]:
-    """Wrap a command so that it runs in the sandbox."""
-    return (sys.executable, "-I", "-S", "-B", isolation.__file__, mode, str(user), str(folder), *command)
 
 
 @contextmanager
 def built(submission: Path, build: str) -> Iterator[Path]:
     """Build a submission and yield a read-only folder with the result.
 
-    Raises BuildError if the build fails.
+    Raises NotTestedError if the build fails.
     """
-    with tempfile.TemporaryDirectory(prefix="raft-") as place:
+    with tempfile.TemporaryDirectory(prefix="raft-", ignore_cleanup_errors=True) as place:
         folder, builder = Path(place) / "program", isolation.FIRST_USER + isolation.USERS + os.getpid() % 5_000
         Path(place).chmod(0o755)
         shutil.copytree(submission_root(submission), folder, symlinks=True)
         _chown_tree(folder, builder, 0o755)
         try:
-            _run(sandboxed("build", folder, ("/bin/sh", "-c", build), builder))
+            _run(sandboxed("build", folder, ("/bin/sh", "-c", build), builder, BUILD_MEMORY_MIB))
         finally:
             # Processes that a build left running could keep writing.
             subprocess.run(sandboxed("sweep", folder, (), builder), check=False)  # noqa: S603 - our own script
@@ -130,10 +133,10 @@ def _run(command: tuple[str, ...]) -> None:
             timeout=BUILD_TIMEOUT_S,
         )
     except subprocess.TimeoutExpired:
-        raise BuildError(f"The build took more than {BUILD_TIMEOUT_S // 60} minutes.") from None
+        raise NotTestedError(f"The build took more than {BUILD_TIMEOUT_S // 60} minutes.") from None
     if result.returncode:
         words = result.stdout.decode(errors="replace")[-MAX_BUILD_OUTPUT:].strip()
-        raise BuildError(f"The build failed with exit code {result.returncode}:\n{words}")
+        raise NotTestedError(f"The build failed with exit code {result.returncode}:\n{words}")
 
 
 def submission_root(submission: Path) -> Path:

@@ -1,0 +1,56 @@
+"""The commands that build and run the starter projects, and the files by which a hand-in's language is known."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Final, NamedTuple
+
+MEMORY_MIB: Final = 512
+"""The default memory limit of each process of a graded program."""
+NO_BUILD: Final = "true"
+
+
+class Toolchain(NamedTuple):
+    """The build command, run command and Debian packages for a starter project of `orbital-raft new`.
+
+    Such a project has the `main_file`, and needs the `programs`.
+    """
+
+    build: str
+    run: str
+    packages: str
+    main_file: str = ""
+    programs: tuple[str, ...] = ()
+
+
+LANGUAGES: Final = {
+    "cpp": Toolchain("make", "./my-raft", "g++ make", "main.cpp", ("g++", "make")),
+    "go": Toolchain(
+        "GOCACHE=$HOME/.cache GOFLAGS=-mod=mod go build -o my-raft", "./my-raft", "golang-go", "go.mod", ("go",)
+    ),
+    "java": Toolchain(
+        "javac -d build *.java",
+        "java -Xmx256m -XX:+UseSerialGC -Xshare:auto -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp build Main",
+        "openjdk-17-jdk-headless",
+        "Main.java",
+        ("javac",),
+    ),
+    "python": Toolchain(NO_BUILD, "python3 my_raft.py", "", "my_raft.py", ("python3",)),
+    "rust": Toolchain("cargo build --release --offline", "target/release/my-raft", "cargo", "Cargo.toml", ("cargo",)),
+}
+MAIN_FILES: Final = ", ".join(each.main_file for each in LANGUAGES.values())
+
+
+def find_toolchain(paths: Collection[str]) -> Toolchain | None:
+    """Return the toolchain of the starter project that a hand-in grew from. It may be wrapped in one folder."""
+    if len({path.partition("/")[0] for path in paths}) == 1:
+        paths = [path.partition("/")[2] or path for path in paths]
+    return next((each for each in LANGUAGES.values() if each.main_file in paths), None)
+
+
+def report_commands(last_stage: str) -> dict[str, str]:
+    """Return the command that builds a starter project and writes its report, by language."""
+    test = f"orbital-raft test --keep-going --stage {last_stage} --json report.json"
+    return {
+        name: f"{each.build} && {test} {each.run}".removeprefix(f"{NO_BUILD} && ") for name, each in LANGUAGES.items()
+    }

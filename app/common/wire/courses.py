@@ -82,7 +82,7 @@ class NewAssignment(CourseRequest):
 
     `options` depend on the kind. Lecture: `lesson`, `scenario`, `next_scenarios`, `starts`, `notes`. Homework:
     `lesson`, `scenarios`, `unsigned`.
-    Project: `stages`, and `source`, which is "report" or "gradescope".
+    Project: `stages`, `trust_reports`, and `source`, which is "report" or "gradescope".
 
     If `accept_late` is false, the assignment closes when it is due. If it is true, only `closes` closes it. By default,
     a quiz and a practice set without a late penalty close when they are due.
@@ -272,15 +272,16 @@ class NewExcuse(CourseRequest):
     reason: Comment = ""
 
 
-class Upload(CourseRequest):
+class Upload(PreviewedChange):
     """The text of a file of scores, from Gradescope or from `orbital-raft grade-projects`."""
 
     text: str
 
 
-class ProjectUpload(Upload):
+class ProjectUpload(CourseRequest):
     """A report of `orbital-raft test --json`, and the text of each source file by its path."""
 
+    text: str
     source: dict[str, str] = Field(default_factory=dict)
 
 
@@ -730,10 +731,23 @@ class History(TypedDict):
     total: int
 
 
+class UntestableHandIn(TypedDict):
+    """A hand-in that did not build or start, with its student, its time and the end of its error."""
+
+    name: str
+    at: int
+    says: str
+
+
 class HandIns(TypedDict):
-    """The number of students who have handed in a project, and the names of those whom staff should look at."""
+    """The number of students who have handed in a project, and the names of those whom staff should look at.
+
+    `untested` counts the hand-ins that could raise a score, including the `untestable` ones.
+    """
 
     count: int
+    untested: int
+    untestable: list[UntestableHandIn]
     without_source: list[str]
     same_source: list[list[str]]
     same_report: list[list[str]]

@@ -26,6 +26,7 @@ class ExportNotes(Texts):
 
     not_begun_left_out = Text("{title} is left out, because it has not begun")
     open_quiz_left_out = Text("{title} is left out, because the quiz is still open")
+    scores_left_out = Text("{title} is left out, although it has scores that count in the gradebook")
     open_quiz = Text("{title} is still open, so its scores are not final, and the platform may show them to students")
     extended = Text("{title}: the file has no score for {names}, for whom the quiz is still open")
     scaled = Text("{title}: the scores are scaled from {possible} points to {maximum}")
@@ -43,7 +44,9 @@ def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> E
     gradebook = courses.gradebook(course)
     people = {student.id: student.person for student in sorted_students(course) if not student.dropped}
     names = dict.fromkeys(course.assignments if wanted.assignments is None else wanted.assignments)
-    columns, notes, titles = [], list[str](), set[str]()
+    columns, notes, remarks, titles = [], list[str](), list[str](), set[str]()
+    omitted = (each for each in course.assignments.values() if each.id not in names)
+    notes += [ExportNotes.scores_left_out(each.title) for each in omitted if gradebook.scores(each).points]
     for assignment in map(course.find_assignment, names):
         kind, reason = courses.kinds[assignment.kind], gradebook.left_out(assignment)
         if reason is not None and wanted.assignments is None:
@@ -64,21 +67,23 @@ def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> E
         columns.append(column.scaled(wanted.maximums.get(assignment.id, MOODLE_MAX_POINTS if is_too_large else None)))
         if wanted.form == "moodle-csv" and column.excused:
             notes.append(ExportNotes.excused_in_moodle(title=assignment.title, names=_names(course, column.excused)))
+        if untested := [student for student, each in grades.items() if each.status == "handed_in"]:
+            notes.append(CourseNotes.untested(title=assignment.title, names=_names(course, untested)))
         notes += _notes(assignment, grades, is_busy=kind.is_busy(course, assignment))
         notes += _points_notes(course, assignment, column, columns[-1])
-        notes += [
+        remarks += [
             (CourseNotes.same_report if assignment.kind == "project" else CourseNotes.same_run)(
                 title=assignment.title, names=", ".join(group)
             )
             for group in gradebook.same_runs(assignment)
         ]
-    notes += [
+    remarks += [
         Parts.attempts_deleted(name=course.label(student), count=len(student.deletions))
         for student in course.enrolled
         if student.deletions
     ]
     exported = export_columns(wanted.form, people, columns, wanted.gradebook, keep_higher=wanted.keep_higher)
-    return Export(exported.text, (*notes, *exported.notes))
+    return Export(exported.text, (*exported.notes, *notes, *remarks))
 
 
 def _column(

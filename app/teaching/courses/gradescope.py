@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
 
@@ -11,23 +11,58 @@ from app.common.errors import RequestError, as_sentence, message_of
 from app.common.texts import Errors
 from app.common.wire.courses import MAX_POINTS
 from app.teaching.courses.texts import CourseErrors
+from app.teaching.grading.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN
 from app.teaching.grading.people import Person, plain
 from app.teaching.grading.roster import RosterError, parse_roster
 from app.teaching.roster.class_list import MAX_ROWS
-from app.teaching.spreadsheets import TooManyRowsError
+from app.teaching.spreadsheets import TableError, TooManyRowsError, read_table
 
 REQUIRED: Final = ("Total Score", "Max Points")
+MAX_CHECKS: Final = 4 * MAX_ROWS
 
 
 @dataclass(slots=True, frozen=True)
 class Score:
-    """A student's score. `submitted_at` is None if the file has no readable time. `cells` has the row by title."""
+    """A student's score. `submitted_at` is None if the file has no readable time."""
 
     person: Person
     points: float
     possible: float
     submitted_at: int | None
-    cells: Mapping[str, str] = field(compare=False)
+
+
+@dataclass(slots=True, frozen=True)
+class CheckedHandIn:
+    """A row that `grade-projects` wrote. Without a `score`, the program could not be tested, and `says` has why."""
+
+    name: str
+    id: str
+    stages: list[str]
+    score: Score | None
+    says: str
+
+
+def read_checks(text: str) -> list[CheckedHandIn]:
+    """Return the rows of tested hand-ins. A student can have several. Raises RequestError."""
+    try:
+        table = read_table(text.removeprefix("\ufeff"), MAX_CHECKS)
+    except TableError as error:
+        raise _bad_file(as_sentence(message_of(error))) from None
+    except TooManyRowsError:
+        raise _bad_file(Errors.list_too_long()) from None
+    header, found = [plain(title) for title in next(iter(table.rows), ())], []
+    if not {plain(each) for each in REQUIRED}.issubset(header):
+        raise _bad_file(CourseErrors.not_checked_scores())
+    if not {plain(ID_COLUMN), plain(STAGES_COLUMN)}.issubset(header):
+        raise RequestError("wrong_kind", CourseErrors.not_checked_scores(), where="text", status=409)
+    for row, line in zip(table.rows[1:], table.lines[1:], strict=True):
+        cells = dict(zip(header, map(str.strip, row), strict=False))
+        name, identity, stages, says = (
+            cells.get(plain(each), "") for each in ("Name", ID_COLUMN, STAGES_COLUMN, NOTES_COLUMN)
+        )
+        score = _score(Person(name), cells, line) if cells.get("total score") else None
+        found.append(CheckedHandIn(name, identity, stages.split(), score, says))
+    return found
 
 
 def read_scores(text: str) -> list[Score]:
@@ -60,7 +95,7 @@ def _score(person: Person, row: Mapping[str, str], line: int) -> Score:
         raise _bad_file(CourseErrors.bad_score(line)) from None
     if not (abs(points) <= MAX_POINTS and 0 < possible <= MAX_POINTS):
         raise _bad_file(CourseErrors.bad_score(line))
-    return Score(person, max(points, 0), possible, _time(row.get("submission time", "")), row)
+    return Score(person, max(points, 0), possible, _time(row.get("submission time", "")))
 
 
 def _time(text: str) -> int | None:

@@ -56,6 +56,13 @@ class CourseErrors(Texts):
     not_a_report = Text("This is not a test report. The command orbital-raft test --json FILE writes one.")
     source_too_large = Text("The source code may have at most {files} files and {size} KiB.")
     bad_source_path = Text("The file “{path}” cannot be handed in. Give it a shorter and simpler name.")
+    no_program = Text(
+        "Nothing was handed in, because there is no program to run. Choose the folder with one of {files}."
+    )
+    no_main_file = Text(
+        "This was handed in, but it has none of {files}. Hand it in again with the starter's file names, or tell your "
+        "instructor how to run it."
+    )
     not_checked_scores = Text("This project takes the file that orbital-raft grade-projects writes.")
     other_hand_ins = Text("These scores are not for the hand-ins of this project.")
     uploads_limit = Text("You can upload at most {count} reports.")
@@ -73,4 +80,5 @@ class CourseNotes(Texts):
     self_reported = Text(
         "{title}: the scores of {count:student|students} are unchecked. Test their code with “Check scores”"
     )
+    untested = Text("{title}: the file has no score for {names}, whose hand-ins are not tested yet")
     same_report = Text("{title}: {names} handed in the same report")

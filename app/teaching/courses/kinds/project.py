@@ -1,7 +1,7 @@
 """The programming project. The server never runs a student's program.
 
-Points come from scores that staff import from Gradescope, or from the reports of `orbital-raft test` that students
-upload with their source. Those are unchecked until staff import what `orbital-raft grade-projects` finds.
+Points come from scores that staff import: from Gradescope, or from testing students' source with `orbital-raft
+grade-projects`. If a project trusts the reports that students upload, they count as unchecked until then.
 """
 
 from __future__ import annotations
@@ -9,16 +9,14 @@ from __future__ import annotations
 import asyncio
 import json
 import secrets
-from base64 import b64decode
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final, Literal
 
 from app.checking.own_raft.report import FORMAT, VERSION
 from app.checking.own_raft.stage import STAGES
-from app.common.archives import read_archive
 from app.common.errors import RequestError
-from app.common.wire.courses import CourseRequest, ImportedScores
+from app.common.wire.courses import CourseRequest, ImportedScores, UntestableHandIn
 from app.learning.judging.assignment import Assignment as Stages
 from app.learning.judging.rubric import Rubric
 from app.storage import Record
@@ -26,24 +24,27 @@ from app.storage.writing import durably
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.enrolment import find_entries
-from app.teaching.courses.gradescope import Score, read_scores
+from app.teaching.courses.gradebook import Gradebook
+from app.teaching.courses.gradescope import read_checks, read_scores
 from app.teaching.courses.kind import Kind, Marks, Services
-from app.teaching.courses.kinds.project_uploads import Upload, awaiting_check, counted, read_upload
+from app.teaching.courses.kinds.project_uploads import (
+    Upload,
+    awaiting_check,
+    check_runnable,
+    counted,
+    failed_uploads,
+    read_upload,
+    unpack_source,
+)
 from app.teaching.courses.kinds.replayed import combine_marks
 from app.teaching.courses.kinds.settings import check_unchanged, check_weights, read_options
+from app.teaching.courses.losses import check_accepted, lost_points
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.marks import sheet_marks
-from app.teaching.grading.hand_ins import (
-    ID_COLUMN,
-    MAX_SOURCE_FILES,
-    MAX_SOURCE_KIB,
-    NOTES_COLUMN,
-    STAGES_COLUMN,
-    HandIn,
-)
-from app.teaching.grading.people import plain
+from app.teaching.grading.hand_ins import HandIn
 from app.teaching.grading.sheet import Sheet
 from app.teaching.grading.stages import assignment_of_stages, grade_report
+from app.teaching.grading.toolchains import report_commands
 
 PREFIX: Final = "course-project:"
 SOURCE: Final = "course-source:"
@@ -51,14 +52,19 @@ SOURCE: Final = "course-source:"
 MAX_UPLOADS: Final = 50
 MAX_NOTES_LENGTH: Final = 2_000
 CHECKED: Final = "Tested by the staff"
-NEWER_HAND_IN: Final = "This is the score of an earlier hand-in. A newer one counts once the staff have tested it."
+OTHER_HAND_IN: Final = "This is the best tested score. Another hand-in can raise it once the staff have tested it."
+NOT_TESTED: Final = "A hand-in could not be tested."
 
 
 class ProjectOptions(CourseRequest):
-    """The stages that count, by default all, and where the points come from."""
+    """The stages that count, by default all, and where the points come from.
+
+    Reports are trusted unless `trust_reports` is false, as it is by default in the pages and in plans.
+    """
 
     stages: list[str] = []  # noqa: RUF012 - pydantic copies it
     source: Literal["report", "gradescope"] = "report"
+    trust_reports: bool | None = None
 
 
 class ProjectKind(Kind):
@@ -80,7 +86,7 @@ class ProjectKind(Kind):
             raise RequestError("bad_option", says, where="options.stages", legal=known, status=422)
         check_weights(assignment.weights, ("total",))
         stages = [name for name in known if name in options.stages or not options.stages]
-        assignment.options = {"stages": stages, "source": options.source}
+        assignment.options = options.model_dump(exclude_none=True) | {"stages": stages}
         if previous is not None and self._versions_of(course, previous):
             check_unchanged(assignment, previous, "source")
 
@@ -96,17 +102,20 @@ class ProjectKind(Kind):
 
     async def grade(self, course: Course, assignment: Assignment, students: Sequence[str]) -> Mapping[str, Marks]:
         """Return each student's best result after the late penalty."""
-        return await asyncio.to_thread(lambda: {each: self._marks(course, assignment, each) for each in students})
+        return await asyncio.to_thread(
+            lambda: {each: self._marks(assignment, each, self._read(course, assignment, each)) for each in students}
+        )
 
     async def upload(
         self, course: Course, assignment: Assignment, student: str, text: str, source: Mapping[str, str] | None = None
-    ) -> None:
-        """Store a student's test report and source code. Raises RequestError."""
+    ) -> str:
+        """Store a student's test report and source code, and return a warning or "". Raises RequestError."""
         now, journal = int(self.services.clock()), self.services.journal
         _check_source(assignment, "report")
         if assignment.state_for(student, now) != "open":
             raise RequestError("assignment_closed", CourseErrors.not_open(), where="assignment", status=403)
-        data, archive = read_upload(self._stages, text, source or {})
+        data, archive, paths = read_upload(self._stages, text, source or {})
+        warning = check_runnable(paths, is_required=not _is_trusted(assignment))
         record = _record(_stream(course, assignment, student), at=now, **data)
         files = Record(
             _stream(course, assignment, student, SOURCE), "source", {"of": record.data["id"], "zip": archive}
@@ -116,46 +125,85 @@ class ProjectKind(Kind):
                 raise RequestError("files_limit", CourseErrors.uploads_limit(MAX_UPLOADS), status=409)
             await durably(journal.write(files, record) if archive else journal.write(record))
             self._versions_of(course, assignment)[student] = record.data["id"]
+        return warning
 
-    async def hand_ins(self, course: Course, assignment: Assignment, *, with_files: bool) -> list[HandIn]:
-        """Return each enrolled student's upload that awaits a check, or else the one that counts."""
+    async def hand_ins(
+        self, course: Course, assignment: Assignment, *, with_files: bool, only_untested: bool = False
+    ) -> list[HandIn]:
+        """Return all uploads that await a test, or one for each student: the next to test, or the one that counts."""
+        labels = {each.id: replace(each.person, name=course.label(each)) for each in course.enrolled}
+        on_time = self._stages.with_rubric(Rubric(scenarios=tuple(assignment.options.get("stages", ()))))
+
+        def read(student: str, uploads: Sequence[Upload]) -> Iterator[HandIn]:
+            chosen = awaiting_check(uploads, is_trusted=_is_trusted(assignment))
+            if not only_untested:
+                best, marks = counted(uploads)
+                chosen = [each for each in chosen if not (each[0].error and best.checked)][:1] or [
+                    (best, marks.possible)
+                ]
+            records = self._read(course, assignment, student, SOURCE) if with_files and chosen else ()
+            archives = {each.data["of"]: each.data["zip"] for each in records}
+            for upload, points in chosen:
+                data, claim = upload.data, self._claim(on_time, upload.data)
+                yield HandIn(
+                    f"{student}/{data['id']}",
+                    labels[student],
+                    claim.points / claim.possible,
+                    data.get("report", ""),
+                    data.get("source", ""),
+                    unpack_source(archives[data["id"]]) if data["id"] in archives else {},
+                    upload.kept,
+                    points / upload.claimed.possible,
+                )
+
+        found = await self._all_uploads(course, assignment)
+        return await asyncio.to_thread(lambda: [each for pair in found.items() for each in read(*pair)])
+
+    async def failures(self, course: Course, assignment: Assignment) -> list[UntestableHandIn]:
+        """Return the hand-ins that could not be tested, and that count or could raise a score."""
+        return [
+            {"name": course.label(course.students[student]), "at": each.data["at"], "says": each.error}
+            for student, uploads in (await self._all_uploads(course, assignment)).items()
+            for each in failed_uploads(uploads, is_trusted=_is_trusted(assignment))
+            if student in course.students
+        ]
+
+    def commands(self, assignment: Assignment) -> dict[str, str]:
+        """Return the command that writes the project's report, by language. Raises RequestError."""
         _check_source(assignment, "report")
-        versions = self._versions_of(course, assignment)
-        people = {
-            each.id: replace(each.person, name=course.label(each)) for each in course.enrolled if each.id in versions
-        }
+        return report_commands(assignment.options["stages"][-1])
 
-        def read(student: str, uploads: Sequence[Upload]) -> HandIn:
-            data = (awaiting_check(uploads) or counted(uploads)[0]).data
-            claim = self._claim(self._stages.with_rubric(Rubric(scenarios=tuple(assignment.options["stages"]))), data)
-            files: dict[str, bytes] = {}
-            for record in (
-                self.services.journal.read(_stream(course, assignment, student, SOURCE)) if with_files else ()
-            ):
-                if record.data["of"] == data["id"]:
-                    files = read_archive(b64decode(record.data["zip"]), MAX_SOURCE_KIB * 1024, MAX_SOURCE_FILES)
-            digests = data.get("report", ""), data.get("source", "")
-            return HandIn(f"{student}/{data['id']}", people[student], claim.points / claim.possible, *digests, files)
-
-        return await asyncio.to_thread(
-            lambda: [read(each, found) for each in people if (found := self._uploads(course, assignment, each))]
-        )
-
-    async def import_scores(self, course: Course, assignment: Assignment, text: str, *, by: str) -> ImportedScores:
+    async def import_scores(
+        self, gradebook: Gradebook, assignment: Assignment, text: str, *, by: str, accepted_losses: str | None = None
+    ) -> ImportedScores:
         """Store the scores from Gradescope or of tested hand-ins, which replace earlier ones. Raises RequestError."""
-        is_check, journal = assignment.options.get("source") == "report", self.services.journal
+        course, journal = gradebook.course, self.services.journal
+        is_check = assignment.options.get("source") == "report"
         _check_source(assignment, "report" if is_check else "gradescope")
-        scores = read_scores(text)
-        async with self._lock:
-            found = (self._checks if is_check else _gradescope_records)(course, assignment, scores)
-            records = {record.stream.rpartition(":")[2]: record for record in found.values()}
-            await course.log.write("scores_imported", assignment=assignment.id, count=len(records), by=by)
-            await durably(
-                *(journal.write(each) if is_check else journal.replace(each.stream, each) for each in records.values())
+        async with course.lock, self._lock:
+            found, unknown = (self._checks if is_check else _gradescope_records)(course, assignment, text)
+            # Stored grades may not include the latest work yet.
+            before = await self.grade(course, assignment, list(self._versions_of(course, assignment)))
+            after = await asyncio.to_thread(
+                lambda: {
+                    each: self._marks(assignment, each, [*self._read(course, assignment, each), *found[each]])
+                    for each in found
+                }
             )
-            self._versions_of(course, assignment).update({key: each.data["id"] for key, each in records.items()})
-        unknown = [score.person.name for at, score in enumerate(scores) if at not in found]
-        return {"imported": len(records), "unknown": unknown}
+            losses = lost_points(
+                gradebook.scores(assignment, before), gradebook.scores(assignment, {**before, **after})
+            )
+            check_accepted(course, losses, accepted_losses)
+            count = sum(any(each.kind != "untestable" for each in records) for records in found.values())
+            await course.log.write("scores_imported", assignment=assignment.id, count=count, losses=losses, by=by)
+            await durably(
+                *(
+                    journal.write(*each) if is_check else journal.replace(each[0].stream, *each)
+                    for each in found.values()
+                )
+            )
+            self._versions_of(course, assignment).update({key: each[-1].data["id"] for key, each in found.items()})
+        return {"imported": count, "unknown": unknown}
 
     async def delete_work(self, course: Course, assignment: Assignment, student: str) -> None:
         """Delete a student's uploads or imported score."""
@@ -188,36 +236,61 @@ class ProjectKind(Kind):
         stages, total = tuple(assignment.options["stages"]), assignment.weights.get("total")
         return self._stages.with_rubric(replace(assignment.lateness(student), scenarios=stages, total=total))
 
-    def _checks(self, course: Course, assignment: Assignment, scores: Sequence[Score]) -> dict[int, Record]:
-        """Return the records for tested hand-ins by index. A score finds its upload by the ID in its row."""
-        found = {}
-        for at, score in enumerate(scores):
-            identity, stages, says = (score.cells.get(plain(each)) for each in (ID_COLUMN, STAGES_COLUMN, NOTES_COLUMN))
-            if identity is None or stages is None:
-                raise RequestError("wrong_kind", CourseErrors.not_checked_scores(), where="text", status=409)
-            student, _, upload = identity.partition("/")
-            stream = _stream(course, assignment, student)
-            if any(each.data["id"] == upload for each in self.services.journal.read(stream)):
-                result = {"points": score.points, "possible": score.possible, "says": (says or "")[:MAX_NOTES_LENGTH]}
-                found[at] = _record(stream, "checked", of=upload, stages=stages.split(), **result)
-        if scores and not found:
+    def _read(self, course: Course, assignment: Assignment, student: str, prefix: str = PREFIX) -> Sequence[Record]:
+        return self.services.journal.read(_stream(course, assignment, student, prefix))
+
+    def _checks(self, course: Course, assignment: Assignment, text: str) -> tuple[dict[str, list[Record]], list[str]]:
+        """Return the records for tested hand-ins by student, and the names in the rows that match no upload."""
+        found, unknown = dict[str, list[Record]](), []
+        for row in read_checks(text):
+            student, _, upload = row.id.partition("/")
+            if any(each.data["id"] == upload for each in self._read(course, assignment, student)):
+                stream, score = _stream(course, assignment, student), row.score
+                result: dict[str, Any] = (
+                    {"stages": row.stages, "points": score.points, "possible": score.possible} if score else {}
+                )
+                kind = "checked" if score else "untestable"
+                found.setdefault(student, []).append(
+                    _record(stream, kind, of=upload, says=row.says[:MAX_NOTES_LENGTH], **result)
+                )
+            else:
+                unknown.append(row.name)
+        if unknown and not found:
             raise RequestError("bad_file", CourseErrors.other_hand_ins(), where="text", status=422)
-        return found
+        return found, unknown
 
-    def _marks(self, course: Course, assignment: Assignment, student: str) -> Marks:
-        if assignment.options["source"] == "gradescope":
-            records = self.services.journal.read(_stream(course, assignment, student))
-            return _gradescope_marks(assignment, student, records[-1].data) if records else Marks(0, 0)
-        if not (uploads := self._uploads(course, assignment, student)):
+    def _marks(self, assignment: Assignment, student: str, records: Sequence[Record]) -> Marks:
+        if not records:
             return Marks(0, 0)
+        if assignment.options["source"] == "gradescope":
+            return _gradescope_marks(assignment, student, records[-1].data)
+        uploads, is_trusted = self._uploads(assignment, student, records), _is_trusted(assignment)
         upload, marks = counted(uploads)
-        if upload.checked is not None and awaiting_check(uploads) is not None:
-            marks = replace(marks, self_reported=True, notes=[NEWER_HAND_IN])
-        return replace(marks, timed_runs=[upload.data["report"]] if "report" in upload.data else [])
+        waiting = [each for each, _ in awaiting_check(uploads, is_trusted=is_trusted)]
+        if upload.checked is None and not is_trusted:
+            latest = uploads[-1].claimed
+            marks = Marks(0, latest.possible, latest.submitted_at, latest.days_late, is_untested=True)
+        elif upload.checked is not None and any(each is not upload and not each.error for each in waiting):
+            marks = replace(marks, self_reported=True, notes=[OTHER_HAND_IN])
+        notes = [*marks.notes, *dict.fromkeys(f"{NOT_TESTED} {each.error}" for each in waiting if each.error)]
+        return replace(marks, notes=notes, timed_runs=[upload.data["report"]] if "report" in upload.data else [])
 
-    def _uploads(self, course: Course, assignment: Assignment, student: str) -> list[Upload]:
-        records = self.services.journal.read(_stream(course, assignment, student))
+    async def _all_uploads(self, course: Course, assignment: Assignment) -> dict[str, list[Upload]]:
+        """Return the uploads of each enrolled student who has any."""
+        _check_source(assignment, "report")
+        students = [each.id for each in course.enrolled if each.id in self._versions_of(course, assignment)]
+        return await asyncio.to_thread(
+            lambda: {
+                each: self._uploads(assignment, each, records)
+                for each in students
+                if (records := self._read(course, assignment, each))
+            }
+        )
+
+    def _uploads(self, assignment: Assignment, student: str, records: Sequence[Record]) -> list[Upload]:
         checks = {each.data["of"]: each.data for each in records if each.kind == "checked"}
+        attempts = {each.data["of"]: each for each in records if each.kind != "submitted"}
+        errors = {upload: each.data["says"] for upload, each in attempts.items() if each.kind == "untestable"}
         stages, uploads = self._graded_stages(assignment, student), []
         for data in (each.data for each in records if each.kind == "submitted"):
             checked = None
@@ -225,7 +298,11 @@ class ProjectKind(Kind):
                 checked = _scaled(assignment, student, {**check, "at": data["at"]}, stages.possible_score, CHECKED)
                 # The score is kept if staff choose other stages, but has to be checked again.
                 checked = replace(checked, self_reported=check["stages"] != assignment.options["stages"])
-            uploads.append(Upload(data, self._claim(stages, data), checked))
+            uploads.append(
+                Upload(
+                    data, self._claim(stages, data), checked, stages.rubric.kept(data["at"]), errors.get(data["id"], "")
+                )
+            )
         return uploads
 
     @staticmethod
@@ -235,17 +312,18 @@ class ProjectKind(Kind):
         return replace(combine_marks([sheet_marks(sheet)]), self_reported=True)
 
 
-def _gradescope_records(course: Course, assignment: Assignment, scores: Sequence[Score]) -> dict[int, Record]:
-    """Return the records for the scores of students on the roster, by index."""
-    return {
-        at: _record(
-            _stream(course, assignment, student.id),
-            at=scores[at].submitted_at,
-            points=scores[at].points,
-            possible=scores[at].possible,
-        )
-        for at, student in find_entries(course, [score.person for score in scores]).items()
-    }
+def _is_trusted(assignment: Assignment) -> bool:
+    return bool(assignment.options.get("trust_reports", True))
+
+
+def _gradescope_records(course: Course, assignment: Assignment, text: str) -> tuple[dict[str, list[Record]], list[str]]:
+    """Return the records for the scores by student, and the names that are not on the roster."""
+    scores, found = read_scores(text), {}
+    students = find_entries(course, [score.person for score in scores])
+    for at, student in students.items():
+        stream, score = _stream(course, assignment, student.id), scores[at]
+        found[student.id] = [_record(stream, at=score.submitted_at, points=score.points, possible=score.possible)]
+    return found, [score.person.name for at, score in enumerate(scores) if at not in students]
 
 
 def _gradescope_marks(assignment: Assignment, student: str, score: Mapping[str, Any]) -> Marks:

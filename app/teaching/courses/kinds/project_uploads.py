@@ -3,35 +3,49 @@
 from __future__ import annotations
 
 import json
-from base64 import b64encode
+import re
+from base64 import b64decode, b64encode
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any, Final
 
 from app.checking.own_raft.report import FORMAT, VERSION
-from app.common.archives import write_archive
+from app.common.archives import read_archive, write_archive
 from app.common.errors import RequestError
 from app.learning.judging.assignment import Assignment as Stages
 from app.teaching.courses.kind import Marks
 from app.teaching.courses.texts import CourseErrors
+from app.teaching.grading.formats.telling import number
 from app.teaching.grading.hand_ins import MAX_SOURCE_FILES, MAX_SOURCE_KIB, find_unsafe_path
+from app.teaching.grading.toolchains import MAIN_FILES, find_toolchain
 from raft_core.text import printable
 
 MAX_MESSAGE_LENGTH: Final = 500
+_DOCUMENT: Final = re.compile(r"(^|/)(readme|licen[cs]e)$|\.(md|txt|rst|pdf|html|json|csv|log|raft)$", re.IGNORECASE)
 
 
 @dataclass(slots=True, frozen=True)
 class Upload:
-    """A stored upload, with the marks that its report claims, and those that staff have found by testing it."""
+    """A stored upload, with the marks that its report claims, and those that staff have found by testing it.
+
+    `kept` is the share that its late penalty leaves. `error` says why the last attempt to test it failed.
+    """
 
     data: Mapping[str, Any]
     claimed: Marks
     checked: Marks | None
+    kept: float
+    error: str
+
+    @property
+    def is_tested(self) -> bool:
+        """Whether it was tested with the project's current stages."""
+        return self.checked is not None and not self.checked.self_reported
 
 
-def read_upload(stages: Stages, text: str, source: Mapping[str, str]) -> tuple[dict[str, Any], str]:
-    """Return what grading needs of a report, and the source as an archive in base64. Raises RequestError.
+def read_upload(stages: Stages, text: str, source: Mapping[str, str]) -> tuple[dict[str, Any], str, list[str]]:
+    """Return what grading needs of a report, the source as an archive in base64, and its paths. Raises RequestError.
 
     The report of the browser's editor contains its source. Most of a report's size is in the scripts of failed checks.
     """
@@ -51,9 +65,20 @@ def read_upload(stages: Stages, text: str, source: Mapping[str, str]) -> tuple[d
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
         raise RequestError("bad_file", CourseErrors.not_a_report(), where="text", status=422) from None
     archive = _pack(files) if files else b""
-    return {"stages": reduced, "report": digest, "source": _digest(archive) if files else ""}, b64encode(
-        archive
-    ).decode()
+    data = {"stages": reduced, "report": digest, "source": _digest(archive) if files else ""}
+    return data, b64encode(archive).decode(), list(files)
+
+
+def unpack_source(archive: str) -> dict[str, bytes]:
+    """Return the files of a stored source."""
+    return read_archive(b64decode(archive), MAX_SOURCE_KIB * 1024, MAX_SOURCE_FILES)
+
+
+def check_runnable(paths: Sequence[str], *, is_required: bool) -> str:
+    """Return a warning if staff cannot tell how to run a source. Raises RequestError if a required one has no code."""
+    if is_required and all(map(_DOCUMENT.search, paths)):
+        raise RequestError("no_program", CourseErrors.no_program(MAIN_FILES), where="source", status=422)
+    return "" if find_toolchain(paths) is not None else CourseErrors.no_main_file(MAIN_FILES)
 
 
 def counted(uploads: Sequence[Upload]) -> tuple[Upload, Marks]:
@@ -62,12 +87,38 @@ def counted(uploads: Sequence[Upload]) -> tuple[Upload, Marks]:
     return max(reversed(results or [(each, each.claimed) for each in uploads]), key=lambda each: _rank(each[1]))
 
 
-def awaiting_check(uploads: Sequence[Upload]) -> Upload | None:
-    """Return the upload to test next: the one with source that claims most, if it could replace a checked score."""
-    last = max((at for at, each in enumerate(uploads) if each.checked is not None), default=-1)
-    best = counted(uploads)[1].points if last >= 0 else -1
-    newer = [each for each in uploads[last + 1 :] if each.data.get("source") and each.claimed.points > best]
-    return max(reversed(newer), key=lambda each: _rank(each.claimed), default=None)
+def awaiting_check(uploads: Sequence[Upload], *, is_trusted: bool) -> list[tuple[Upload, float]]:
+    """Return the uploads that could beat the best tested one, each with the points to expect at most, the best first.
+
+    Those are the points that its report claims. If reports are not trusted, the last upload under each late penalty
+    could earn anything. A source that was handed in again is tested once, because each test has a new seed.
+    """
+    best = max((each.checked.points for each in uploads if each.checked is not None and each.is_tested), default=-1)
+    sources: dict[str, list[Upload]] = {}
+    last: dict[float, Upload] = {}
+    for each in uploads:
+        if each.data.get("source"):
+            sources.setdefault(each.data["source"], []).append(each)
+            last[each.kept] = each
+
+    def expected(upload: Upload) -> float:
+        if not is_trusted and last[upload.kept] is upload:
+            return upload.claimed.possible * upload.kept
+        return max(upload.claimed.points, upload.checked.points if upload.checked is not None else 0)
+
+    found = []
+    for same in reversed(sources.values()):
+        # A score for other stages counts until its own upload is tested again.
+        chosen = max(same, key=lambda each: (each.kept, each.checked is not None, not each.is_tested))
+        if not chosen.is_tested and number(points := max(map(expected, same))) > number(best):
+            found.append((chosen, points))
+    return sorted(found, key=lambda each: -each[1])
+
+
+def failed_uploads(uploads: Sequence[Upload], *, is_trusted: bool) -> list[Upload]:
+    """Return the uploads whose last test failed, except those that cannot affect the score."""
+    relevant = [counted(uploads)[0], *(each for each, _ in awaiting_check(uploads, is_trusted=is_trusted))]
+    return [each for each in uploads if each.error and each in relevant]
 
 
 def _rank(marks: Marks) -> tuple[float, int]:

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+from typing import Annotated
 
-from fastapi import APIRouter, Request
+from fastapi import APIRouter, Query, Request
 from starlette.responses import JSONResponse, Response
 
 from app.common.wire import courses as wire
@@ -23,11 +24,14 @@ def projects_router(context: Context) -> APIRouter:
     async def summary(request: Request, identity: str, assignment: str) -> JSONResponse:
         """Return how many students have handed in, who has no source, and who has the same files."""
         course, _ = auth.staff(request, identity)
-        hand_ins = await courses.project.hand_ins(course, course.find_assignment(assignment), with_files=False)
+        found = course.find_assignment(assignment)
+        hand_ins = await courses.project.hand_ins(course, found, with_files=False)
         identical = find_identical(hand_ins)
         return respond(
             wire.HandIns(
                 count=len(hand_ins),
+                untested=len(await courses.project.hand_ins(course, found, with_files=False, only_untested=True)),
+                untestable=await courses.project.failures(course, found),
                 without_source=[each.person.name for each in hand_ins if not each.source],
                 same_source=identical["source"],
                 same_report=identical["report"],
@@ -35,13 +39,19 @@ def projects_router(context: Context) -> APIRouter:
         )
 
     @router.get("/submissions/archive")
-    async def download(request: Request, identity: str, assignment: str) -> Response:
+    async def download(
+        request: Request,
+        identity: str,
+        assignment: str,
+        untested: bool = False,
+        name: Annotated[str, Query(pattern=r"^[a-z0-9-]{1,60}$")] = "hand-ins",
+    ) -> Response:
         """Return the archive that `orbital-raft grade-projects` tests."""
         course, _ = auth.staff(request, identity)
         found = course.find_assignment(assignment)
-        hand_ins = await courses.project.hand_ins(course, found, with_files=True)
+        hand_ins = await courses.project.hand_ins(course, found, with_files=True, only_untested=untested)
         content = await asyncio.to_thread(write_hand_ins, found.options["stages"], hand_ins)
-        headers = {"Content-Disposition": 'attachment; filename="hand-ins.zip"', **NO_STORE}
+        headers = {"Content-Disposition": f'attachment; filename="{name}.zip"', **NO_STORE}
         return Response(content, media_type="application/zip", headers=headers)
 
     @router.post("/scores")
@@ -50,7 +60,9 @@ def projects_router(context: Context) -> APIRouter:
         body = await auth.body(request, wire.Upload, MAX_TABLE_BYTES)
         course, staff = auth.staff(request, identity)
         found = course.find_assignment(assignment)
-        imported = await courses.project.import_scores(course, found, body.text, by=staff.name)
+        imported = await courses.project.import_scores(
+            courses.gradebook(course), found, body.text, by=staff.name, accepted_losses=body.accepted_losses
+        )
         courses.work_arrived(course, found, None)
         return respond(imported)
 

@@ -182,14 +182,21 @@ def work_router(context: Context) -> APIRouter:
         path = await assignments.open_assignment(courses, *authorize(request, identity, assignment))
         return respond(wire.Destination(path=path))
 
+    @router.get("/submission")
+    async def commands(request: Request, identity: str, assignment: str) -> JSONResponse:
+        """Return the commands that write a project's report."""
+        _, found, _ = authorize(request, identity, assignment)
+        return respond({"commands": courses.project.commands(found)})
+
     @router.post("/submission")
     async def submit(request: Request, identity: str, assignment: str) -> JSONResponse:
         """Submit a project's test report and source code."""
         body = await auth.body(request, wire.ProjectUpload, MAX_TABLE_BYTES)
         course, found, student = authorize(request, identity, assignment)
-        await courses.project.upload(course, found, student.id, body.text, body.source)
+        warning = await courses.project.upload(course, found, student.id, body.text, body.source)
         courses.work_arrived(course, found, student.id)
-        return respond(auth.documents(course).grade_details(found, student, for_staff=False))
+        details = auth.documents(course).grade_details(found, student, for_staff=False)
+        return respond({**details, "warning": context.words(request)(warning)})
 
     return router
 

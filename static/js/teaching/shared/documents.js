@@ -19,7 +19,7 @@
  *
  * `options` depend on the kind. Lecture: `lesson`, `scenario`, `next_scenarios`, `starts`, `notes`. Homework:
  * `lesson`, `scenarios`, `unsigned`.
- * Project: `stages`, and `source`, which is "report" or "gradescope".
+ * Project: `stages`, `trust_reports`, and `source`, which is "report" or "gradescope".
  *
  * If `accept_late` is false, the assignment closes when it is due. If it is true, only `closes` closes it. By default,
  * a quiz and a practice set without a late penalty close when they are due.
@@ -211,6 +211,7 @@
 /**
  * The text of a file of scores, from Gradescope or from `orbital-raft grade-projects`.
  * @typedef {object} Upload
+ * @property {string|null} [accepted_losses]
  * @property {string} text
  */
 
@@ -736,9 +737,21 @@
  */
 
 /**
+ * A hand-in that did not build or start, with its student, its time and the end of its error.
+ * @typedef {object} UntestableHandIn
+ * @property {string} name
+ * @property {number} at
+ * @property {string} says
+ */
+
+/**
  * The number of students who have handed in a project, and the names of those whom staff should look at.
+ *
+ * `untested` counts the hand-ins that could raise a score, including the `untestable` ones.
  * @typedef {object} HandIns
  * @property {number} count
+ * @property {number} untested
+ * @property {UntestableHandIn[]} untestable
  * @property {string[]} without_source
  * @property {string[][]} same_source
  * @property {string[][]} same_report

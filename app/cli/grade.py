@@ -110,6 +110,8 @@ def _grade(chosen: argparse.Namespace) -> int:
         grader = Grader(assignments, key, chosen.lesson, detailed=chosen.form == "html")
         with pool_of(chosen) as pool, ProgressBar("traces") as bar:
             results = grade_all(grader, inventory.traces, pool.workers, bar.update, pool.executor)
+    if lecture is not None and not roster:
+        roster = dict(lecture.namesakes)
     owned = owners_of(inventory, results, roster, gradebook)
     naming = Naming(chosen.names, {**roster, **owned.people}, key)
     book = lecture.book(owned) if lecture else book_of(owned.traces, assignments, owned.presented, owned.notes)

@@ -98,7 +98,8 @@ def _verify(name: str, content: bytes | str, key: bytes | None) -> int:
     # Verify the decoded text, so that re-saving the file in another encoding keeps the signature valid.
     signature = check_signature(text.encode(), key)
     if verification.identical:
-        tell(f"{name}: identical, {verification.steps} positions; {SAYS[signature]}")
+        positions = "1 position" if verification.steps == 1 else f"{verification.steps} positions"
+        tell(f"{name}: identical, {positions}; {SAYS[signature]}")
         return DIFFERS if signature in ("wrong", "missing") else 0
     tell(f"{name}: differs at position {verification.position}: {verification.says}; {SAYS[signature]}")
     return DIFFERS

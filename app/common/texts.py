@@ -208,7 +208,7 @@ class Report(Texts):
     leader = Text("Leader")
     actions = Text("Actions")
     optional = Text("optional")
-    met_by_class = Text("The class met this at event {position}, before the student continued alone.")
+    met_by_class = Text("The class met this at event {position}.")
     in_another_run_says = Text("In another run:")
     lost = Text("Lost again at event {position}: {says}")
     met_in_part = Text("Not met. At the end, {holding} of {parts} conditions were true.")

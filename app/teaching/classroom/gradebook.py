@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -39,7 +40,7 @@ from app.teaching.grading.judge import Grader
 from app.teaching.grading.lecture import LectureGrading
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.owners import owners_of
-from app.teaching.grading.people import Person
+from app.teaching.grading.people import Person, plain
 from app.teaching.grading.sheet import Book
 from app.teaching.grading.sources import take_inventory
 from app.teaching.grading.texts import Grades
@@ -94,7 +95,10 @@ async def grading_of(
     assigned, problems = await _assignments(session, history, wanted)
     state = session.state
     participants = {member.id: member.name if by_name else member.pseudonym for member in state.members.values()}
-    primary = state.roster.grouped(groups).primary
+    matching = state.roster.grouped(groups)
+    primary = matching.primary
+    named = {participants[member]: each for member, each in matching.people.items() if by_name and each.has_identifier}
+    names = Counter(plain(each.name) for each in set(named.values()))
     joined_as: dict[str, list[str]] = {}
     for student in state.students:
         if groups is None or student.id in primary:
@@ -107,6 +111,7 @@ async def grading_of(
             for lesson, posed in problems.items()
             if lesson in assigned
         },
+        {who: each for who, each in named.items() if names[plain(each.name)] > 1},
     )
 
 

@@ -6,13 +6,14 @@ import hashlib
 import hmac
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Final
 
 from app.learning.judging.assignment import Assignment, read_assignment, write_assignment
 from app.learning.judging.results import ProblemResult, Result
 from app.teaching.grading.formats.dashboard import with_empty_sheets
 from app.teaching.grading.owners import Owned
+from app.teaching.grading.people import Person
 from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.signature import check_signature
 from app.teaching.grading.sources import Inventory, SourceError
@@ -27,12 +28,13 @@ class LectureGrading:
 
     `assignments` has the scenarios and points that count, by lesson. `students` maps each participant to the one who is
     graded, which differs for a student who joined twice. `problems` has the results of generated problems, by lesson
-    and graded participant.
+    and graded participant. In an export with names, `namesakes` has the identifiers of those who share a name.
     """
 
     assignments: Mapping[str, Assignment]
     students: Mapping[str, str]
     problems: Mapping[str, Mapping[str, tuple[ProblemResult, ...]]]
+    namesakes: Mapping[str, Person] = field(default_factory=dict)
 
     def book(self, owned: Owned, lost: Iterable[Result] = ()) -> Book:
         """Return a sheet for each student and lesson, also for students without a trace."""
@@ -69,7 +71,9 @@ def write_grading(grading: LectureGrading, key: bytes) -> str:
         }
         for lesson, assignment in grading.assignments.items()
     ]
-    body = json.dumps({"format": FORMAT, "version": VERSION, "students": grading.students, "lessons": lessons}) + "\n"
+    namesakes = {who: asdict(person) for who, person in grading.namesakes.items()}
+    document = {"students": grading.students, "lessons": lessons, "namesakes": namesakes}
+    body = json.dumps({"format": FORMAT, "version": VERSION, **document}) + "\n"
     signature = {"type": "signature", "value": hmac.new(key, body.encode(), hashlib.sha256).hexdigest()}
     return f"{body}{json.dumps(signature)}\n"
 
@@ -104,7 +108,8 @@ def _read_grading(document: Mapping[str, Any]) -> LectureGrading:
         assignment = replace(read_assignment(lesson["assignment"]), problem_points=lesson["problem_points"])
         assignments[assignment.lesson] = assignment
         problems[assignment.lesson] = {who: _read_problems(each) for who, each in lesson["problems"].items()}
-    return LectureGrading(assignments, dict(document["students"]), problems)
+    namesakes = {who: Person(**each) for who, each in document.get("namesakes", {}).items()}
+    return LectureGrading(assignments, dict(document["students"]), problems, namesakes)
 
 
 def _read_problems(documents: Sequence[Mapping[str, Any]]) -> tuple[ProblemResult, ...]:

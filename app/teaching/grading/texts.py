@@ -39,6 +39,9 @@ class Grades(Texts):
     revisions_differ = Text(
         "Students worked on different revisions of {lesson}, with {lowest} to {highest} possible points."
     )
+    several_not_in_gradebook = Text(
+        "These students are not in the gradebook, or share a name with another student, and get no score: {names}"
+    )
     not_in_gradebook = Text(
         "{student} is not in the gradebook, or shares a name with another student; a roster can say who it is"
     )

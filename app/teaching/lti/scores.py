@@ -65,11 +65,14 @@ class ScoreSender:
         """Refuse to replace a grade that a teacher entered in Canvas. Moodle protects such grades itself.
 
         Canvas's flag `prioritize_non_tool_grade` cannot do this, because it also protects the tool's earlier score.
+        An excuse shows only as a grade that has vanished, and any score would remove it.
         """
-        grade = await self._fetch_grade(score) if self._is_canvas else None
+        if not self._is_canvas:
+            return
+        grade = await self._fetch_grade(score, if_unreadable=score.fraction)
         # An attempt that seemed to fail may have arrived.
         ours = (previous.accepted or 0, previous.given / previous.possible, score.fraction)
-        if grade is not None and all(abs(grade - each) > ROUNDING for each in ours):
+        if grade is None or all(abs(grade - each) > ROUNDING for each in ours):
             raise PlatformError(f"the grade was changed in {self._platform.name}", refusal="edited_grade")
 
     async def send(self, score: Score, previous: Delivery | None) -> None:
@@ -102,13 +105,13 @@ class ScoreSender:
     async def _post(self, message: dict[str, Any]) -> None:
         await self._services.send_score(self._platform, self._link.column_url, message)
 
-    async def _fetch_grade(self, score: Score) -> float | None:
+    async def _fetch_grade(self, score: Score, if_unreadable: float | None = None) -> float | None:
         if not self._link.may_read_results:
-            return None
+            return if_unreadable
         try:
             return await self._services.fetch_grade(self._platform, self._link.column_url, score.subject)
         except PlatformError as error:
             # A platform may offer the service and still deny it. That must not hold back every score.
             if error.is_outage:
                 raise
-            return None
+            return if_unreadable

@@ -101,14 +101,18 @@ def export_columns(
 
 
 def _filled_notes(filled: Filled, missing: Iterable[str]) -> list[str]:
-    notes: list[str] = [Grades.not_in_gradebook(student) for student in missing]
+    notes, names = _conflict_notes(filled.conflicts), list(missing)
+    if names:
+        notes.append(
+            (Grades.not_in_gradebook if len(names) == 1 else Grades.several_not_in_gradebook)("; ".join(names))
+        )
     for title, nearest in filled.new_columns.items():
         note = Grades.new_column(repr(title))
         notes.append(Grades.both(first=note, second=Grades.did_you_mean(repr(nearest))) if nearest else note)
     for title, (possible, maximum) in filled.maximums.items():
         says = Grades.scaled_to_canvas if maximum else Grades.no_points_in_canvas
         notes.append(says(title=title, possible=str(number(possible)), maximum=str(number(maximum))))
-    return notes + _conflict_notes(filled.conflicts)
+    return notes
 
 
 def _conflict_notes(conflicts: Iterable[Conflict]) -> list[str]:

@@ -209,7 +209,7 @@ def spreadsheet(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
         ("Points Possible", "", "", "", *(column.possible_cell for column in columns), possible, possible),
     ]
     for student, person in people.items():
-        total = number(sum(column.points.get(student, 0) for column in columns))
+        total = number(sum(number(column.points.get(student, 0)) for column in columns))
         points = (column.cell(student) for column in columns)
         own_possible = number(sum(column.possible or 0 for column in columns if student not in column.excused))
         rows.append((person.name, person.id, person.login, person.email, *points, total, own_possible))

@@ -44,9 +44,7 @@ def _goal_says(goal: GoalResult) -> str:
     if goal.met and goal.position is None:
         return goal.says
     if goal.given:
-        return (
-            f"Met by the class at {seconds(goal.time_us)}, event {goal.position}, before this student continued alone."
-        )
+        return f"Met by the class at {seconds(goal.time_us)}, event {goal.position}."
     if goal.met:
         return f"Met at {seconds(goal.time_us)}, event {goal.position}: {goal.says}"
     if goal.lost_at is not None:

@@ -40,7 +40,7 @@ const REFUSAL_ADVICE = {
   ),
   restored: t("This work was restored from a backup, so the gradebook may have a newer grade."),
   no_points: t("The work has no points, so the gradebook keeps the grade that it has."),
-  edited_grade: t("The grade was changed by hand in the platform. Sending the score again replaces it."),
+  edited_grade: t("The grade was changed by hand or excused in the platform. Sending the score again replaces it."),
 };
 
 const POLL_MS = 5_000;

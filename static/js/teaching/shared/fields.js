@@ -10,7 +10,7 @@ import { attributes, classes, html, live } from "../../page/html.js";
  * @property {string} [fieldClass] replaces the class of the field
  * @property {() => unknown} [onInput] called after the state has changed
  * @property {() => unknown} [onChange] called when the user has finished typing
- * @property {Record<string, string>|string[][]} [choices] labels by value, for a menu
+ * @property {Record<string, string>|string[][]|(() => unknown)} [choices] a menu's labels by value, or a template of its entries
  * @property {number} [rows] the height of a text area
  * @property {string} [type] a number or date is kept as the typed text, and a file as a `File`
  */
@@ -61,7 +61,9 @@ export function control(state, key, options = {}) {
     onInput?.();
   }
   if (choices) {
-    const entries = menuEntries(Array.isArray(choices) ? choices : Object.entries(choices), value);
+    const entries = typeof choices === "function"
+      ? choices()
+      : menuEntries(Array.isArray(choices) ? choices : Object.entries(choices), value);
     return html`<select ${all} @input="${edit}" @change="${onChange}">${entries}</select>`;
   }
   if (options.type === "file") return html`<input ${all} @change="${edit}">`;

@@ -5,20 +5,21 @@
 /** @import { MaterialSummary } from "../../shared/material_types.js" */
 /** @import { Context } from "./view.js" */
 
+import { button, linkButton } from "../../../page/buttons.js";
+import { confirmAction } from "../../shared/dialog.js";
+import { field, fieldset, foldedFields } from "../../shared/fields.js";
+import { hint, muted } from "../../shared/templates.js";
 import { ApiError } from "../../../api/client.js";
 import { inAWeek } from "../../../words/dates.js";
-import { changedValues } from "../../shared/form.js";
-import { el } from "../../../page/elements.js";
+import { changedValues, createForm } from "../../shared/form.js";
 import { guard, html } from "../../../page/html.js";
 import { KIND_SUMMARIES } from "../labels.js";
 import { t, tc } from "../../../words/translate.js";
-import { confirmAction, createForm, field, fieldset, foldedFields, textInput } from "../forms.js";
 import { api, say } from "../page.js";
-import { backLink, button, link } from "../templates.js";
+import { backLink } from "../templates.js";
 import { dateFields } from "./date_fields.js";
 import { choices, describeLesson, gradingOptions, lectureFields, OPTION_FIELDS, weightFields } from "./kind_fields.js";
 import { viewHead } from "./view.js";
-import { hint, muted } from "../../shared/parts.js";
 
 /** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Draft */
 
@@ -62,7 +63,7 @@ function newDraft(kind, lessonId) {
 /** @param {Draft} draft @param {AssignmentSummary} [saved] the assignment to change, unless it is a new one */
 function assignmentForm(draft, saved) {
   const { kind } = draft;
-  const title = textInput({ value: draft.title, required: true, maxlength: MAX_TITLE });
+  const state = { title: draft.title, proposed: draft.title ? null : "" };
   // The lesson cannot change once students may have worked with it.
   const isFixed = saved && (kind === "homework" || (kind === "lecture" && saved.state !== "scheduled"));
   const options = isFixed ? null : OPTION_FIELDS[kind](draft.options);
@@ -75,33 +76,41 @@ function assignmentForm(draft, saved) {
 
   function add() {
     const filled = Object.fromEntries(Object.entries(weights.values()).filter(([, value]) => value !== null));
-    const body = { kind, title: title.value, ...dates?.values(), options: optionValues(), weights: filled };
+    const body = { kind, title: state.title, ...dates?.values(), options: optionValues(), weights: filled };
     return api("POST", "/assignments", body);
   }
   const change = (/** @type {string} */ id) =>
     api("PATCH", `/assignments/${id}`, {
-      ...changedValues(draft, { title: title.value }),
+      ...changedValues(draft, { title: state.title }),
       ...dates?.changes(),
       options: changedValues(initial.options, optionValues()),
       weights: changedValues(initial.weights, weights.values()),
     });
 
-  const form = createForm({
-    fields: [
-      ...(options?.nodes ?? [muted(describeLesson(draft.options) ?? "")]),
+  /** Return the title's field, which follows the chosen content until the user types another title. */
+  function titleField() {
+    const proposed = options?.title?.().slice(0, MAX_TITLE) ?? "";
+    if (state.title === state.proposed) state.title = state.proposed = proposed;
+    const hint = t("Students see it, and it names the column in exports.");
+    return field(t("Title"), state, "title", { required: true, maxlength: MAX_TITLE, hint });
+  }
+
+  return createForm({
+    fields: (draw) => [
+      options?.view(draw) ?? muted(describeLesson(draft.options)),
       kind === "quiz" &&
       hint(
         t("Unless you supervise it, a quiz is open-book: students can look things up, and try a problem in the sandbox. Puzzles allow trial and error, because the lab says when the goal is reached."),
       ),
-      dates?.dueField,
-      field(t("Title"), title, t("Students see it, and it names the column in exports.")),
-      ...(lecture?.nodes ?? []),
+      dates?.dueField(),
+      titleField(),
+      lecture?.view(draw),
       foldedFields(
         dates ? t("More dates, late work and points") : tc("assignment", "Points"),
         // Only the form for a new assignment is short. Whoever edits one has come for the details.
         draft.title !== "",
-        dates?.more,
-        fieldset(tc("assignment", "Points"), ...weights.nodes, ...grading.nodes),
+        dates?.more(),
+        fieldset(tc("assignment", "Points"), weights.view(), grading.view(draw)),
       ),
       saved && saved.graded > 0 &&
       hint(
@@ -112,21 +121,13 @@ function assignmentForm(draft, saved) {
       ),
     ],
     submit: saved ? t("Save") : t("Add to the course"),
-    buttons: [el("a", { class: "btn", href: "#assignments" }, t("Cancel"))],
+    buttons: linkButton(t("Cancel"), "#assignments"),
     async onSubmit() {
       await (saved ? change(saved.id) : add());
       say(t("Saved."));
       showList();
     },
-  });
-  let proposed = "";
-  function proposeTitle() {
-    if (title.value === proposed) title.value = proposed = options?.title?.().slice(0, MAX_TITLE) ?? "";
-  }
-  // Adding or removing a type of problem is a click, not a change.
-  for (const type of ["change", "click"]) form.addEventListener(type, proposeTitle);
-  proposeTitle();
-  return form;
+  }).node;
 }
 
 /** @param {Context} context @param {Assignment} assignment */
@@ -143,7 +144,7 @@ function actions({ isOwner }, { id, kind, title, state }) {
     return api("PATCH", path, { closes: now, ...(due !== null && due > now && { due: now }) });
   }
   return html`
-    ${link(tc("assignment", "Duplicate"), `#assignments/${id}/copy`)}
+    ${linkButton(tc("assignment", "Duplicate"), `#assignments/${id}/copy`)}
     ${state === "open" && kind !== "lecture" && button(CLOSING.submit, () => confirmAction(CLOSING, close, showList))}
     ${isOwner && button(t("Delete"), () => confirmAction(deletion, () => api("DELETE", path), showList))}
   `;

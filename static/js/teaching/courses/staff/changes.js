@@ -3,14 +3,14 @@
 /** @import { Change, History } from "../../shared/documents.js" */
 /** @import { Context } from "./view.js" */
 
+import { button } from "../../../page/buttons.js";
 import { shownDate } from "../../../words/dates.js";
-import { el } from "../../../page/elements.js";
-import { html } from "../../../page/html.js";
+import { html, mount } from "../../../page/html.js";
 import { IDENTIFIER_LABELS, IDENTITY_OPTIONS, KIND_LABELS, STAFF_ROLES } from "../labels.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { api, draw, reporting } from "../page.js";
-import { backLink, button, emptyList, factLine } from "../templates.js";
+import { backLink, emptyList, factLine } from "../templates.js";
 import { simpleTable, viewHead } from "./view.js";
 
 const DATE_LABELS = { opens: t("Opens"), due: t("Due"), closes: t("Closes") };
@@ -115,7 +115,7 @@ function changeRow({ at, by, action, student, assignment, before, after }) {
 
 /** @param {Context} context */
 export async function changesView({ args: [student] }) {
-  const list = el("div", { class: "course-changes" });
+  const list = mount(html`<div class="course-changes"></div>`);
   /** Fetch the changes that precede those that are shown, and show all of them. @param {Change[]} shown */
   async function showMore(shown) {
     const query = new URLSearchParams({ offset: String(shown.length), ...(student && { student }) });

@@ -3,105 +3,110 @@
 /** @import { AssignmentSummary, ExportedFile } from "../../shared/documents.js" */
 
 import { saveFile } from "../../../api/client.js";
-import { readTable, tableInput } from "../../shared/table_files.js";
-import { el } from "../../../page/elements.js";
+import { html } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { checkbox, field, fieldRow, numberIn, numberInput, openDialog, select, textInput } from "../forms.js";
+import { openDialog } from "../../shared/dialog.js";
+import { checkbox, control, field, fieldRow } from "../../shared/fields.js";
+import { readTable, TABLE_TYPES } from "../../shared/table_files.js";
+import { hint } from "../../shared/templates.js";
 import { api, say } from "../page.js";
-import { hint } from "../../shared/parts.js";
 
-/** Create the controls that choose an assignment, and set its column's name and maximum. @param {AssignmentSummary} assignment */
-function columnControls({ id, title, possible, left_out }) {
+/** @typedef {AssignmentSummary & {isChosen: boolean, name: string, maximum: string}} Column */
+/** @typedef {{form: string, missing: string, higher: string, gradebook: File|null, columns: Column[]}} State */
+
+/** @param {Column} column */
+function columnControls(column) {
+  const { title, possible, left_out } = column;
   const reasons = { not_begun: t("{title} (not begun)", { title }), open_quiz: t("{title} (still open)", { title }) };
-  const label = left_out ? reasons[left_out] : title;
-  return {
-    id,
-    box: checkbox(label, !left_out),
-    name: textInput({ placeholder: title, maxlength: 200, "aria-label": t("Column name for {title}", { title }) }),
-    maximum: numberInput(null, {
+  return [
+    checkbox(left_out ? reasons[left_out] : title, column, "isChosen"),
+    control(column, "name", {
+      placeholder: title,
+      maxlength: 200,
+      "aria-label": t("Column name for {title}", { title }),
+    }),
+    control(column, "maximum", {
+      type: "number",
       min: 0.01,
       placeholder: shownPoints(possible),
       "aria-label": t("Maximum for {title}", { title }),
     }),
-  };
+  ];
 }
+
+/** @param {State} state */
+function exportFields(state) {
+  const n = state.columns.filter(({ isChosen }) => !isChosen).length;
+  return [
+    fieldRow(
+      field(t("Format"), state, "form", {
+        choices: { csv: t("A spreadsheet"), "canvas-csv": t("Canvas"), "moodle-csv": t("Moodle") },
+        onInput: () => state.form === "canvas-csv" || (state.gradebook = null),
+      }),
+      field(t("Missing work"), state, "missing", { choices: { zero: t("counts as 0"), blank: t("is left blank") } }),
+    ),
+    state.form === "canvas-csv" &&
+    field(t("Gradebook that Canvas exported (recommended for Canvas)"), state, "gradebook", {
+      type: "file",
+      accept: TABLE_TYPES,
+      hint: t(
+        "With this file, scores are scaled to the points of Canvas's columns. Without it, enter each column's maximum below; the import then also replaces excuses and grades that were entered in Canvas.",
+      ),
+    }),
+    state.gradebook && field(t("A higher grade in Canvas"), state, "higher", {
+      choices: { keep: t("is kept"), replace: t("is replaced by the lower score") },
+      hint: t("They are listed here after the download. Excused students always stay excused."),
+    }),
+    state.form === "moodle-csv" &&
+    hint(t("Moodle does not scale what it imports. If a grade item has another maximum there, enter it below.")),
+    html`
+      <details>
+        <summary>${t("Assignments, column names and maximums")}</summary>
+        <div class="export-columns">${state.columns.map(columnControls)}</div>
+      </details>
+    `,
+    n > 0 && hint(t("{n:assignment is|assignments are} left out.", { n })),
+  ];
+}
+
+/** @param {State} state @returns {Promise<ExportedFile>} */
+async function fetchFile({ form, missing, higher, gradebook, columns }) {
+  return api("POST", "/export", {
+    form,
+    missing,
+    keep_higher: higher === "keep",
+    assignments: columns.filter(({ isChosen }) => isChosen).map(({ id }) => id),
+    columns: Object.fromEntries(columns.map(({ id, name }) => [id, name])),
+    maximums: Object.fromEntries(columns.filter(({ maximum }) => maximum).map(({ id, maximum }) => [id, +maximum])),
+    gradebook: gradebook && await readTable(gradebook),
+  });
+}
+
+/** @param {string[]} notes */
+const noteList = (notes) => html`<b>${t("Please check:")}</b><ul>${notes.map((note) => html`<li>${note}</li>`)}</ul>`;
 
 /** @param {AssignmentSummary[]} assignments */
 export function openExport(assignments) {
-  const format = select({ csv: t("A spreadsheet"), "canvas-csv": t("Canvas"), "moodle-csv": t("Moodle") });
-  const missing = select({ zero: t("counts as 0"), blank: t("is left blank") });
-  const canvasFile = tableInput();
-  const canvasField = field(
-    t("Gradebook that Canvas exported (recommended for Canvas)"),
-    canvasFile,
-    t("With this file, scores are scaled to the points of Canvas's columns. Without it, enter each column's maximum below; the import then also replaces excuses and grades that were entered in Canvas."),
-  );
-  const higher = select({ keep: t("is kept"), replace: t("is replaced by the lower score") });
-  const higherField = field(
-    t("A higher grade in Canvas"),
-    higher,
-    t("They are listed here after the download. Excused students always stay excused."),
-  );
-  const moodleHint = hint(
-    t("Moodle does not scale what it imports. If a grade item has another maximum there, enter it below."),
-  );
-  const columns = assignments.map(columnControls);
-  const leftOut = el("p", { class: "field-h" });
-  const notes = el("div", { class: "course-notes", role: "status" });
-  function update() {
-    canvasField.hidden = format.value !== "canvas-csv";
-    moodleHint.hidden = format.value !== "moodle-csv";
-    higherField.hidden = canvasField.hidden || !canvasFile.files?.length;
-    const n = columns.filter(({ box }) => !box.input.checked).length;
-    leftOut.hidden = n === 0;
-    leftOut.textContent = t("{n:assignment is|assignments are} left out.", { n });
-  }
-  for (const control of [format, canvasFile]) control.addEventListener("change", update);
-  update();
-  openDialog(t("Export the gradebook"), {
-    fields: [
-      fieldRow(field(t("Format"), format), field(t("Missing work"), missing)),
-      canvasField,
-      higherField,
-      moodleHint,
-      el(
-        "details",
-        { on: { change: update } },
-        el("summary", {}, t("Assignments, column names and maximums")),
-        el(
-          "div",
-          { class: "export-columns" },
-          ...columns.flatMap(({ box, name, maximum }) => [box.node, name, maximum]),
-        ),
-      ),
-      leftOut,
-      notes,
+  const columns = assignments.map((each) => ({ ...each, isChosen: !each.left_out, name: "", maximum: "" }));
+  /** @type {State} */
+  const state = { form: "csv", missing: "zero", higher: "keep", gradebook: null, columns };
+  /** @type {string[]} */
+  let notes = [];
+  const { dialog, draw } = openDialog(t("Export the gradebook"), {
+    fields: () => [
+      exportFields(state),
+      html`<div class="course-notes" role="status">${notes.length > 0 && noteList(notes)}</div>`,
     ],
     submit: t("Download"),
     async onSubmit() {
-      const template = canvasField.hidden ? undefined : canvasFile.files?.[0];
-      const file = /** @type {ExportedFile} */ (await api("POST", "/export", {
-        form: format.value,
-        missing: missing.value,
-        keep_higher: higher.value === "keep",
-        assignments: columns.filter(({ box }) => box.input.checked).map(({ id }) => id),
-        columns: Object.fromEntries(
-          columns.filter(({ name }) => name.value.trim()).map(({ id, name }) => [id, name.value.trim()]),
-        ),
-        maximums: Object.fromEntries(
-          columns.filter(({ maximum }) => maximum.value).map(({ id, maximum }) => [id, numberIn(maximum)]),
-        ),
-        gradebook: template && await readTable(template),
-      }));
+      const file = await fetchFile(state);
       saveFile(file);
-      if (file.notes.length === 0) return say(t("{name} is saved. It contains names.", { name: file.name }));
-      notes.replaceChildren(
-        el("b", {}, t("{name} is saved. It contains names.", { name: file.name }), " ", t("Please check:")),
-        el("ul", {}, ...file.notes.map((note) => el("li", {}, note))),
-      );
-      notes.scrollIntoView({ block: "center" });
-      return false;
+      say(t("{name} is saved. It contains names.", { name: file.name }));
+      notes = file.notes;
+      draw();
+      dialog.querySelector(".course-notes")?.scrollIntoView({ block: "center" });
+      return notes.length === 0;
     },
   });
 }

@@ -4,13 +4,14 @@
 /** @import { Column, Filters } from "./student_table.js" */
 /** @import { Context } from "./view.js" */
 
+import { button } from "../../../page/buttons.js";
 import { html } from "../../../page/html.js";
 import { GRADE_STATUSES } from "../labels.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { remarksOn } from "../grade_card.js";
 import { api } from "../page.js";
-import { button, emptyList } from "../templates.js";
+import { emptyList } from "../templates.js";
 import { openExport } from "./export.js";
 import { createStudentTable } from "./student_table.js";
 import { viewHead } from "./view.js";

@@ -2,18 +2,19 @@
 
 /** @import { KindName } from "../../shared/documents.js" */
 /** @import { OfferedLesson, OfferedScenario } from "../../shared/material_types.js" */
-/** @import { Child } from "../../../page/elements.js" */
 
-import { FieldError } from "../../shared/form.js";
-import { el } from "../../../page/elements.js";
+import { button, iconButton } from "../../../page/buttons.js";
+import { html } from "../../../page/html.js";
+import { typedDate } from "../../../words/dates.js";
+import { checkbox, field, fieldId, fieldRow, fieldset, menuEntries, numberIn } from "../../shared/fields.js";
+import { hint } from "../../shared/templates.js";
+import { byId, FieldError } from "../../shared/form.js";
 import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { count } from "../../../words/numbers.js";
-import { checkbox, field, fieldRow, fieldset, numberIn, numberInput, select, textArea } from "../forms.js";
 import { SOURCES } from "../grade_card.js";
 import { main } from "../page.js";
-import { dateInput } from "./date_fields.js";
-import { button, hint, iconButton } from "../../shared/parts.js";
+import { editedDate } from "./date_fields.js";
 
 /**
  * What the server offers for assignments.
@@ -24,7 +25,7 @@ import { button, hint, iconButton } from "../../shared/parts.js";
  * @property {Record<string, Record<string, number>>} weights the defaults of each kind
  */
 
-/** @typedef {{nodes: Child[], values: () => Record<string, unknown>, title?: () => string}} Fields `title` proposes one */
+/** @typedef {{view: (draw: () => void) => unknown, values: () => Record<string, unknown>, title?: () => string}} Fields `title` proposes one */
 /** @typedef {{lesson?: string, scenario?: string, scenarios?: string[], exercises?: Exercise[], stages?: string[], source?: string, unsigned?: number, starts?: number, notes?: string, next_scenarios?: string[]}} Options */
 /** @typedef {{type: string, level: number, count?: number}} Exercise */
 
@@ -44,65 +45,71 @@ const WEIGHT_HINTS = {
     "Goals and questions are the same for everyone, so most points should come from generated problems. Students see the weights.",
   ),
 };
+const ADD_BUTTON = "add-row";
 
 export const choices = /** @type {Choices} */ (JSON.parse(main.dataset.choices ?? "{}"));
 
 const typeTitle = (/** @type {string} */ type) => choices.types.find(({ name }) => name === type)?.title ?? type;
 
-/** Create checkboxes of which at least one must be chosen. @param {string[][]} options @param {(value: string) => boolean} isChecked */
-function checklist(options, isChecked) {
-  const boxes = options.map(([value, label]) => checkbox(label, isChecked(value), { value }));
-  boxes[0].input.id = "first-choice";
-  const chosen = () => boxes.filter(({ input }) => input.checked).map(({ input }) => input.value);
-  function values() {
-    if (chosen().length === 0) throw new FieldError("first-choice", t("Choose at least one."));
-    return chosen();
-  }
-  return { node: el("div", { class: "checklist" }, ...boxes.map(({ node }) => node)), chosen, values };
+/** @param {string[][]} options keys and labels @param {Record<string, boolean>} checked */
+const checklist = (options, checked) =>
+  html`<div class="checklist">${options.map(([value, label]) => checkbox(label, checked, value, { value }))}</div>`;
+
+/** Return the state of a checklist. @param {string[]} keys @param {string[]} [chosen] */
+const checkedOf = (keys, chosen = keys) => Object.fromEntries(keys.map((key) => [key, chosen.includes(key)]));
+
+/** Return the chosen keys of a checklist. @param {Record<string, boolean>} checked @throws {FieldError} if there is none */
+function chosenIn(checked) {
+  const keys = Object.keys(checked);
+  if (!keys.some((key) => checked[key])) throw new FieldError(fieldId(checked, keys[0]), t("Choose at least one."));
+  return keys.filter((key) => checked[key]);
 }
 
-/** Create a list of all scenarios, with values such as "lesson/scenario". @param {string} [selected] */
-function scenarioSelect(selected) {
-  const groups = choices.lessons.map(({ id, title, scenarios }) =>
-    el(
-      "optgroup",
-      { label: title },
-      ...scenarios.map((each) =>
-        el("option", { value: `${id}/${each.id}`, selected: `${id}/${each.id}` === selected }, each.title)
-      ),
-    )
-  );
-  return el("select", { class: "input" }, ...groups);
+/**
+ * Return a list whose rows can be added and removed.
+ * @template R
+ * @param {R[]} rows
+ * @param {{add: string, remove: string, create: () => R, row: (row: R, removeButton: unknown) => unknown}} options
+ * @param {() => void} draw
+ */
+function editableList(rows, { add, remove, create, row }, draw) {
+  function addRow() {
+    rows.push(create());
+    draw();
+    byId(ADD_BUTTON).previousElementSibling?.lastElementChild?.querySelector("select")?.focus();
+  }
+  /** @param {number} index */
+  function removeRow(index) {
+    rows.splice(index, 1);
+    byId(ADD_BUTTON).focus();
+  }
+  const items = rows.map((each, i) => html`<li>${row(each, iconButton("cross", remove, () => removeRow(i)))}</li>`);
+  return html`<ul class="exercises">${items}</ul>${button(add, addRow, { id: ADD_BUTTON })}`;
 }
 
-/** Create the list of the scenarios that follow a lecture's first one. @param {string[]} planned */
-function nextScenarios(planned) {
-  const rows = el("ul", { class: "exercises" });
-  /** @param {string} [value] */
-  function addRow(value) {
-    const choice = scenarioSelect(value);
-    const remove = iconButton("cross", t("Remove this scenario"), () => {
-      row.remove();
-      add.focus();
-    });
-    const row = rows.appendChild(el("li", {}, field(t("Then"), choice), remove));
-    return choice;
-  }
-  const add = button(t("Add a scenario"), () => addRow().focus());
-  planned.forEach(addRow);
-  return {
-    node: fieldset(t("Next scenarios"), rows, add),
-    values: () => [...rows.querySelectorAll("select")].map(({ value }) => value),
-  };
+/** Return a lesson's scenarios as pairs of "lesson/scenario" and title. @param {OfferedLesson} lesson */
+const placesIn = ({ id, scenarios }) => scenarios.map((each) => [`${id}/${each.id}`, each.title]);
+
+/** Return such a pair, or the first of all if the scenario is not offered. @param {string} [place] */
+function findPlace(place) {
+  const all = choices.lessons.flatMap(placesIn);
+  return all.find(([each]) => each === place) ?? all[0];
+}
+
+/** @param {string} label @param {{place: string}} state @param {string} [hint] */
+function scenarioField(label, state, hint) {
+  const group = (/** @type {OfferedLesson} */ lesson) =>
+    html`<optgroup label="${lesson.title}">${menuEntries(placesIn(lesson), state.place)}</optgroup>`;
+  return field(label, state, "place", { hint, choices: () => choices.lessons.map(group) });
 }
 
 /** @param {Options} options @returns {Fields} */
 function lectureOptions({ lesson, scenario }) {
-  const start = scenarioSelect(`${lesson}/${scenario}`);
+  const state = { place: findPlace(`${lesson}/${scenario}`)[0] };
   return {
-    nodes: [field(t("First scenario"), start, t("You can move on to others during the lecture."))],
-    values: () => ({ lesson: start.value.split("/")[0], scenario: start.value.split("/")[1] }),
-    title: () => start.selectedOptions[0].text,
+    view: () => scenarioField(t("First scenario"), state, t("You can move on to others during the lecture.")),
+    values: () => ({ lesson: state.place.split("/")[0], scenario: state.place.split("/")[1] }),
+    title: () => findPlace(state.place)[1],
   };
 }
 
@@ -112,125 +119,93 @@ function workload(scenarios) {
   const [lab, solving] = [sum("minutes"), sum("problem_minutes")];
   const problems = scenarios.flatMap((each) => each.problems);
   const items = problems.map(({ type, level, needed }) =>
-    el(
-      "li",
-      {},
-      t("{n} × {title} (level {level})", { title: typeTitle(type), level: count(level), n: count(needed) }),
-    )
+    t("{n} × {title} (level {level})", { title: typeTitle(type), level: count(level), n: count(needed) })
   );
+  if (items.length === 0) items.push(t("No generated problems"));
   const minutes = { all: count(lab + solving), lab: count(lab), solving: count(solving) };
-  return [
-    el("b", {}, t("About {all} minutes: {lab} in the lab and {solving} for these problems", minutes)),
-    el("ul", { class: "checklist" }, ...(items.length > 0 ? items : [el("li", {}, t("No generated problems"))])),
-  ];
+  return html`
+    <div class="workload" role="status">
+      <b>${t("About {all} minutes: {lab} in the lab and {solving} for these problems", minutes)}</b>
+      <ul class="checklist">${items.map((item) => html`<li>${item}</li>`)}</ul>
+    </div>
+  `;
 }
+
+/** @param {OfferedScenario} scenario */
+const withMinutes = ({ title, minutes, problem_minutes }) =>
+  t("{title} ({minutes} min)", { title, minutes: count(minutes + problem_minutes) });
 
 /** @param {Options} options @returns {Fields} */
 function homeworkOptions(options) {
-  const lesson = select(choices.lessons.map(({ id, title }) => [id, title]), options.lesson);
-  const offered = () => choices.lessons[lesson.selectedIndex].scenarios;
-  const createList = (/** @type {string[]|undefined} */ checked) =>
-    checklist(
-      offered().map((
-        { id, title, minutes, problem_minutes },
-      ) => [id, t("{title} ({minutes} min)", { title, minutes: count(minutes + problem_minutes) })]),
-      (id) => checked?.includes(id) ?? true,
-    );
-  let scenarios = createList(options.scenarios);
-  const chosen = () => offered().filter(({ id }) => scenarios.chosen().includes(id));
-  const summary = el("div", { class: "workload", role: "status" }, ...workload(chosen()));
-  const group = fieldset(t("Scenarios"), scenarios.node, summary);
-  const describe = () => summary.replaceChildren(...workload(chosen()));
-  group.addEventListener("change", describe);
-  lesson.addEventListener("change", () => {
-    const { node } = scenarios;
-    scenarios = createList(undefined);
-    node.replaceWith(scenarios.node);
-    describe();
-  });
+  const state = { lesson: options.lesson ?? choices.lessons[0].id };
+  const lesson = () => choices.lessons.find(({ id }) => id === state.lesson) ?? choices.lessons[0];
+  const offered = () => lesson().scenarios.map(({ id }) => id);
+  let checked = checkedOf(offered(), options.scenarios);
+  const chosen = () => lesson().scenarios.filter(({ id }) => checked[id]);
   return {
-    nodes: [field(t("Lesson"), lesson), group],
-    values: () => ({ lesson: lesson.value, scenarios: scenarios.values() }),
-    title: () => (chosen().length === 1 && offered().length > 1 ? chosen()[0].title : lesson.selectedOptions[0].text),
-  };
-}
-
-/** @param {Exercise} exercise @param {boolean} hasCount @param {() => void} remove */
-function exerciseRow(exercise, hasCount, remove) {
-  const type = select(choices.types.map(({ name, title }) => [name, title]), exercise.type);
-  const level = select([1, 2, 3].map((number) => [String(number), String(number)]), String(exercise.level));
-  const count = numberInput(exercise.count ?? 2, { min: 1, max: 20, step: 1, required: true });
-  const summary = el("p", { class: "field-h" });
-  const describe = () =>
-    void (summary.textContent = choices.types[type.selectedIndex].levels[level.selectedIndex].summary);
-  const removeButton = iconButton("cross", t("Remove this type of problem"), remove);
-  describe();
-  return {
-    node: el(
-      "li",
-      { on: { change: describe } },
-      field(t("Type of problem"), type),
-      field(t("Level"), level),
-      hasCount && field(t("How many"), count),
-      removeButton,
-      summary,
-    ),
-    value: () => ({ type: type.value, level: Number(level.value), ...(hasCount && { count: count.valueAsNumber }) }),
+    view: () => [
+      field(t("Lesson"), state, "lesson", {
+        choices: choices.lessons.map(({ id, title }) => [id, title]),
+        onInput: () => checked = checkedOf(offered()),
+      }),
+      fieldset(
+        t("Scenarios"),
+        checklist(lesson().scenarios.map((each) => [each.id, withMinutes(each)]), checked),
+        workload(chosen()),
+      ),
+    ],
+    values: () => ({ lesson: lesson().id, scenarios: chosenIn(checked) }),
+    title: () => (chosen().length === 1 && offered().length > 1 ? chosen()[0] : lesson()).title,
   };
 }
 
 /** @param {Options} options @param {boolean} hasCount @returns {Fields} */
 function exerciseOptions({ exercises = [{ type: choices.types[0].name, level: 1 }] }, hasCount) {
-  const list = el("ul", { class: "exercises" });
-  /** @type {Set<ReturnType<typeof exerciseRow>>} */
-  const rows = new Set();
-  /** @param {Exercise} exercise */
-  function addRow(exercise) {
-    const row = exerciseRow(exercise, hasCount, () => {
-      rows.delete(row);
-      row.node.remove();
-      add.focus();
-    });
-    rows.add(row);
-    return list.appendChild(row.node);
+  const rows = exercises.map((each) => ({ count: 2, ...each }));
+  /** @param {Exercise} exercise @param {unknown} removeButton */
+  const row = (exercise, removeButton) => [
+    field(t("Type of problem"), exercise, "type", { choices: choices.types.map(({ name, title }) => [name, title]) }),
+    field(t("Level"), exercise, "level", { choices: { 1: "1", 2: "2", 3: "3" } }),
+    hasCount
+      ? field(t("How many"), exercise, "count", { type: "number", min: 1, max: 20, step: 1, required: true })
+      : null,
+    removeButton,
+    hint(choices.types.find(({ name }) => name === exercise.type)?.levels[exercise.level - 1].summary),
+  ];
+  function create() {
+    const unused = choices.types.find(({ name }) => !rows.some(({ type }) => type === name));
+    return { type: (unused ?? choices.types[0]).name, level: 1, count: 2 };
   }
-  const add = button(t("Add a type of problem"), () => {
-    const unused = choices.types.find(({ name }) => ![...rows].some((row) => row.value().type === name));
-    addRow({ type: (unused ?? choices.types[0]).name, level: 1 }).querySelector("select")?.focus();
-  }, { id: "add-exercise" });
-  exercises.forEach(addRow);
-  function values() {
-    if (rows.size === 0) throw new FieldError(add.id, t("Choose at least one."));
-    return { exercises: [...rows].map((row) => row.value()) };
-  }
-  function title() {
-    const titles = new Set([...rows].map((row) => typeTitle(row.value().type)));
-    const topics = [...titles].join(", ");
-    return hasCount ? t("Quiz: {topics}", { topics }) : t("Practice: {topics}", { topics });
-  }
-  return { nodes: [fieldset(t("Problems"), list, add)], values, title };
+  const editing = { add: t("Add a type of problem"), remove: t("Remove this type of problem"), create, row };
+  return {
+    view: (draw) => fieldset(t("Problems"), editableList(rows, editing, draw)),
+    values() {
+      if (rows.length === 0) throw new FieldError(ADD_BUTTON, t("Choose at least one."));
+      return {
+        exercises: rows.map(({ type, level, count }) => ({ type, level: +level, ...(hasCount && { count: +count }) })),
+      };
+    },
+    title() {
+      const topics = [...new Set(rows.map(({ type }) => typeTitle(type)))].join(", ");
+      return hasCount ? t("Quiz: {topics}", { topics }) : t("Practice: {topics}", { topics });
+    },
+  };
 }
 
 /** @param {Options} options @returns {Fields} */
-function projectOptions(options) {
-  const stages = checklist(
-    choices.stages.map((name) => [name, name]),
-    (name) => options.stages?.includes(name) ?? true,
-  );
-  const source = select(
-    { report: t("Reports and source code that students hand in"), gradescope: t("Gradescope") },
-    options.source,
-  );
+function projectOptions({ stages, source = "report" }) {
+  const [checked, state] = [checkedOf(choices.stages, stages), { source }];
   return {
-    nodes: [
-      fieldset(t("Test stages"), stages.node),
-      field(
-        t("Scores come from"),
-        source,
-        t("This server never runs students' programs. Reported scores are unchecked until you use “Check scores”."),
-      ),
+    view: () => [
+      fieldset(t("Test stages"), checklist(choices.stages.map((name) => [name, name]), checked)),
+      field(t("Scores come from"), state, "source", {
+        choices: { report: t("Reports and source code that students hand in"), gradescope: t("Gradescope") },
+        hint: t(
+          "This server never runs students' programs. Reported scores are unchecked until you use “Check scores”.",
+        ),
+      }),
     ],
-    values: () => ({ stages: stages.values(), source: source.value }),
+    values: () => ({ stages: chosenIn(checked), ...state }),
     title: () => t("Write your own Raft"),
   };
 }
@@ -245,33 +220,47 @@ export const OPTION_FIELDS = {
 };
 
 /** Create the fields for a lecture's next scenarios, date and notes, which can change after it has begun. @param {Options} options @returns {Fields} */
-export function lectureFields({ starts, notes, next_scenarios = [] }) {
-  const next = nextScenarios(next_scenarios);
-  const date = dateInput(starts ?? null);
-  const text = textArea({ maxlength: 4_000 }, notes);
+export function lectureFields({ starts, notes = "", next_scenarios = [] }) {
+  const state = { starts: typedDate(starts ?? null), notes };
+  const create = (place = "") => ({ place: findPlace(place)[0] });
+  const next = next_scenarios.map(create);
+  /** @param {{place: string}} each @param {unknown} removeButton */
+  const row = (each, removeButton) => [scenarioField(t("Then"), each), removeButton];
+  const editing = { add: t("Add a scenario"), remove: t("Remove this scenario"), create, row };
   return {
-    nodes: [
-      next.node,
-      field(t("Date"), date.input, t("Students see it. The lecture begins when you start it.")),
-      field(t("Notes for the presenter"), text, t("They appear on the dashboard. Students do not see them.")),
+    view: (draw) => [
+      fieldset(t("Next scenarios"), editableList(next, editing, draw)),
+      field(t("Date"), state, "starts", {
+        type: "datetime-local",
+        hint: t("Students see it. The lecture begins when you start it."),
+      }),
+      field(t("Notes for the presenter"), state, "notes", {
+        rows: 4,
+        maxlength: 4_000,
+        hint: t("They appear on the dashboard. Students do not see them."),
+      }),
     ],
-    values: () => ({ starts: date.value(), notes: text.value, next_scenarios: next.values() }),
+    values: () => ({
+      starts: editedDate(state.starts, starts ?? null),
+      notes: state.notes,
+      next_scenarios: next.map(({ place }) => place),
+    }),
   };
 }
 
 /** Create the field for the value of unsigned recordings, if the homework gives them one. @param {KindName} kind @param {Options} options @returns {Fields} */
 export function gradingOptions(kind, { unsigned = 0 }) {
-  if (kind !== "homework" || unsigned === 0) return { nodes: [], values: () => ({}) };
-  const percent = numberInput(unsigned, { max: 100, required: true });
+  if (kind !== "homework" || unsigned === 0) return { view: () => null, values: () => ({}) };
+  const state = { unsigned };
   return {
-    nodes: [
-      field(
-        t("Value of a recording that this server did not sign, in percent"),
-        percent,
-        t("Such as one that a student made on their own laptop. Nobody can tell whose it is."),
-      ),
-    ],
-    values: () => ({ unsigned: percent.valueAsNumber }),
+    view: () =>
+      field(t("Value of a recording that this server did not sign, in percent"), state, "unsigned", {
+        type: "number",
+        max: 100,
+        required: true,
+        hint: t("Such as one that a student made on their own laptop. Nobody can tell whose it is."),
+      }),
+    values: () => ({ unsigned: Number(state.unsigned) }),
   };
 }
 
@@ -297,26 +286,25 @@ export function weightFields(kind, weights) {
     ...(kind === "homework" ? ["problems"] : []),
     ...(hasMinor ? minor : []),
   ];
-  const inputs = names.map((name) => {
+  const state = { ...weights };
+  /** @param {string} name */
+  function weightField(name) {
     const limits = name === "problems"
       ? { max: 100, required: true }
       : name === "total"
       ? { min: 0.01, placeholder: t("sum of the weights"), required: !hasLesson }
       : { placeholder: t("as in the lesson") };
-    return /** @type {const} */ ([name, numberInput(weights[name], limits)]);
-  });
-  const askedOnly = kind === "lecture"
-    ? checkbox(t("Count only the questions that were asked"), weights.asked_only > 0)
-    : null;
+    return field(WEIGHT_LABELS[name], state, name, { type: "number", ...limits });
+  }
   return {
-    nodes: [
-      fieldRow(...inputs.map(([name, input]) => field(WEIGHT_LABELS[name], input))),
-      askedOnly?.node,
+    view: () => [
+      fieldRow(names.map(weightField)),
+      kind === "lecture" && checkbox(t("Count only the questions that were asked"), state, "asked_only"),
       hint(WEIGHT_HINTS[kind]),
     ],
     values: () => ({
-      ...Object.fromEntries(inputs.map(([name, input]) => [name, numberIn(input)])),
-      ...(askedOnly && { asked_only: Number(askedOnly.input.checked) }),
+      ...Object.fromEntries(names.map((name) => [name, numberIn(state[name])])),
+      ...(kind === "lecture" && { asked_only: state.asked_only ? 1 : 0 }),
     }),
   };
 }

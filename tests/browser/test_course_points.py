@@ -93,11 +93,11 @@ def test_pages_agree_on_a_student_in_the_middle_of_a_quiz(page, new_context, wat
     page.get_by_label("Format").select_option("moodle-csv")
     page.get_by_text("Assignments, column names and maximums").click()
     page.get_by_label("Maximum for Homework").fill("20")
-    with page.expect_download() as download:
-        staff.press("Download")
-    assert download.value.path().read_text(encoding="utf-8-sig").splitlines()[1].endswith("ada@example.edu,21")
+    staff.press("Download")
     expect(page.get_by_role("dialog")).to_contain_text("scaled from 100 points to 20")
-    page.keyboard.press("Escape")
+    with page.expect_download() as download:
+        staff.press("Download anyway")
+    assert download.value.path().read_text(encoding="utf-8-sig").splitlines()[1].endswith("ada@example.edu,21")
 
     staff.open("Understanding")
     page.get_by_text("1 student who may need help").first.click()

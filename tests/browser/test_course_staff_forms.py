@@ -17,13 +17,21 @@ def term(serve):  # noqa: F811
     return Term.create(serve())
 
 
-def test_old_tab_does_not_undo_what_others_have_saved(page, term):
+def test_old_tab_does_not_undo_what_others_have_saved(page, watch, term):
+    def save_after_refusal(label, text):
+        staff.press("Save")
+        expect(page.get_by_text("Somebody has changed these settings in the meantime.")).to_be_visible()
+        assert "409" in watch.errors.pop()
+        page.reload()
+        page.get_by_label(label).fill(text)
+        staff.press("Save")
+
     homework = term.assign("homework", due=in_days(2), late_per_day=10, weights={"total": 12})
     staff, ada, due = StaffPage(page), term.join("Ada Lovelace"), in_days(5)
     open_as(page, term, term.owner, f"#assignments/{homework['id']}")
     page.get_by_label("Title").fill("Renamed")
     term.change(homework, due=due, late_per_day=5, weights={"total": 20}, options={"unsigned": 50})
-    staff.press("Save")
+    save_after_refusal("Title", "Renamed")
     expect(staff.item("Renamed")).to_be_visible()
     (saved,) = term.course.assignments.values()
     assert (saved.due, saved.late_per_day, saved.weights["total"], saved.options["unsigned"]) == (due, 5, 20, 50)
@@ -31,7 +39,7 @@ def test_old_tab_does_not_undo_what_others_have_saved(page, term):
     staff.open("Settings")
     page.get_by_label("Title of the course").fill("CS 452")
     term.owner.ask("PATCH", term.path, {"self_enrol": True, "ends": due})
-    staff.press("Save")
+    save_after_refusal("Title of the course", "CS 452")
     expect(page.get_by_role("heading", name="CS 452")).to_be_visible()
     assert (term.course.self_enrol, term.course.ends) == (True, due)
 
@@ -101,11 +109,12 @@ def test_student_who_joined_late_is_excused_from_all_missing_work(page, new_cont
     (gradebook := tmp_path / "canvas.csv").write_text(CANVAS)
     page.locator("input[type=file]").set_input_files(gradebook)
     expect(page.get_by_label("A higher grade in Canvas")).to_be_visible()
+    staff.press("Download")
+    expect(page.get_by_role("dialog")).to_contain_text("Ben Stone (9.00 → 0.18)")
     with page.expect_download() as download:
-        staff.press("Download")
+        staff.press("Download anyway")
     lines = download.value.path().read_text(encoding="utf-8-sig").splitlines()
     assert [line.split(",")[-2] for line in lines[2:]] == ["EX", "9.00", "EX", "0"]
-    expect(page.get_by_role("dialog")).to_contain_text("Ben Stone (9.00 → 0.18)")
 
 
 def test_rare_settings_appear_only_where_they_are_in_use(page, term):

@@ -10,15 +10,22 @@ from tests.browser.course_pages import StaffPage, StudentPage, submit_dialog
 from tests.courses.term import ROSTER, in_days, report
 
 
-def test_folder_is_handed_in_and_its_score_is_checked(page, new_context, own_server, tmp_path):
+def test_folder_is_handed_in_and_its_score_is_checked(page, watch, new_context, own_server, tmp_path):
     open_class(page, own_server)
-    project = {"kind": "project", "title": "Project", "options": {"stages": ["talk"]}, "weights": {"total": 20}}
-    course = {"title": "CS 451", "owner": "Dr. Okafor", "ends": in_days(9), "roster": ROSTER, "assignments": [project]}
+    course = {"title": "CS 451", "owner": "Dr. Okafor", "ends": in_days(9), "roster": ROSTER}
     url = f"{own_server.url}/courses/{page.request.post(f'{own_server.url}/api/courses', data=course).json()['id']}"
+    staff = StaffPage(page)
+    page.goto(f"{url}#assignments/new/project")
+    page.get_by_label("Title").fill("Project")
+    page.get_by_text("More dates, late work and points").click()
+    page.get_by_label("Points in the gradebook").fill("20")
+    staff.press("Add to the course")
+    expect(staff.item("Project")).to_be_visible()
     folder = shutil.copytree("own_raft/starters/rust", tmp_path / "my-raft")
     (folder / "target").mkdir()
     (folder / "target" / "build.log").write_text("x" * 600_000)
     (folder / "my-raft").write_bytes(b"\x7fELF\0\0" * 100_000)
+    (folder / "Cargo.toml:Zone.Identifier").write_text("[ZoneTransfer]")
     (folder / "report.json").write_text(report("talk"))
 
     student = StudentPage(new_context().new_page())
@@ -26,24 +33,49 @@ def test_folder_is_handed_in_and_its_score_is_checked(page, new_context, own_ser
     student.identify("Ada Lovelace")
     student.press("Hand in: Project")
     dialog = student.page.get_by_role("dialog")
+    dialog.get_by_label("Programming language").select_option("rust")
+    expect(dialog.locator("code")).to_contain_text("report.json target/release/my-raft")
     dialog.get_by_label("Report file").set_input_files(folder / "report.json")
     dialog.get_by_role("button", name="Hand in").click()
     expect(dialog.get_by_role("alert")).to_contain_text("Choose the folder that has your source code")
     dialog.get_by_label("Folder of your project").set_input_files(folder)
     expect(dialog.get_by_role("status")).to_contain_text("src/raft.rs")
     submit_dialog(student.page, "Hand in")
-    expect(student.item("Project")).to_contain_text("unchecked")
+    expect(student.item("Project")).to_contain_text("Handed in")
 
     page.goto(url)
-    StaffPage(page).press("Check scores: Project")
+    staff.press("Check scores: Project")
     with page.expect_download() as download:
         page.get_by_role("link", name="Download 1 hand-in").click()
-    _, (hand_in,) = read_hand_ins(download.value.path().read_bytes())
+    expect(page.locator("dialog code")).to_contain_text(f"grade-projects {download.value.suggested_filename}")
+    stages, (hand_in,) = read_hand_ins(download.value.path().read_bytes())
     assert {*hand_in.files} == {"Cargo.toml", "README.md", *(f"src/{each.name}" for each in (folder / "src").iterdir())}
-    scores = f"Name,Total Score,Max Points,Hand-in,Stages\nAda Lovelace,1,4,{hand_in.id},talk\n"
-    file = {"name": "scores.csv", "mimeType": "text/csv", "buffer": scores.encode()}
-    page.get_by_label("scores.csv").set_input_files(file)
-    submit_dialog(page, "Import scores")
+
+    def import_score(score, notes=""):
+        header = "Name,Total Score,Max Points,Hand-in,Stages,Notes"
+        text = f"{header}\nAda Lovelace,{score},4,{hand_in.id},{' '.join(stages)},{notes}\n"
+        page.get_by_label("scores.csv").set_input_files(
+            {"name": "a.csv", "mimeType": "text/csv", "buffer": text.encode()}
+        )
+        staff.press("Import scores")
+
+    import_score("", "The build failed")
+    page.locator("dialog summary", has_text="Ada Lovelace").click()
+    expect(page.get_by_text("The build failed")).to_be_visible()
+    import_score(3)
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    staff.press("Check scores: Project")
+    expect(page.get_by_text("There is nothing new to test.")).to_be_visible()
+    for choice in ("Cancel", "Apply anyway"):
+        import_score(1)
+        preview = page.get_by_role("dialog", name="1 student would lose points")
+        expect(preview.get_by_role("row", name="Ada Lovelace").get_by_role("cell")).to_have_text(["15 / 20", "5 / 20"])
+        assert "409" in watch.errors.pop()
+        preview.get_by_role("button", name=choice).click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    staff.open("Changes")
+    page.get_by_text("Old values of 1 student").click()
+    expect(page.get_by_role("cell", name="15 / 20", exact=True)).to_be_visible()
     student.page.reload()
     expect(student.item("Project")).to_contain_text("5 / 20")
     expect(student.item("Project")).not_to_contain_text("unchecked")

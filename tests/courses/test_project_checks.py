@@ -15,14 +15,10 @@ from app.cli import main
 from app.teaching.grading.hand_ins import HandIn, read_hand_ins, write_hand_ins
 from app.teaching.grading.people import Person
 from tests.app.classmates import person
-from tests.courses.term import Term, in_days, report
+from tests.courses.projects import COMMAND, STARTER, Project, needs_isolation
+from tests.courses.term import in_days, report
 
 pytestmark = pytest.mark.slow
-STARTER = {path.name: path.read_text(encoding="utf-8") for path in Path("own_raft/starters/python").glob("*.py")}
-COMMAND = (sys.executable, "-c", "import sys; from app.cli import main; sys.exit(main())")
-needs_isolation = pytest.mark.skipif(
-    sys.platform != "linux" or os.geteuid() != 0, reason="ONLY ROOT CAN RUN PROGRAMS AS SOMEBODY ELSE"
-)
 NOSY = """
 import os, time
 
@@ -37,43 +33,6 @@ if not os.fork():
     os.closerange(0, 3)
     os.execv("/bin/sleep", [ARCHIVE, "100"])
 """
-
-
-class Project:
-    """A project in a course, as its staff handle it."""
-
-    def __init__(self, served, **settings):
-        self.term = Term.create(served)
-        self.assignment = self.term.assign("project", **{"weights": {"total": 100}, **settings})
-        self.path = f"{self.term.path}/assignments/{self.assignment['id']}"
-
-    def hand_in(self, student, text, source=None, status=200):
-        body = {"text": text, "source": source or {}}
-        return student.ask("POST", f"{self.term.mine(self.assignment)}/submission", body, status)
-
-    def download(self):
-        return self.term.owner.client.get(f"{self.path}/submissions/archive").raise_for_status().content
-
-    def scores(self, percent):
-        """Return the file that the command would write if every hand-in got the same score."""
-        stages, hand_ins = read_hand_ins(self.download())
-        rows = [f"{each.person.name},{percent},100,{each.id},{' '.join(stages)},Tested.\n" for each in hand_ins]
-        return "Name,Total Score,Max Points,Hand-in,Stages,Notes\n" + "".join(rows)
-
-    def load(self, text, status=200):
-        return self.term.owner.ask("POST", f"{self.path}/scores", {"text": text}, status)
-
-    def grade(self, student):
-        grade = self.term.grade(student, self.assignment)
-        return grade["points"], grade["self_reported"]
-
-    def run_command(self, folder):
-        (folder / "hand-ins.zip").write_bytes(self.download())
-        arguments = ["grade-projects", folder / "hand-ins.zip", "--out", folder / "scores.csv", "--schedules", "3"]
-        ended = subprocess.run([*COMMAND, *arguments], check=False, capture_output=True, text=True)
-        if "cannot be made read-only here" in ended.stderr:
-            pytest.skip("THIS CONTAINER CANNOT ISOLATE PROGRAMS")
-        return ended, (folder / "scores.csv").read_text(encoding="utf-8")
 
 
 @needs_isolation
@@ -171,6 +130,8 @@ def test_identical_reports_and_sources_are_named(serve):
     project.hand_in(wei, json.dumps(json.loads(report()) | {"source": STARTER}))
     assert project.term.owner.ask("GET", f"{project.path}/submissions") == {
         "count": 3,
+        "untested": 2,
+        "untestable": [],
         "without_source": ["Ben Stone"],
         "same_source": [["Ada Lovelace", "Wei Wang (S3)"]],
         "same_report": [["Ada Lovelace", "Ben Stone"]],

@@ -14,7 +14,7 @@ from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
-from tests.courses.term import Term
+from tests.courses.term import Term, report
 from tests.lti.school import CANVAS_SUBMISSION
 from tests.lti.students import (
     ELECTION,
@@ -68,6 +68,33 @@ def test_every_change_of_the_final_grade_arrives(served, school):
     teacher.ask("PUT", f"{grade}/correction", {"points": None})
     wait_for_score(school, 3)
     assert {score["userId"] for score in school.scores} == {"ada"}
+
+
+def test_excuse_in_canvas_is_not_overwritten(served, school):
+    school.product = "canvas"
+    teacher = launch(served, school, "okafor", "week-3")
+    launch(served, school, "ada", "week-3")
+    teacher.ask("PUT", f"{assignment_api(served, 'ada')}/correction", {"points": 5})
+    wait_for_score(school, 5)
+    wait_until_sent(served)
+    # Canvas reports an excused student as one without a score.
+    school.scores.append({"column": "week-3", "userId": "ada", "scoreGiven": None, "scoreMaximum": 100})
+    teacher.ask("PUT", f"{assignment_api(served, 'ada')}/correction", {"points": 6})
+    wait_until_sent(served)
+    assert school.scores[-1]["scoreGiven"] is None
+    assert link_status(served, teacher)["refused"] == [{"refusal": "edited_grade", "students": ["Ada Lovelace"]}]
+
+
+def test_untested_project_has_no_score_for_the_platform(served, school):
+    teacher, ada = (launch(served, school, name, "week-3") for name in ("okafor", "ada"))
+    term = Term(served, served.context.courses.all[0].id, teacher, teacher)
+    project = term.assign("project", options={"stages": ["talk"], "trust_reports": False})
+    ada.ask("POST", f"{term.mine(project)}/submission", {"text": report("talk"), "source": {"my_raft.py": "code"}})
+    grade = term.course, term.course.assignments[project["id"]], term.rows()["Ada Lovelace"]["id"]
+    assert served.context.grade_sync.score(*grade) is None
+    term.change(project, options={"trust_reports": True})
+    term.settle()
+    assert served.context.grade_sync.score(*grade).given == 4
 
 
 def test_canvas_gets_one_submission_and_keeps_a_teachers_grade(served, school):

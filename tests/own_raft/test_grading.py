@@ -30,10 +30,13 @@ def refused(attempt):
         return True
     return False
 
-source, left = os.environ.get("SOURCE"), os.path.join(os.getcwd(), "left")
-assert os.getuid() and not os.getgroups() and set(os.environ) <= {"PATH", "HOME", "LANG", "LC_CTYPE"}, os.environ
+source, left = os.environ.get("SOURCE"), os.path.join(os.getcwd(), "..", "left")
+assert os.getuid() and not os.getgroups() and set(os.environ) <= {"PATH", "HOME", "TMPDIR", "LANG", "LC_CTYPE"}
 assert refused(lambda: socket.socket(socket.AF_INET)) and refused(lambda: socket.socket(socket.AF_UNIX))
 assert refused(lambda: open(left, "w")) and refused(lambda: open("GRADER/program.json"))
+assert refused(lambda: open("../../program/left", "w")) and refused(lambda: os.chmod("..", 0o777))
+others = set(os.listdir("../..")) - {"program", os.getcwd().split("/")[-2]}
+assert all(refused(lambda: open(f"../../{other}/program/built.py")) for other in others)
 for line in sys.stdin:
     print(json.dumps({"timers": {"election": [150000, 300000]}} if "start" in json.loads(line) else {}), flush=True)
 """

@@ -199,3 +199,10 @@ def test_a_terminal_without_unicode_does_not_abort_a_run() -> None:
 def test_the_help_names_every_command() -> None:
     told = orbital_raft("--help").stdout
     assert all(command in told for command in ("serve", "run", "verify", "lessons", "bench"))
+
+
+def test_verify_counts_one_position_in_the_singular(tmp_path, capsys):
+    script, trace = tmp_path / "one.raft", str(tmp_path / "one.trace.jsonl")
+    script.write_text("cluster S1 S2 S3\ncrash S1\n", encoding="utf-8")
+    assert main(["run", str(script), "--trace", trace]) == main(["verify", trace]) == 0
+    assert "identical, 1 position;" in capsys.readouterr().out

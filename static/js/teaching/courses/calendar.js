@@ -82,6 +82,6 @@ export function shift(entry, from, to, earliest = -Infinity) {
     closes: move(closes),
     late_per_day,
     weights,
-    options: moved,
+    options: kind === "project" ? { trust_reports: false, ...moved } : moved,
   };
 }

@@ -41,6 +41,7 @@ export const remarksOn = (cell, possible) =>
     cell.extended && t("extended"),
     cell.corrected && t("corrected"),
     cell.corrected && (cell.points ?? 0) > possible && t("above the maximum"),
+    cell.status === "handed_in" && t("not tested yet"),
     cell.self_reported && t("unchecked"),
   ].flatMap((remark) => remark || []);
 
@@ -106,7 +107,7 @@ function reasonsTable(reasons) {
 /** @param {GradeDetails} details @param {unknown[]} more */
 const feedback = ({ reasons, notes }, more) =>
   html`
-    ${notes.map((note) => html`<p class="strip err">${note}</p>`)}
+    ${notes.map((note) => html`<p class="strip err grade-warning">${note}</p>`)}
     ${more}
     ${more.length > 0 && reasons.length > 0 && html`<h4>${t("Points for each part")}</h4>`}
     ${reasons.length > 0 && reasonsTable(reasons)}

@@ -10,6 +10,7 @@ export const GRADE_STATUSES = {
   grading: t("Being graded"),
   graded: t("Graded"),
   failed: t("Not graded yet"),
+  handed_in: t("Handed in"),
   excused: t("Excused"),
 };
 

@@ -104,7 +104,10 @@ function scheduleRow(row, later, firstDay) {
     KIND_LABELS[kind],
     hours && describeHours(hours),
     opens !== null && t("Opens {date}", { date: shownDate(opens) }),
-    kind === "project" && options.source !== "gradescope" && t("scores are unchecked until you test the code"),
+    kind === "project" && options.source !== "gradescope" &&
+    (entry.options.trust_reports
+      ? t("scores are unchecked until you test the code")
+      : t("no scores until you test the code")),
   ]);
   const date = control(row, "date", {
     type: "datetime-local",

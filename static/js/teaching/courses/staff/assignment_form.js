@@ -19,6 +19,7 @@ import { api, say } from "../page.js";
 import { backLink } from "../templates.js";
 import { dateFields } from "./date_fields.js";
 import { choices, describeLesson, gradingOptions, lectureFields, OPTION_FIELDS, weightFields } from "./kind_fields.js";
+import { sendWithPreview } from "./losses.js";
 import { viewHead } from "./view.js";
 
 /** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Draft */
@@ -66,7 +67,7 @@ function assignmentForm(draft, saved) {
   const state = { title: draft.title, proposed: draft.title ? null : "" };
   // The lesson cannot change once students may have worked with it.
   const isFixed = saved && (kind === "homework" || (kind === "lecture" && saved.state !== "scheduled"));
-  const options = isFixed ? null : OPTION_FIELDS[kind](draft.options);
+  const options = isFixed ? null : OPTION_FIELDS[kind]({ ...(!saved && { trust_reports: false }), ...draft.options });
   const dates = kind === "lecture" ? null : dateFields(draft, !saved);
   const weights = weightFields(kind, draft.weights);
   const grading = gradingOptions(kind, draft.options);
@@ -79,8 +80,9 @@ function assignmentForm(draft, saved) {
     const body = { kind, title: state.title, ...dates?.values(), options: optionValues(), weights: filled };
     return api("POST", "/assignments", body);
   }
-  const change = (/** @type {string} */ id) =>
-    api("PATCH", `/assignments/${id}`, {
+  const change = (/** @type {AssignmentSummary} */ { id, version }) =>
+    sendWithPreview("PATCH", `/assignments/${id}`, {
+      version,
       ...changedValues(draft, { title: state.title }),
       ...dates?.changes(),
       options: changedValues(initial.options, optionValues()),
@@ -123,7 +125,7 @@ function assignmentForm(draft, saved) {
     submit: saved ? t("Save") : t("Add to the course"),
     buttons: linkButton(t("Cancel"), "#assignments"),
     async onSubmit() {
-      await (saved ? change(saved.id) : add());
+      if (!await (saved ? change(saved) : add())) return;
       say(t("Saved."));
       showList();
     },

@@ -11,6 +11,7 @@ import { shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { api, draw, reporting } from "../page.js";
 import { backLink, emptyList, factLine } from "../templates.js";
+import { lossTable } from "./losses.js";
 import { simpleTable, viewHead } from "./view.js";
 
 const DATE_LABELS = { opens: t("Opens"), due: t("Due"), closes: t("Closes") };
@@ -92,8 +93,17 @@ const deletedScore = ({ title, points, possible }) =>
       : t("had {score}", { score: `${shownPoints(points)} / ${shownPoints(possible)}` }),
   );
 
+/** @param {Change["losses"]} losses */
+const lossDetails = (losses) =>
+  html`
+    <details>
+      <summary>${t("Old values of {n:student|students}", { n: losses.length })}</summary>
+      ${lossTable(losses)}
+    </details>
+  `;
+
 /** @param {Change} change */
-function changeRow({ at, by, action, student, assignment, before, after }) {
+function changeRow({ at, by, action, student, assignment, before, after, losses }) {
   const { scores: kept = [], ...fields } = { ...before, ...after };
   const scores = /** @type {Parameters<typeof deletedScore>[0][]} */ (kept);
   const values = Object.keys(fields).flatMap((name) => {
@@ -108,6 +118,7 @@ function changeRow({ at, by, action, student, assignment, before, after }) {
       <td class="wraps"><b>${ACTIONS[action]}</b>${subject && html`<p>${subject}</p>`}</td>
       <td class="wraps">
         <ul>${values}${scores.map(deletedScore)}</ul>
+        ${losses.length > 0 && lossDetails(losses)}
       </td>
     </tr>
   `;

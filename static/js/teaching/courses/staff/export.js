@@ -56,7 +56,7 @@ function exportFields(state) {
     }),
     state.gradebook && field(t("A higher grade in Canvas"), state, "higher", {
       choices: { keep: t("is kept"), replace: t("is replaced by the lower score") },
-      hint: t("They are listed here after the download. Excused students always stay excused."),
+      hint: t("They are listed here before the download. Excused students always stay excused."),
     }),
     state.form === "moodle-csv" &&
     hint(t("Moodle does not scale what it imports. If a grade item has another maximum there, enter it below.")),
@@ -98,15 +98,19 @@ export function openExport(assignments) {
       exportFields(state),
       html`<div class="course-notes" role="status">${notes.length > 0 && noteList(notes)}</div>`,
     ],
-    submit: t("Download"),
+    submit: () => notes.length > 0 ? t("Download anyway") : t("Download"),
     async onSubmit() {
       const file = await fetchFile(state);
-      saveFile(file);
-      say(t("{name} is saved. It contains names.", { name: file.name }));
+      if (file.notes.every((note) => notes.includes(note))) {
+        saveFile(file);
+        return say(t("{name} is saved. It contains names.", { name: file.name }));
+      }
       notes = file.notes;
       draw();
-      dialog.querySelector(".course-notes")?.scrollIntoView({ block: "center" });
-      return notes.length === 0;
+      dialog.querySelector(".course-notes")?.scrollIntoView({ block: "nearest" });
+      return false;
     },
   });
+  // The notes describe the file for the previous choices.
+  dialog.addEventListener("input", () => notes = [], { capture: true });
 }

@@ -96,7 +96,7 @@ export async function gradebookView({ course, refreshSoon }) {
     return html`${viewHead(t("Gradebook"))}${emptyList(text)}`;
   }
   if (gradebook.assignments.some(({ grading }) => grading > 0)) refreshSoon();
-  const exportButton = button(t("Export"), () => openExport(course.assignments), { look: "primary" });
+  const exportButton = button(t("Export"), () => openExport(gradebook.assignments), { look: "primary" });
   return html`
     ${viewHead(t("Gradebook"), course.assignments.length > 0 && exportButton)}
     ${table(gradebook.students, columnsOf(gradebook))}

@@ -26,7 +26,7 @@ import { editedDate } from "./date_fields.js";
  */
 
 /** @typedef {{view: (draw: () => void) => unknown, values: () => Record<string, unknown>, title?: () => string}} Fields `title` proposes one */
-/** @typedef {{lesson?: string, scenario?: string, scenarios?: string[], exercises?: Exercise[], stages?: string[], source?: string, unsigned?: number, starts?: number, notes?: string, next_scenarios?: string[]}} Options */
+/** @typedef {{lesson?: string, scenario?: string, scenarios?: string[], exercises?: Exercise[], stages?: string[], source?: string, trust_reports?: boolean, unsigned?: number, starts?: number, notes?: string, next_scenarios?: string[]}} Options */
 /** @typedef {{type: string, level: number, count?: number}} Exercise */
 
 /** @type {Record<string, string>} */
@@ -193,17 +193,19 @@ function exerciseOptions({ exercises = [{ type: choices.types[0].name, level: 1 
 }
 
 /** @param {Options} options @returns {Fields} */
-function projectOptions({ stages, source = "report" }) {
-  const [checked, state] = [checkedOf(choices.stages, stages), { source }];
+function projectOptions({ stages, source = "report", trust_reports = true }) {
+  const [checked, state] = [checkedOf(choices.stages, stages), { source, trust_reports }];
   return {
     view: () => [
       fieldset(t("Test stages"), checklist(choices.stages.map((name) => [name, name]), checked)),
       field(t("Scores come from"), state, "source", {
         choices: { report: t("Reports and source code that students hand in"), gradescope: t("Gradescope") },
         hint: t(
-          "This server never runs students' programs. Reported scores are unchecked until you use “Check scores”.",
+          "This server never runs students' programs. You test them on a Linux machine, with “Check scores”.",
         ),
       }),
+      state.source === "report" &&
+      checkbox(t("Count reported scores until they are tested. A student can forge a report."), state, "trust_reports"),
     ],
     values: () => ({ stages: chosenIn(checked), ...state }),
     title: () => t("Write your own Raft"),

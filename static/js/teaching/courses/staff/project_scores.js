@@ -1,18 +1,20 @@
 // The dialogs that give a project its scores: from Gradescope, or by testing what students handed in.
 
-/** @import { AssignmentSummary, HandIns } from "../../shared/documents.js" */
+/** @import { AssignmentSummary, HandIns, UntestableHandIn } from "../../shared/documents.js" */
 /** @import { Context } from "./view.js" */
 
+import { linkButton } from "../../../page/buttons.js";
+import { html } from "../../../page/html.js";
+import { shownDate } from "../../../words/dates.js";
+import { openDialog } from "../../shared/dialog.js";
+import { checkbox, field } from "../../shared/fields.js";
+import { muted } from "../../shared/templates.js";
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
 import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
-import { muted } from "../../shared/parts.js";
-import { readTable, tableInput } from "../../shared/table_files.js";
-import { field, openDialog } from "../forms.js";
+import { readTable, TABLE_TYPES } from "../../shared/table_files.js";
 import { api, coursePath, say } from "../page.js";
-
-const COMMAND = "sudo orbital-raft grade-projects hand-ins.zip";
+import { sendWithPreview } from "./losses.js";
 
 /** @param {number} n @param {string[]} unknown */
 const describeImport = (n, unknown) =>
@@ -20,16 +22,17 @@ const describeImport = (n, unknown) =>
     ? t("{n:score|scores} imported. Not on the roster: {names}.", { n, names: list(unknown) })
     : t("{n:score|scores} imported.", { n });
 
-/** @param {Context} context @param {AssignmentSummary} assignment @param {string} label @param {import("../../../page/elements.js").Child[]} [steps] */
-function openImport({ refresh }, { id, title }, label, steps = []) {
-  const file = tableInput({ required: true });
+/** @param {Context} context @param {AssignmentSummary} assignment @param {string} label @param {() => unknown} [steps] */
+function openImport({ refresh }, { id, title }, label, steps) {
+  const state = { file: /** @type {File|null} */ (null) };
   openDialog(title, {
-    fields: [...steps, field(label, file)],
+    fields: () => [steps?.(), field(label, state, "file", { type: "file", accept: TABLE_TYPES, required: true })],
     submit: t("Import scores"),
     async onSubmit() {
-      const text = await readTable(/** @type {FileList} */ (file.files)[0]);
-      const { imported, unknown } = await api("POST", `/assignments/${id}/scores`, { text });
-      say(describeImport(imported, unknown));
+      const text = await readTable(/** @type {File} */ (state.file));
+      const result = await sendWithPreview("POST", `/assignments/${id}/scores`, { text });
+      if (!result) return false;
+      say(describeImport(result.imported, result.unknown));
     },
     onDone: refresh,
   });
@@ -39,22 +42,62 @@ function openImport({ refresh }, { id, title }, label, steps = []) {
 export const importScores = (context, assignment) =>
   openImport(context, assignment, t("Scores that Gradescope exported (CSV)"));
 
-/** @param {Context} context @param {AssignmentSummary} assignment */
-export async function checkScores(context, assignment) {
-  const path = `/assignments/${assignment.id}/submissions`;
-  const { count, without_source, same_source, same_report } = /** @type {HandIns} */ (await api("GET", path));
-  if (count === 0) return say(t("Nobody has handed in this project yet."));
+/** @param {UntestableHandIn} handIn */
+const failure = ({ name, at, says }) =>
+  html`
+    <details>
+      <summary>${`${name}, ${shownDate(at)}`}</summary>
+      <samp>${says}</samp>
+    </details>
+  `;
+
+/** Return what staff should look at. @param {HandIns} handIns */
+function findings({ untestable, without_source, same_source, same_report }) {
   const notes = [
     ...same_source.map((names) => t("The same source code: {names}", { names: names.join("; ") })),
     ...same_report.map((names) => t("The same report: {names}", { names: names.join("; ") })),
     ...without_source.length > 0 ? [t("No source code to test: {names}", { names: without_source.join("; ") })] : [],
   ];
-  const download = { class: "btn", href: at(`/api${coursePath}${path}/archive`), download: true };
-  openImport(context, assignment, t("The file scores.csv that the command writes"), [
-    muted(t("A student can forge a report, so a score is unchecked until you have tested the source code.")),
-    notes.length > 0 && el("div", { class: "course-notes" }, el("ul", {}, ...notes.map((note) => el("li", {}, note)))),
-    el("p", {}, el("a", download, t("Download {n:hand-in|hand-ins}", { n: count }))),
-    muted(t("Test them on a Linux machine that has nothing private, such as a new virtual machine:")),
-    el("code", { class: "course-command" }, COMMAND),
-  ]);
+  const heading = t("These could not be tested, which lowered no score. Test them again, or enter a score.");
+  return [
+    untestable.length > 0 && html`<div class="course-notes"><b>${heading}</b>${untestable.map(failure)}</div>`,
+    notes.length > 0 && html`
+      <div class="course-notes">
+        <ul>${notes.map((note) => html`<li>${note}</li>`)}</ul>
+      </div>
+    `,
+  ];
+}
+
+/** @param {Context} context @param {AssignmentSummary} assignment */
+export async function checkScores(context, assignment) {
+  const path = `/assignments/${assignment.id}/submissions`;
+  const handIns = /** @type {HandIns} */ (await api("GET", path));
+  if (handIns.count === 0) return say(t("Nobody has handed in this project yet."));
+  const state = { all: false };
+  // A browser renames a second download of the same name, and the command would then test the first.
+  const stamp = new Date().toISOString().replace(/\D/g, "").slice(4, 14);
+
+  function steps() {
+    const [n, name] = state.all ? [handIns.count, `all-hand-ins-${stamp}`] : [handIns.untested, `hand-ins-${stamp}`];
+    const href = at(`/api${coursePath}${path}/archive?untested=${!state.all}&name=${name}`);
+    // sudo does not search the user's PATH.
+    const command = `sudo "$(command -v orbital-raft)" grade-projects ${name}.zip`;
+    return [
+      findings(handIns),
+      checkbox(t("Also test the students who have a tested score"), state, "all"),
+      n === 0 ? muted(t("There is nothing new to test.")) : [
+        html`<p>${linkButton(t("Download {n:hand-in|hand-ins}", { n }), href, { download: true })}</p>`,
+        muted(t("Test them on a Linux machine that has nothing private, such as a new virtual machine:")),
+        html`<code class="course-command">${command}</code>`,
+      ],
+    ];
+  }
+
+  async function refresh() {
+    await context.refresh();
+    const { untestable } = /** @type {HandIns} */ (await api("GET", path));
+    if (untestable.length > 0) await checkScores(context, assignment);
+  }
+  openImport({ ...context, refresh }, assignment, t("The file scores.csv that the command writes"), steps);
 }

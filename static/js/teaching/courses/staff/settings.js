@@ -49,7 +49,7 @@ function settingsForm({ course, isOwner, refresh }) {
     ],
     submit: t("Save"),
     async onSubmit() {
-      await api("PATCH", "", changedValues(initial, allValues()));
+      await api("PATCH", "", { ...changedValues(initial, allValues()), version: course.version });
       await refresh();
       // The form that had the focus has been replaced by one with the saved values.
       main.querySelector("h2")?.focus({ preventScroll: true });
@@ -101,7 +101,7 @@ export async function settingsView(context) {
     isOwner && button(t("Delete the course now"), deleteCourse),
   );
   const form = guard(
-    [course.title, course.ends, course.asks, course.self_enrol, isOwner],
+    [course.version, isOwner],
     () => settingsForm(context).node,
   );
   return html`${viewHead(t("Settings"))}${form}${isOwner && copying}${movable.length > 0 && moving}${retention}`;

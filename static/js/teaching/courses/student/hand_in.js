@@ -2,20 +2,25 @@
 
 /** @import { Grade } from "../../shared/documents.js" */
 
+import { html } from "../../../page/html.js";
+import { openDialog } from "../../shared/dialog.js";
+import { field } from "../../shared/fields.js";
+import { muted } from "../../shared/templates.js";
 import { readText } from "../../../api/client.js";
 import { textOf } from "../../../input/text_of_file.js";
 import { at } from "../../../page/base.js";
-import { el } from "../../../page/elements.js";
 import { t } from "../../../words/translate.js";
-import { FieldError, showFormError } from "../../shared/form.js";
-import { muted } from "../../shared/parts.js";
-import { field, openDialog } from "../forms.js";
+import { FieldError, input, showFormError } from "../../shared/form.js";
 import { api } from "../page.js";
 
 /** The server's limits, from app/teaching/grading/hand_ins.py. */
 const [MAX_FILES, MAX_KIB] = [200, 512];
 /** Matches hidden files, the output of builds, and what tests write. */
-const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|zip)$/;
+const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|zip|log)$/;
+/** Matches paths that the server refuses, such as `run.py:Zone.Identifier`, which copying into WSL leaves. */
+const STRAY = /[:\\\p{Cc}]|[^/]{61}|(\/[^/]*){8}/u;
+const LANGUAGES = { python: "Python", cpp: "C++", go: "Go", java: "Java", rust: "Rust" };
+const FOLDER_FIELD = "project-folder";
 
 /** Return the text files of a chosen folder by path, without reports. @param {HTMLInputElement} folder @throws {FieldError} */
 async function readSource(folder) {
@@ -23,7 +28,7 @@ async function readSource(folder) {
     folder.files ?? [],
     (file) => ({ file, path: file.webkitRelativePath.replace(/^.*?\//, "") }),
   )
-    .filter(({ path }) => !NOT_SOURCE.test(path));
+    .filter(({ path }) => !NOT_SOURCE.test(path) && !STRAY.test(path));
   /** @type {[string, string][]} */
   const source = [];
   let bytes = 0;
@@ -46,48 +51,69 @@ async function readSource(folder) {
   return Object.fromEntries(source);
 }
 
-/** Return the source in a report, which the browser's editor includes. @param {HTMLInputElement} report @returns {Promise<Record<string, string>>} */
+/** Return the source in a report, which the browser's editor includes. @param {File|null} report @returns {Promise<Record<string, string>>} */
 async function sourceIn(report) {
   try {
-    return JSON.parse(await readText(/** @type {FileList} */ (report.files)[0])).source ?? {};
+    return (report && JSON.parse(await readText(report)).source) ?? {};
   } catch {
     return {};
   }
 }
 
 /** @param {Grade} grade @param {string} path @param {() => unknown} onDone */
-export function handInProject({ assignment }, path, onDone) {
-  const report = el("input", { type: "file", accept: ".json,application/json", required: true });
-  const folder = el("input", { type: "file", webkitdirectory: true });
-  const chosen = el("p", { class: "course-notes", role: "status" });
-  const source = () => (folder.files?.length ? readSource(folder) : sourceIn(report));
+export async function handInProject({ assignment }, path, onDone) {
+  const { commands } = await api("GET", `${path}/submission`);
+  const state = { language: "python", report: /** @type {File|null} */ (null), folder: null, names: "", warning: "" };
+  const source = () => (state.folder ? readSource(input(FOLDER_FIELD)) : sourceIn(state.report));
 
-  async function showSource() {
-    showFormError(chosen.closest("form"), null);
-    const names = Object.keys(await source().catch(() => ({})));
-    chosen.textContent = names.length > 0 ? t("Source code to hand in: {names}", { names: names.join(", ") }) : "";
+  async function onInput() {
+    showFormError(dialog, null);
+    state.warning = "";
+    state.names = Object.keys(await source().catch(() => ({}))).join(", ");
+    draw();
   }
-  for (const input of [report, folder]) input.addEventListener("change", showSource);
-  openDialog(assignment.title, {
-    fields: [
+  const status = () => state.names !== "" && t("Source code to hand in: {names}", { names: state.names });
+  const { dialog, draw } = openDialog(assignment.title, {
+    fields: () => [
       muted(
-        t("Test your program, and hand in the report with your source code. Your score is unchecked until your instructor has tested that code."),
+        assignment.options.trust_reports === false
+          ? t(
+            "Test your program, and hand in the report with your source code. You get a score once your instructor has tested that code.",
+          )
+          : t(
+            "Test your program, and hand in the report with your source code. Your score is unchecked until your instructor has tested that code.",
+          ),
       ),
-      el("code", { class: "course-command" }, "orbital-raft test --json report.json ./my-raft"),
-      ..."ownRaft" in document.documentElement.dataset
-        ? [el("a", { href: at("/own-raft"), target: "_blank" }, t("Or write and test it in your browser"))]
-        : [],
-      field(t("Report file"), report),
-      field(t("Folder of your project"), folder, t("A report from the browser's editor already contains your code.")),
-      chosen,
+      field(t("Programming language"), state, "language", { choices: LANGUAGES }),
+      html`<code class="course-command">${commands[state.language]}</code>`,
+      "ownRaft" in document.documentElement.dataset &&
+      html`<a href="${at("/own-raft")}" target="_blank">${t("Or write and test it in your browser")}</a>`,
+      field(t("Report file"), state, "report", {
+        type: "file",
+        accept: ".json,application/json",
+        required: true,
+        onInput,
+      }),
+      field(t("Folder of your project"), state, "folder", {
+        id: FOLDER_FIELD,
+        type: "file",
+        webkitdirectory: true,
+        onInput,
+        hint: t("A report from the browser's editor already contains your code."),
+      }),
+      html`<p class="course-notes" role="status">${status()}</p>`,
     ],
-    submit: t("Hand in"),
+    submit: () => state.warning ? t("Close") : t("Hand in"),
     async onSubmit() {
-      const body = { text: await readText(/** @type {FileList} */ (report.files)[0]), source: await source() };
+      if (state.warning) return;
+      const body = { text: await readText(/** @type {File} */ (state.report)), source: await source() };
       if (Object.keys(body.source).length === 0) {
-        throw new FieldError(folder.id, t("Choose the folder that has your source code."));
+        throw new FieldError(FOLDER_FIELD, t("Choose the folder that has your source code."));
       }
-      await api("POST", `${path}/submission`, body);
+      state.warning = (await api("POST", `${path}/submission`, body)).warning;
+      if (!state.warning) return;
+      await onDone();
+      throw new FieldError(FOLDER_FIELD, state.warning);
     },
     onDone,
   });

@@ -20,14 +20,15 @@ import { identifyForm } from "./identify.js";
 function entryButton(grade, path) {
   const { assignment: { kind, title, options }, state, status } = grade;
   const isNew = ["none", "missing", "excused"].includes(status) && grade.computed === null && !grade.awaits_hand_in;
-  const isPrimary = state === "open" && (status !== "graded" || kind === "lecture" || isUnfinished(grade));
+  const isPrimary = state === "open" &&
+    (!["graded", "handed_in"].includes(status) || kind === "lecture" || isUnfinished(grade));
   const create = (/** @type {string} */ label, /** @type {() => unknown} */ click) =>
     button(label, click, { look: isPrimary && "primary", subject: title });
   const enter = reporting(() => follow(`${path}/open`));
   if (kind === "project") {
     const onDone = () => showGrades().then(() => say(t("Your project is handed in.")));
     return state === "open" && options.source !== "gradescope" &&
-      create(t("Hand in"), () => handInProject(grade, path, onDone));
+      create(t("Hand in"), reporting(() => handInProject(grade, path, onDone)));
   }
   if (kind === "lecture") return state === "open" && create(t("Join"), enter);
   if (state === "open") return create(isNew ? t("Start") : t("Continue"), enter);

@@ -1,0 +1,94 @@
+"""A change to many students names who would lose by it, and an export says what it holds back."""
+
+import pytest
+
+from tests.app.classmates import act, ask_class, vote
+from tests.app.test_lecture_grades import grade_export
+from tests.courses.projects import STARTER, Project
+from tests.courses.term import in_days, report, seat_in
+
+pytestmark = pytest.mark.slow
+
+
+def listed(document):
+    return [(each["name"], each["before"], each["after"]) for each in document["losses"]]
+
+
+def test_import_waits_until_exactly_its_losses_are_accepted(serve):
+    project = Project(serve(), options={"stages": ["talk"], "trust_reports": False})
+    term, path = project.term, f"{project.path}/scores"
+    ada, ben = map(term.join, ("Ada Lovelace", "Ben Stone"))
+    for student in (ada, ben):
+        project.hand_in(student, report("talk"), STARTER)
+    term.owner.ask("POST", path, {"text": project.scores(80), "accepted_losses": ""})
+    term.owner.ask("PUT", f"{term.of(project.assignment, ben)}/correction", {"points": 90})
+    body = {"text": project.scores(10), "accepted_losses": ""}
+    preview = term.owner.ask("POST", path, body, 409)
+    assert (listed(preview), project.grade(ada)[0]) == ([("Ada Lovelace", [80, 100], [10, 100])], 80)
+
+    term.owner.ask("PUT", f"{term.of(project.assignment, ben)}/correction", {"points": None})
+    preview = term.owner.ask("POST", path, body | {"accepted_losses": preview["digest"]}, 409)
+    term.owner.ask("POST", path, body | {"accepted_losses": preview["digest"]})
+    assert (project.grade(ada)[0], project.grade(ben)[0]) == (10, 10)
+    assert listed(term.history()[0]) == listed(preview)
+    assert listed(term.history(student=ben.id)[0]) == [("Ben Stone", [80, 100], [10, 100])]
+
+    term.owner.ask("DELETE", f"{term.path}/students/{ben.id}")
+    assert ben.id not in repr([term.course.history, term.served.context.journal.read(f"course:{term.id}")])
+
+
+def test_stale_form_is_refused(term):
+    homework, course = term.assign("homework", due=in_days(1), late_per_day=10), term.owner.ask("GET", term.path)
+    current = term.change(homework, late_per_day=2, version=homework["version"])
+    path, stale = f"{term.path}/assignments/{homework['id']}", {"late_per_day": 10, "version": homework["version"]}
+    assert term.owner.refused("PATCH", path, stale) == (409, "settings_changed")
+    assert term.owner.ask("GET", path) == current
+    term.owner.ask("PATCH", term.path, {"title": "New", "version": course["version"]})
+    assert term.owner.refused("PATCH", term.path, {"title": "Old", "version": course["version"]})[0] == 409
+
+
+@pytest.fixture
+def lecture(term):
+    """Return a finished lecture in which two namesakes voted, the first correctly, and the path of its class."""
+    lecture = term.assign("lecture", weights={"participation": 1, "total": 10})
+    path = term.present(term.owner, lecture)
+    ask_class(lead := seat_in(term.owner, path))
+    for name, choice in (("Wei Wang (S3)", "stands"), ("Wei Wang (S4)", "asks")):
+        (student := term.join(name)).ask("POST", f"{term.mine(lecture)}/open", {})
+        vote(seat_in(student, path), choice)
+    vote(lead, "stands")
+    act(lead, "timeout S4")
+    term.owner.ask("POST", f"{path}/end", {})
+    return lecture, path
+
+
+def test_preview_of_a_lectures_weights_grades_it_without_saving(term, lecture):
+    change = {"weights": {"participation": None}, "accepted_losses": ""}
+    preview = term.owner.ask("PATCH", f"{term.path}/assignments/{lecture[0]['id']}", change, 409)
+    assert listed(preview) == [("Wei Wang (S4)", [5, 10], [0, 10])]
+    assert term.column()["Wei Wang (S4)"] == 5
+
+
+def test_export_of_a_lecture_tells_namesakes_apart_and_says_of_no_follower_that_they_were_alone(
+    term, lecture, tmp_path, capsys
+):
+    (export := tmp_path / "export.zip").write_bytes(term.owner.client.get(f"{lecture[1]}/traces?names=true").content)
+    assert grade_export(capsys, export)[0] == {"Wei Wang (S3)": (10, 10), "Wei Wang (S4)": (5, 10)}
+    table = term.owner.client.get(f"{lecture[1]}/gradebook").text
+    assert ("Met by the class" in table, "continued alone" in table) == (True, False)
+
+
+def test_points_for_a_lecture_at_the_blackboard_are_exported(term):
+    lecture = term.assign("lecture", weights={"total": 2})
+    term.owner.ask("PUT", f"{term.of(lecture, term.join('Ada Lovelace'))}/correction", {"points": 2})
+    assert term.export("csv")[0][2][-2:] == ["2", "2"]
+    assert "Lecture is left out, although it has scores" in term.export("csv", assignments=[])[1][0]
+
+
+def test_grade_that_is_held_back_is_the_first_note_and_unknown_students_share_one(term):
+    project = term.assign("project", weights={"total": 15})
+    term.upload(term.join("Ada Lovelace"), project)
+    canvas = 'Student,ID,SIS User ID,Project (1)\nPoints Possible,,,15\n"Lovelace, Ada",1,S1,15.00\n'
+    first, second, *_ = term.export("canvas-csv", gradebook=canvas, keep_higher=True)[1]
+    assert "Ada Lovelace (15.00 → 0)" in first
+    assert second.endswith("Ben Stone; Wei Wang (S3); Wei Wang (S4)")

@@ -1,0 +1,168 @@
+"""In any sequence of changes, no score falls unless it was named, and every export agrees with the gradebook.
+
+Set TERM_SEEDS to try more sequences.
+"""
+
+import os
+from random import Random
+
+import pytest
+
+from app.teaching.grading.hand_ins import read_hand_ins
+from tests.courses.term import ROSTER, in_days, report
+
+STEPS = 70
+PLACE = "place"
+STAGES = (["talk"], ["election"], ["talk", "election"])
+
+
+class RandomTerm:
+    """Each action returns the pairs of student and assignment, or PLACE, that it or its preview has named."""
+
+    def __init__(self, term, seed):
+        self.term, self.random = term, Random(seed)  # noqa: S311 - a repeatable sequence
+        self.students = [term.join(name) for name in term.rows()]
+        settings = {"due": in_days(-1.5), "late_per_day": 10, "weights": {"total": 15}}
+        self.projects = [
+            term.assign("project", "Tested", options={"stages": STAGES[2], "trust_reports": False}, **settings),
+            term.assign("project", "Trusted", **settings),
+        ]
+        self.gradescope = term.assign("project", "Gradescope", options={"source": "gradescope"})
+        self.homework = term.assign("homework", due=in_days(1))
+        self.lecture = term.assign("lecture", weights={"total": 2})
+        self.assignments = [*self.projects, self.gradescope, self.homework, self.lecture]
+        for student in self.students[:2]:
+            term.do_homework(student, self.homework)
+        self.previews = 0
+
+    def standing(self):
+        """Return each score by student and assignment, and a 1 for each place in the course."""
+        rows = self.term.rows().values()
+        return {(row["id"], PLACE): 1 for row in rows if not row["dropped"]} | {
+            (row["id"], assignment["id"]): cell["points"]
+            for row in rows
+            for assignment, cell in zip(self.assignments, row["cells"], strict=True)
+            if cell["points"] is not None
+        }
+
+    def path(self, assignment):
+        return f"{self.term.path}/assignments/{assignment['id']}"
+
+    def send_with_preview(self, method, path, body, subject):
+        before = self.standing()
+        response = self.term.owner.client.request(method, path, json=body | {"accepted_losses": ""})
+        if response.is_success:
+            return set()
+        preview = response.json()
+        assert (preview["code"], self.standing()) == ("losses_not_accepted", before)
+        self.previews += 1
+        self.term.owner.ask(method, path, body | {"accepted_losses": preview["digest"]})
+        after = self.standing()
+        for loss in preview["losses"]:
+            key = loss["id"], subject
+            assert (before[key], after.get(key)) == ((loss["before"] or [1])[0], (loss["after"] or [None])[0])
+        assert self.term.history()[0]["losses"] == preview["losses"]
+        return {(loss["id"], subject) for loss in preview["losses"]}
+
+    def hand_in(self):
+        student, project = self.random.choice(self.students), self.random.choice(self.projects)
+        body = {"text": report(*self.random.choice(STAGES)), "source": {"my_raft.py": self.random.choice("abcde")}}
+        if (
+            not self.term.course.students[student.id].dropped
+            and self.term.course.assignments[project["id"]].opens is None
+        ):
+            student.ask("POST", f"{self.term.mine(project)}/submission", body)
+        return set()
+
+    def import_tested_scores(self):
+        project, choice = self.random.choice(self.projects), self.random.choice
+        path = self.path(project)
+        archive = self.term.owner.client.get(f"{path}/submissions/archive?untested={choice('01')}").content
+        stages, hand_ins = read_hand_ins(archive)
+        rows = [f"A,{choice(['', 0, 4, 9, 13])},13,{each.id},{' '.join(stages)},Note\n" for each in hand_ins]
+        text = "Name,Total Score,Max Points,Hand-in,Stages,Notes\n" + "".join(rows)
+        return self.send_with_preview("POST", f"{path}/scores", {"text": text}, project["id"])
+
+    def import_from_gradescope(self):
+        maximum = self.random.choice([30, 70])
+        rows = [f"{each},{self.random.randrange(30)},{maximum}\n" for each in self.some_of_the_roster()]
+        text = "Name,SID,Email,Total Score,Max Points\n" + "".join(rows)
+        return self.send_with_preview(
+            "POST", f"{self.path(self.gradescope)}/scores", {"text": text}, self.gradescope["id"]
+        )
+
+    def edit(self):
+        assignment, choice = self.random.choice(self.assignments), self.random.choice
+        changes = [{"weights": {"total": choice([7, 15, 20])}}]
+        if assignment is not self.lecture:
+            changes += [
+                {
+                    "due": choice([None, in_days(-3.5), in_days(-0.5), in_days(2)]),
+                    "late_per_day": choice([0, 7, 30]),
+                    "opens": None,
+                }
+            ] * 2
+        if assignment is self.homework:
+            changes += [{"weights": {choice(["goals", "questions", "problems"]): choice([None, 1, 40])}}]
+        if assignment in self.projects:
+            changes += [{"options": {"stages": choice(STAGES)}}, {"options": {"trust_reports": choice([True, False])}}]
+            changes += [{"opens": in_days(1), "due": in_days(2)}]
+        return self.send_with_preview("PATCH", self.path(assignment), choice(changes), assignment["id"])
+
+    def adjust(self):
+        choice = self.random.choice
+        student, assignment = choice(self.students), choice(self.assignments)
+        actions = [("PUT", "correction", {"points": points}) for points in (None, 0.125, 1.9)]
+        actions += [("PUT", "excuse", {}), ("DELETE", "excuse", None)]
+        if (due := self.term.course.assignments[assignment["id"]].due) is not None:
+            actions += [("PUT", "extension", {"due": each}) for each in (None, due + 86_400)]
+        method, what, body = choice(actions)
+        self.term.owner.ask(method, f"{self.term.of(assignment, student)}/{what}", body)
+        return {(student.id, assignment["id"])}
+
+    def some_of_the_roster(self):
+        return self.random.sample(ROSTER.splitlines()[1:], self.random.choice([3, 4]))
+
+    def upload_roster(self):
+        text = "\n".join(["Name,ID,Email", *self.some_of_the_roster()])
+        body = {"text": text, "drop": self.random.random() < 0.7}
+        return self.send_with_preview("PUT", f"{self.term.path}/roster", body, PLACE)
+
+    def check_exports(self):
+        rows = [row for row in self.term.rows().values() if not row["dropped"]]
+        for form, identifier, excused in (
+            ("csv", "ID", "EX"),
+            ("canvas-csv", "SIS User ID", "EX"),
+            ("moodle-csv", "ID number", ""),
+        ):
+            header, *lines = self.term.export(form)[0]
+            exported = {line[header.index(identifier)]: dict(zip(header, line, strict=True)) for line in lines}
+            assert exported.keys() - {""} == {row["sis_id"] for row in rows}
+            for row in rows:
+                line = exported[row["sis_id"]]
+                assert form != "csv" or line["Total"] == str(row["total"])
+                for assignment, cell in zip(self.assignments, row["cells"], strict=True):
+                    if cell["points"] is not None:
+                        assert line[assignment["title"]] == str(cell["points"])
+                    elif assignment["title"] in line:
+                        assert line[assignment["title"]] == {"excused": excused, "missing": "0"}.get(cell["status"], "")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(int(os.environ.get("TERM_SEEDS", "3"))))
+def test_no_score_falls_unannounced_and_exports_agree(term, seed):
+    course = RandomTerm(term, seed)
+    weights = {
+        course.hand_in: 4,
+        course.import_tested_scores: 2,
+        course.import_from_gradescope: 1,
+        course.edit: 4,
+        course.adjust: 2,
+        course.upload_roster: 1,
+    }
+    after = course.standing()
+    for step, action in enumerate(course.random.choices(list(weights), list(weights.values()), k=STEPS)):
+        before, named, after = after, action(), course.standing()
+        assert {key for key, points in before.items() if after.get(key, -1) < points} <= named, (step, action.__name__)
+        course.check_exports()
+    assert course.previews

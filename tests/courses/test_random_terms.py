@@ -61,7 +61,8 @@ class RandomTerm:
         for loss in preview["losses"]:
             key = loss["id"], subject
             assert (before[key], after.get(key)) == ((loss["before"] or [1])[0], (loss["after"] or [None])[0])
-        assert self.term.history()[0]["losses"] == preview["losses"]
+            latest = self.term.history(student=loss["id"])[0]
+            assert latest["before"] == {"dropped": False} if subject == PLACE else latest["losses"] == [loss]
         return {(loss["id"], subject) for loss in preview["losses"]}
 
     def hand_in(self):

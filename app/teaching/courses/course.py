@@ -197,8 +197,9 @@ class Course(EventSourced):
     ) -> None:
         assignment = self.assignments.get(data.get("assignment", ""))
         about = (assignment.id, assignment.title) if assignment is not None else ("", "")
-        values = dict(before or {}), dict(after or {}), list(data.get("losses", ()))
-        self.history.append(Change(data["at"], data["by"], action, data.get("student", ""), *about, *values))
+        values = dict(before or {}), dict(after or {})
+        losses = list(data.get("losses", ()))
+        self.history.append(Change(data["at"], data["by"], action, data.get("student", ""), *about, *values, losses))
 
     # The course
 
@@ -244,7 +245,7 @@ class Course(EventSourced):
     def _on_listed(self, data: Mapping[str, Any]) -> None:
         for fields in data["students"]:
             if fields["id"] in self.students:
-                self._on_edited({**data, "student": fields["id"], "fields": fields, "losses": ()})
+                self._on_edited({**data, "student": fields["id"], "fields": fields})
             else:
                 self._put(fields)
         self._remember(data, "roster_updated", after=data["counts"])

@@ -2,7 +2,7 @@
 
 A request with `accepted_losses` is refused until that is the digest of the losses it would cause. The refusal lists
 them, so the same code previews and applies a change, and nobody can be added between the two. The change's record
-stores them under `losses`.
+stores lost points under `losses`.
 """
 
 from __future__ import annotations

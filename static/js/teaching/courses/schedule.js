@@ -105,7 +105,7 @@ function scheduleRow(row, later, firstDay) {
     hours && describeHours(hours),
     opens !== null && t("Opens {date}", { date: shownDate(opens) }),
     kind === "project" && options.source !== "gradescope" &&
-    (entry.options.trust_reports
+    (options.trust_reports
       ? t("scores are unchecked until you test the code")
       : t("no scores until you test the code")),
   ]);

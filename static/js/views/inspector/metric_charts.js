@@ -27,6 +27,9 @@ import { groupChanges, leaderBands, nearest, roundUp, ticksOf, xOf } from "./met
  * @typedef {{seek: (time_us: number) => void, point: (pointer: number|null) => void}} Listeners
  */
 
+/** The width of a time's label in the narrowest plot. */
+const LABEL_PERCENT = 13;
+
 /** The four readings of the course. Each has the lowest top of its scale, and a second line of text below its value. */
 const READINGS = /** @type {const} */ ([
   {
@@ -74,12 +77,18 @@ export function drawCharts(charted, cursor, listeners) {
   const left = (/** @type {number} */ time_us) => `left: ${xOf(span, time_us)}%`;
   const groups = groupChanges(changes, span);
   const marks = groups.map(({ time_us, directives, width }) => {
-    const text = namesChanges ? directives.join("; ") : t("change");
-    const title = `${formatSeconds(time_us)}: ${text}`;
-    return html`<span title="${title}" .style="max-width: ${width}%; ${left(time_us)}">${text}</span>`;
+    const texts = namesChanges ? directives : [t("change")];
+    const title = `${formatSeconds(time_us)}: ${texts.join("; ")}`;
+    const labels = texts.map((text, at) => html`<span>${at > 0 ? `; ${text}` : text}</span>`);
+    return html`<span title="${title}" .style="max-width: ${width}%; ${left(time_us)}">${labels}</span>`;
   });
   const lines = groups.map(({ time_us }) => html`<i class="mc-change" .style="${left(time_us)}"></i>`);
-  const ticks = ticksOf(span).map((time_us) => html`<span .style="${left(time_us)}">${formatSeconds(time_us)}</span>`);
+  // The cursor's label slides from the right of its line to the left.
+  const middle = xOf(span, reading.time_us) * (1 - LABEL_PERCENT / 100) + LABEL_PERCENT / 2;
+  const isClear = (/** @type {number} */ time_us) => Math.abs(xOf(span, time_us) - middle) > LABEL_PERCENT;
+  const ticks = ticksOf(span).filter(isClear).map((time_us) =>
+    html`<span .style="${left(time_us)}">${formatSeconds(time_us)}</span>`
+  );
   return html`
     <div class="mcharts">
       <div class="mc-marks">${marks}</div>

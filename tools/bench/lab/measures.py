@@ -87,6 +87,9 @@ def _frame_rate(bench: Bench, options: Options, name: str, script: str, *, drags
             lab.drag("S1", options.frames_s)
         at: list[float] = counting.evaluate("({ frames }) => frames")
         spent = lab.figures()["ThreadTime"] - before["ThreadTime"]
+        # Each message has an element of its own only while the run is paused.
+        lab.page.keyboard.press("Space")
+        lab.page.wait_for_timeout(SETTLE_MS)
         flying = lab.page.locator("#stage [data-message]").count()
     apart = [after - before for before, after in itertools.pairwise(at)]
     rate = 1000 * len(apart) / (at[-1] - at[0])

@@ -6,6 +6,7 @@
 
 import { describeOperation, foregroundClients, outcomeOf } from "../../raft/outcomes.js";
 import { t, tc } from "../../words/translate.js";
+import { countUpTo } from "../fold.js";
 
 /**
  * @typedef {object} ActiveClient
@@ -60,10 +61,32 @@ export function stepStart({ began = [], actedAt = 0, position, stateAt }) {
 }
 
 /**
+ * Return the state whose replies are outdated: that of a recent crash or cut, or else the start of the lesson step. Beside a server
+ * that has just been cut off, an older reply would seem to have come after the cut.
+ * @param {ViewModel} vm @param {State} state
+ */
+function outdatedState(vm, state) {
+  const [{ steps }, start] = [vm, stepStart(vm)];
+  const since_us = state.time_us - state.settings.election_timeout[1];
+  for (let i = countUpTo(steps, state.position, (step) => step.position) - 1; steps[i]?.time_us >= since_us; i--) {
+    const { position, cause, events } = steps[i];
+    if (start && position <= start.position) break;
+    const isFault = cause.kind === "intervention" &&
+      events.some(({ kind }) => kind === "LinkCut" || kind === "ServerCrashed");
+    if (isFault) return vm.stateAt?.(position - 1) ?? start;
+  }
+  return start;
+}
+
+/** Return the clients that the stage shows. @param {ViewModel} vm @param {State} state */
+export const clientsOnShow = (vm, state) =>
+  activeClients(state, state.time_us).length > 0 ? activeClients(state, state.time_us, outdatedState(vm, state)) : [];
+
+/**
  * Return the clients that were active last, in the order of their names. A reply stays for the longest election timeout.
  * @param {State} state
  * @param {number} time_us
- * @param {State|null} [earlier] a state whose replies are left out, because they belong to an earlier step of the lesson
+ * @param {State|null} [earlier] a state whose replies are left out
  * @returns {ActiveClient[]}
  */
 export function activeClients(state, time_us, earlier = null) {

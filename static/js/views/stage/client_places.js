@@ -3,7 +3,7 @@
 /** @import { Box, Point } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
 
-import { overlaps, touches } from "./geometry.js";
+import { distanceToHull, overlaps, touches } from "./geometry.js";
 
 /** @typedef {{box: Box, atCard: Point, atServer: Point}} Place a card, and the two ends of its arrow */
 
@@ -69,7 +69,9 @@ export function placeClient(server, { width, height }, taken, ring) {
       if (discs.some((disc) => touches(box, disc, disc.r)) || taken.some((other) => overlaps(box, other, GAP))) {
         continue;
       }
-      if (links.some((point) => touches(box, point, 2 * GAP))) cost += spots.length < CROWDED ? AMONG_LINKS : Infinity;
+      if (links.some((point) => touches(box, point, 2 * GAP)) || distanceToHull(atCard, spots) === 0) {
+        cost += spots.length < CROWDED ? AMONG_LINKS : Infinity;
+      }
       if (cost >= bestCost) continue;
       const part = ring.timer / distance;
       const atServer = { x: server.x + (atCard.x - server.x) * part, y: server.y + (atCard.y - server.y) * part };

@@ -10,7 +10,7 @@
 
 import { svg } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
-import { activeClients, stepStart } from "./client_model.js";
+import { clientsOnShow } from "./client_model.js";
 import { arrowBox, placeClient } from "./client_places.js";
 import { textWidth } from "./measure.js";
 
@@ -61,7 +61,7 @@ export class Clients {
   update(vm, state, ring, labels) {
     if (state === this.#state && ring === this.#ring) return;
     this.#state = state;
-    const clients = vm.shown && !vm.shown.has("clients") ? [] : activeClients(state, state.time_us, stepStart(vm));
+    const clients = vm.shown && !vm.shown.has("clients") ? [] : clientsOnShow(vm, state);
     const taken = clients.length > 0 ? [...labels] : [];
     const wanted = JSON.stringify([clients, taken]);
     if (wanted === this.#shown && ring === this.#ring) return;

@@ -14,6 +14,7 @@ import { classes } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
 import { AHEAD_US } from "../../state/playhead.js";
 import { t } from "../../words/translate.js";
+import { createDotBatch } from "./dot_batch.js";
 import { MessageSprite } from "./flying.js";
 import { canMoveLinearly, isReply, placeMessages } from "./motion.js";
 import { passagesOf } from "./outlook.js";
@@ -26,6 +27,8 @@ import { wordingsOf } from "./wordings.js";
 const LAND_MS = 240;
 /** The maximum number of sprites kept for reuse. */
 const MAX_PARKED = 12;
+/** With more moving messages than this, heartbeats have no elements of their own. */
+const MAX_SPRITES = 24;
 
 /** Return whether the user points at a message, or at a log entry that it carries. @param {Message} message @param {ViewModel["hover"]} hover */
 function isPointedAt({ id, entries, from, to }, hover) {
@@ -74,6 +77,7 @@ export class Messages {
   #sprites = new Map();
   #dots;
   #pills;
+  #drawBatch;
   #position = -1;
   /** Off-screen sprites of delivered messages, kept for reuse. @type {MessageSprite[]} */
   #parked = [];
@@ -85,6 +89,7 @@ export class Messages {
   constructor(dots, pills) {
     this.#dots = dots;
     this.#pills = pills;
+    this.#drawBatch = createDotBatch(dots);
   }
 
   /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {Box[]} labels to keep clear */
@@ -163,8 +168,6 @@ export class Messages {
    * @param {State} state @param {Ring} ring @param {ViewModel} vm @param {Box[]} labels
    */
   #place(placed, wordings, state, ring, vm, labels) {
-    this.#keepOnly(placed, ring, vm);
-    for (const one of this.#parked.splice(0)) one.remove();
     const rests = !(vm.calm ? vm.playing : vm.rate !== 0) || state.settings.network === "manual";
     /** An ordinary disk write is over before its words could be read. @param {Message} message */
     const heldWordings = ({ from }) => {
@@ -172,15 +175,13 @@ export class Messages {
       return rests || fsync_us || disk === "hangs" ? [t("Waits for the disk"), t("Waits")] : [];
     };
     const texts = new Map(placed.map((one) => [one, (one.message.id < 0 ? heldWordings : wordings)(one.message)]));
-    for (
-      const { message, text, way, part, aside } of spread(
-        placed,
-        (one) => texts.get(one) ?? [],
-        ring,
-        labels,
-        rests,
-      )
-    ) {
+    const isBatched = (/** @type {Placed} */ one) =>
+      !rests && placed.length > MAX_SPRITES && !texts.get(one)?.length && !isSelected(one.message, vm);
+    const single = spread(placed.filter((one) => !isBatched(one)), (one) => texts.get(one) ?? [], ring, labels, rests);
+    this.#drawBatch(placed.filter(isBatched), ring);
+    this.#keepOnly(single, ring, vm);
+    for (const one of this.#parked.splice(0)) one.remove();
+    for (const { message, text, way, part, aside } of single) {
       this.#draw(message, text, way, ring, vm).move(flightPoint(way, part, aside));
     }
   }
@@ -190,10 +191,12 @@ export class Messages {
     this.needsEveryFrame = false;
     for (const one of [...this.#sprites.values(), ...this.#parked.splice(0)]) one.remove();
     this.#sprites.clear();
+    this.#drawBatch([]);
   }
 
   /** Start or resynchronize the browser animations of the messages. @param {Passage[]} passages @param {Ring} ring @param {ViewModel} vm */
   #animate(passages, ring, vm) {
+    this.#drawBatch([]);
     this.#keepOnly(passages, ring, vm);
     for (const { message, until_us } of passages) {
       const way = wayBetween(ring, message.from, message.to);

@@ -12,7 +12,7 @@ import { t, tc } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
 import { captionOf } from "../logs/captions.js";
 import { entryAt, lastIndex } from "../logs/model.js";
-import { activeClients, stepStart } from "./client_model.js";
+import { clientsOnShow } from "./client_model.js";
 
 /** @param {Question} tally */
 const isEnough = ({ circles }) => circles.every(({ yes, needed }) => yes >= needed);
@@ -47,7 +47,7 @@ function confirmedRead(id, time_us, { steps, position, stateAt }) {
  */
 function decidedTally(id, followers, vm, state) {
   const leader = state.servers[id];
-  const [reply] = activeClients(state, state.time_us, stepStart(vm))
+  const [reply] = clientsOnShow(vm, state)
     .flatMap((client) => client.server === id && client.isAnswered ? state.clients[client.id].operation ?? [] : [])
     .sort((one, two) => (two.completed_at_us ?? 0) - (one.completed_at_us ?? 0));
   if (reply?.read && reply.read !== "log") return confirmedRead(id, reply.completed_at_us ?? 0, vm);

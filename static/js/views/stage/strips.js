@@ -45,6 +45,10 @@ export function stripColumns(state, size) {
     // One column stands for everything that all servers have compacted.
     if (!isHeld) break;
   }
+  // Slivers alone would not look like a log, so they are followed by the place of the next entry.
+  if (columns.length > 0 && columns.every(({ width }) => width === 2 * PADDING)) {
+    columns.push({ index: columns[columns.length - 1].index + 1, left: GAP, width: 2.4 * size.fonts.line, labels: {} });
+  }
   return columns.map((column) => ({ ...column, left: column.left - left }));
 }
 
@@ -79,7 +83,7 @@ export function drawStrip(id, server, columns, size) {
   const height = 1.45 * font;
   // Empty cells would not tell how much more is missing before them.
   if (lastIndex(server) < columns[0].index - 1) {
-    const n = columns[columns.length - 1].index - lastIndex(server);
+    const n = Math.max(...columns.map(({ index, labels }) => id in labels ? index : 0)) - lastIndex(server);
     const text = longestFitting([t("{n} entries shorter", { n }), t("{n} shorter", { n })], size.tagWidth, font, 500);
     return { width: textWidth(text, font, 500), content: svg`<text class="note" y="${1.2 * font}">${text}</text>` };
   }

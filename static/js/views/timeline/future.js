@@ -20,10 +20,16 @@ export class FutureCover {
   #cover = el("span", { class: "future" });
   node = el("div", { class: "ahead", "aria-hidden": "true" }, this.#cover);
   #animation = new LinearAnimation(this.#cover);
+  /** Chromium runs the animation of a hidden element on the main thread, which then updates all animations in every frame. */
+  #isShown = false;
+
+  constructor() {
+    new ResizeObserver(([{ contentRect }]) => this.#isShown = contentRect.height > 0).observe(this.node);
+  }
 
   /** @param {ViewModel} vm @param {Waypoint[]|null} way the live edge's path, or null if it is not animated @param {number} edge its x position */
   update(vm, way, edge) {
-    if (way) return this.#animation.play(way, vm);
+    if (way && this.#isShown) return this.#animation.play(way, vm);
     this.#animation.stop();
     this.#cover.style.transform = `translateX(${(edge + MARK_PX).toFixed(1)}px)`;
   }

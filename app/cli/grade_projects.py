@@ -207,4 +207,6 @@ def _notes(result: dict[str, Any]) -> str:
     if not failed:
         return "All checks passed."
     first = _shorten(failed[0]["output"].partition("\n\nThe schedule")[0].strip(), MAX_NOTES_LENGTH * 2 // 3)
+    if any(test["output"].startswith("Passed") for test in failed):
+        first += " Some of these passed, and count once the checks that they build on pass."
     return f"Checks without a point: {'; '.join(test['name'] for test in failed)[: MAX_NOTES_LENGTH // 2]}. {first}"

@@ -35,9 +35,13 @@ class RandomTerm:
             term.do_homework(student, self.homework)
         self.previews = 0
 
+    def rows(self):
+        self.term.settle()
+        return self.term.owner.ask("GET", f"{self.term.path}/gradebook")["students"]
+
     def standing(self):
         """Return each score by student and assignment, and a 1 for each place in the course."""
-        rows = self.term.rows().values()
+        rows = self.rows()
         return {(row["id"], PLACE): 1 for row in rows if not row["dropped"]} | {
             (row["id"], assignment["id"]): cell["points"]
             for row in rows
@@ -130,7 +134,7 @@ class RandomTerm:
         return self.send_with_preview("PUT", f"{self.term.path}/roster", body, PLACE)
 
     def check_exports(self):
-        rows = [row for row in self.term.rows().values() if not row["dropped"]]
+        rows = [row for row in self.rows() if not row["dropped"]]
         for form, identifier, excused in (
             ("csv", "ID", "EX"),
             ("canvas-csv", "SIS User ID", "EX"),

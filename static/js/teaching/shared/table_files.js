@@ -3,7 +3,6 @@
 import { ApiError, ask } from "../../api/client.js";
 import { base64Of } from "../../input/base64.js";
 import { textOf } from "../../input/text_of_file.js";
-import { el } from "../../page/elements.js";
 import { t } from "../../words/translate.js";
 
 /**
@@ -18,9 +17,6 @@ import { t } from "../../words/translate.js";
 /** In base64, this fits into the largest request that the server accepts for a table. */
 const MAX_MB = 3;
 export const TABLE_TYPES = ".csv,.tsv,.txt,.xlsx,.xls,text/csv";
-
-/** @param {import("../../page/elements.js").Attributes} [attributes] */
-export const tableInput = (attributes = {}) => el("input", { type: "file", accept: TABLE_TYPES, ...attributes });
 
 /** @param {Blob} file @param {{encoding?: string, sheets?: string[]}} [options] @returns {Promise<TableFile>} @throws {ApiError} */
 export async function readTableFile(file, options) {

@@ -67,6 +67,8 @@ BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
 NOT_RELIED_ON: Final[Mapping[type, Sequence[str]]] = {
     state.Server: ("disk",),
     step.Delta: ("time_us",),
+    server.Branch: ("replaces_parent",),
+    browser.Intervene: ("shown_us",),
     server.Why: ("played",),
     server.Goal: ("late", "missed_at_position", "missed_at_us"),
     server.Question: ("decided_on",),

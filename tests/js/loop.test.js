@@ -15,7 +15,7 @@ function quietLab(state = null) {
     advanceQuietTime: (_, passed_us) =>
       void (track.reached_us = Math.max(track.reached_us, Math.min(track.reached_us + passed_us, track.quiet_us))),
     isQuiet: () => track.reached_us < track.quiet_us,
-    branches: [],
+    branchesSeenFrom: () => [],
     /** @param {string} _ */
     edge: (_) => ({ position: 0, time_us: track.reached_us }),
     positionAt: () => 0,

@@ -167,3 +167,26 @@ Deno.test("time advances locally up to the next scheduled event, until the serve
   store.takeBackQuietTime("main");
   assert.equal(store.edge("main").time_us, last_us);
 });
+
+Deno.test("a branch that replaces its parent takes that parent's place among the branches", () => {
+  /** @param {string} id @param {string|null} parent @param {number} fork_position */
+  const branch = (id, parent, fork_position, replaces_parent = false) => ({
+    id,
+    name: id,
+    parent,
+    fork_position,
+    last_position: 20,
+    time_us: 0,
+    replaces_parent,
+  });
+  const store = new Store();
+  store.setBranches([
+    branch("main", null, 0),
+    branch("A", "main", 3),
+    branch("B", "main", 9, true),
+    branch("C", "B", 12, true),
+  ]);
+  const seen = store.branchesSeenFrom("C").map(({ id, parent, fork_position }) => [id, parent, fork_position]);
+  assert.deepEqual(seen, [["C", null, 0], ["A", "C", 3]]);
+  assert.equal(store.branchesSeenFrom("main").length, 4);
+});

@@ -28,13 +28,18 @@ class BrowserFrame(BaseModel):
 
 
 class Intervene(BrowserFrame):
-    """Apply one line of Raft script to the cluster. Acting on a past position starts a branch there."""
+    """Apply one line of Raft script to the cluster. Acting on a past position starts a branch there.
+
+    `shown_us` is the time on the screen, if the room has merely run ahead of it. The line then applies at that time,
+    and the new branch replaces the old one.
+    """
 
     type: Literal["intervene"]
     request: Request
     directive: str = Field(min_length=1, max_length=2_000, description=FieldValues.directive())
     branch: BranchId
     position: Position | None = Field(description=FieldValues.live_edge())
+    shown_us: int | None = Field(default=None, ge=0)
 
 
 class Act(BrowserFrame):

@@ -25,7 +25,7 @@ class ServerFrame(BaseModel):
 
 
 class Branch(Document):
-    """A branch of the run's history."""
+    """A branch of the run's history. One that `replaces_parent` discards only steps that were never shown."""
 
     id: str
     name: str
@@ -33,6 +33,7 @@ class Branch(Document):
     fork_position: int
     last_position: int
     time_us: int
+    replaces_parent: bool = False
 
 
 class PaceNow(Document):

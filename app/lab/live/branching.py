@@ -8,6 +8,7 @@ from app.common.wire.server import Branches
 from app.lab.live.room import Room
 from app.lab.saving.notes import BRANCH_SELECTED, FORKED
 from raft_core.phrase import Text
+from raft_core.role import NEVER
 from raft_core.sim.timeline import Branch
 
 
@@ -21,20 +22,49 @@ def activate(room: Room, branch: Branch, because: str | None = None) -> None:
 def fork(room: Room, branch: Branch, position: int, says: Text | None = Parts.forked) -> Branch:
     """Fork a branch at a position, activate the fork and notify the viewers. The caller must hold the write lock."""
     limit = room.settings.max_branches
-    if len(room.broadcast.streams) >= limit:
+    if len(room.broadcast.streams) - len(room.broadcast.replacements) >= limit:
         raise RequestError("branches_limit", Errors.branches_limit(limit), legal=Legal.most_branches(limit))
-    room.log.mark(room.branch)
-    new_branch = room.session.fork(branch, position)
-    room.log.note(FORKED, branch=branch.id, position=position, id=new_branch.id)
-    room.broadcast.open(new_branch)
-    if room.guide is not None:
-        room.guide.fork(new_branch)
+    new_branch = _create(room, branch, position)
     because = (
         room.words(says(name=new_branch.name, seconds=f"{new_branch.now_us / 1_000_000:.1f}"))
         if says is not None
         else None
     )
     _activate(room, new_branch, because)
+    return new_branch
+
+
+def can_replace(room: Room, branch: Branch, position: int) -> bool:
+    """Return whether only time has passed after a position, so that hiding the later steps hides nobody's work."""
+    children = [each for each in room.session.timeline.branches.values() if each.parent is branch]
+    return (
+        branch is room.branch
+        and position >= max([branch.fork_position, *branch.recorded, *(each.fork_position for each in children)])
+        and len(room.broadcast.replacements) < room.settings.max_branches
+    )
+
+
+def replace(room: Room, branch: Branch, position: int, time_us: int = 0) -> Branch:
+    """Continue a branch from a position and a time, without its later steps. The caller must hold the write lock.
+
+    Those steps are in the journal and on their way to the viewers, so they stay, on a branch that viewers hide.
+    """
+    new_branch = _create(room, branch, position, replaces=True)
+    new_branch.name = branch.name
+    due_us = room.session.next_due_us(new_branch)
+    new_branch.now_us = max(new_branch.now_us, min(time_us, branch.now_us, time_us if due_us == NEVER else due_us - 1))
+    room.broadcast.replacements.add(new_branch.id)
+    _activate(room, new_branch, None)
+    return new_branch
+
+
+def _create(room: Room, branch: Branch, position: int, **noted: bool) -> Branch:
+    room.log.mark(room.branch)
+    new_branch = room.session.fork(branch, position)
+    room.log.note(FORKED, branch=branch.id, position=position, id=new_branch.id, **noted)
+    room.broadcast.open(new_branch)
+    if room.guide is not None:
+        room.guide.fork(new_branch)
     return new_branch
 
 

@@ -41,6 +41,7 @@ class Broadcast:
     """The frames shared by all viewers of a room.
 
     Streams are append-only and notices are versioned, so each viewer needs only a cursor and no queue.
+    `replacements` has the branches that viewers show in place of their parents.
     """
 
     def __init__(self, session: Session) -> None:
@@ -50,14 +51,15 @@ class Broadcast:
         self.active = self.open(session.main)
         self.notices: dict[str, Notice] = {}
         self.version = 0
+        self.replacements: set[str] = set()
 
     def __getstate__(self) -> tuple[object, ...]:
         """Pickle the streams and the notices meant for new viewers. Other notices are transient."""
         told = {kind: notice for kind, notice in self.notices.items() if notice.for_newcomers and kind != STANDING}
-        return self._session, self.streams, self.active, told, self.version
+        return self._session, self.streams, self.active, told, self.version, self.replacements
 
     def __setstate__(self, state: tuple[Any, ...]) -> None:
-        self._session, self.streams, self.active, self.notices, self.version = state
+        self._session, self.streams, self.active, self.notices, self.version, self.replacements = state
         self._keyframes = OrderedDict()
 
     def open(self, branch: Branch) -> Stream:
@@ -118,6 +120,7 @@ class Broadcast:
                 fork_position=branch.fork_position,
                 last_position=branch.last_position,
                 time_us=branch.now_us,
+                replaces_parent=branch.id in self.replacements,
             )
             for branch in self._session.timeline.branches.values()
         ]

@@ -145,7 +145,10 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
             says = sentence(refusal.says, viewer.words)
             return Refused(request=frame.request, rule=refusal.rule, says=says, section=refusal.citation or None)
         if position < branch.last_position:
-            branch = branching.fork(room, branch, position)
+            if frame.shown_us is not None and branching.can_replace(room, branch, position):
+                branch = branching.replace(room, branch, position, frame.shown_us)
+            else:
+                branch = branching.fork(room, branch, position)
         elif branch is not room.branch:
             branching.activate(room, branch)
         await run_directive(room, branch, action)

@@ -43,6 +43,7 @@ class BranchRecording:
     last_position: int
     now_us: int
     steps: list[Step] | None = None
+    replaces_parent: bool = False
 
 
 @dataclass(slots=True, frozen=True)
@@ -81,6 +82,7 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
             branch.last_position,
             branch.now_us,
             branch.steps[:],
+            branch.id in room.broadcast.replacements,
         )
         for branch in room.session.timeline.branches.values()
     ]

@@ -73,6 +73,8 @@ class _Renderer:
                 self.broadcast.open(branches[recorded.id])
             branch = branches[recorded.id]
             branch.name = recorded.name
+            if recorded.replaces_parent:
+                self.broadcast.replacements.add(branch.id)
             frames += self._play(recorded, branch, self.broadcast.stream(branch.id))
         frames = [self._welcome(), start, *frames, *self.recording.notices]
         return RenderedSession(

@@ -56,6 +56,7 @@
  * @property {Anchor} [at]
  * @property {(step: {branch: string, position: number}) => void} [accepted] called with the step of the last line
  * @property {() => void} [refused]
+ * @property {boolean} [isHeldBack] whether it applies to a moment at which an open message has stopped the screen
  */
 
 /** An action button in the lesson text: its ID, whether it expects a refusal, and its number of interventions. @typedef {{id: string, tries: boolean, lines: number}} LessonAction */

@@ -104,8 +104,12 @@ function branches(lab, frame) {
   lab.undoing = false;
   store.setBranches(frame.branches);
   if (frame.branch !== playhead.branch) {
+    const next = frame.branches.find(({ id }) => id === frame.branch);
+    const continues = next?.replaces_parent && next.parent === playhead.branch;
+    // Until its first step arrives, the branch would show the time of the step before.
+    if (continues) store.addSteps(next.id, [], next.time_us);
+    else lab.uiState.undoable = null;
     playhead.switchTo(frame.branch);
-    lab.uiState.undoable = null;
     if (!isBeginner(lab)) tickActs(lab, frame.branch);
   }
   // Until the lesson introduces the timeline, users do not know about branches: they have only restarted a step.

@@ -54,6 +54,8 @@ export class Playhead {
   live = true;
   /** Whether received steps are being replayed. Only true in the past. */
   replaying = false;
+  /** Whether the playhead is behind the edge only because a message was opened, and not because the user went back. */
+  isHeldBack = false;
   /** Simulated time per real time during playback; 0 while paused or scrubbing. */
   rate = 0;
   /** The simulated time at which the pace may change next. */
@@ -192,7 +194,7 @@ export class Playhead {
     if (this.time_us >= edge.time_us) {
       this.position = edge.position;
       this.live = true;
-      this.replaying = false;
+      this.replaying = this.isHeldBack = false;
       this.rate = 0;
     }
   }
@@ -281,6 +283,7 @@ export class Playhead {
     this.replaying = false;
     this.rate = 0;
     const live = at === edge.position && !how.past;
+    this.isHeldBack &&= !live && at >= this.position;
     if (how.glide && time_us !== this.time_us) {
       this.live = false;
       this.#glide = {
@@ -318,7 +321,14 @@ export class Playhead {
     this.time_us = at;
     this.position = position;
     this.live = at >= edge.time_us;
+    this.isHeldBack = false;
     return true;
+  }
+
+  /** Stop at a moment that has just been on the screen, although the room has run on. @param {number} time_us */
+  holdBack(time_us) {
+    const wasCurrent = this.live || this.isHeldBack;
+    if (this.seekTime(time_us)) this.isHeldBack = wasCurrent && !this.live;
   }
 
   /** Replay the received steps from the current position. */
@@ -338,6 +348,7 @@ export class Playhead {
     this.hold();
     this.#showing = null;
     this.live = true;
+    this.isHeldBack = false;
     this.#place(this.edge.time_us, this.edge);
   }
 

@@ -5,6 +5,7 @@
 /** @import { Committed, Delta, Entry, Link, Log, LogChange, Server, ServerChange, State, Step } from "../types/state.js" */
 
 import { carryCommitted, setCommitted } from "../raft/committed.js";
+import { withoutReplaced } from "./branches.js";
 import { carryMarker } from "./unchanged.js";
 
 const CHECKPOINT_EVERY = 256;
@@ -150,6 +151,8 @@ export class Store {
   #histories = new Map();
   /** @type {Branch[]} */
   branches = [];
+  /** @type {Branch[]} */
+  #visible = [];
 
   /** @param {Branch[]} branches */
   setBranches(branches) {
@@ -164,6 +167,12 @@ export class Store {
       }
     }
     this.branches = branches;
+    this.#visible = withoutReplaced(branches);
+  }
+
+  /** Return the branches to show. Those that were replaced appear only if one is open, as for a question's evidence. @param {string} branch */
+  branchesSeenFrom(branch) {
+    return this.#visible.some(({ id }) => id === branch) ? this.#visible : this.branches;
   }
 
   /**

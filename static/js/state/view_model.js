@@ -100,6 +100,12 @@ function comparedWith(store, branch, { view, compared }) {
 export const mayAnswer = ({ role, inClass }) =>
   (role === "control" && !inClass?.vote?.closes) || inClass?.votes === true;
 
+/** Return whether counts and causes could answer an open question or a puzzle. @param {Partial<ViewModel>} vm */
+export const hidesCounts = ({ held, awaitsAnswer, verbs }) => Boolean(held || awaitsAnswer || verbs);
+
+/** Return whether the user controls the cluster, with no lesson or puzzle that says what to do. @param {Partial<ViewModel>} vm */
+export const isFreePlay = ({ role, lesson, verbs, standing }) => role === "control" && !lesson && !verbs && !standing;
+
 /**
  * Return the question that blocks playback. A design question only blocks its own branch.
  * @param {Pick<UiState, "questions">} uiState
@@ -135,7 +141,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     at_ms,
     position,
     branch,
-    branches: store.branches,
+    branches: store.branchesSeenFrom(branch),
     step: store.stepAt(branch, position),
     steps,
     origin: store.stateAt(branch, steps.length > 0 ? steps[0].position - 1 : position),
@@ -199,7 +205,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     viewers: uiState.viewers,
     inClass: uiState.inClass,
     verbs: uiState.verbs,
-    behind: playhead.live ? 0 : Math.max(0, edge.position - uiState.seen),
+    behind: playhead.live || playhead.isHeldBack ? 0 : Math.max(0, edge.position - uiState.seen),
   };
 }
 

@@ -3,7 +3,7 @@
 /** @import { Committed, Said, State, Step } from "./state.js" */
 
 /**
- * A branch of the run's history.
+ * A branch of the run's history. One that `replaces_parent` discards only steps that were never shown.
  * @typedef {object} Branch
  * @property {string} id
  * @property {string} name
@@ -11,6 +11,7 @@
  * @property {number} fork_position
  * @property {number} last_position
  * @property {number} time_us
+ * @property {boolean} [replaces_parent]
  */
 
 /**
@@ -393,7 +394,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
 /**
  * A frame from the browser, before the socket adds `request`.
  * @typedef {(
- *   {type: "intervene", directive: string, branch: string, position: number|null} |
+ *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null} |
  *   {type: "act", text: string, speed: number, branch: string, position: number|null, auto: boolean, pauses: boolean, began?: number} |
  *   {type: "restart_step", step: number} |
  *   {type: "play", speed: number, starts: boolean, auto: boolean, pauses: boolean} |

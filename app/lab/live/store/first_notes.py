@@ -30,7 +30,9 @@ def history_of(room: Room) -> list[Note]:
     notes: list[Note] = []
     for branch in room.session.timeline.branches.values():
         if branch.parent is not None:
-            notes.append(Note(FORKED, {"branch": branch.parent.id, "position": branch.fork_position, "id": branch.id}))
+            forked = {"branch": branch.parent.id, "position": branch.fork_position, "id": branch.id}
+            replaces = {"replaces": True} if branch.id in room.broadcast.replacements else {}
+            notes.append(Note(FORKED, {**forked, **replaces}))
         if branch.name != branch.id:
             notes.append(Note(NAMED, {"branch": branch.id, "name": branch.name}))
         # At one position, an answer precedes the refusal that decides it, and an intervention ends the position.

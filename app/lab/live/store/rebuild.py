@@ -11,7 +11,7 @@ from typing import Final
 
 from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
-from app.lab.live.branching import activate, fork
+from app.lab.live.branching import activate, fork, replace
 from app.lab.live.questions import answered
 from app.lab.live.room import Room
 from app.lab.live.turns import wait_for_turn
@@ -88,7 +88,8 @@ class Rebuilding:
             case kinds.ANSWERED:
                 self._answer(branch, note)
             case kinds.FORKED:
-                new_branch = fork(room, branch, data["position"], says=None)
+                at = data["position"]
+                new_branch = replace(room, branch, at) if data.get("replaces") else fork(room, branch, at, says=None)
                 if new_branch.id != data["id"]:
                     raise ReplayDiverged(branch.last_position, f"branch {data['id']} is now {new_branch.id}")
             case kinds.BRANCH_SELECTED:

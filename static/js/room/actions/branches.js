@@ -30,7 +30,7 @@ export function undo(lab) {
   const before = last - (action?.lines ?? 1);
   lab.undoing = true;
   uiState.undoable = null;
-  const here = store.branches.find(({ id }) => id === branch);
+  const here = store.branchesSeenFrom(branch).find(({ id }) => id === branch);
   if (here?.parent && before === here.fork_position) goTo(lab, here.parent, before);
   else fork(lab, before);
 }
@@ -42,7 +42,7 @@ export function undo(lab) {
  */
 export function compare(lab, branch) {
   const { uiState, playhead, store } = lab;
-  const { branches } = store;
+  const branches = store.branchesSeenFrom(playhead.branch);
   const here = branches.find(({ id }) => id === playhead.branch);
   const before = here?.parent ?? branches.findLast(({ id }) => id !== playhead.branch)?.id;
   const ends = branch === null || (branch === "previous" && uiState.compared.includes(playhead.branch));

@@ -22,19 +22,17 @@ function isUndoable(script) {
  */
 export function intervene(lab, { text, at, accepted, refused }) {
   if (!mayAct(lab, at)) return refused?.();
-  const { playhead, store, heldFor } = lab;
+  const { playhead } = lab;
   const { branch } = playhead;
-  // The server may have run on after the screen stopped. Fork only if the message has arrived in the meantime.
-  if (
-    heldFor?.wasLive &&
-    store.stateAt(branch, playhead.edge.position)?.messages.some(({ id }) => String(id) === heldFor.message)
-  ) {
-    playhead.toEdge();
-  }
   const atEdge = playhead.live || playhead.target === playhead.edge.position;
   // Between the last step and the edge, acting starts no branch that would take the playhead along.
   if (atEdge && !playhead.live) playhead.toEdge();
-  sendLine(lab, { text, lines: linesOf(text), at, accepted, refused }, branch, atEdge ? null : playhead.target);
+  sendLine(
+    lab,
+    { text, lines: linesOf(text), at, accepted, refused, isHeldBack: playhead.isHeldBack },
+    branch,
+    atEdge ? null : playhead.target,
+  );
 }
 
 /**
@@ -45,7 +43,8 @@ export function intervene(lab, { text, at, accepted, refused }) {
  */
 function sendLine(lab, intervention, branch, position) {
   const [directive, ...lines] = intervention.lines;
-  const request = lab.source.send({ type: "intervene", directive, branch, position });
+  const shown = position !== null && intervention.isHeldBack ? { shown_us: Math.floor(lab.playhead.time_us) } : {};
+  const request = lab.source.send({ type: "intervene", directive, branch, position, ...shown });
   lab.uiState.acting = request !== null && intervention.first !== undefined;
   if (request !== null) {
     return void lab.interventions.set(request, { ...intervention, lines, branch: intervention.branch ?? branch });
@@ -70,7 +69,8 @@ export function continueIntervention(lab, { request, branch, position }) {
     lab.acceptedActions.set(`${branch} ${position}`, { id: "", tries: false, lines: position - first + 1 });
   }
   // The notice about a new branch has its own Undo. Beginners do not get that notice.
-  const hasNotice = branch !== intervention.branch && (lab.uiState.shown?.has("timeline") ?? true);
+  const hasNotice = branch !== intervention.branch && !intervention.isHeldBack &&
+    (lab.uiState.shown?.has("timeline") ?? true);
   lab.uiState.undoable = !hasNotice && isUndoable(text) ? text : null;
   if (!hasNotice) lab.dismiss(UNDO);
 }
@@ -80,6 +80,7 @@ export function reportFailure(lab, request, notice) {
   const { at, refused } = lab.interventions.get(request ?? -1) ?? {};
   lab.interventions.delete(request ?? -1);
   lab.uiState.acting = false;
+  if (lab.resumeAtEdge) lab.playhead.replay();
   refused?.();
   lab.notify(at ? { ...notice, at } : notice);
 }

@@ -82,11 +82,13 @@ export function hold(lab, message, stays = false, time_us = lab.playhead.time_us
   if (message === null) {
     if (!heldFor || stays || isPlaying) return;
     if (heldFor.wasLive && uiState.role !== "control") playhead.toEdge();
+    // An action on the message is about to replace the steps that a replay would show.
+    else if (playhead.isHeldBack && lab.interventions.size > 0) lab.resumeAtEdge = true;
     else play(lab);
   } else if (isPlaying) {
     lab.heldFor = { message, wasLive: playhead.live };
     leaveEdge(lab);
-    playhead.seekTime(time_us);
+    playhead.holdBack(time_us);
   }
 }
 

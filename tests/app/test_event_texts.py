@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from app.lab.offline.imported_log import recording_of_log
 from app.learning.explain.deciding import reason_for
 from app.learning.explain.sentences import about, event_sentence
 from raft_core import event as happened
@@ -133,3 +134,16 @@ def test_the_browser_words_each_event_as_why_does():
     assert not [text for text in everything if re.search(r"undefined|null|NaN|[{\[]", text)]
     for detail in ("The votes came from S1 and S2.", "That is 2 of the 3 needed.", "is stale", "may still take effect"):
         assert any(detail in text for text in everything)
+
+
+def test_an_imported_log_gives_no_reason():
+    reply = {"id": "1", "type": "RequestVoteReply", "term": 1, "granted": False}
+    lines = [
+        {"node": "n1", "time": 0.1, "term": 1, "role": "candidate"},
+        {"node": "n2", "time": 0.2, "term": 1, "send": [{**reply, "to": "n1"}]},
+        {"node": "n1", "time": 0.3, "receive": {**reply, "from": "n2"}},
+    ]
+    recording = recording_of_log("\n".join(map(json.dumps, lines)), "log")
+    assert '"vote_granted":false' in recording
+    assert '"key":"objections.' not in recording
+    assert '"refusal":' not in recording

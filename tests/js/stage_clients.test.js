@@ -35,7 +35,7 @@ Deno.test("a card states the reply, and its arrow returns only if there was one"
   const cases = [
     [{}, "waits for S1", false],
     [{ server: null }, "looks for the leader", false],
-    [{ redirects: 1, server: "S2", index: 1 }, "redirected to S2", false],
+    [{ redirects: 1, server: "S2", index: 1 }, "waits for S2", false],
     [{ outcome: "timeout", completed_at_us: 0 }, "timed out", false],
     [{ outcome: "refused", completed_at_us: 0 }, "refused", true],
     [{ outcome: "ok", completed_at_us: 0 }, "OK", true],
@@ -89,4 +89,12 @@ Deno.test("every server has a place for a card that covers no server and no tag"
       }
     }
   }
+});
+
+Deno.test("a client is redirected only to a server that another one takes for the leader", () => {
+  const state = stateWith({ c1: { server: "S2", redirects: 1 } });
+  state.servers.S2.up = false;
+  assert.equal(activeClients(state, 0)[0].status, "waits for S2");
+  state.servers.S1.leader_id = "S2";
+  assert.equal(activeClients(state, 0)[0].status, "redirected to S2");
 });

@@ -3,7 +3,7 @@
 
 /** @import { Configuration, Quorum, Server, State } from "../types/state.js" */
 
-import { informedOf, leadersOf, mostUpToDate } from "./members.js";
+import { informedOf, leadersOf, membersOf, mostUpToDate } from "./members.js";
 import { hearersOf, isEnough, reachOf } from "./partitions.js";
 
 /**
@@ -46,9 +46,6 @@ function isTimely({ settings, servers, links }, ids) {
     ids.every((id) => servers[id].clock_rate_percent === 100) &&
     Math.max(2 * (latency + fsync), settings.heartbeat + latency) <= shortest && longest - shortest >= latency;
 }
-
-/** @param {Configuration} configuration */
-const membersOf = ({ voters, outgoing_voters, learners }) => [...voters, ...outgoing_voters, ...learners];
 
 /** Return the servers that could depose a leader. @param {State} state @param {string} id */
 function rivalsOf(state, id) {

@@ -116,12 +116,18 @@ export function describeImported(state) {
  * Describe whether the cluster can commit writes.
  * @param {State} state
  * @param {boolean} [isProgram] whether a student's program runs the servers
- * @returns {{says: string, verdict: Availability["verdict"]}}
+ * @returns {{says: string, brief: string, verdict: Availability["verdict"]}} `brief` is for little space
  */
 export function describeAvailability(state, isProgram = false) {
   const availability = availabilityOf(state, isProgram);
-  if (state.servers[availability.informed].quorums.length === 0) return { says: "", verdict: "unknown" };
+  if (state.servers[availability.informed].quorums.length === 0) return { says: "", brief: "", verdict: "unknown" };
   const disagreement = rivalConfigurations(state).length > 0 ? t("The servers disagree about the membership.") : "";
   const parts = [describeVerdict(state, availability), disagreement || describeOtherLeaders(state, availability)];
-  return { says: parts.join(" ").trim(), verdict: availability.verdict };
+  const brief = {
+    commits: t("Writes can commit."),
+    elects: t("Writes wait for an election."),
+    stuck: t("No write can commit."),
+    unknown: parts[0],
+  }[availability.verdict];
+  return { says: parts.join(" ").trim(), brief, verdict: availability.verdict };
 }

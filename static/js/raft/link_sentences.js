@@ -8,7 +8,7 @@ import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 
 /** The simulated time within which the lines of one gesture arrive. */
-const GESTURE_US = 500_000;
+export const GESTURE_US = 500_000;
 
 /** Return the verb and the servers of a step that cuts or heals one link in both directions. @param {Step} step */
 const singleLink = ({ cause }) => /^(cut|heal) (S\d)-(S\d)$/.exec(cause.directive ?? "")?.slice(1);

@@ -116,6 +116,18 @@ export function freeNames(state) {
   return names.filter((name) => !state.servers[name]);
 }
 
+/** @param {Configuration} configuration */
+export const membersOf = ({ voters, outgoing_voters, learners }) => [...voters, ...outgoing_voters, ...learners];
+
+/** @param {string[]} these @param {string[]} those */
+const without = (these, those) => these.filter((one) => !those.includes(one));
+
+/** Return the servers that a configuration adds or promotes, and those that it removes. @param {Configuration} before @param {Configuration} now */
+export const differenceOf = (before, now) => ({
+  added: [...without(now.voters, before.voters), ...without(now.learners, before.learners)],
+  removed: without(membersOf(before), membersOf(now)),
+});
+
 /**
  * Return the membership change that the leader has begun and not finished, or null. `added` and `removed` are empty if the previous
  * configuration is not known.
@@ -127,8 +139,6 @@ export function changeInProgress(state, origin = null) {
   const [id, leader] = leaderOf(state) ?? [];
   if (!id || !leader) return null;
   const { configuration: now, log, commit_index } = leader;
-  const without = (/** @type {string[]} */ these, /** @type {string[]} */ those) =>
-    these.filter((one) => !those.includes(one));
   if (now.outgoing_voters.length > 0) {
     return { added: without(now.voters, now.outgoing_voters), removed: without(now.outgoing_voters, now.voters) };
   }
@@ -136,11 +146,5 @@ export function changeInProgress(state, origin = null) {
   if ((changes.at(-1)?.index ?? 0) <= commit_index) return null;
   const first = origin?.position === 0 && log.snapshot.index === 0 ? origin.servers[id]?.configuration : undefined;
   const before = /** @type {Configuration|undefined} */ (changes.at(-2)?.data) ?? first ?? now;
-  const members = (
-    /** @type {Configuration} */ { voters, outgoing_voters, learners },
-  ) => [...voters, ...outgoing_voters, ...learners];
-  return {
-    added: [...without(now.voters, before.voters), ...without(now.learners, before.learners)],
-    removed: without(members(before), members(now)),
-  };
+  return differenceOf(before, now);
 }

@@ -50,15 +50,28 @@ function replicaNote({ index, server }, state) {
   return t("on {tally}", { tally: describeTally(holding(state, server, index).circles) });
 }
 
+/**
+ * Return whether a client waits for a server that another one has named as the leader, and that has not taken the request.
+ * `redirects` alone does not say so: it also counts the tries after a server that knows no leader.
+ * @param {Operation} operation @param {State} state
+ */
+function isRedirected({ server, redirects, retries }, { servers }) {
+  const asked = servers[server ?? ""];
+  return redirects > 0 && !retries && Boolean(asked) && (!asked.up || asked.paused) &&
+    Object.entries(servers).some(([id, { up, leader_id }]) => up && id !== server && leader_id === server);
+}
+
+/** Say what the client of a pending operation is doing. @param {Operation} operation @param {State} state */
+export function describeWait(operation, state) {
+  const { server: id } = operation;
+  if (!id) return t("looks for the leader");
+  return isRedirected(operation, state) ? t("redirected to {id}", { id }) : t("waits for {id}", { id });
+}
+
 /** @param {Operation} operation @param {State} state @returns {string} */
 function pendingNote(operation, state) {
-  if (operation.index !== null) {
-    return [t("index {index}", { index: operation.index }), replicaNote(operation, state)].filter(Boolean).join(", ");
-  }
-  if (!operation.server) return "";
-  return operation.redirects > 0
-    ? t("redirected to {id}", { id: operation.server })
-    : t("waits for {id}", { id: operation.server });
+  if (operation.index === null) return describeWait(operation, state);
+  return [t("index {index}", { index: operation.index }), replicaNote(operation, state)].filter(Boolean).join(", ");
 }
 
 /** @param {number} us */
@@ -129,9 +142,9 @@ function isContradicted(read, state) {
 
 /** @param {string} client @param {Operation} operation @param {State} state @returns {Pick<Outcome, "kind"|"note">} */
 function classify(client, operation, state) {
-  const { outcome, op, result, index, read, expected, redirects } = operation;
+  const { outcome, op, result, read, expected } = operation;
   if (outcome === "pending") {
-    return { kind: redirects > 0 && index === null ? "redirected" : "pend", note: pendingNote(operation, state) };
+    return { kind: isRedirected(operation, state) ? "redirected" : "pend", note: pendingNote(operation, state) };
   }
   // A read has no effect, so a timeout leaves nothing uncertain.
   if (outcome === "timeout") return { kind: "unk", note: op === "get" ? t("no answer") : t("outcome unknown") };

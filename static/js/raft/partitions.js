@@ -3,7 +3,7 @@
 /** @import { Quorum, State } from "../types/state.js" */
 
 import { groupsOf, pairsOf } from "./links.js";
-import { informedOf } from "./members.js";
+import { informedOf, leaderToAsk } from "./members.js";
 import { quorumsOf } from "./quorum.js";
 
 /**
@@ -83,6 +83,19 @@ export function moveScript(state, id, side) {
     ...own.filter((pair) => !isInside(pair) && pair.look !== "cut").map((pair) => `cut ${pair.id}`),
     ...own.filter(isInside).map((pair) => `heal ${pair.id}`),
   ].join("; ");
+}
+
+/**
+ * Extend a line that creates servers, so that they join the leader's side of a partition. A new server has links to all others, and
+ * would bridge the sides. Any other script is returned unchanged.
+ * @param {State} state @param {string} script
+ */
+export function joinOneSide(state, script) {
+  const leader = /\bto=(S\d)/.exec(script)?.[1] ?? leaderToAsk(state)?.[0];
+  if (!leader || !/^(add|reconfigure) [^;]*$/.test(script)) return script;
+  const created = script.toUpperCase().match(/\bS\d\b/g)?.filter((id) => !state.servers[id]) ?? [];
+  const away = groupsOf(state).filter((side) => !side.includes(leader)).flat();
+  return [script, ...created.flatMap((id) => away.map((other) => `cut ${other}-${id}`))].join("; ");
 }
 
 /** Return whether a line leaves a link up, or undefined if it does not change it. @param {string} line @param {string} from @param {string} to */

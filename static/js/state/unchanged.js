@@ -20,7 +20,7 @@ export function changeMarker(servers) {
 }
 
 /** @param {Server|undefined} server @param {ServerChange} change */
-function isQuiet(server, { timer: _, progress, ...rest }) {
+function isQuiet(server, { timer: _, leader_heard_at_us: _heard, progress, ...rest }) {
   if (!server || Object.keys(rest).length > 0) return false;
   return Object.entries(progress ?? {}).every(([id, now]) => {
     const before = server.progress[id];

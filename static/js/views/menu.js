@@ -8,6 +8,8 @@ import { clusterMenu } from "../input/cluster_menus.js";
 import { matchesShortcut, menuFor } from "../input/menus.js";
 import { moveMenu } from "../input/move_menus.js";
 import { onPhone } from "../page/shell.js";
+import { joinOneSide } from "../raft/partitions.js";
+import { isFreePlay } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { classes, html, icon, keyed, render } from "../page/html.js";
 import { createPopup } from "../page/popup.js";
@@ -200,8 +202,11 @@ class ActionMenu {
     if (item.action) this.send(item.action);
   }
 
-  /** Send a script before closing, which lets a held run continue. @param {string} text */
-  #run(text) {
+  /** Send a script before closing, which lets a held run continue. @param {string} script */
+  #run(script) {
+    const vm = this.#last;
+    // In a lesson or a puzzle, the menu does exactly what the script's line does.
+    const text = vm?.state && isFreePlay(vm) ? joinOneSide(vm.state, script) : script;
     this.send({ type: "directive", text, at: this.#shown?.at });
     this.#popup.close();
   }

@@ -1,31 +1,52 @@
-// The two lines above the cluster: what has just happened, with a link to its explanation, and whether writes can commit.
+// The two lines above the cluster: what is happening, with a link to its explanation, and how things stand.
 
 /** @import { State } from "../../types/state.js" */
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 /** @import { News } from "./news.js" */
+/** @import { Situation } from "./situation.js" */
 
-import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
-import { describeAvailability, describeImported } from "../../raft/availability_sentences.js";
+import { button } from "../../page/buttons.js";
+import { html, render } from "../../page/html.js";
 import { changeMarker } from "../../state/unchanged.js";
+import { hidesCounts, isFreePlay } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
-import { hidesMajority } from "../stage/tags.js";
-import { describeKnowledge } from "../viewpoint/knowledge.js";
 import { createNewsFinder } from "./news.js";
+import { describeSituation } from "./situation.js";
 
-/** The sizes of the type, relative to the usual one, that are tried until both lines fit. */
+/** The sizes of the type, relative to the usual one, that are tried until both lines fit. The style sheet has a minimum. */
 const SCALES = [1, 0.9, 0.8, 0.72];
-/** The tolerance for descenders that extend below the last line. */
-const DESCENDER_PX = 4;
+/** The smaller sizes for a first line that does not fit even alone. */
+const LAST_SCALES = [0.6, 0.5];
 /** The minimum time that a sentence stays during playback, so that it can be read. */
 const STAY_MS = 700;
 const PROJECTOR_STAY_MS = 2000;
 
-/** Return the second line. It is empty while it could answer a question or a puzzle. @param {ViewModel} vm @param {State} state */
-function describeSituation(vm, state) {
-  const verdict = "unknown";
-  if (vm.viewpoint) return { says: describeKnowledge(state, vm.viewpoint), verdict };
-  if (vm.recorded?.imported) return { says: describeImported(state), verdict };
-  return hidesMajority(vm) || vm.verbs ? { says: "", verdict } : describeAvailability(state, vm.played);
+/** @typedef {Required<Situation> & {says: string, alarming: boolean, hasWhy: boolean, viewpoint: string|null}} Lines */
+
+/** @param {Lines} lines @param {string|null} second the second line's wording, or null for none @param {Send} send @param {() => void} explain */
+function headline({ says, hasWhy, viewpoint, verdict, remedies }, second, send, explain) {
+  const showAll = () => send({ type: "viewpoint", server: null });
+  const offers = remedies.map(({ label, script }) =>
+    button(label, () => send({ type: "directive", text: script }), { look: "sm" })
+  );
+  return html`
+    <p>${says}</p>
+    <button type="button" ?hidden="${!hasWhy}" @click="${explain}">${t("Why?")}</button>
+    <button type="button" ?hidden="${!viewpoint}" @click="${showAll}">${t("Show everything")}</button>
+    <div class="situation" data-verdict="${verdict}" ?hidden="${second === null}">
+      ${second}${offers.length > 0 && html`<span class="remedies">${offers}</span>`}
+    </div>
+  `;
+}
+
+/** Use the first size of type with which the lines fit, or else the last. Return whether they fit. @param {HTMLElement} root @param {number[]} scales */
+function shrinkToFit(root, scales) {
+  const lines = /** @type {HTMLElement[]} */ ([...root.querySelectorAll("p, .situation")]);
+  return scales.some((scale) => {
+    root.style.setProperty("--fit", String(scale));
+    const room = root.clientHeight - parseFloat(getComputedStyle(root).paddingTop);
+    return lines[0].offsetHeight + lines[1].offsetHeight <= Math.max(0, room);
+  });
 }
 
 /**
@@ -36,107 +57,103 @@ function describeSituation(vm, state) {
  */
 export function createHeadline(root, send, announce) {
   const findNews = createNewsFinder();
-  const sentence = el("p");
-  const why = el("button", { type: "button", hidden: true }, t("Why?"));
-  const on = { click: () => send({ type: "viewpoint", server: null }) };
-  const back = el("button", { type: "button", hidden: true, on }, t("Show everything"));
-  const situation = el("div", { class: "situation" });
-  root.append(sentence, why, back, situation);
   /** @type {News|null} */
   let shown = null;
   let since_ms = 0;
+  /** @type {Situation|null} */
+  let situation = null;
   /** The values from which the second line was computed. @type {unknown[]} */
   let inputs = [];
+  /** @type {Lines|null} */
+  let drawn = null;
 
-  why.addEventListener("click", () => {
+  function explain() {
     if (!shown) return;
     const { position, alarming } = shown;
     if (!alarming) send({ type: "select", selection: { kind: "event", id: String(position), position } });
     send({ type: "panel", panel: alarming ? "safety" : "why" });
-  });
-
-  /** Use the largest type with which a condition holds, or else the smallest. Return whether it holds. @param {() => boolean} fits */
-  const shrinkUntil = (fits) =>
-    SCALES.some((scale) => {
-      setProperty(root, "--fit", String(scale));
-      return fits();
-    });
-
-  function fit() {
-    const room = root.clientHeight - parseFloat(getComputedStyle(root).paddingTop);
-    const fits = () => sentence.offsetHeight + situation.offsetHeight <= room;
-    const isWhole = () => sentence.scrollHeight <= sentence.clientHeight + DESCENDER_PX;
-    setAttribute(root, "data-long", null);
-    shrinkUntil(fits);
-    if (!shown?.alarming || isWhole()) return;
-    // A violation's reason is at the end of its sentence, so the second line makes way for it.
-    setAttribute(root, "data-long", "");
-    if (shrinkUntil(() => fits() && isWhole())) return;
-    setAttribute(root, "data-long", null);
-    shrinkUntil(fits);
   }
 
-  new ResizeObserver(fit).observe(root);
-
-  /** @param {HTMLElement} line @param {string} text */
-  function setLine(line, text) {
-    if (line.textContent === text) return;
-    setText(line, text);
-    fit();
+  /** Draw the longest second line that fits. No line is cut off, so the second gives way to a very long first one. */
+  function draw() {
+    if (!drawn) return;
+    root.toggleAttribute("data-alarming", drawn.alarming);
+    if (drawn.viewpoint) document.body.dataset.viewpoint = drawn.viewpoint;
+    else delete document.body.dataset.viewpoint;
+    const focused = root.querySelector(":focus");
+    for (const second of [...drawn.wordings, null]) {
+      render(headline(drawn, second, send, explain), root);
+      if (shrinkToFit(root, second === null ? [...SCALES, ...LAST_SCALES] : SCALES)) break;
+    }
+    if (focused?.getClientRects().length === 0) root.parentElement?.focus();
   }
+
+  // A banner takes its space from the padding, which changes the observed box too.
+  new ResizeObserver(draw).observe(root);
+  document.fonts.addEventListener("loadingdone", draw);
 
   /** Return whether the sentence on screen stays for now. @param {ViewModel} vm @param {News} news */
   function stays(vm, news) {
-    if (!shown || news.position === shown.position || news.position === 0 || news.alarming) return false;
+    // A count must agree with the stage at every moment.
+    if (!shown || shown.isCount || news.position <= shown.position || news.alarming) return false;
     // The rest of a gesture is still on its way to the room.
     if (vm.acting) return true;
     const isByHand = news.position === vm.movedAt;
     return vm.playing && !isByHand && performance.now() < since_ms + (vm.projector ? PROJECTOR_STAY_MS : STAY_MS);
   }
 
-  /** @param {ViewModel} vm */
-  function updateNews(vm) {
+  /** @param {ViewModel} vm @returns {News} */
+  function nextNews(vm) {
+    /** @type {News} */
     const news = vm.viewpoint
       ? { says: t("As {id} sees it", { id: vm.viewpoint }), position: 0, alarming: false }
       : findNews(vm);
-    if (stays(vm, news)) return;
+    if (shown && stays(vm, news)) return shown;
     if (news.position !== shown?.position) since_ms = performance.now();
-    setHidden(why, news.position === 0 || Boolean(vm.shown && !vm.shown.has("inspector")));
+    const isNew = news.says !== shown?.says &&
+      (vm.viewpoint || (news.position !== shown?.position && news.position > 0));
     // The narrator raises the alarm for a violation itself.
-    const isNew = vm.viewpoint ? news.says !== shown?.says : news.position !== shown?.position && news.position > 0;
     if (shown && isNew && !news.alarming) announce(news.says);
-    shown = news;
-    setLine(sentence, news.says);
-    setAttribute(root, "data-alarming", news.alarming ? "" : null);
+    return news;
   }
 
   /** @param {ViewModel} vm @param {State} state */
-  function updateSituation(vm, state) {
+  function nextSituation(vm, state) {
+    const { servers, links, settings, messages } = state;
     const now = [
-      changeMarker(state.servers),
-      state.links,
-      state.settings,
-      state.messages.length === 0,
+      changeMarker(servers),
+      links,
+      settings,
+      messages.length === 0,
       vm.viewpoint,
-      hidesMajority(vm),
+      vm.shown,
+      hidesCounts(vm),
     ];
-    if (vm.acting || now.every((one, i) => one === inputs[i])) return;
+    if (situation && (vm.acting || now.every((one, i) => one === inputs[i]))) return situation;
     inputs = now;
-    const { says, verdict } = describeSituation(vm, state);
-    const wasStuck = situation.dataset.verdict === "stuck";
-    if (situation.dataset.verdict && wasStuck !== (verdict === "stuck") && verdict !== "unknown") announce(says);
-    setLine(situation, says);
-    setAttribute(situation, "data-verdict", verdict);
+    const next = describeSituation(vm, state);
+    const isTrouble = (/** @type {Situation} */ { verdict }) => verdict === "stuck" || verdict === "disrupted";
+    if (situation && isTrouble(situation) !== isTrouble(next) && next.verdict !== "unknown") announce(next.wordings[0]);
+    return next;
   }
 
   return {
     update(vm) {
       if (!vm.state) return;
-      if (back === document.activeElement && !vm.viewpoint) root.parentElement?.focus();
-      setHidden(back, !vm.viewpoint);
-      setAttribute(document.body, "data-viewpoint", vm.viewpoint ?? null);
-      updateNews(vm);
-      updateSituation(vm, vm.state);
+      shown = nextNews(vm);
+      situation = nextSituation(vm, vm.state);
+      const lines = {
+        ...situation,
+        remedies: (isFreePlay(vm) && situation.remedies) || [],
+        says: shown.says,
+        alarming: shown.alarming,
+        hasWhy: shown.position > 0 && (vm.shown?.has("inspector") ?? true),
+        viewpoint: vm.viewpoint ?? null,
+      };
+      // Drawing measures the page, which is too slow for every frame.
+      if (JSON.stringify(lines) === JSON.stringify(drawn)) return;
+      drawn = lines;
+      draw();
     },
   };
 }

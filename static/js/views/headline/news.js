@@ -12,19 +12,25 @@ import { t } from "../../words/translate.js";
 import { countUpTo, createFold, stepAt } from "../fold.js";
 import { entryAt, fullText, lastIndex } from "../logs/model.js";
 import { describeSides } from "../../raft/link_sentences.js";
+import { describeChange } from "../../raft/membership_sentences.js";
+import { changeMarker } from "../../state/unchanged.js";
+import { hidesCounts, isFreePlay } from "../../state/view_model.js";
+import { describeCount } from "./counts.js";
 import { beginIndex, takeStep } from "./news_index.js";
+import { describePrompt } from "./prompt.js";
 
 /**
  * @typedef {object} News
  * @property {string} says
  * @property {number} position the step that the sentence is about, or 0 if nothing has mattered yet
  * @property {boolean} alarming whether it reports a broken property
+ * @property {boolean} [isCount] whether it counts towards a majority
  */
 
-/** @typedef {Pick<ViewModel, "branch"|"steps"|"position"|"state"|"origin"|"stateAt"|"shown"|"awaitsAnswer"|"stepping">} Run */
+/** @typedef {Pick<ViewModel, "branch"|"steps"|"position"|"state"|"origin"|"stateAt"|"shown"|"awaitsAnswer"|"stepping"> & Partial<ViewModel>} Run */
 
 /** The number of items to try, because some turn out to be routine once their state is known. */
-const MAX_TRIES = 40;
+const MAX_TRIES = 120;
 
 /** Return the entries with a client's command in a range of a log. @param {State|null} state @param {string} id @param {number} first @param {number} last */
 function commandsIn(state, id, first, last) {
@@ -39,6 +45,12 @@ function logEnd(state, id) {
   return server && `${lastIndex(server)} ${entryAt(server, lastIndex(server))?.term}`;
 }
 
+/** Return whether a leader is replicating a request of its own term, which matters more than a refusal. @param {Server} [leader] */
+function hasOpenRequest(leader) {
+  const last = leader?.log.entries.at(-1);
+  return leader && last && last.kind !== "noop" && last.term === leader.term && last.index > leader.commit_index;
+}
+
 /** Return whether the next command that a server applies is a compare-and-set that fails. @param {Entry} entry @param {Server} [server] */
 function hasNoEffect({ data }, server) {
   const { op, key, expected } = /** @type {Command} */ (data);
@@ -51,6 +63,9 @@ function hasNoEffect({ data }, server) {
  * @param {Item} item @param {Event} event @param {Run} run @returns {string|null}
  */
 function describe({ step, drag, followsFailure }, event, run) {
+  // These only move a count. A refusal would hide it, and is told only if the run has stopped there.
+  if (["VoteCounted", "MatchAdvanced", "ReadRegistered"].includes(event.kind)) return null;
+  if (event.kind === "VoteRefused" && (run.playing || run.position !== step.position)) return null;
   const [state, previous] = [step.position, step.position - 1].map((position) => run.stateAt?.(position) ?? null);
   // A beginner meets elections before terms.
   const hasTerms = !run.shown || run.shown.has("terms");
@@ -72,6 +87,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       if (step.cause.kind === "timer") return `${t("{id} hears no leader.", { id })} ${sentenceOf(event)}`;
       break;
     case "EntriesRejected":
+      if (run.playing && hasOpenRequest(state?.servers[event.leader])) return null;
       // Once the follower's log has changed, it may have the entry that it lacked.
       if (!hasTerms || isAppointed || logEnd(state, id) !== logEnd(run.state, id)) return null;
       break;
@@ -84,6 +100,9 @@ function describe({ step, drag, followsFailure }, event, run) {
       if (!hasTerms || isAppointed) return null;
       break;
     case "SteppedDown":
+      if (event.said?.key === "because.not_in_configuration") {
+        return t("{id} committed its own removal, and stepped down.", { id });
+      }
       // The term that it saw may be over, and then it appears nowhere in the picture.
       if (!hasTerms || (state?.servers[id]?.term ?? Infinity) < (run.state?.servers[id]?.term ?? 0)) {
         return t("{id} is no longer the leader.", { id });
@@ -93,21 +112,30 @@ function describe({ step, drag, followsFailure }, event, run) {
       if (!hasTerms) {
         return t("The cluster now has {n:server|servers}.", { n: event.voters.length + event.learners.length });
       }
-      break;
+      if (!state || step.cause.directive?.startsWith("force ")) break;
+      if (previous?.servers[id].configuration.outgoing_voters.length) {
+        return t("{id} leaves the joint configuration, and proposes {ids} alone.", { id, ids: list(event.voters) });
+      }
+      return t("{id} proposes {change}.", { id, change: describeChange(state, id, event.index) });
     case "EntriesAppended": {
       const entry = commandsIn(state, id, event.first_index, event.last_index).at(-1);
       return entry ? sentenceOf(event, { indices: fullText(entry) }) : null;
     }
     case "CommitAdvanced": {
       const entries = commandsIn(state, id, event.old + 1, event.new);
-      const isChange = state && entryAt(state.servers[id], event.new)?.kind === "configuration" && event.new > 1;
+      const change = previous?.servers[id]?.log.entries.findLast(({ kind, index }) =>
+        kind === "configuration" && index > Math.max(1, event.old) && index <= event.new
+      );
+      if (previous && change && hasTerms) {
+        return sentenceOf(event, { indices: describeChange(previous, id, change.index) });
+      }
       if (entries.length > 1) return sentenceOf(event, { indices: t("{n:command|commands}", { n: entries.length }) });
       if (entries.length > 0) {
         const says = sentenceOf(event, { indices: fullText(entries[0]) });
         const isVoid = hasNoEffect(entries[0], previous?.servers[id]);
         return isVoid ? `${says} ${t("The condition is false, so nothing changes.")}` : says;
       }
-      return isChange && hasTerms ? sentenceOf(event, { indices: t("the new configuration") }) : null;
+      return null;
     }
     case "EntriesTruncated": {
       const lost = commandsIn(previous, id, event.first_index, event.last_index);
@@ -185,13 +213,16 @@ export function createNewsFinder() {
   /** @type {State|null} */
   let origin = null;
   const fold = createFold(() => beginIndex(origin), takeStep);
-  /** The last sentence, which needs the states around its step. @type {{key: unknown[], item: Item|null, says: string}} */
+  /** The last sentence, which needs the states around its step. @type {{key: unknown[], item: Item|null, says: string, isCount?: boolean}} */
   let found = { key: [], item: null, says: "" };
 
   /** @param {Item[]} items the newest first @param {Run} run */
   function search(items, run) {
     for (const item of items) {
       const { step, event } = item;
+      const counts = event && !hidesCounts(run) && !run.state?.settings.variant.includes(MANUAL_FAILOVER);
+      const count = counts && run.state && describeCount(event, run.state);
+      if (count) return { item, says: count, isCount: true };
       // A violation would give away the answer to the step's question.
       const says = event ? describe(item, event, run) : run.awaitsAnswer ? null : describeViolation(step, run);
       if (says) return { item, says };
@@ -200,26 +231,34 @@ export function createNewsFinder() {
   }
 
   /** @param {Run} run @returns {News} */
-  return (run) => {
+  function findNews(run) {
     if (!run.state) return { says: "", position: 0, alarming: false };
     origin = run.origin ?? null;
     const { items } = fold.sync(`${run.branch} ${origin?.position}`, run.steps);
     const count = countUpTo(items, run.position, ({ step }) => step.position);
-    // A sentence can become false without a newer item, when a log, a term or a role changes.
-    const servers = Object.entries(run.state.servers).map(([id, { term, role }]) =>
-      `${term} ${role} ${logEnd(run.state, id)}`
-    );
-    const key = [items[count - 1], run.awaitsAnswer, run.shown, servers.join()];
+    // A sentence can become false without a newer item, when a log, a term, a role or a tally changes.
+    const stoppedAt = run.playing ? null : run.position;
+    const key = [
+      items[count - 1],
+      run.awaitsAnswer,
+      hidesCounts(run),
+      run.shown,
+      changeMarker(run.state.servers),
+      stoppedAt,
+    ];
     if (key.some((part, at) => part !== found.key[at])) {
       found = { key, ...search(items.slice(Math.max(0, count - MAX_TRIES), count).reverse(), run) };
     }
-    const { item, says } = found;
-    const step = run.stepping && item?.step.position !== run.position ? stepAt(run.steps, run.position) : null;
+    const { item, says, isCount } = found;
+    const step = run.stepping && (isCount || item?.step.position !== run.position)
+      ? stepAt(run.steps, run.position)
+      : null;
     if (step) {
       const [said] = narrate(step, run.state, run.stateAt?.(step.position - 1));
       return { says: said, position: step.position, alarming: false };
     }
     if (!item) return { says: describeStart(run.state), position: 0, alarming: false };
+    if (isCount) return { says, position: item.step.position, alarming: false, isCount };
     const mayLose = !run.awaitsAnswer && (!item.event || item.event.kind === "EntriesTruncated");
     const lost = mayLose && outcomesOf(run.state, Infinity).find(({ kind }) => kind === "gone");
     if (lost) {
@@ -235,5 +274,14 @@ export function createNewsFinder() {
     }
     const stale = item.event && !run.awaitsAnswer ? describeStaleLeaders(item.event, run.state) : "";
     return { says: `${says} ${stale}`.trim(), position: item.step.position, alarming: item.event === null };
+  }
+
+  /** @param {Run} run @returns {News} */
+  return (run) => {
+    const news = findNews(run);
+    const isStart = news.position === 0 && run.state && leadersOf(run.state).length === 0;
+    const isWaiting = run.live && (run.playing || isStart) && isFreePlay(run) && !news.alarming;
+    const prompt = isWaiting && run.state && describePrompt(run.state);
+    return prompt ? { ...news, says: isStart ? prompt : `${news.says} ${prompt}` } : news;
   };
 }

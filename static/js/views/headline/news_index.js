@@ -4,7 +4,7 @@
 
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { isLateVote } from "../../raft/narrate.js";
-import { continuesDrag } from "../../raft/link_sentences.js";
+import { continuesDrag, GESTURE_US } from "../../raft/link_sentences.js";
 
 /**
  * @typedef {object} Item
@@ -20,6 +20,8 @@ import { continuesDrag } from "../../raft/link_sentences.js";
  * @property {Set<string>} leaders
  * @property {Map<string, number>} attempts the number of each server's elections since the last leader or intervention
  * @property {Map<string, number>} terms each server's term
+ * @property {Map<string, number>} commits each server's commitIndex
+ * @property {Map<string, number>} added the time at which each server was added
  * @property {number} askedTerm the highest term with an election
  * @property {number} wonTerm the highest term with a leader
  * @property {boolean} isLoaded
@@ -54,6 +56,9 @@ const KINDS = [
   "EntriesAppended",
   "ClientCompleted",
   "SnapshotTaken",
+  "ReadRegistered",
+  "VoteCounted",
+  "MatchAdvanced",
   "VoteRefused",
   "EntriesRejected",
   "MessageDropped",
@@ -63,14 +68,24 @@ const RANKS = new Map(KINDS.map((kind, rank) => [kind, rank]));
 /** The number of a candidate's elections in a row that are news while there is a leader. */
 const MAX_ATTEMPTS = 2;
 
+/** Return whether a cut only keeps a new server on its side of a partition. @param {Step} step @param {{to: string}} link @param {Index["added"]} added */
+const isJoining = ({ cause, time_us }, { to }, added) =>
+  /^cut S\d-/.test(cause.directive ?? "") && time_us < (added.get(to) ?? -Infinity) + GESTURE_US;
+
 /** Return whether an event can matter. Under a steady load, writes are as routine as heartbeats. @param {Event} event @param {Step} step @param {Index} index */
-function matters(event, step, { leaders, attempts, terms, wonTerm, isLoaded }) {
+function matters(event, step, { leaders, attempts, terms, commits, added, wonTerm, isLoaded }) {
   /** A candidate that cannot win tries for ever, and would drown what the leader does. @param {string} id */
   const isRepeating = (id) => leaders.size > 0 && (attempts.get(id) ?? 0) >= MAX_ATTEMPTS;
   switch (event.kind) {
     case "ElectionStarted":
     case "PreVoteStarted":
       return !isRepeating(event.server);
+    case "VoteCounted":
+      return event.voter !== event.server && event.term > wonTerm && !isRepeating(event.server);
+    case "MatchAdvanced":
+      return !isLoaded && event.match_index > (commits.get(event.server) ?? 0);
+    case "LinkCut":
+      return event.sentence !== undefined && !isJoining(step, event, added);
     case "VoteRefused":
       return event.term > wonTerm && !isRepeating(event.candidate);
     case "EntriesRejected":
@@ -84,6 +99,7 @@ function matters(event, step, { leaders, attempts, terms, wonTerm, isLoaded }) {
       return !isLoaded && leaders.has(event.server);
     case "ClientCompleted":
     case "ClientRetried":
+    case "ReadRegistered":
     case "SnapshotTaken":
       return !isLoaded;
     case "SteppedDown":
@@ -103,6 +119,8 @@ export const beginIndex = (origin) => ({
   askedTerm: 0,
   wonTerm: (origin && leadersOf(origin)[0]?.[1].term) ?? 0,
   attempts: new Map(),
+  commits: new Map(),
+  added: new Map(),
   terms: new Map(Object.entries(origin?.servers ?? {}).map(([id, { term }]) => [id, term])),
   isLoaded: Boolean(origin?.settings.load),
   namesLeaders: Boolean(origin?.settings.variant?.includes(MANUAL_FAILOVER)),
@@ -118,8 +136,8 @@ function itemOf({ items, askedTerm, wonTerm }, step, event) {
   return { step, event, drag: earlier && continuesDrag(earlier, step) ? [...earlier, step] : [step] };
 }
 
-/** Record what decides whether later events matter. @param {Index} index @param {Event} event */
-function remember(index, event) {
+/** Record what decides whether later events matter. @param {Index} index @param {Step} step @param {Event} event */
+function remember(index, step, event) {
   switch (event.kind) {
     case "ElectionStarted":
     case "PreVoteStarted":
@@ -134,6 +152,12 @@ function remember(index, event) {
     case "SteppedDown":
     case "ServerCrashed":
       index.leaders.delete(event.server);
+      break;
+    case "CommitAdvanced":
+      index.commits.set(event.server, event.new);
+      break;
+    case "ServerAdded":
+      index.added.set(event.server, step.time_us);
       break;
     case "TermChanged":
       index.terms.set(event.server, event.new);
@@ -150,7 +174,7 @@ export function takeStep(index, step) {
   const isExpected = index.namesLeaders && event?.kind === "BecameLeader" &&
     step.delta.violations?.every(({ property }) => property === "configuration");
   if (step.delta.violations?.length && !isExpected) index.items.push({ step, event: null });
-  for (const one of step.events) remember(index, one);
+  for (const one of step.events) remember(index, step, one);
   const load = step.delta.settings?.load;
   if (load !== undefined) index.isLoaded = Boolean(load);
   const variant = step.delta.settings?.variant;

@@ -146,11 +146,16 @@ export function cellAt(server, leader, index) {
   return { entry, look, stage, writing, conflict, isKept };
 }
 
+/** Return whether an entry was given only by its term, so that its command is made up (`raft_core/sim/setup.py`). @param {Entry} entry */
+const isPlaceholder = ({ index, term, data }) =>
+  data !== null && "key" in data && data.key === `e${index}` && data.value === `t${term}`;
+
 /**
  * Return the short label of an entry.
  * @param {Entry} entry
  */
 export function shortText(entry) {
+  if (isPlaceholder(entry)) return "";
   if (entry.kind === "noop") return t("no-op");
   if (entry.kind === "configuration") return t("config");
   const command = /** @type {Command} */ (entry.data);
@@ -161,6 +166,7 @@ export function shortText(entry) {
  * @param {Entry} entry
  */
 export function fullText(entry) {
+  if (isPlaceholder(entry)) return t("entry {index}", { index: entry.index });
   if (entry.kind === "configuration") return /** @type {Configuration} */ (entry.data).voters.join(" ");
   if (entry.kind === "noop") return t("no-op");
   const command = /** @type {Command} */ (entry.data);

@@ -4,7 +4,7 @@
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Outcome } from "../../raft/outcomes.js" */
 
-import { describeOperation, foregroundClients, outcomeOf } from "../../raft/outcomes.js";
+import { describeOperation, describeWait, foregroundClients, outcomeOf } from "../../raft/outcomes.js";
 import { t, tc } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
 
@@ -20,15 +20,9 @@ import { countUpTo } from "../fold.js";
 
 const MAX_CLIENTS = 3;
 
-/** @param {Outcome} outcome */
-function describeStatus({ kind, what, note, operation: { server, redirects } }) {
-  if (kind === "pend" || kind === "redirected") {
-    return !server
-      ? t("looks for the leader")
-      : redirects > 0
-      ? t("redirected to {id}", { id: server })
-      : t("waits for {id}", { id: server });
-  }
+/** @param {Outcome} outcome @param {State} state */
+function describeStatus({ kind, what, note, operation }, state) {
+  if (kind === "pend" || kind === "redirected") return describeWait(operation, state);
   return {
     okk: tc("waterfall", "OK"),
     unk: tc("waterfall", "timed out"),
@@ -105,6 +99,13 @@ export function activeClients(state, time_us, earlier = null) {
       ? t("read {key}", { key: operation.key })
       : describeOperation({ ...operation, result: null });
     const isAnswered = operation.outcome === "ok" || operation.outcome === "refused";
-    return { id, server: operation.server, kind: outcome.kind, isAnswered, request, status: describeStatus(outcome) };
+    return {
+      id,
+      server: operation.server,
+      kind: outcome.kind,
+      isAnswered,
+      request,
+      status: describeStatus(outcome, state),
+    };
   });
 }

@@ -1,14 +1,14 @@
 // One suggestion at a time in a corner of the sandbox. A click lists all of them, to pick another or to hide them.
 
 /** @import { State } from "../../types/state.js" */
-/** @import { View } from "../../types/view.js" */
+/** @import { View, ViewModel } from "../../types/view.js" */
 
-import { el, icon, setHidden, setText } from "../../page/elements.js";
+import { classes, html, icon, mount, render } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";
 import { recall, save } from "../../page/shell.js";
 import { availabilityOf } from "../../raft/availability.js";
 import { groupsOf } from "../../raft/links.js";
-import { leaderOf } from "../../raft/members.js";
+import { leaderOf, leadersOf } from "../../raft/members.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t, tc } from "../../words/translate.js";
 import { createTriedFinder } from "./tried.js";
@@ -39,7 +39,10 @@ export function prerequisiteOf(id, state, isBegun) {
   if (!(id in SERVERS_NEEDED)) return null;
   if (Object.keys(state.servers).length < SERVERS_NEEDED[id]) return t("Try: add servers, until there are three.");
   const isSplit = groupsOf(state).length > 1;
-  if (id === "heal" && isSplit) return null;
+  if (id === "heal" && isSplit) {
+    const isLeaderAway = leadersOf(state).some(([leader]) => !groupsOf(state)[0].includes(leader));
+    return isLeaderAway ? null : t("Try: drag the servers back together.");
+  }
   if (availabilityOf(state).verdict === "stuck") {
     const isAnyDown = Object.values(state.servers).some(({ up }) => !up);
     return isAnyDown
@@ -59,86 +62,88 @@ export function hideSuggestions(hidden) {
   document.querySelector(".suggestion")?.classList.toggle("off", hidden);
 }
 
+/** Return what to do next for a suggestion. @param {typeof SUGGESTIONS[number]} suggestion @param {State} state @param {boolean} isBegun @param {boolean} isPlaying */
+function instruction({ id, how }, state, isBegun, isPlaying) {
+  const first = prerequisiteOf(id, state, isBegun);
+  if (first) return first;
+  if (id === "elect" && leaderOf(state)) return t("Try: click the leader, and crash it.");
+  if (!isPlaying) return isBegun ? t("Now press Play, and watch what happens.") : how;
+  if (id === "elect") return t("Now watch what the servers do.");
+  return !isBegun ? how : id === "heal" ? t("Now watch its log.") : t("Now watch what the servers do.");
+}
+
+/** @param {ReadonlySet<string>} tried @param {(at: number) => void} pick @param {() => void} hide */
+function menu(tried, pick, hide) {
+  const done = html`${icon("check")}<span class="vh">${t("done")}</span>`;
+  /** @param {string} title @param {() => void} click */
+  const item = (title, click, isDone = false) =>
+    html`<li role="menuitem" tabindex="-1" @click="${click}"><span>${title}</span>${isDone && done}</li>`;
+  const items = SUGGESTIONS.map(({ id, title }, at) => item(title, () => pick(at), tried.has(id)));
+  return html`
+    <ul role="none">${items}</ul>
+    <ul role="none">${item(t("Hide the suggestions"), hide)}</ul>
+  `;
+}
+
 /** @param {HTMLElement} stage @returns {View} */
 export function createSuggestions(stage) {
   const findTried = createTriedFinder();
-  const [says, number] = [el("span"), el("span", { class: "faint" })];
-  const button = el(
-    "button",
-    { class: "suggestion", type: "button", hidden: true, "aria-haspopup": "menu", "data-keep-clear": true },
-    says,
-    number,
+  const look = classes("suggestion", areSuggestionsHidden() && "off");
+  const root = mount(
+    html`<button class="${look}" type="button" hidden aria-haspopup="menu" data-keep-clear></button>`,
+    stage,
   );
-  button.classList.toggle("off", areSuggestionsHidden());
-  stage.append(button);
-  const popup = createPopup(button, "suggestions", document.getElementById("overlay") ?? stage);
-  /** @type {ReadonlySet<string>} */
-  let tried = new Set();
-  /** @type {Record<string, boolean>} */
-  let begun = {};
-  let isPlaying = false;
-  /** @type {State|null} */
-  let state = null;
+  const popup = createPopup(root, "suggestions", document.getElementById("overlay") ?? stage);
+  /** @type {{vm: ViewModel} & ReturnType<typeof findTried>} */
+  let last;
   /** The values on which the text depends. @type {unknown[]} */
   let drawn = [];
   /** The suggestion that the user picked from the list, and the number carried out at that time. */
   let picked = { at: -1, tried: 0 };
 
   function draw() {
-    const open = SUGGESTIONS.findIndex(({ id }) => !tried.has(id));
-    const stays = picked.at >= 0 && (picked.tried === tried.size || !tried.has(SUGGESTIONS[picked.at].id));
-    const at = stays ? picked.at : open;
-    if (at < 0) {
-      setText(says, t("You have tried everything on the list."));
-      return setText(number, "");
-    }
-    const { id, how } = SUGGESTIONS[at];
-    const wait = isPlaying
-      ? (id === "heal" ? t("Now watch its log.") : t("Now watch what the servers do."))
-      : t("Now press Play, and watch what happens.");
-    const isBegun = Boolean(begun[id]) && !tried.has(id);
-    setText(says, (state && prerequisiteOf(id, state, isBegun)) ?? (isBegun ? wait : how));
-    setText(
-      number,
-      tc("suggestion", "{number} of {of}", {
-        number: Math.min(tried.size + 1, SUGGESTIONS.length),
-        of: SUGGESTIONS.length,
-      }),
-    );
+    const { vm: { state, playing }, met, begun } = last;
+    const stays = picked.at >= 0 && (picked.tried === met.size || !met.has(SUGGESTIONS[picked.at].id));
+    const next = stays ? SUGGESTIONS[picked.at] : SUGGESTIONS.find(({ id }) => !met.has(id));
+    const says = next && state
+      ? instruction(next, state, Boolean(begun[next.id]) && !met.has(next.id), playing)
+      : t("You have tried everything on the list.");
+    const of = SUGGESTIONS.length;
+    const number = next && tc("suggestion", "{number} of {of}", { number: Math.min(met.size + 1, of), of });
+    render(html`<span>${says}</span><span class="faint">${number}</span>`, root);
   }
 
-  /** @param {() => void} act @param {...(Node|string)} children */
-  function item(act, ...children) {
-    const click = () => {
-      popup.close();
-      act();
-      draw();
-    };
-    return el("li", { role: "menuitem", tabindex: -1, on: { click } }, ...children);
+  /** @param {number} at */
+  function pick(at) {
+    popup.close();
+    picked = { at, tried: last.met.size };
+    draw();
   }
 
-  popup.onopen = () => {
-    const items = SUGGESTIONS.map(({ id, title }, at) =>
-      item(
-        () => picked = { at, tried: tried.size },
-        el("span", {}, title),
-        ...(tried.has(id) ? [icon("check"), el("span", { class: "vh" }, t("done"))] : []),
-      )
-    );
-    const hide = item(() => hideSuggestions(true), el("span", {}, t("Hide the suggestions")));
-    popup.fill(t("Things to try"), el("ul", { role: "none" }, ...items), el("ul", { role: "none" }, hide));
-  };
-  button.addEventListener("click", () => popup.toggle());
+  function hide() {
+    popup.close();
+    hideSuggestions(true);
+  }
+
+  popup.onopen = () => popup.fill(t("Things to try"), menu(last.met, pick, hide));
+  root.addEventListener("click", () => popup.toggle());
 
   return {
     update(vm) {
-      const isSandbox = vm.state !== null && !vm.lesson && !vm.recorded && !vm.inClass && vm.role === "control";
-      // The suggestions rely on timers that run.
-      setHidden(button, !isSandbox || vm.state?.settings.timers === "manual");
+      const { state } = vm;
+      const isSandbox = state !== null && !vm.lesson && !vm.recorded && !vm.inClass && vm.role === "control";
+      // The suggestions rely on timers that run, and speak of what a single server cannot see.
+      root.toggleAttribute("hidden", !isSandbox || state.settings.timers === "manual" || Boolean(vm.viewpoint));
       if (!isSandbox) return;
-      ({ met: tried, begun } = findTried(vm));
-      ({ playing: isPlaying, state } = vm);
-      const now = [state && changeMarker(state.servers), state?.links, isPlaying, tried.size, begun.write];
+      last = { vm, ...findTried(vm) };
+      const now = [
+        changeMarker(state.servers),
+        state.links,
+        state.settings,
+        vm.playing,
+        last.met.size,
+        ...Object.values(last.begun),
+      ];
       if (now.some((one, i) => one !== drawn[i])) draw();
       drawn = now;
     },

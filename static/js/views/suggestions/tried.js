@@ -106,7 +106,8 @@ export function createTriedFinder() {
   return (vm) => {
     const { done, cut, healed, leaderCrashed } = fold.sync(vm.branch, vm.steps);
     for (const [activity, position] of done) {
-      if (position <= vm.position || !vm.live) met.add(activity);
+      // A run that the search has found opens before its rule is broken.
+      if (position <= vm.position || activity === "break") met.add(activity);
     }
     if (vm.selection?.kind === "event") met.add("why");
     if (vm.branches.length > 1) met.add("fork");
@@ -118,6 +119,7 @@ export function createTriedFinder() {
     const isWriting = Object.values(state?.clients ?? {}).some(({ last }) => last === "pending");
     const leader = state && leaderOf(state)?.[0];
     const isAway = cut && state && leader && shortReach(state, leader) !== null;
-    return { met, begun: { write: isWriting, stale: Boolean(isAway), heal: isHealed, crash: leaderCrashed } };
+    const isLeaderDown = leaderCrashed && !leader && Object.values(state?.servers ?? {}).some(({ up }) => !up);
+    return { met, begun: { write: isWriting, stale: Boolean(isAway), heal: isHealed, crash: isLeaderDown } };
   };
 }

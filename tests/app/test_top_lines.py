@@ -1,0 +1,97 @@
+"""The two lines above the cluster, for the frames of real runs."""
+
+from itertools import groupby
+
+import pytest
+
+from tests.app.telling import broadcast_of, told
+
+FIVE = "cluster S1 S2 S3 S4 S5 seed=1"
+LED = f"{FIVE}\ntimeout S1; run 100ms\n"
+TYPED = """cluster S1 S2 S3 timers=manual
+server S1 term=4 log=1,4,4,4
+server S2 term=4 log=1,2,3,3
+server S3 term=4 log=1
+"""
+REQUESTS = LED + "client c1 put x 2; run 100ms; client c1 get x read=index; run 100ms\n"
+
+
+def lines(script, which="first", **view):
+    """Return the successive texts of one line."""
+    [texts] = told([broadcast_of(script)[1]], **view)
+    return [text for text, _ in groupby(each[which] for each in texts)]
+
+
+def test_the_first_line_counts_votes_copies_and_confirmations():
+    assert lines(REQUESTS + "isolate S1; client c1 put x 3; run 50ms") == [
+        "S1 asks for votes in term 1.",
+        "S1 has 2 of the 3 votes that it needs.",
+        "S1 won the election of term 1.",
+        "S1 added x=2 to its log.",
+        "2 of 5 have stored x=2, as far as S1 knows. It needs 3.",
+        "S1 committed x=2.",
+        "S1 has 1 of the 3 confirmations that it needs for the read.",
+        "S1 has 2 of the 3 confirmations that it needs for the read.",
+        "c1 got its answer from S1.",
+        "S1 was cut off from all other servers.",
+        "S1 added x=3 to its log.",
+        "1 of 5 has stored x=3, as far as S1 knows. It needs 3.",
+    ]
+
+
+def test_a_refusal_replaces_the_count_only_where_the_run_has_stopped():
+    script = TYPED + "timeout S3; settle"
+    assert lines(script) == ["S3 asks for votes in term 5.", "S3 has 1 of the 2 votes that it needs."]
+    refusal = "S1 refused to vote for S3 in term 5. S3's last entry is term 1, S1's is term 4."
+    assert refusal in lines(script, playing=False)
+
+
+@pytest.mark.parametrize("view", [{"held": True}, {"awaitsAnswer": True}, {"verbs": ["crash"]}])
+def test_neither_line_answers_an_open_question(view):
+    [texts] = told([broadcast_of(REQUESTS + "remove S2; run 500ms")[1]], **view)
+    assert not [each for each in texts if "need" in each["first"] or each["second"]]
+
+
+def test_a_membership_change_is_proposed_counted_and_committed():
+    assert lines(LED + "remove S2; run 50ms; isolate S2; add S6; cut S2-S6; run 50ms")[3:] == [
+        "S1 proposes the removal of S2.",
+        "2 of 4 have stored the removal of S2, as far as S1 knows. It needs 3.",
+        "S1 committed the removal of S2.",
+        "S2 was cut off from all other servers.",
+        "S1 proposes the addition of S6.",
+        "2 of 5 have stored the addition of S6, as far as S1 knows. It needs 3.",
+        "S1 committed the addition of S6.",
+    ]
+
+
+def test_a_removed_server_is_named_for_as_long_as_it_disrupts():
+    assert lines(LED + "remove S2; run 2s", "second")[-2:] == [
+        "S2 was removed but does not know it. When it times out, it will force an election.",
+        "S2 was removed but does not know it. Its elections depose each leader.",
+    ]
+
+
+def test_the_second_line_names_the_cause_of_what_keeps_happening():
+    causes = {
+        LED + "isolate S5; run 900ms": "S5 keeps asking for votes, but reaches no majority.",
+        LED + "set pre_vote=on; cut S1>S5; run 900ms": "because it cannot hear S1.",
+        LED + "reconfigure S1 S2 S3; run 100ms": "S4 and S5 were removed but do not know it.",
+        f"{FIVE} variant=equal_timeouts\nrun 400ms": "Term 1 had 5 candidates, and none got a majority.",
+        f"{FIVE} heartbeat=400ms\nrun 800ms": "timers run out before a heartbeat arrives.",
+        f"{FIVE} timers=manual\ntimeout S1; timeout S1": "too few votes arrived in time.",
+        TYPED + "timeout S3; settle; timeout S3": "S3 was refused before: S3's last entry is term 1",
+        TYPED + "timeout S1; settle": "S2 refuses until S1 finds where their logs agree.",
+    }
+    for cause, texts in zip(causes.values(), told([broadcast_of(script)[1] for script in causes]), strict=True):
+        assert any(cause in each["second"] for each in texts), cause
+    assert "keep" not in " ".join(lines(LED + "timeout S2; run 100ms; timeout S3; run 100ms", "second"))
+
+
+def test_only_a_wiped_disk_is_called_empty():
+    said = lines(f"{FIVE}\ncrash S3; restart S3; crash S2; wipe S2; restart S2")
+    assert [said[1], said[-1]] == ["S3 restarted from its disk.", "S2 restarted with an empty disk."]
+
+
+def test_the_first_line_says_what_to_do_only_if_nothing_else_can_happen():
+    said = lines(TYPED + "timeout S3; settle", role="control", live=True)
+    assert [text.endswith("click a server and time it out.") for text in said] == [False, False, True]

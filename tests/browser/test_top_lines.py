@@ -1,0 +1,78 @@
+"""The two lines above the cluster stay whole, and offer what to do. An action applies to the moment on the screen."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.lab import Lab
+from tests.browser.legibility import illegible_at_rest
+from tests.browser.stage import Stage
+
+LED = "cluster S1 S2 S3 S4 S5 seed=1\ntimeout S1; run 100ms\n"
+
+
+@pytest.mark.parametrize(
+    ("size", "remedy", "result"),
+    [((1280, 720), "Shut down S2", "S2 crashed."), ((390, 844), "Turn on leader stickiness", "stickiness is now on")],
+)
+def test_a_disruptive_removed_server_can_be_stopped_from_the_second_line(new_context, server, size, remedy, result):
+    page = new_context(*size).new_page()
+    lab = Lab(page).enter(server.url, LED + "remove S2; run 1s")
+    expect(lab.situation).to_contain_text("S2 was removed but does not know it.")
+    assert not [fault for fault in illegible_at_rest(page) if "#headline" in fault]
+    lab.situation.get_by_role("button", name=remedy).click()
+    expect(lab.headline).to_contain_text(result)
+    expect(lab.situation.get_by_role("button")).to_have_count(0)
+
+
+def test_a_server_that_is_added_on_the_stage_joins_the_leaders_side(page, server):
+    lab = Lab(page).enter(server.url, LED + "partition S1 S2 S3 | S4 S5")
+    stage, start = Stage(lab), lab.event()
+    stage.press(stage.seat)
+    stage.choose("Add S6 as a voter")
+    lab.expect_event(start + 3)
+    expect(stage.side("S4", "S5")).to_be_visible()
+    expect(lab.headline).to_have_text("S1 proposes the addition of S6.")
+
+
+def test_typed_logs_show_only_terms_and_say_how_to_begin(page, server):
+    lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual\nserver S1 log=1,1,2\nserver S2 log=1")
+    expect(lab.headline).to_have_text("To start an election, click a server and time it out.")
+    expect(lab.logs.locator(".cell").first).to_be_visible()
+    expect(lab.logs).not_to_contain_text("e3=t2")
+
+
+def test_dropping_a_message_shows_no_branch_although_the_room_has_run_on(page, server):
+    is_late, unsent = True, []
+
+    def delay_pause(socket):
+        room = socket.connect_to_server()
+        socket.on_message(
+            lambda text: unsent.append((room, text)) if is_late and '"pause"' in text else room.send(text)
+        )
+        room.on_message(lambda text: (socket.send(text), received.append(text)))
+
+    received = []
+    page.route_web_socket(re.compile(".*"), delay_pause)
+    lab = Lab(page).enter(server.url, LED + "link S1>S2 latency=60s; set pre_vote=on; client c1 put x 1")
+    stage = Stage(lab)
+    lab.play.click()
+    lab.expect_time_to_pass(0.01)
+    stage.message("AppendEntries, S1 to S2").first.press("Enter")
+    expect(lab.play).to_be_visible()
+    shown = lab.event()
+    while not any(f'"position":{shown + 3},' in text for text in received):
+        lab.next_frame()
+    is_late = False
+    for room, text in unsent:
+        room.send(text)
+    expect(page.get_by_text(re.compile("new events?"))).to_be_hidden()
+    stage.choose("Drop")
+    expect(lab.pause).to_be_visible()
+    assert any(f'"fork_position":{shown},' in text and '"replaces_parent":true' in text for text in received)
+    expect(lab.notices).not_to_contain_text("branch")
+    expect(page.get_by_role("button", name="Compare")).to_be_hidden()
+    page.reload()
+    lab.ready()
+    expect(page.get_by_role("button", name="Compare")).to_be_hidden()

@@ -9,7 +9,8 @@ import { propertyName } from "../../raft/properties.js";
 import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { guard, html, icon, render } from "../../page/html.js";
-import { SearchBox } from "./search_box.js";
+import { button } from "../../page/buttons.js";
+import { searchBox } from "./search_box.js";
 
 const MAX_EXPANDED = 3;
 
@@ -53,6 +54,7 @@ function variantCard({ name, title, story, violates, servers }, enabled, send) {
   const facts = [describeBreaks(violates), servers > 2 && t("needs {servers:server|servers}", { servers })].filter(
     Boolean,
   ).join(", ");
+  const change = () => toggle(name, enabled, send);
   const find = () => send({ type: "find_break", variant: name, seed: 1 });
   return html`
     <article class="way" aria-label="${title}">
@@ -60,10 +62,8 @@ function variantCard({ name, title, story, violates, servers }, enabled, send) {
       <p>${story}</p>
       <p class="faint">${facts}</p>
       <div class="sideacts">
-        <button class="btn sm" type="button" aria-pressed="${String(isOn)}"
-          @click="${() => toggle(name, enabled, send)}">${isOn ? t("Put it back") : t("Change it")}</button>
-        ${violates.length > 0 &&
-          html`<button class="btn sm" type="button" @click="${find}">${icon("search")}${t("Find a break")}</button>`}
+        ${button(isOn ? t("Put it back") : t("Change it"), change, { look: "sm", "aria-pressed": String(isOn) })}
+        ${violates.length > 0 && button(t("Find a break"), find, { look: "sm", icon: "search" })}
       </div>
     </article>
   `;
@@ -102,9 +102,7 @@ function changedRules(enabled, send) {
       <li>
         ${icon("scissors")}
         <span>${knownVariant(name)?.title ?? name}</span>
-        <button class="btn sm ghost" type="button" @click="${() => toggle(name, enabled, send)}">${t(
-          "Put back",
-        )}</button>
+        ${button(t("Put back"), () => toggle(name, enabled, send), { look: "sm ghost" })}
       </li>
     `
   );
@@ -120,7 +118,8 @@ function changedRules(enabled, send) {
  * @returns {View}
  */
 export function createRules(root, send) {
-  const search = new SearchBox(send);
+  /** @type {import("../../types/frames.js").Search|null} */
+  let search = null;
   /** @type {Box[]} */
   let boxes = [];
   let hasFailed = false;
@@ -146,11 +145,9 @@ export function createRules(root, send) {
     const terms = filter.toLowerCase().split(/\s+/);
     const found = boxes.flatMap(({ rules }) => rules).filter((rule) => matchesFilter(rule, terms));
     const onInput = (/** @type {{target: HTMLInputElement}} */ { target }) => setFilter(target.value);
-    const failure = html`<p>${
-      t("The rules could not be loaded.")
-    }</p><button class="btn sm" type="button" @click="${load}">${t("Try again")}</button>`;
+    const failure = [html`<p>${t("The rules could not be loaded.")}</p>`, button(t("Try again"), load, { look: "sm" })];
     return html`
-      ${search.node}
+      ${search && searchBox(search, send)}
       <p class="narr">${t(
         "Every rule of Raft prevents a disaster. Change one on this branch and watch, or let the lab find the shortest way to disaster.",
       )}</p>
@@ -166,13 +163,13 @@ export function createRules(root, send) {
   }
 
   // The panel is large, and is updated with every frame.
-  const draw = () => render(guard([boxes, filter, ...enabled], panel), root);
+  const draw = () => render(guard([boxes, filter, search, ...enabled], panel), root);
   draw();
   void load();
 
   return {
     update(vm) {
-      search.update(vm.search ?? null);
+      search = vm.search ?? null;
       enabled = vm.state?.settings.variant ?? [];
       draw();
     },

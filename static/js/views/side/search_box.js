@@ -7,12 +7,8 @@ import { knownVariant } from "../../raft/rulebook.js";
 import { propertyName } from "../../raft/properties.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { el, setAttribute, setHidden } from "../../page/elements.js";
-import { classes, html, icon, render } from "../../page/html.js";
-
-/** @param {string} says @param {() => void} does @param {string} [kind] */
-const button = (says, does, kind) =>
-  html`<button class="${classes("btn sm", kind)}" type="button" @click="${does}">${says}</button>`;
+import { button } from "../../page/buttons.js";
+import { html, icon } from "../../page/html.js";
 
 /** @typedef {{heading: unknown, body: unknown, note?: string, buttons: unknown[]}} Parts */
 
@@ -38,13 +34,13 @@ function partsOf(search, send) {
       heading: [icon("search"), t("Looking for a break: {title}", { title })],
       body: html`<div class="bar"><i .style="width: ${100 * schedules / search.of}%"></i></div>`,
       note: t("{schedules:schedule|schedules} in {seconds} s", { schedules, seconds: search.seconds.toFixed(1) }),
-      buttons: [button(t("Cancel"), () => send({ type: "cancel_search" }))],
+      buttons: [button(t("Cancel"), () => send({ type: "cancel_search" }), { look: "sm" })],
     };
   }
   const another = button(
     t("Find another"),
     () => send({ type: "find_break", variant, seed: search.seed + 1 }),
-    "ghost",
+    { look: "sm ghost" },
   );
   if (state !== "found" || branch === null) {
     const says = state === "not_found"
@@ -64,33 +60,21 @@ function partsOf(search, send) {
       <p class="faint">${how}</p>
     `,
     buttons: [
-      button(t("Play it"), () => send({ type: "play_branch", branch }), "primary"),
-      button(t("Show the break"), () => send({ type: "show_break", branch, position: position ?? 0 })),
+      button(t("Play it"), () => send({ type: "play_branch", branch }), { look: "sm primary" }),
+      button(t("Show the break"), () => send({ type: "show_break", branch, position: position ?? 0 }), { look: "sm" }),
       another,
     ],
   };
 }
 
-export class SearchBox {
-  node = el("section", { class: "finding", "aria-label": t("Find a break"), hidden: true });
-
-  /** @param {Send} send */
-  constructor(send) {
-    this.send = send;
-  }
-
-  /** @param {Search|null} search */
-  update(search) {
-    setHidden(this.node, search === null);
-    if (!search) return;
-    const { heading, body, note, buttons } = partsOf(search, this.send);
-    // All states share this template, so the first button keeps the focus when the search ends.
-    const content = html`
+/** All states share one template, so the first button keeps the focus when the search ends. @param {Search} search @param {Send} send */
+export function searchBox(search, send) {
+  const { heading, body, note, buttons } = partsOf(search, send);
+  return html`
+    <section class="finding" aria-label="${t("Find a break")}" data-state="${search.state}">
       <p class="finding-h">${heading}</p>
       ${body}
       <div class="sideacts">${note && html`<span class="num faint">${note}</span>`}${buttons}</div>
-    `;
-    setAttribute(this.node, "data-state", search.state);
-    render(content, this.node);
-  }
+    </section>
+  `;
 }

@@ -1,11 +1,11 @@
-"""Short, classic runs in which a broken rule costs a client a confirmed write.
+"""Short, classic runs in which a broken rule costs a client a confirmed write, or elects two leaders.
 
 A random search stops at the first violation, which is often a leader that lacks a no-op. That is correct, but it does
 not show why the rule matters. So the lab tries these runs first. None of them is written for one variant: each is
-played, and counts only if a write is really lost.
+played, and counts only if the harm really happens.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from itertools import product
 from typing import Final
@@ -91,6 +91,12 @@ PLOTS: Final = {
     ),
 }
 """Scripts for a cluster of any size, the simplest first. `_parts` names the servers."""
+_FIRST_WINS: Final = "set noop=off; partition {majority} | {others}; timeout {first}; settle"
+_LAST_WINS: Final = "partition {minority} | {rest}; timeout {last}; run until violated.election_safety"
+ELECTION_PLOTS: Final = {
+    "a voter that changes sides": (_FIRST_WINS, _LAST_WINS),
+    "a voter that restarts": (_FIRST_WINS, "crash {middle}; restart {middle}", _LAST_WINS),
+}
 SMALLEST_CLUSTER: Final = 3
 
 
@@ -99,19 +105,31 @@ def find_lost_write(plan: Plan) -> Found | None:
 
     The result's finding has the violated property, but describes the lost write at the end of the run.
     """
+    return _first_harm(plan, PLOTS, _lost_write, plan.wanted)
+
+
+def find_two_leaders(plan: Plan) -> Found | None:
+    """Return the first plot in which the plan's variant elects two leaders of one term in its given cluster."""
+    wanted = plan.wanted & {"election_safety"}
+    return _first_harm(plan, ELECTION_PLOTS, _two_leaders, wanted) if wanted else None
+
+
+def _first_harm(
+    plan: Plan, plots: Mapping[str, tuple[str, ...]], describe: Callable[[World, Checks], str], wanted: frozenset[str]
+) -> Found | None:
     given = plan.given
     if given is None or len(given.servers) < SMALLEST_CLUSTER:
         return None
     start = ["set timers=manual", f"set variant={','.join(plan.variant) or 'none'}"]
     # Pauses make a run easy to follow, but they let clients time out, which spoils some plots.
-    for pause_us, (name, lines) in product((given.settings.heartbeat, 0), PLOTS.items()):
+    for pause_us, (name, lines) in product((given.settings.heartbeat, 0), plots.items()):
         text = "\n".join(_with_pauses([*start, *lines], pause_us)).format_map(_parts(given))
         text = f"{format_scenario(given).rstrip()}\n{text}\n"
         script = parse(text, name)
         session = run(script).session
         world, checks = session.world(session.main), session.checks(session.main)
-        if (says := _lost_write(world, checks)) and checks.findings:
-            violated = next((one for one in checks.findings if one.property in plan.wanted), checks.findings[0])
+        if (says := describe(world, checks)) and checks.findings:
+            violated = next((one for one in checks.findings if one.property in wanted), checks.findings[0])
             interventions = sum(isinstance(action, Intervention) for action in script.doings)
             loss = replace(violated, position=world.position, time_us=world.time_us, says=says)
             others = tuple(finding.property for finding in checks.findings)
@@ -133,7 +151,7 @@ def _parts(scenario: Scenario) -> dict[str, str]:
     """Return the servers and groups that the plots name. Each group comes with the one that has all other servers."""
     names = [SERVER_NAMES[server] for server in scenario.servers]
     needed, half = majority(len(names)), len(names) // 2
-    parts = {"first": names[0], "second": names[1], "last": names[-1]}
+    parts = {"first": names[0], "second": names[1], "middle": names[half], "last": names[-1]}
     for verb in ("crash", "restart"):
         parts[f"{verb}_all"] = "; ".join(f"{verb} {name}" for name in names)
     parts["delay_all"] = "; ".join(f"delay {names[0]}>{name} 3s" for name in names[1:])
@@ -141,6 +159,11 @@ def _parts(scenario: Scenario) -> dict[str, str]:
     for group, remainder, size in splits:
         parts[group], parts[remainder] = " ".join(names[:size]), " ".join(names[size:])
     return parts
+
+
+def _two_leaders(_world: World, checks: Checks) -> str:
+    pairs = (each for each in checks.findings if each.property == "election_safety" and len(each.servers) > 1)
+    return next((each.says for each in pairs), "")
 
 
 def _lost_write(world: World, checks: Checks) -> str:

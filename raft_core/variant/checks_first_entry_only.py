@@ -35,7 +35,7 @@ VARIANT: Final = Variant(
     title="Compares only the first of several entries",
     story=(
         "When the first entry is there already, the rest is taken to be there too. A conflict in the second place "
-        "stays, and later entries end up behind it."
+        "stays, and later entries end up behind it. If the first entry was compacted, all are appended again."
     ),
     citation="5.3",
     violates=("log_matching", "state_machine_safety"),

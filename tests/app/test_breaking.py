@@ -51,6 +51,18 @@ def test_counterexample_opens_as_a_new_branch(serve: Serve) -> None:
 
 
 @pytest.mark.slow
+def test_only_a_client_that_accepts_any_cluster_gets_a_script(serve: Serve) -> None:
+    served = serve()
+    line = served.join(served.open_room(script=CLASSROOM))
+    line.send(type="find_break", request=2, variant="votes_before_fsync", any_cluster=True)
+    prepared = line.until("search", ends)
+    assert (prepared["branch"], prepared["property"], list(prepared["culprits"])) == (None, "election_safety", ["S2"])
+    assert "variant=votes_before_fsync" in prepared["script"]
+    searched = find(line, "votes_before_fsync")
+    assert (searched["branch"], searched["script"], len(searched["culprits"])) == ("A", None, 1)
+
+
+@pytest.mark.slow
 def test_search_is_deterministic_for_a_seed(serve: Serve) -> None:
     served = serve()
     keys = ("property", "interventions", "position", "says")

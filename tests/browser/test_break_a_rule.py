@@ -60,10 +60,8 @@ def test_a_rule_can_be_changed_and_restored(lab: Lab, rules: Locator) -> None:
 def test_a_counterexample_is_found_and_can_be_played(lab: Lab, rules: Locator) -> None:
     way(rules, "Forgets its vote in a crash", "forgets vote crash").get_by_role("button", name="Find a break").click()
     found = rules.get_by_role("region", name="Find a break")
-    expect(found.get_by_text(re.compile(r"^(One vote per term|Election Safety) breaks$"))).to_be_visible()
-    expect(
-        found.get_by_text(re.compile(r"\d+ interventions?, found in \d+ schedules?\. It is branch A\."))
-    ).to_be_visible()
+    expect(found.get_by_text("Election Safety breaks")).to_be_visible()
+    expect(found.get_by_text(re.compile(r"\d+ interventions?\. It is branch A\."))).to_be_visible()
     expect(lab.picker).to_have_text(re.compile("A: Forgets its vote in a crash"))
     # The new branch opens at its start, before the violation.
     lab.expect_event(0)
@@ -71,9 +69,13 @@ def test_a_counterexample_is_found_and_can_be_played(lab: Lab, rules: Locator) -
     lab.faster()
     found.get_by_role("button", name="Play it").click()
     expect(lab.time.get_by_text("event 0", exact=True)).to_have_count(0)
+    expect(lab.headline).to_contain_text("both lead term 1")
+    expect(lab.stage.get_by_text("broke the rule")).to_have_count(1)
+    listed = rules.locator(".rule-list").bounding_box()
+    assert listed["y"] + listed["height"] <= found.bounding_box()["y"]
     found.get_by_role("button", name="Show the break").click()
     expect(lab.inspector.get_by_text(re.compile("broken$")).first).to_be_visible()
-    expect(lab.inspector.get_by_role("button", name=re.compile("^Go to .* s, event"))).to_be_visible()
+    expect(lab.inspector.get_by_role("button", name=re.compile("^Go to .* s, event"))).to_have_count(2)
 
 
 def test_a_broken_rule_loses_a_confirmed_write_on_a_timeline_that_fits(page: Page, server: Server) -> None:
@@ -95,6 +97,18 @@ def test_a_broken_rule_loses_a_confirmed_write_on_a_timeline_that_fits(page: Pag
     assert playhead["x"] - axis["x"] > axis["width"] * 0.6
 
 
+def test_a_run_that_needs_its_own_cluster_plays_to_the_harm_and_leads_back(lab: Lab, rules: Locator) -> None:
+    page, own_room = lab.page, lab.page.url
+    way(rules, "Counts votes of an earlier term", "counts_old_votes").get_by_role("button", name="Find a break").click()
+    rules.get_by_role("button", name="Play it").click()
+    panel = page.get_by_role("region", name="Show me")
+    expect(panel.get_by_role("button", name="Watch again")).to_be_visible()
+    expect(panel).to_contain_text("S2 and S1 both lead term 2.")
+    expect(lab.stage.get_by_text("broke the rule")).to_have_count(1)
+    panel.get_by_role("link", name="Back to your cluster").click()
+    expect(page).to_have_url(own_room)
+
+
 def test_a_search_can_be_cancelled(lab: Lab, rules: Locator) -> None:
     refuses = way(rules, "Refuses the candidate it voted for", "refuses the candidate")
     refuses.get_by_role("button", name="Find a break").click()
@@ -108,8 +122,10 @@ def test_a_search_can_be_cancelled(lab: Lab, rules: Locator) -> None:
 
 
 def test_a_notice_reports_a_counterexample_when_the_panel_is_closed(lab: Lab, rules: Locator) -> None:
-    way(rules, "Forgets its vote in a crash", "forgets vote crash").get_by_role("button", name="Find a break").click()
-    rules.get_by_role("button", name="Close this panel").click()
+    find = way(rules, "Forgets its vote in a crash", "forgets vote crash").get_by_role("button", name="Find a break")
+    close = rules.get_by_role("button", name="Close this panel").element_handle()
+    # The result could arrive between two separate clicks.
+    find.evaluate("(find, close) => { find.click(); close.click(); }", close)
     expect(lab.notices.get_by_text(re.compile("A break was found"))).to_be_visible()
     lab.notices.get_by_role("button", name="Look").click()
     expect(lab.page.get_by_role("region", name="Rules").get_by_role("button", name="Play it")).to_be_visible()

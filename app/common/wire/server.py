@@ -394,7 +394,9 @@ class Search(ServerFrame):
     """Progress of the search for a schedule that breaks a changed rule; `branch` shows what it found.
 
     `says` is in English; `said` has the key of the same text and its values. `position` is the step that breaks the
-    property, and `interventions` is the number of interventions it took.
+    property, and `interventions` is the number of interventions it took. What matters begins after the position
+    `start`. `culprits` has the servers that are to blame, each with the position of its decision. A run that needs
+    another cluster has a `script` and no `branch`.
     """
 
     type: Literal["search"] = "search"
@@ -410,6 +412,9 @@ class Search(ServerFrame):
     interventions: int | None
     branch: str | None
     position: int | None
+    start: int | None = None
+    culprits: dict[str, int] | None = None
+    script: str | None = None
 
 
 AnyServerFrame: TypeAlias = (

@@ -287,7 +287,8 @@ def find_break(room: Room, frame: FindBreak) -> ServerFrame:
     if room.search is not None and room.search.runs:
         says = Errors.searching_already()
         raise RequestError("searching", says, where=room.search.variant, legal=Legal.cancel_search())
-    room.search = CounterexampleSearch(room, plan_for(room, frame.variant, frame.seed))
+    plan = plan_for(room, frame.variant, frame.seed, any_cluster=frame.any_cluster)
+    room.search = CounterexampleSearch(room, plan, any_cluster=frame.any_cluster)
     return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
 
 

@@ -15,7 +15,8 @@ from app.lab.live.directives import run_directive
 from app.lab.live.room import Room
 from app.lab.saving.notes import NAMED
 from raft_core.explore import Plan, run_batch, show
-from raft_core.explore.lost_write import find_lost_write
+from raft_core.explore.harm import HarmfulRun, analyse_found, plot_of, stage_plot
+from raft_core.explore.lost_write import find_lost_write, find_two_leaders
 from raft_core.explore.search import BATCH, FURTHER, SHORT, Found
 from raft_core.phrase import Phrase
 from raft_core.script import parse
@@ -29,7 +30,7 @@ FIRST_SEED: Final = 1
 """The seed of a first search, which tries the classic runs. "Find another" has higher ones."""
 
 
-def plan_for(room: Room, name: str, seed: int) -> Plan:
+def plan_for(room: Room, name: str, seed: int, *, any_cluster: bool = False) -> Plan:
     """Return the search plan for a variant. Raises RequestError if the search cannot succeed in this room."""
     if room.processes is not None:
         says = Errors.program_has_its_rules()
@@ -43,11 +44,17 @@ def plan_for(room: Room, name: str, seed: int) -> Plan:
         says = Errors.harmless_variant(variant.title)
         raise RequestError("harmless", says, where="variant", legal=Legal.harmful_variant())
     given = room.session.timeline.scenario
-    if len(given.servers) < variant.smallest_cluster:
+    has_own_cluster = any_cluster and seed == FIRST_SEED and plot_of(variant.name) is not None
+    if len(given.servers) < variant.smallest_cluster and not has_own_cluster:
         says = Errors.cluster_too_small(variant.smallest_cluster)
         legal = Legal.larger_cluster(variant.smallest_cluster)
         raise RequestError("too_small", says, where="variant", legal=legal)
     return Plan(seed=seed, variant=(variant.name,), schedules=SCHEDULES, given=given)
+
+
+def find_classic_run(plan: Plan) -> Found | None:
+    """Return a classic run that does harm in the plan's given cluster, or None."""
+    return find_two_leaders(plan) or find_lost_write(plan)
 
 
 def search_some(plan: Plan, first: int, count: int) -> tuple[int, list[Found]]:
@@ -69,10 +76,14 @@ def search_some(plan: Plan, first: int, count: int) -> tuple[int, list[Found]]:
 class CounterexampleSearch:
     """A background search in one room. The best counterexample is replayed on a new branch."""
 
-    def __init__(self, room: Room, plan: Plan) -> None:
+    def __init__(self, room: Room, plan: Plan, *, any_cluster: bool = False) -> None:
         self.plan = plan
         self.variant = plan.variant[0]
         self._room = room
+        # A restored room no longer knows who opened it, so such rooms take turns as one visitor.
+        self._workers = room.workers.for_visitor(None if room.owner is not None else room.workers.visitor or "")
+        self._plot = plot_of(self.variant) if any_cluster and plan.seed == FIRST_SEED else None
+        self._harm: HarmfulRun | None = None
         self._schedules = 0
         self._best: Found | None = None
         self._began = monotonic()
@@ -91,11 +102,7 @@ class CounterexampleSearch:
     async def _run(self) -> None:
         try:
             self._report("running")
-            await self._search()
-            if self._best is None:
-                self._report("not_found")
-            else:
-                await self._room.guard(self._open)
+            await self._find()
         except asyncio.CancelledError:
             if not self._room.is_over:
                 self._report("cancelled")
@@ -103,15 +110,25 @@ class CounterexampleSearch:
         except RequestError as error:
             self._report("failed", Errors.search_stopped() if error.code == "busy" else error.says)
 
+    async def _find(self) -> None:
+        """Prefer a classic run in this cluster, then the variant's own plot, and then a random schedule."""
+        if self.plan.seed == FIRST_SEED:
+            self._best = await self._workers.submit(find_classic_run, self.plan)
+        if self._best is None and self._plot is not None:
+            self._harm = await self._workers.submit(stage_plot, self._plot, self.variant)
+            self._report("found", self._harm.finding.says)
+            return
+        if self._best is None:
+            await self._search()
+        if self._best is None:
+            self._report("not_found")
+        else:
+            self._harm = await self._workers.submit(analyse_found, self._best, self.variant)
+            await self._room.guard(self._open)
+
     async def _search(self) -> None:
         """Run batches in seed order, so that the result does not depend on the machine."""
-        room = self._room
-        # A restored room no longer knows who opened it, so such rooms take turns as one visitor.
-        workers = room.workers.for_visitor(None if room.owner is not None else room.workers.visitor or "")
-        if self.plan.seed == FIRST_SEED:
-            self._best = await workers.submit(find_lost_write, self.plan)
-            if self._best is not None:
-                return
+        workers = self._workers
         size = min(BATCH, workers.max_batch)
         starts = iter(range(0, SCHEDULES, size))
         pending: deque[asyncio.Future[tuple[int, list[Found]]]] = deque()
@@ -160,6 +177,7 @@ class CounterexampleSearch:
         self, state: str, says: str | None = None, branch: str | None = None, found: Found | None = None
     ) -> None:
         self._reported_at = monotonic()
+        harm = self._harm if state == "found" else None
         frame = Search.model_validate(
             {
                 "state": state,
@@ -171,9 +189,12 @@ class CounterexampleSearch:
                 "says": says,
                 "said": says.document() if isinstance(says, Phrase) else None,
                 "branch": branch,
-                "property": found.property if found is not None else None,
+                "property": harm and harm.finding.property,
                 "interventions": found.interventions if found is not None else None,
-                "position": found.finding.position if found is not None else None,
+                "position": harm and harm.finding.position,
+                "start": harm and harm.start,
+                "culprits": harm and harm.culprits,
+                "script": harm.script if harm and branch is None else None,
             }
         )
         self._room.tell(frame, "search", for_newcomers=state == "running")

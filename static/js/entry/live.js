@@ -74,7 +74,16 @@ const roomOf = (seat, attending) => (lab, listeners) => {
     send: (frame) => socket.send(frame),
     file: (format, branch) => ({ href: downloadUrl(seat, format, branch), name: "" }),
     begins: seat.at ?? null,
-    pageActions: { copyScript, copyLink, embed, pickFile, open, openLog, beginAnew: attending?.beginAnew ?? beginAnew },
+    pageActions: {
+      copyScript,
+      copyLink,
+      embed,
+      pickFile,
+      open,
+      openLog,
+      playHarm: async (lab, search) => await (await import("../practice/show_me.js")).showHarm(lab, search),
+      beginAnew: attending?.beginAnew ?? beginAnew,
+    },
   };
 };
 

@@ -5,7 +5,8 @@ import { guard, html, mount, render } from "../page/html.js";
 import { button, linkButton } from "../page/buttons.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { narrate } from "../raft/narrate.js";
-import { openRoom } from "../room/session.js";
+import { knownVariant } from "../raft/rulebook.js";
+import { NoRoom, openRoom } from "../room/session.js";
 import { t, tc } from "../words/translate.js";
 import { readFromTab, saveInTab } from "./tab_storage.js";
 
@@ -31,6 +32,7 @@ const STATES = {
 
 /**
  * @import { Lab } from "../room/lab.js"
+ * @import { Search } from "../types/frames.js"
  * @import { View, ViewModel } from "../types/view.js"
  */
 
@@ -38,13 +40,27 @@ const MAX_SENTENCES = 6;
 
 /**
  * Open a demonstration in a new room, and navigate to it. The current page must show the same verdict when its URL is opened again.
- * @param {import("./types.js").Demonstration} demonstration
+ * @param {import("./types.js").Demonstration & {search?: Search}} demonstration
  * @param {string} [home] where the lab's logo leads, if not to the catalogue
  */
-export async function showInLab({ title, caption, script, start, tab }, home) {
+export async function showInLab({ title, caption, script, start, tab, search }, home) {
   const { room, key } = await openRoom({ script });
-  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, home });
+  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, home, search });
   location.assign(at(`/lab?demonstration=${start}#${new URLSearchParams({ room, key })}`));
+}
+
+/** Play the result of Find a break that needs a cluster of its own. @param {Lab} lab @param {Search} search */
+export async function showHarm(lab, search) {
+  const { title = search.variant, story: caption = "" } = knownVariant(search.variant) ?? {};
+  try {
+    await showInLab(
+      { title, caption, script: search.script ?? "", start: search.start ?? 0, tab: null, search },
+      at("/"),
+    );
+  } catch (error) {
+    if (!(error instanceof NoRoom)) throw error;
+    lab.notify({ says: error.message });
+  }
 }
 
 /**
@@ -67,9 +83,11 @@ export async function showInLab({ title, caption, script, start, tab }, home) {
  */
 export async function createDemonstration(root, room, start, shared) {
   await fetchSheet("demonstration");
-  const { title = t("Demonstration"), caption = "", tab = null, back = at("/practice"), home = null } = shared ??
-    readFromTab(`demonstration.${room}`) ?? {};
+  const { title = t("Demonstration"), caption = "", tab = null, back = at("/practice"), home = null, search = null } =
+    shared ??
+      readFromTab(`demonstration.${room}`) ?? {};
   const panel = mount(html`<div class="demonstration"></div>`);
+  const backLabel = search ? t("Back to your cluster") : t("Back to the problem");
   /** @type {Lab|null} */
   let lab = null;
   /** The last position of the demonstration. The student may continue the run beyond it. @type {{branch: string, position: number}|null} */
@@ -88,7 +106,7 @@ export async function createDemonstration(root, room, start, shared) {
       "aria-describedby": "demonstration-caption",
     });
     const exits = shared?.exits ??
-      linkButton(t("Back to the problem"), back, { look: isOver && "primary", icon: "chevl", "data-does": "back" });
+      linkButton(backLabel, back, { look: isOver && "primary", icon: "chevl", "data-does": "back" });
     // The story is not a live region, because the lab's narrator already announces its events.
     return html`
       <span class="eyebrow">${t("Show me")}</span>
@@ -131,6 +149,10 @@ export async function createDemonstration(root, room, start, shared) {
     lab.send({ type: "panel", panel: "lesson" });
     /** @type {HTMLElement|null} */ (panel.querySelector("[data-does=watch]"))?.focus();
     shared?.onReady(() => state === "ready" && toggle());
+    if (search) {
+      uiState.harm = { ...search, branch: playhead.branch };
+      queueMicrotask(toggle);
+    }
     return { branch: playhead.branch, position: lab.joined };
   }
 
@@ -148,8 +170,9 @@ export async function createDemonstration(root, room, start, shared) {
     const from_us = store.timeOf(playhead.branch, start) ?? 0;
     const part = isOver ? 1 : (playhead.time_us - from_us) / Math.max(1, playhead.edge.time_us - from_us);
     if (now !== state) panel.dataset.state = state = now;
+    const harm = vm.violations.find(({ property }) => property === search?.property) ?? vm.violations.at(0);
     const story = guard([vm.branch, vm.position], () => drawStory(lab, vm));
-    render(view({ done: Math.max(0, part), harm: vm.violations.at(0)?.says, story }), panel);
+    render(view({ done: Math.max(0, part), harm: harm?.says, story }), panel);
   }
 
   return {

@@ -130,8 +130,9 @@ export function createSend(lab) {
     side: ({ side }) => (uiState.recorded ? notifyUnavailable(lab) : openSide(lab, side)),
     find_break: ({ variant, seed }) => findBreak(lab, variant, seed),
     cancel_search: () => sendOrNotify(lab, { type: "cancel_search" }),
-    play_branch: ({ branch }) => {
-      goTo(lab, branch, 0);
+    play_harm: ({ search }) => void lab.source.pageActions?.playHarm(lab, search),
+    play_branch: ({ branch, position }) => {
+      goTo(lab, branch, position);
       playhead.replay();
     },
     show_break: ({ branch, position }) => {

@@ -226,13 +226,14 @@ function searched(lab, frame) {
   const before = uiState.search;
   if (frame.says) frame.says = translate({ says: frame.says, said: frame.said });
   uiState.search = frame;
+  if (frame.branch !== null) uiState.harm = frame;
   if (frame.state === "running" || before?.state !== "running") return;
   if (frame.state === "found" && frame.branch !== null) {
     playhead.switchTo(frame.branch);
     uiState.seen = playhead.edge.position;
     lab.send({ type: "seek", position: 0 });
-    lab.speak(t("Found. {says}", { says: frame.says ?? "" }));
   }
+  if (frame.state === "found") lab.speak(t("Found. {says}", { says: frame.says ?? "" }));
   if (uiState.side !== "rules") {
     lab.notify({
       says: describeSearchResult(frame),

@@ -40,6 +40,7 @@ import { speedAfter } from "./pacing.js";
  * @property {string[]} compared the two branches that are being compared, or empty
  * @property {Side|null} side
  * @property {Search|null} search
+ * @property {Search} [harm] the last run that a search found, or the one that this page demonstrates
  * @property {Replay|null} replay
  * @property {boolean} played
  * @property {{own: number, newest: number}} edition
@@ -91,6 +92,12 @@ function comparedWith(store, branch, { view, compared }) {
   if (view !== "spacetime" || !compared.includes(branch)) return null;
   const other = compared.find((id) => id !== branch);
   return other ? { branch: other, steps: store.stepsOf(other) } : null;
+}
+
+/** Return the servers that are to blame, from their wrong decision until the harm. @param {Search|undefined} harm @param {string} branch @param {number} position */
+function culpritsAt(harm, branch, position) {
+  if (harm?.branch !== branch || position > (harm.position ?? 0)) return [];
+  return Object.entries(harm.culprits ?? {}).filter(([, since]) => since <= position).map(([id]) => id);
 }
 
 /**
@@ -180,6 +187,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     compare: comparedWith(store, branch, uiState),
     side: uiState.side,
     search: uiState.search,
+    culprits: culpritsAt(uiState.harm, branch, position),
     replay: uiState.replay,
     played: uiState.played,
     edition: uiState.edition,

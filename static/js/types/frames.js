@@ -351,7 +351,9 @@
  * Progress of the search for a schedule that breaks a changed rule; `branch` shows what it found.
  *
  * `says` is in English; `said` has the key of the same text and its values. `position` is the step that breaks the
- * property, and `interventions` is the number of interventions it took.
+ * property, and `interventions` is the number of interventions it took. What matters begins after the position
+ * `start`. `culprits` has the servers that are to blame, each with the position of its decision. A run that needs
+ * another cluster has a `script` and no `branch`.
  * @typedef {object} Search
  * @property {"running"|"found"|"not_found"|"cancelled"|"failed"} state
  * @property {string} variant
@@ -365,6 +367,9 @@
  * @property {number|null} interventions
  * @property {string|null} branch
  * @property {number|null} position
+ * @property {number|null} start
+ * @property {{[key: string]: number}|null} culprits
+ * @property {string|null} script
  */
 
 /**
@@ -408,7 +413,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "resume", branch: string, position: number} |
  *   {type: "explain", branch: string, position: number, server: string|null} |
  *   {type: "answer", question: string, choice: string|null} |
- *   {type: "find_break", variant: string, seed: number} |
+ *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |
  *   {type: "cancel_search"} |
  *   {type: "sync"}
  * )} BrowserFrame

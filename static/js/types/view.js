@@ -119,6 +119,7 @@
  * @property {{branch: string, steps: Step[]}|null} [compare] the branch that this one is compared with
  * @property {Side|null} [side] the panel that replaces the lesson panel
  * @property {Search|null} [search]
+ * @property {string[]} [culprits] the servers that have acted on a broken rule by now, in a run of Break a rule
  * @property {Replay|null} [replay]
  * @property {boolean} [played] the servers are run by a student's program
  * @property {{own: number, newest: number}} edition the edition of the rules for this run, and for new runs
@@ -194,7 +195,8 @@
  *   {type: "panel", panel: Panel} | {type: "rail", side: "lesson"|"inspector"} | {type: "retry"} |
  *   {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} | {type: "cancel_search"} |
  *   {type: "show_moment", branch: string, position: number} |
- *   {type: "play_branch", branch: string} | {type: "show_break", branch: string, position: number}
+ *   {type: "play_harm", search: Search} | {type: "play_branch", branch: string, position: number} |
+ *   {type: "show_break", branch: string, position: number}
  * )} Action
  */
 

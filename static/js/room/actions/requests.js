@@ -23,7 +23,9 @@ export function fork(lab, position) {
 
 /** @param {Lab} lab @param {string} variant @param {number} seed */
 export function findBreak(lab, variant, seed) {
-  if (mayAct(lab)) sendOrNotify(lab, { type: "find_break", variant, seed });
+  // The editor's frame cannot go to another page.
+  const any_cluster = Boolean(lab.source.pageActions) && !document.body.dataset.inEditor;
+  if (mayAct(lab)) sendOrNotify(lab, { type: "find_break", variant, seed, any_cluster });
 }
 
 /** Mark the lab as pending until all effects of the last request have arrived. @param {Lab} lab */

@@ -147,7 +147,6 @@ export function createRules(root, send) {
     const onInput = (/** @type {{target: HTMLInputElement}} */ { target }) => setFilter(target.value);
     const failure = [html`<p>${t("The rules could not be loaded.")}</p>`, button(t("Try again"), load, { look: "sm" })];
     return html`
-      ${search && searchBox(search, send)}
       <p class="narr">${t(
         "Every rule of Raft prevents a disaster. Change one on this branch and watch, or let the lab find the shortest way to disaster.",
       )}</p>
@@ -162,8 +161,12 @@ export function createRules(root, send) {
     `;
   }
 
-  // The panel is large, and is updated with every frame.
-  const draw = () => render(guard([boxes, filter, search, ...enabled], panel), root);
+  function draw() {
+    // The list is large, and the panel is updated with every frame.
+    const list = guard([boxes, filter, ...enabled], panel);
+    render(html`<div class="rule-list">${list}</div>${search && searchBox(search, send)}`, root);
+  }
+
   draw();
   void load();
 

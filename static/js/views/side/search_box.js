@@ -42,7 +42,7 @@ function partsOf(search, send) {
     () => send({ type: "find_break", variant, seed: search.seed + 1 }),
     { look: "sm ghost" },
   );
-  if (state !== "found" || branch === null) {
+  if (state !== "found") {
     const says = state === "not_found"
       ? t("{schedules} schedules broke nothing in this cluster. Try another seed, or a larger cluster.", {
         schedules: count(schedules),
@@ -52,19 +52,21 @@ function partsOf(search, send) {
       : t("The search ended early. {says}", { says: search.says ?? "" });
     return { heading: title, body: html`<p>${says}</p>`, buttons: [another] };
   }
-  const how = describeFound(search.interventions ?? 0, schedules, branch);
-  return {
-    heading: [icon("alert"), t("{property} breaks", { property: propertyName(search.property ?? "") })],
-    body: html`
-      <p>${search.says}</p>
-      <p class="faint">${how}</p>
-    `,
-    buttons: [
-      button(t("Play it"), () => send({ type: "play_branch", branch }), { look: "sm primary" }),
-      button(t("Show the break"), () => send({ type: "show_break", branch, position: position ?? 0 }), { look: "sm" }),
-      another,
-    ],
-  };
+  const heading = [icon("alert"), t("{property} breaks", { property: propertyName(search.property ?? "") })];
+  const how = branch === null
+    ? t("This run opens in a cluster of its own. Yours stays as it is.")
+    : describeFound(search.interventions ?? 0, schedules, branch);
+  const body = html`
+    <p>${search.says}</p>
+    <p class="faint">${how}</p>
+  `;
+  const play = () =>
+    send(
+      branch === null ? { type: "play_harm", search } : { type: "play_branch", branch, position: search.start ?? 0 },
+    );
+  const show = branch &&
+    button(t("Show the break"), () => send({ type: "show_break", branch, position: position ?? 0 }), { look: "sm" });
+  return { heading, body, buttons: [button(t("Play it"), play, { look: "sm primary" }), show, another] };
 }
 
 /** All states share one template, so the first button keeps the focus when the search ends. @param {Search} search @param {Send} send */

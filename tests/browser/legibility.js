@@ -3,7 +3,7 @@
   const FAINT = 0.3;
   const OPAQUE = 0.5;
   const THIN_PX = 2;
-  const POPUP = "dialog, [role=dialog], [role=menu], [role=listbox], [role=tooltip]";
+  const POPUP = "dialog, [role=dialog], [role=menu], [role=listbox], [role=tooltip], .toast";
   const EVERYWHERE = { left: -Infinity, top: -Infinity, right: Infinity, bottom: Infinity };
 
   const intersect = (a, b) => ({

@@ -3,7 +3,7 @@
 These are not faults:
 
 - Text that scrolling brings into view, also from under a sticky header. Scrolling sideways needs a scroll bar.
-- Text behind an open menu, dialog or tooltip, and text that is inert.
+- Text behind an open menu, dialog, tooltip or toast, which the user can close, and text that is inert.
 - Text that is clipped completely, as for screen readers, or has less than 30 % opacity.
 - A line across a text, such as the playhead, and a cover with less than 50 % opacity.
 

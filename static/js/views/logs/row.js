@@ -206,6 +206,7 @@ function updateCells(node, cells, props, shown) {
   const picks = new Map(
     props.pickable ? props.pickable.split(",").map((index) => [Number.parseInt(index), index.endsWith("!")]) : [],
   );
+  const isClipped = (/** @type {number} */ index) => index < props.whole[0] || index > props.whole[1];
   const rebased = shown !== null && shown.columns.base !== columns.base;
   for (let index = Math.max(props.first, start); index <= Math.min(props.last, end); index++) {
     const cell = cellAt(server, rivalAt(props, index), index);
@@ -221,7 +222,7 @@ function updateCells(node, cells, props, shown) {
     if (broken) look += ` ${broken}`;
     // After a broken rule, such an entry may well stay, so it is not struck out.
     if (outdated && !cell.conflict) look += props.state.violations.length === 0 ? " conflict" : " differs";
-    if (index < props.whole[0] || index > props.whole[1]) look += " clipped";
+    if (isClipped(index)) look += " clipped";
     if (index <= (props.band?.end ?? 0)) look += " in-band";
     if (caption.detail && cell.entry.kind === "command") look += " repeat";
     if (props.picked === index) look += " picked";
@@ -249,6 +250,9 @@ function updateCells(node, cells, props, shown) {
     if (!shown || !props.animates || props.calm) continue;
     if (index > lastIndex(shown.server)) fadeIn(built.node);
     else if (index > shown.server.commit_index && index <= server.commit_index) flashCommitted(built.node);
+  }
+  for (const struck of node.querySelectorAll(".struck")) {
+    if (rebased || isClipped(Number(struck.getAttribute("data-struck")))) struck.remove();
   }
 }
 

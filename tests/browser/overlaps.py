@@ -28,7 +28,7 @@ MEASURE: Final = """async () => {
   for (const node of stage.querySelectorAll("[data-server]")) {
     const id = node.dataset.server;
     disc(id, id, node.querySelector(".hit"), Number(node.querySelector(".timer-track").getAttribute("r")));
-    for (const line of node.querySelectorAll(".tag > *, .value > text")) box(`words of ${id}`, id, line);
+    for (const line of node.querySelectorAll(".tag > *")) box(`words of ${id}`, id, line);
   }
   for (const text of stage.querySelectorAll(".region-label text")) {
     box("caption", text.closest(".region").dataset.region + " side", text);

@@ -33,11 +33,11 @@ def test_a_chinese_locale_gets_chinese_pages(new_context: NewContext, server: Se
     expect(page.get_by_role("region", name="课程").get_by_role("heading", name="领导者选举")).to_be_visible()
 
 
-def test_the_tally_counts_servers_in_chinese(new_context: NewContext, server: Server) -> None:
+def test_the_meter_counts_servers_in_chinese(new_context: NewContext, server: Server) -> None:
     page = chinese(new_context)
     script = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\ntimeout S1\nrun 3s\n"
     Lab(page).enter(server.url, script + "crash S3\ncrash S4\ncrash S5\nclient c1 put x 1 to=S1\nrun 2s\n")
-    expect(page.get_by_role("region", name="多数派")).to_contain_text("2/5 台服务器存有条目 2")
+    expect(page.locator("#stage .tag .count")).to_have_text("2/5 份副本，需要 3")
 
 
 def test_a_lesson_can_be_played_in_chinese(new_context: NewContext, server: Server) -> None:

@@ -168,7 +168,7 @@ export class Messages {
    * @param {State} state @param {Ring} ring @param {ViewModel} vm @param {Box[]} labels
    */
   #place(placed, wordings, state, ring, vm, labels) {
-    const rests = !(vm.calm ? vm.playing : vm.rate !== 0) || state.settings.network === "manual";
+    const rests = (!vm.playing && !vm.rate) || state.settings.network === "manual";
     /** An ordinary disk write is over before its words could be read. @param {Message} message */
     const heldWordings = ({ from }) => {
       const { fsync_us, disk } = state.servers[from];

@@ -21,6 +21,7 @@ const isEnough = ({ circles }) => circles.every(({ yes, needed }) => yes >= need
 function hasJustWon(leader, followers) {
   const { term, votes, progress, log } = leader;
   if (votes.granted.length < 2 || Object.values(progress).some(({ match_index }) => match_index > 0)) return false;
+  if (isUnknown(leader, "log")) return true;
   const last = log.entries.at(-1);
   if (log.snapshot.term === term) return false;
   return last?.term === term

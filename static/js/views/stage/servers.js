@@ -200,7 +200,7 @@ function ariaLabel(id, server, state, vm) {
     server.up && !isUnknown(server, "commit") && t("applied {index}", { index: server.last_applied }),
     server.up && server.role.endsWith("candidate") && !isUnknown(server, "quorum") &&
     t("votes: {tally}", { tally: describeTally(election(state, id).circles) }),
-    tally && server.role === "leader" &&
+    tally && !tally.kind.endsWith("vote") &&
     `${subjectWordings(tally, state)[0]}: ${countWordings(tally, hidesMajority(vm))[0]}`,
     valueTexts(server, newestKey(state))[0],
     vm.viewpoint && vm.viewpoint !== id && describeHeard(vm.heard?.[id], vm.time_us),

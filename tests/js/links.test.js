@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { anythingToHeal, groupsOf, pairsOf } from "../../static/js/raft/links.js";
-import { countingIn, questionsOf } from "../../static/js/raft/quorum.js";
+import { election, holding } from "../../static/js/raft/quorum.js";
 import { electionStory, initialState } from "./fixtures/cluster_story.js";
 
 /** @import { Link } from "../../static/js/types/state.js" */
@@ -48,7 +48,7 @@ Deno.test("partitions are groups that no message can pass between, largest first
 
 Deno.test("an open election has a tally with each voter's answer", () => {
   const { states } = electionStory();
-  const [question] = questionsOf(states[2]);
+  const question = election(states[2], "S5");
   assert.equal(question.kind, "vote");
   assert.equal(question.asker, "S5");
   assert.equal(question.decided, false);
@@ -61,7 +61,7 @@ Deno.test("crashed and disconnected voters are unreachable", () => {
   const state = structuredClone(electionStory().states[2]);
   state.servers.S1.up = false;
   state.links = state.links.map((link) => (link.from === "S5" && link.to === "S2" ? { ...link, up: false } : link));
-  const [{ circles }] = questionsOf(state);
+  const { circles } = election(state, "S5");
   assert.equal(circles[0].stands.get("S1"), "cut");
   assert.equal(circles[0].stands.get("S2"), "cut");
   assert.equal(circles[0].stands.get("S3"), "wait");
@@ -69,42 +69,17 @@ Deno.test("crashed and disconnected voters are unreachable", () => {
 
 Deno.test("an uncommitted entry has an open tally, which remains after it commits", () => {
   const { states } = electionStory();
-  const [open] = questionsOf(states[7]);
+  const open = holding(states[7], "S5", 1);
   assert.deepEqual([open.kind, open.index, open.decided], ["index", 1, false]);
-  const [closed] = questionsOf(states[states.length - 1]);
+  const closed = holding(states[states.length - 1], "S5", 1);
   assert.deepEqual([closed.kind, closed.index, closed.decided], ["index", 1, true]);
   assert.equal(closed.circles[0].yes, 4);
-});
-
-Deno.test("a stale leader has its own tally while it is up", () => {
-  const state = structuredClone(electionStory().states[7]);
-  assert.equal(countingIn(state), 1);
-  state.servers.S1.role = "leader";
-  assert.equal(countingIn(state), 2);
-  state.servers.S1.up = false;
-  assert.equal(countingIn(state), 1);
-});
-
-Deno.test("a defeated candidate is listed after the winner, and one with a newer term before it", () => {
-  const state = structuredClone(electionStory().states[7]);
-  const askers = () => questionsOf(state).map(({ asker }) => asker);
-  Object.assign(state.servers.S4, { role: "candidate", term: state.servers.S5.term });
-  assert.deepEqual(askers(), ["S5", "S4"]);
-  state.servers.S4.term += 1;
-  assert.deepEqual(askers(), ["S4", "S5"]);
-});
-
-Deno.test("a deposed leader is listed after the new one, even if that has no open tally", () => {
-  const { states } = electionStory();
-  const state = structuredClone(states[states.length - 1]);
-  state.servers.S1 = { ...structuredClone(states[7].servers.S5), term: state.servers.S5.term - 1 };
-  assert.deepEqual(questionsOf(state).map(({ asker, decided }) => [asker, decided]), [["S5", true], ["S1", false]]);
 });
 
 Deno.test("a joint configuration needs both majorities", () => {
   const state = structuredClone(electionStory().states[2]);
   state.servers.S5.quorums = [{ voters: ["S3", "S4", "S5"], needed: 2 }, { voters: ["S1", "S2", "S5"], needed: 2 }];
-  const [{ circles, decided }] = questionsOf(state);
+  const { circles, decided } = election(state, "S5");
   assert.deepEqual(circles.map(({ needed }) => needed), [2, 2]);
   assert.equal(decided, false);
 });

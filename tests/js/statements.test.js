@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { outcomesOf } from "../../static/js/raft/outcomes.js";
-import { questionsOf } from "../../static/js/raft/quorum.js";
 import { describeNextCommit, describeQuorums } from "../../static/js/raft/quorum_sentences.js";
 import { fieldsOf } from "../../static/js/views/inspector/message_card.js";
 import { electionStory } from "./fixtures/cluster_story.js";
@@ -31,16 +30,14 @@ Deno.test("an entry of an old term points to the entry that commits it", () => {
   assert.equal(describeNextCommit(leading([4, 4], 2), "S5"), `${old} The log has no entry of term 8 yet.`);
 });
 
-Deno.test("a joint configuration is counted in both groups, and its ring comes before an election", () => {
+Deno.test("a joint configuration is counted in both groups", () => {
   const state = leading([8], 0);
   const quorums = state.servers.S5.quorums = [{ voters: ["S1", "S2", "S5"], needed: 2 }, {
     voters: ["S3", "S4", "S5"],
     needed: 2,
   }];
-  Object.assign(state.servers.S2, { role: "candidate", term: 9 });
   assert.match(describeNextCommit(state, "S5"), /both groups of voters: old 1 of 3, need 2; new 2 of 3, need 2\.$/);
   assert.equal(describeQuorums(quorums), "Joint: 2 of 3 old and 2 of 3 new voters");
-  assert.deepEqual(questionsOf(state).map(({ asker }) => asker), ["S5", "S2"]);
 });
 
 /** Return the client strip's entry and the narration for a completed operation. @param {object} fields */

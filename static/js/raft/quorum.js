@@ -143,36 +143,3 @@ export function nextCommit(state, id) {
     committable: tally(leader.commit_index + leader.blocked_entries + 1),
   };
 }
-
-/** Count the leaders and candidates, each of which has its own tally. @param {State} state */
-export const countingIn = (state) =>
-  Object.values(state.servers).filter(({ up, role }) => up && role !== "follower").length;
-
-/**
- * Return the open tallies, newest first, or the last decided one if none is open. Those of defeated candidates and deposed leaders come
- * last, so that they are not shown next to the winner. A leader's joint tally comes first, so that an election elsewhere does not hide it.
- * @param {State} state
- * @returns {Question[]}
- */
-export function questionsOf(state) {
-  const up = Object.entries(state.servers).filter(([, server]) => server.up);
-  const candidates = up
-    .filter(([, { role }]) => role === "candidate" || role === "pre_candidate")
-    .sort(([, one], [, two]) => two.term - one.term)
-    .map(([id]) => election(state, id));
-  const leaders = up.filter(([, { role }]) => role === "leader").sort(([, one], [, two]) => two.term - one.term);
-  const open = leaders
-    .filter(([, leader]) => lastIndex(leader) > leader.commit_index)
-    .map(([id, leader]) => holding(state, id, lastIndex(leader)));
-  const isJoint = (/** @type {Question} */ question) => question.circles.length > 1;
-  const asked = [...open.filter(isJoint), ...candidates, ...open.filter((question) => !isJoint(question))];
-  if (leaders.length === 0) return asked;
-  const [id, leader] = leaders[0];
-  const isBeaten = (/** @type {Question} */ { kind, asker, term }) =>
-    kind === "index" ? state.servers[asker].term < leader.term : term <= leader.term;
-  const current = asked.filter((question) => !isBeaten(question));
-  if (current.length === 0) {
-    current.push(leader.commit_index > 0 ? holding(state, id, leader.commit_index) : election(state, id));
-  }
-  return [...current, ...asked.filter(isBeaten)];
-}

@@ -41,7 +41,11 @@ export const isBeginner = ({ shown }) => Boolean(shown && !shown.has("tools"));
 export const hidesMajority = (vm) => Boolean(vm.held || vm.awaitsAnswer);
 
 /** Return what the layout has to reserve in each tag. @param {ViewModel} vm */
-export const tagNeeds = ({ full, shown }) => ({ lines: full ? 3 : 2, hasStrip: shown?.has("logs") ?? true });
+export function tagNeeds(vm) {
+  // A beginner gets one picture of the logs at a time.
+  const hasTable = isBeginner(vm) && vm.lesson !== null && !vm.layout?.folded.includes("logs");
+  return { lines: vm.full ? 3 : 2, hasStrip: vm.shown?.has("logs") !== false && !hasTable };
+}
 
 /** @param {Look} look @param {string|false|null|undefined} text @param {...string} shorter @returns {Line[]} */
 const line = (look, text, ...shorter) => text ? [{ look, wordings: [text, ...shorter] }] : [];

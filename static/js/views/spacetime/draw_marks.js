@@ -101,11 +101,12 @@ function newSign({ kind, index }, frame) {
  * Place a sign's label after its mark, or before it if there is no room.
  * @param {Element} node @param {Sign} sign @param {Frame} frame
  */
-function placeLabel(node, { along, across }, frame) {
+function placeLabel(node, { along, across, sharesLabel }, frame) {
   const text = /** @type {Element} */ (node.lastElementChild);
   const { x } = frame.point(along, across);
   const after = x + frame.origin.x + COMMIT_ROOM < frame.width;
   const off = frame.turned ? 21 : 4;
+  setAttribute(text, "display", sharesLabel ? "none" : null);
   setAttribute(text, "x", String(after ? off : -off));
   setAttribute(text, "y", frame.turned ? "4" : "21");
   setAttribute(text, "text-anchor", after ? "start" : "end");

@@ -63,6 +63,7 @@ const COMMITS_APART = 64;
  * @property {string} server
  * @property {number} position
  * @property {number} index of a commit
+ * @property {boolean} [sharesLabel] whether the next sign is so close that its label stands for both
  * @property {boolean} dim
  * @property {number} along
  * @property {number} across
@@ -262,7 +263,11 @@ function drawMarks(scene, life, across, scale, part) {
   });
   each(life.crashes, sign("crash"));
   each(life.restarts, sign("restart"));
-  each(life.staleReads, sign("stale"));
+  each(life.staleReads, (mark, along, dim) => {
+    const before = scene.signs.at(-1);
+    if (before?.kind === "stale" && before.across === across) before.sharesLabel = along - before.along < COMMITS_APART;
+    sign("stale")(mark, along, dim);
+  });
   let last = -Infinity;
   each(life.commits, (mark, along, dim) => {
     if (along - last < COMMITS_APART || scale.hides(mark.time_us, mark.time_us)) return;

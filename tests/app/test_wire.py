@@ -23,8 +23,8 @@ from raft_core.trace.events import step_document
 LIMIT = 4_096
 
 LEGAL: list[dict[str, Any]] = [
-    {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "main", "position": None},
-    {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "A", "position": 12},
+    {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "main", "position": None, "shown_us": None},
+    {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "A", "position": 12, "shown_us": 1_500},
     {
         "type": "act",
         "request": 1,

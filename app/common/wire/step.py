@@ -55,7 +55,7 @@ class Event(Document):
     """An event, named in the past tense. Its other fields depend on the kind.
 
     `sentence` describes it, with a key of the welcome frame's `sentences`. The values that it omits are fields of the
-    event. `detail` can follow the sentence, and gives the reason for a refusal if that is known.
+    event, or its range of `indices`. `detail` can follow the sentence, and gives the reason for a refusal if known.
     """
 
     model_config = ConfigDict(extra="allow")

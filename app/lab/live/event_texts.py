@@ -5,12 +5,14 @@ All viewers share a step, so a sentence is sent as the key of its text, and each
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Final
 
-from app.learning.explain.sentences import LINKS, event_detail, event_text, links_sentence
+from app.learning.explain.sentences import DETAILED, LINKS, event_detail, event_text, links_sentence
 from raft_core.descriptions.table import TABLE
 from raft_core.descriptions.values import FOUND
-from raft_core.phrase import value_document
+from raft_core.event import Event
+from raft_core.phrase import Text, value_document
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 from raft_core.trace.events import step_document
@@ -28,14 +30,28 @@ def described_step(step: Step, world: World) -> Document:
     document = step_document(step)
     has_links = False
     for event, described in zip(step.events, document["events"], strict=True):
-        if type(event) not in TABLE:
+        kind = type(event)
+        if kind not in TABLE:
             continue
-        if type(event) in LINK_EVENTS:
+        if kind in LINK_EVENTS:
             if not has_links and (links := links_sentence(step)):
                 described["sentence"], has_links = links.document(), True
         elif text := event_text(step, event):
-            values = {field: value_document(FOUND[field](event)) for field in text.fields if field in FOUND}
-            described["sentence"] = {"key": text.key, "values": values}
-            if detail := event_detail(world, event):
+            described["sentence"] = _sentence(text, event)
+            if kind in DETAILED and (detail := event_detail(world, event)):
                 described["detail"] = detail.document()
     return document
+
+
+def _sentence(text: Text, event: Event) -> Document:
+    derived = _derived_fields(text)
+    return {
+        "key": text.key,
+        "values": {field: value_document(FOUND[field](event)) for field in derived} if derived else {},
+    }
+
+
+@cache
+def _derived_fields(text: Text) -> list[str]:
+    """Return the values to send. The browser formats `indices` itself, because under load most steps have some."""
+    return [field for field in text.fields if field in FOUND and field != "indices"]

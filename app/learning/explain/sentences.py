@@ -87,6 +87,19 @@ def event_sentence(step: Step, event: Event) -> str:
     return filled(event_text(step, event), event) or cause_sentence(step)
 
 
+DETAILED: Final = frozenset(
+    {
+        happened.BecameLeader,
+        happened.VoteCounted,
+        happened.ClientCompleted,
+        happened.VoteRefused,
+        happened.PreVoteAnswered,
+        happened.EntriesRejected,
+    }
+)
+"""The types of events that can have a detail."""
+
+
 def event_detail(world: World, event: Event) -> Phrase | None:
     """Return what can follow an event's sentence: the reason for a refusal, the votes, or a warning for a client."""
     if isinstance(event, happened.BecameLeader) and len(event.votes) > 1:

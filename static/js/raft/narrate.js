@@ -8,6 +8,13 @@ import { describeSides } from "./link_sentences.js";
 import { say } from "./phrases.js";
 import { describeSetting } from "./setting_sentences.js";
 
+/** Format the range of the log that an event refers to, if any. @param {Event} event */
+function indicesOf(event) {
+  if (event.kind !== "CommitAdvanced" && !("first_index" in event)) return "";
+  const [first, last] = "old" in event ? [event.old + 1, event.new] : [event.first_index, event.last_index];
+  return first === last ? say("phrases.index", { index: first }) : say("phrases.indices", { first, last });
+}
+
 /**
  * Return an event's sentence, or "" if it has none.
  * @param {Event} event
@@ -16,7 +23,9 @@ import { describeSetting } from "./setting_sentences.js";
 export function sentenceOf(event, values) {
   if (event.kind === "SettingChanged") return describeSetting(event.key, event.value);
   const { sentence } = event;
-  return sentence ? say(sentence.key, { .../** @type {{}} */ (event), ...sentence.values, ...values }) : "";
+  return sentence
+    ? say(sentence.key, { .../** @type {{}} */ (event), indices: indicesOf(event), ...sentence.values, ...values })
+    : "";
 }
 
 /** Return an event's sentence with its detail, such as the reason for a refusal. @param {Event} event */

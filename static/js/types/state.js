@@ -407,7 +407,7 @@
  * An event, named in the past tense. Its other fields depend on the kind.
  *
  * `sentence` describes it, with a key of the welcome frame's `sentences`. The values that it omits are fields of the
- * event. `detail` can follow the sentence, and gives the reason for a refusal if that is known.
+ * event, or its range of `indices`. `detail` can follow the sentence, and gives the reason for a refusal if known.
  * @typedef {{sentence?: Said, detail?: Said} & (
  *   {kind: "ElectionStarted", server: string, term: number} |
  *   {kind: "TermChanged", server: string, old: number, new: number} |

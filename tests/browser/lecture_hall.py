@@ -18,8 +18,9 @@ from tests.browser.conftest import TIMEOUT_MS, NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
 
-MIN_TEXT_PX: Final = 16
+MIN_TEXT_PX: Final = 18
 """At 1280 by 720 pixels."""
+MIN_VERDICT_PX: Final = 24
 MAX_PRESSES: Final = 150
 SKIP_TIME: Final = """{
   const now = Date.now;
@@ -32,7 +33,7 @@ STATE: Final = """() => {
   const step = (one(".slide h2 > .num")?.textContent ?? one("#lesson .steps")?.ariaLabel)?.match(/\\d+/)?.[0];
   return { step: Number(step), move: one(".clicker")?.dataset.move, says: one(".clicker > span")?.textContent };
 }"""
-PROBLEMS: Final = """([asked, minPx]) => {
+PROBLEMS: Final = """({ asked, minPx, minVerdictPx }) => {
   const plain = (text) => text.replace(/\\s+/g, " ").trim();
   const slide = document.querySelector("[data-slide] .slide-body");
   const parts = [...document.querySelectorAll(slide ? ".slide-body > *, .slide li" : "#question, .predict .opt")];
@@ -46,9 +47,12 @@ PROBLEMS: Final = """([asked, minPx]) => {
       bottom <= Math.min(innerHeight, slide ? limit.bottom : Infinity) + 1;
     if (!isInside) problems.push(`"${part.textContent}" is cut off`);
     const size = Number.parseFloat(getComputedStyle(part).fontSize);
-    if (slide && size < minPx) problems.push(`"${part.textContent}" is ${size} px high`);
+    if (slide && size < (part.matches(".right, .slide-why") ? minVerdictPx : minPx)) {
+      problems.push(`"${part.textContent}" is ${size} px high`);
+    }
   }
   if (!slide) return problems;
+  if (!slide.innerText.trim()) problems.push("the slide is empty");
   const stage = document.getElementById("stage").getBoundingClientRect();
   if (stage.width < 450 || stage.height < 300) problems.push(`the cluster has ${stage.width} by ${stage.height} px`);
   const controls = [...document.querySelectorAll("#lesson button, .topbar button, .toast, .stage .btn")];
@@ -62,7 +66,7 @@ UNTIL: Final = """async ([wanted, timeout]) => {
     const differs = ["step", "move"].filter((key) => wanted[key] && wanted[key] !== now[key]);
     const found = differs.map((key) => `${key} is ${now[key]}`);
     if (wanted.isReady && (!now.step || (now.move ?? "wait") === "wait")) found.push("the clicker waits");
-    if (wanted.asked && found.length === 0) found.push(...problems([wanted.asked, wanted.minPx]));
+    if (wanted.asked && found.length === 0) found.push(...problems(wanted));
     if (found.length === 0 || performance.now() > until) return { ...now, problems: found };
   }
 }""" % (STATE, PROBLEMS)  # noqa: UP031 - JavaScript has many braces
@@ -116,7 +120,8 @@ class LectureHall(ExitStack):
 
     def until(self, page: Page, timeout_ms: int = TIMEOUT_MS, **wanted: Any) -> dict[str, Any]:
         """Wait until a page is as `wanted`, and return its step, its next move and what is still wrong."""
-        found: dict[str, Any] = page.evaluate(UNTIL, [{**wanted, "minPx": MIN_TEXT_PX}, timeout_ms])
+        sizes = {"minPx": MIN_TEXT_PX, "minVerdictPx": MIN_VERDICT_PX}
+        found: dict[str, Any] = page.evaluate(UNTIL, [wanted | sizes, timeout_ms])
         return found
 
     def check(self, leader: Page) -> dict[str, Any]:
@@ -134,7 +139,7 @@ class LectureHall(ExitStack):
 
     def _problems(self, state: dict[str, Any]) -> list[str]:
         asked: list[str] = []
-        if state["move"] in ("close", "outcome"):
+        if state["move"] in ("close", "split", "outcome"):
             (split,) = (each for each in self.document()["splits"] if each["step"] == state["step"] - 1)
             asked = [split["prompt"], *(bar["says"] for bar in split["bars"] if bar["choice"])]
         wanted = {

@@ -95,12 +95,23 @@ def test_the_class_votes_discusses_and_votes_again(new_context: NewContext, serv
         hall.check(hall.lab)
         hall.vote(0)
         hall.press(hall.lab)
-        assert hall.check(hall.lab)["move"] == "outcome"
+        assert hall.check(hall.lab)["move"] == "split"
         expect(slide).to_contain_text("Vote closed")
+        expect(lesson.locator(".predict-h")).to_have_text("The vote is closed")
         expect(slide.locator(".right, .slide-count")).to_have_count(0)
 
+        # The next press shows the split, but not the right answer, and the run still waits.
+        hall.press(hall.lab)
+        assert hall.check(hall.lab)["move"] == "outcome"
+        expect(slide.locator(".slide-count")).to_have_text(["1", "0", "0"])
+        expect(slide.locator(".right")).to_have_count(0)
+        expect(lesson.locator(".opt .num")).to_have_text(["1", "0", "0"])
+        for part in lesson.locator(".predict-h, .opt").all():
+            expect(part).to_be_in_viewport(ratio=0.9)
+        expect(lesson).not_to_contain_text("Now see what happens")
+
         # The second press of a double press does not close the new vote, even a second later.
-        hall.lab.get_by_role("button", name="Vote again").click()
+        hall.press(hall.lab, "PageUp")
         hall.until(hall.lab, move="close")
         hall.lab.evaluate("const at = Date.now(); window.ticking = Date.now; Date.now = () => at + 500")
         hall.lab.keyboard.press("PageDown")
@@ -112,7 +123,7 @@ def test_the_class_votes_discusses_and_votes_again(new_context: NewContext, serv
         # The timeline has its own use for the key.
         Lab(hall.lab).unfold("Timeline")
         Lab(hall.lab).time.get_by_role("slider", name="Time").focus()
-        for move in ("close", "outcome", "act"):
+        for move in ("close", "split", "outcome", "act"):
             assert hall.check(hall.lab)["move"] == move
             hall.press(hall.lab)
         expect(hall.projector.locator("#time")).to_be_hidden()
@@ -125,13 +136,14 @@ def test_the_class_votes_discusses_and_votes_again(new_context: NewContext, serv
             assert hall.check(hall.lab)["move"] == move
             hall.press(hall.lab)
         hall.check(hall.lab)
+        expect(hall.projector.locator(".majorities")).to_be_hidden()
         hall.vote()
         seen = []
         for key in ("PageUp", "PageUp", "PageDown", "PageDown", "PageUp"):
             hall.press(hall.projector, key)
             state = hall.check(hall.projector)
             seen.append((state["step"], state["move"]))
-        assert seen == [(2, "turn"), (1, "turn"), (2, "close"), (2, "outcome"), (2, "close")]
+        assert seen == [(2, "turn"), (1, "turn"), (2, "close"), (2, "split"), (2, "close")]
         assert [split["first_answered"] for split in hall.document()["splits"]] == [1, 1]
 
 

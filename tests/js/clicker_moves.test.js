@@ -1,7 +1,7 @@
 // The moves of a clicker's keys in situations that a browser reaches only for a moment.
 
 import assert from "node:assert/strict";
-import { backward } from "../../static/js/teaching/class/presenting/moves.js";
+import { backward, forward } from "../../static/js/teaching/class/presenting/moves.js";
 
 /** @import { Situation } from "../../static/js/teaching/class/presenting/moves.js" */
 
@@ -20,4 +20,26 @@ Deno.test("Page Up reopens a closed vote only while its question holds the run",
   assert.equal(kindOf(true, "first"), "again");
   // The room's frames can arrive before the class's document.
   assert.deepEqual([kindOf(false, "first"), kindOf(true, "second")], ["turn", "turn"]);
+});
+
+/** Return the kind of Page Down's move at a step with a question. @param {object} vm @param {boolean} closed @param {object} [split] */
+function nextKind(vm, closed, split = {}) {
+  const question = { id: "first" };
+  const situation = {
+    vm: { live: true, held: true, began: [0], question, questions: new Map([["first", question]]), ...vm },
+    known: { head: { voting: { question: "first", closed } }, splits: [{ question: "first", ...split }] },
+    steps: [{ id: "one", question: "first", acts: [{ id: "one/0" }] }],
+    at: 0,
+  };
+  return forward(/** @type {Situation} */ (/** @type {unknown} */ (situation))).kind;
+}
+
+Deno.test("Page Down shows the split of a closed vote, unless it is shown or nobody has voted", () => {
+  const splits = [{ answered: 2 }, { answered: 2, revealed: true }, { answered: 0 }];
+  assert.deepEqual(splits.map((split) => nextKind({}, true, split)), ["split", "outcome", "outcome"]);
+});
+
+Deno.test("Page Down waits until a restarted server has sent the question of the open vote", () => {
+  assert.equal(nextKind({ held: false, question: null, questions: new Map() }, false), "wait");
+  assert.equal(nextKind({}, false), "close");
 });

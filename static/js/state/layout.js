@@ -52,9 +52,11 @@ function defaultPanels({ shown, full, projector, recorded, view }, needed) {
 /**
  * Return the layout of a lesson step on a class's projector. Below the slide, only one view fits beside the cluster: the one that the
  * presenter has opened, or else the step's most important one.
- * @param {readonly string[]} views @param {readonly string[]} opened @returns {Layout}
+ * @param {readonly string[]} stepViews @param {readonly string[]} opened @returns {Layout}
  */
-function slideLayout(views, opened) {
+function slideLayout(stepViews, opened) {
+  // The picture of majorities has to be tried by hand, so a room gets it only in a step that is about it.
+  const views = stepViews.filter((view, rank) => view !== "majorities" || rank === 0);
   const needed = views.map(panelOf);
   const beside = [...opened, ...needed].find((panel) => ["logs", "inspector", "picture"].includes(panel));
   return {

@@ -158,14 +158,14 @@
  * @property {string} whyNot the reason why the user cannot act now
  * @property {string} begins a message that names who can start the run, for users who cannot
  * @property {(() => void)|null} goOn move the class to another scenario; null if the user is not allowed to
- * @property {{question: string, node: unknown, closes: boolean}|null} [vote] the vote for which the run waits; a user who can close it does not answer
+ * @property {{question: string, controls: unknown, closes: boolean, isClosed: boolean}|null} [vote] the vote for which the run waits; a user who can close it does not answer
  * @property {{title: string, href: string}[]} [parents] the pages of the course and the assignment, which replace links to the catalogue
  * @property {boolean} [gradesChallenge] the assignment has its own, graded copy of the scenario's challenge
  * @property {string} [goOnSays] the label for `goOn` when it does not lead to another scenario
  * @property {ReadonlyMap<string, Answered>} splits the class's answers by question, once the presenter reveals them
  */
 
-/** @typedef {{answered: number, first_answered?: number|null, bars: {says: string, count: number, first_count?: number|null, right: boolean|null}[]}} Answered */
+/** @typedef {{answered: number, first_answered?: number|null, bars: {choice: string|null, says: string, count: number, first_count?: number|null, right: boolean|null}[]}} Answered */
 
 /** @typedef {{state: "open"|"lost"|"ended", retry_at_ms: number|null, caught_up: number|null, restarting?: boolean}} Connection */
 

@@ -119,7 +119,9 @@ class Banner {
       };
     }
     const { state, retry_at_ms, caught_up, restarting } = vm.connection;
-    if (state === "lost") {
+    // A class's projector reconnects without a notice, which the presenter's own lab shows.
+    const isQuiet = vm.projector && vm.inClass?.hasSlide && vm.state;
+    if (state === "lost" && !isQuiet) {
       const wait = Math.max(0, Math.ceil(((retry_at_ms ?? 0) - Date.now()) / 1000));
       const action = { says: t("Try now"), does: () => this.send({ type: "retry" }) };
       const title = restarting
@@ -142,7 +144,7 @@ class Banner {
     }
     if (caught_up !== null && caught_up !== this.#caughtUp) this.#backUntil = Date.now() + RECONNECTED_MS;
     this.#caughtUp = caught_up;
-    if (caught_up !== null && Date.now() < this.#backUntil) {
+    if (caught_up !== null && Date.now() < this.#backUntil && !isQuiet) {
       this.#scheduleUpdate(RECONNECTED_MS);
       return { mark: "dot", title: t("Reconnected, {n:new event|new events}", { n: caught_up }), text: "" };
     }

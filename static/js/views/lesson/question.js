@@ -3,6 +3,7 @@
 import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon, keyed, mount, render } from "../../page/html.js";
+import { isJudged } from "../question/asking.js";
 import { drawChoices, optionOf } from "../question/choices.js";
 import { drawDecided, eventLink, isPast } from "../question/decided.js";
 import { drawNumber } from "../question/number.js";
@@ -79,13 +80,13 @@ const voteOn = ({ id }, { inClass }) => inClass?.vote?.question === id ? inClass
 function drawButtons({ question, vm, draft, mayAnswer, lock }, isRetry, leave) {
   const vote = voteOn(question, vm);
   if (vm.recorded) return html`<p class="feedback">${t("Nobody had answered when this was recorded.")}</p>`;
-  if (vote?.closes) return vote.node;
+  if (vote?.closes) return vote.controls;
   const label = question.kind === "design" ? t("Choose this design") : t("Lock in answer");
   return html`
     <div class="predict-f">
       ${button(label, lock, { look: "primary", disabled: draft === null || !mayAnswer })}
       ${button(isRetry ? t("Keep this one") : t("Skip"), leave, { look: "ghost", disabled: !mayAnswer })}
-      ${vote?.node}
+      ${vote?.controls}
     </div>
   `;
 }
@@ -108,6 +109,7 @@ function drawFeedback({ question, vm, mayAnswer, send }, isStepDone, retry) {
   const { position, state, kind } = question;
   // The notice below the question says why there is no verdict.
   if (question.disturbed) return null;
+  if (state === "locked" && voteOn(question, vm)) return html`<p class="feedback">${t("Waiting for the class.")}</p>`;
   const says = state === "locked"
     ? describeLocked(question.chosen !== null || question.polled === true, isStepDone)
     : question.feedback ?? VERDICTS[state === "right" ? "right" : "wrong"];
@@ -118,7 +120,7 @@ function drawFeedback({ question, vm, mayAnswer, send }, isStepDone, retry) {
   const link = hasEvent && isHere && !decided && eventLink(position, send);
   // Repeat the chosen option, because the feedback refers to it and it may be scrolled out of view.
   const chosen = state === "wrong" && kind === "predict" && question.options.find(({ id }) => id === question.chosen);
-  const split = vm.inClass?.splits.get(question.id);
+  const split = isJudged(question) && vm.inClass?.splits.get(question.id);
   const again = question.again && mayAnswer &&
     button(t("Try another design"), retry, { look: classes("sm again", state === "wrong" && "primary"), icon: "fork" });
   return html`
@@ -228,8 +230,15 @@ export class QuestionBox {
     const { question } = asking;
     const isRetry = this.#isRetry;
     const stage = isRetry ? "open" : stageOf(question);
-    const title = stage === "open" ? OPEN_HEADINGS[isRetry ? "again" : question.kind] : CLOSED_HEADINGS[stage];
-    const heading = html`<div class="predict-h">${icon(MARKS[stage])}<span>${title}</span></div>`;
+    const vote = isJudged(question) ? null : voteOn(question, asking.vm);
+    const named = vote?.isClosed ? "closed" : stage;
+    const title = named === "open" ? OPEN_HEADINGS[isRetry ? "again" : question.kind] : CLOSED_HEADINGS[named];
+    const heading = html`<div class="predict-h">${icon(MARKS[stage])}<span aria-live="${
+      vote && "polite"
+    }">${title}</span></div>`;
+    // Until the verdict, a question with options shows the split in them.
+    const split = !isJudged(question) && KINDS[question.kind] !== drawChoices &&
+      asking.vm.inClass?.splits.get(question.id);
     // Place a verdict next to its explanation.
     const isVerdict = stage === "right" || stage === "wrong";
     const foot = stage === "open"
@@ -240,6 +249,7 @@ export class QuestionBox {
       ${!isVerdict && heading}
       <p id="question">${question.prompt}</p>
       ${KINDS[question.kind](asking)}
+      ${split && drawSplit(split)}
       ${isVerdict && heading}
       ${left && drawWayBack(left, this.#send)}
       ${foot}

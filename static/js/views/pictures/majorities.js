@@ -99,7 +99,7 @@ export function createQuorumPicture(root, examples) {
     );
     const sliders = [...places].map(([id, place]) => serverSlider(id, place, move));
     const result = isSecret
-      ? t("Which groups can elect a leader and commit? Drag servers up or down to try it.")
+      ? withTask(t("Which groups can elect a leader and commit?"), t("Drag servers up or down to try it."))
       : (isReal ? describeRun : describeGroups)(judged, titles);
     const content = html`
       <div class="majorities">
@@ -169,12 +169,16 @@ function quorumLine({ voters, needed, count }, isSecret) {
   return html`<span class="${count < needed && "short"}">${icon(count < needed ? "cross" : "check")}${says}</span>`;
 }
 
+/** Follow a result with something to try, which a projector leaves out. @param {string} result @param {string} task */
+const withTask = (result, task) => html`${result}<span class="majorities-task">${" "}${task}</span>`;
+
 /** Say what the servers of the run can do. @param {ReturnType<typeof judge>} judged @param {string[]} titles */
 function describeRun({ groups, shared, outcome }, titles) {
   if (outcome === "apart") return t("The sides share no server, and each can elect its own leader and commit.");
   if (outcome === "overlap") {
-    return t(
-      "A group with a majority can elect a leader and commit. Drag servers up or down: can two groups, separately?",
+    return withTask(
+      t("A group with a majority can elect a leader and commit."),
+      t("Drag servers up or down: can two groups, separately?"),
     );
   }
   const able = titles.find((_, i) => groups[i].decides);
@@ -192,9 +196,10 @@ function describeGroups({ groups, shared, outcome }, titles) {
     );
   }
   if (outcome === "overlap") {
-    return t("Both groups can decide, but they share {servers}. Drag servers up or down to pull them apart.", {
-      servers: shared.join(", "),
-    });
+    return withTask(
+      t("Both groups can decide, but they share {servers}.", { servers: shared.join(", ") }),
+      t("Drag servers up or down to pull them apart."),
+    );
   }
   const short = titles.filter((_, i) => !groups[i].decides);
   return short.length > 1

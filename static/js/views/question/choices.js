@@ -4,6 +4,7 @@ import { t } from "../../words/translate.js";
 import { classes, html, icon } from "../../page/html.js";
 import { option } from "../answers/option.js";
 import { isJudged, radioFor, shownAnswer } from "./asking.js";
+import { drawOptionVotes } from "./split.js";
 
 /** @import { QuestionContext } from "./asking.js" */
 
@@ -13,16 +14,18 @@ export const LETTERS = "abcd";
 export function drawChoices(asking) {
   const { question, open } = asking;
   const revealed = !open && isJudged(question);
+  const split = !isJudged(question) && asking.vm.inClass?.splits.get(question.id);
   return question.options.map(({ id, says }, order) => {
     const chosen = shownAnswer(asking) === id;
     // For a design choice, each branch reveals only the result of its own option.
     const right = revealed && question.kind === "predict" && question.came_true === id;
+    const mark = right
+      ? html`${icon("check")}<span class="vh">${t("This is what happened")}</span>`
+      : revealed && chosen && icon(question.state === "right" ? "check" : "cross");
     return option(radioFor(asking, id), says, {
-      look: classes("opt", chosen && "on", !open && "fixed", right && "right"),
+      look: classes("opt", chosen && "on", !open && "fixed", right && "right", split && "counted"),
       title: open && t("Key {letter}", { letter: (LETTERS[order] ?? "").toUpperCase() }),
-      mark: right
-        ? html`${icon("check")}<span class="vh">${t("This is what happened")}</span>`
-        : revealed && chosen && icon(question.state === "right" ? "check" : "cross"),
+      mark: split ? drawOptionVotes(split, id) : mark,
     });
   });
 }

@@ -13,14 +13,26 @@ const drawCount = (count, all, right, round) =>
     <b class="num">${count}</b>
   `;
 
-/** @param {Answered} answered */
-export function drawSplit({ answered, first_answered: first = null, bars }) {
-  const rows = bars.map(({ says, count, first_count, right }) =>
+/** Return the bars of one answer, for each round of the vote. @param {Answered["bars"][number]} bar @param {Answered} answered */
+const drawRounds = ({ count, first_count, right }, { answered, first_answered: first = null }) =>
+  first === null
+    ? drawCount(count, answered, right)
+    : [drawCount(first_count ?? 0, first, right, t("1st vote")), drawCount(count, answered, right, t("2nd vote"))];
+
+/** Return the bars that go inside an option. @param {Answered} split @param {string} option its ID */
+export function drawOptionVotes(split, option) {
+  const bar = split.bars.find(({ choice }) => choice === option);
+  return bar && html`<span class="opt-votes">${drawRounds(bar, split)}</span>`;
+}
+
+/** @param {Answered} split */
+export function drawSplit(split) {
+  const { answered, first_answered: first = null, bars } = split;
+  const rows = bars.map((bar) =>
     html`
       <li class="${classes(first !== null && "rounds")}">
-        <span>${says}${right === true && icon("check")}</span>
-        ${first !== null && drawCount(first_count ?? 0, first, right, t("1st vote"))}
-        ${drawCount(count, answered, right, first === null ? undefined : t("2nd vote"))}
+        <span>${bar.says}${bar.right === true && icon("check")}</span>
+        ${drawRounds(bar, split)}
       </li>
     `
   );

@@ -15,7 +15,7 @@ import { stepsOf } from "./script.js";
 /** A press this soon after another one is a stray double press. */
 const BOUNCE_MS = 350;
 /** The time for which these moves are ignored after they become the next one. @type {Partial<Record<Move["kind"], number>>} */
-const DUE_MS = { close: 2000, outcome: 1000 };
+const DUE_MS = { close: 2000, split: 1000, outcome: 1000 };
 
 /**
  * @typedef {object} Lecture

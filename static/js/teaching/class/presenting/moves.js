@@ -10,7 +10,7 @@ import { isReached } from "./script.js";
 /**
  * The effect of a key press: actions in the lab, requests to the class, or the move to another scenario.
  * @typedef {object} Move
- * @property {"wait"|"act"|"play"|"restart"|"turn"|"close"|"outcome"|"again"|"dismiss"|"leave"} kind
+ * @property {"wait"|"act"|"play"|"restart"|"turn"|"close"|"split"|"outcome"|"again"|"dismiss"|"leave"} kind
  * @property {string} says
  * @property {Action[]} [actions]
  * @property {[path: string, body: Record<string, unknown>][]} [requests]
@@ -88,6 +88,9 @@ export function forward(situation) {
   const step = steps[at];
   if (!step) return { kind: "play", says: t("Play or pause"), actions: [{ type: vm.playing ? "pause" : "play" }] };
   if (vm.pending || vm.judged !== vm.branch) return wait();
+  // After a restart of the server, the room sends its questions last. Until then, the run does not seem to be held.
+  const { voting } = known.head;
+  if (voting?.question === step.question && !vm.questions?.has(voting.question)) return wait();
   const latest = latestStep(situation);
   if (at < latest) {
     const next = steps[at + 1];
@@ -101,11 +104,15 @@ export function forward(situation) {
 }
 
 /** @param {Situation} situation @param {Step} step @returns {Move} */
-function runVote({ vm, known: { head: { voting } } }, step) {
+function runVote({ vm, known: { head: { voting }, splits } }, step) {
   if (vm.question?.disturbed) return restart(step);
   if (!voting || voting.question !== step.question) return wait();
   const { question } = voting;
   if (!voting.closed) return close(question);
+  const split = splits.find((each) => each.question === question);
+  if (split?.answered && !split.revealed) {
+    return { kind: "split", says: t("Show how the class voted"), requests: [reveal(question, true)] };
+  }
   return { kind: "outcome", says: t("Show the outcome"), requests: [["/vote/outcome", { question }]] };
 }
 

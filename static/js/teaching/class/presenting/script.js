@@ -2,11 +2,11 @@
 
 /** @import { Goal, Lesson } from "../../../types/frames.js" */
 
-import { el } from "../../../page/elements.js";
+import { html, mount } from "../../../page/html.js";
 
 /**
  * @typedef {{id: string, does: string, says: string}} Act
- * @typedef {{id: string, title: string, html: string, reveal?: string, goals: string[], question: string|null, acts: Act[]}} Step
+ * @typedef {{id: string, title: string, html: string, text: string, reveal?: string, goals: string[], question: string|null, acts: Act[]}} Step
  */
 
 /** @type {WeakMap<Lesson, Step[]>} */
@@ -17,25 +17,35 @@ export function stepsOf(lesson) {
   if (!lesson) return [];
   const scenario = /** @type {{steps: (Step & {solution?: {html: string}|null})[]}|undefined} */ (lesson.scenario);
   const steps = parsed.get(lesson) ??
-    (scenario?.steps ?? []).map((step) => ({ ...step, acts: actsIn(step.solution?.html ?? step.html, step.id) }));
+    (scenario?.steps ?? []).map((step) => ({
+      ...step,
+      text: projectedText(step.html),
+      acts: actsIn(step.solution?.html ?? step.html, step.id),
+    }));
   parsed.set(lesson, steps);
   return steps;
 }
 
-/** @param {string} html @param {string} step @returns {Act[]} */
-function actsIn(html, step) {
-  return [...rendered(html).querySelectorAll("span.act")].map((place, number) => ({
+/** @param {string} source @param {string} step @returns {Act[]} */
+function actsIn(source, step) {
+  return [...parse(source).querySelectorAll("span.act")].map((place, number) => ({
     id: `${step}/${number}`,
     does: place.getAttribute("data-do") ?? "",
     says: place.textContent ?? "",
   }));
 }
 
-/** @param {string} html rendered by the server from the lesson's Markdown, with raw HTML disabled @param {string} [className] */
-export function rendered(html, className) {
-  const node = el("div", { class: className });
-  node.innerHTML = html;
-  return node;
+/** @param {string} source rendered by the server from the lesson's Markdown, with raw HTML disabled */
+const parse = (source) => mount(html`<div .innerHTML="${source}"></div>`);
+
+/** Return a step's HTML without the actions that stand alone, unless it has nothing else. @param {string} source */
+function projectedText(source) {
+  const text = parse(source);
+  for (const list of text.querySelectorAll(".task ol")) list.remove();
+  for (const act of text.querySelectorAll("p > .act")) {
+    if (act.parentElement?.textContent?.trim() === act.textContent) act.parentElement.remove();
+  }
+  return text.textContent?.trim() ? text.innerHTML : source;
 }
 
 /** Return whether a step's required goals are met. @param {Step} step @param {Goal[]} goals */

@@ -163,11 +163,11 @@ export class Attending {
     };
   }
 
-  /** On a phone, switch to the lesson tab and scroll to the step's question, once for each round of its vote. @param {ViewModel} vm */
+  /** On a phone, switch to the lesson tab and scroll to the step's question, when its vote opens, closes or is revealed. @param {ViewModel} vm */
   #revealQuestion(vm) {
     const { voting } = this.known.head;
-    if (!voting || voting.closed || !vm.held || !this.#votes) return;
-    const key = `${voting.question} ${voting.is_repeated}`;
+    if (!voting || !vm.held || !this.#votes) return;
+    const key = JSON.stringify([voting, vm.inClass?.splits.has(voting.question)]);
     const step = stepsOf(vm.lesson).find(({ id }) => id === this.#lab?.uiState.needs?.step);
     if (step?.question !== voting.question || this.#revealed.has(key) || !onPhone()) return;
     this.#revealed.add(key);

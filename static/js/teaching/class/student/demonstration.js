@@ -4,7 +4,6 @@
 
 import { ask } from "../../../api/client.js";
 import { button } from "../../../page/buttons.js";
-import { mount } from "../../../page/html.js";
 import { ofClass } from "../../shared/addresses.js";
 import { landmark } from "../../../lab/main.js";
 import { createDemonstration } from "../../../practice/show_me.js";
@@ -22,7 +21,7 @@ export function createClassDemonstration(known, { room, start, title, caption },
   const stop = () => ask("DELETE", ofClass(id, "/demonstration"));
   const dismiss = () => problem ? ask("POST", ofClass(id, `/problems/${problem.question}/dismiss`), {}) : stop();
   const exit = (/** @type {string} */ says, /** @type {() => Promise<void>} */ request) =>
-    mount(button(says, () => run(request), { icon: "chevl" }));
+    button(says, () => run(request), { icon: "chevl" });
   return createDemonstration(landmark("lesson"), room, start, {
     title,
     caption,

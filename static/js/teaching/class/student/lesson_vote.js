@@ -21,10 +21,10 @@ export function lessonVote(known, isDesign, post) {
   const teaches = presents(known);
   const { answered = 0, of = 0, revealed } = known.splits.find((each) => each.question === question) ?? {};
   const until_ms = closing?.question === question ? closing.until_ms : null;
-  const state = closed ? t("The vote is closed.") : is_repeated && t("Second vote. The last answer counts.");
-  const controls = closed
+  const state = !closed && is_repeated && t("Second vote. The last answer counts.");
+  const buttons = closed
     ? teaches && closedVote({ isHeld: true, mayReveal: !revealed }, (path) => post(path, { question }))
     : openVote({ answered, of, until_ms, teaches }, (seconds) => post("/vote", { question, seconds, hold: true }));
-  const node = html`<div class="lesson-vote"><p class="vote-state" role="status">${state}</p>${controls}</div>`;
-  return { question, node, closes: teaches && !isDesign };
+  const controls = html`<div class="lesson-vote"><p class="vote-state" role="status">${state}</p>${buttons}</div>`;
+  return { question, controls, closes: teaches && !isDesign, isClosed: closed };
 }

@@ -1,0 +1,137 @@
+// Decides what a class's projector says about the moment on screen. Pure functions.
+
+/** @import { ClassDocument, Split } from "../frames.js" */
+/** @import { Question } from "../../../types/frames.js" */
+/** @import { ViewModel } from "../../../types/view.js" */
+/** @import { Conclusions } from "../../../views/lesson/moments.js" */
+/** @import { Step } from "./script.js" */
+
+import { ifLeft, isUnderWay, verdictMoment } from "../../../views/lesson/moments.js";
+import { pickWords } from "../../../views/question/pick.js";
+import { list } from "../../../words/punctuation.js";
+import { t } from "../../../words/translate.js";
+import { shownResults } from "./moves.js";
+import { isReached } from "./script.js";
+
+/** The maximum number of different answers shown for a question without options. */
+const MAX_ANSWERS = 5;
+
+/**
+ * @typedef {{count: number, first_count?: number|null}} Votes
+ * @typedef {{letter?: string, says?: string, votes?: Votes, look?: "right"|"tried"}} Answer
+ */
+
+/**
+ * @typedef {object} Content
+ * @property {string} title
+ * @property {string} [text] HTML
+ * @property {string} [prompt]
+ * @property {Answer[]} [options] the answers that are shown in full
+ * @property {Answer[]} [others] the answers that are reduced to a short label and a bar
+ * @property {Split} [split]
+ * @property {string|null} [explanation]
+ * @property {string} [conclusion] HTML
+ * @property {boolean} [isEarlier] whether the picture has moved on since the question was decided
+ */
+
+/** @param {number} index */
+const letterAt = (index) => String.fromCharCode(65 + index);
+
+/** @param {Votes[]} bars @returns {Votes} */
+const sum = (bars) => ({
+  count: bars.reduce((all, bar) => all + bar.count, 0),
+  first_count: bars.reduce((all, bar) => all + (bar.first_count ?? 0), 0),
+});
+
+/** @param {{id: string|null, says: string}[]} options @param {Split} [split] @returns {Answer[]} */
+const lettered = (options, split) =>
+  options.map(({ id, says }, index) => ({
+    letter: letterAt(index),
+    says,
+    votes: split && sum(split.bars.filter(({ choice }) => choice === id)),
+  }));
+
+/** Return the answers of a question with one choice. @param {Question} question @param {Split|undefined} split @param {boolean} isDecided */
+function choiceAnswers({ options, kind, came_true, chosen, state }, split, isDecided) {
+  const all = lettered(options, split);
+  const main = all[options.findIndex(({ id }) => id === (kind === "design" ? chosen : isDecided && came_true))];
+  if (!main) return { options: all };
+  main.look = isDecided && (kind !== "design" || state === "right") ? "right" : "tried";
+  if (!isDecided) return { options: all };
+  const others = all.filter((each) => each !== main && each.votes).map(({ letter, votes }) => ({ letter, votes }));
+  return { options: [main], others };
+}
+
+/**
+ * Put a number, picks or an order into words.
+ * @param {Question} question @param {string} answer @param {(index: number) => string} nameItem
+ */
+function describeAnswer({ kind, unit, options }, answer, nameItem) {
+  if (kind === "number") return `${answer} ${unit}`.trim();
+  if (kind === "pick") return list(answer.split(",").map(pickWords));
+  const name = (/** @type {string} */ item) => nameItem(options.findIndex(({ id }) => id === item));
+  return answer.split(",").map((group) => group.split("=").map(name).join(" + ")).join(" → ");
+}
+
+/** Return the answers of a question for a number, a pick or an order. @param {Question} question @param {Split|undefined} split @param {boolean} isDecided @returns {Pick<Content, "options"|"others">} */
+function freeAnswers(question, split, isDecided) {
+  const bars = split?.bars.filter((bar) => bar.choice !== null && (bar.count || bar.first_count)) ?? [];
+  const merged = (/** @type {Votes[]} */ rest) =>
+    rest.length > 0 ? [{ says: t("Other answers"), votes: sum(rest) }] : [];
+  if (isDecided && question.came_true) {
+    const says = describeAnswer(question, question.came_true, (index) => question.options[index].says);
+    const votes = split && sum(bars.filter(({ right }) => right));
+    return { options: [{ says, votes, look: "right" }], others: merged(bars.filter(({ right }) => !right)) };
+  }
+  const frequent = bars.slice(0, MAX_ANSWERS)
+    .map((votes) => ({ says: describeAnswer(question, votes.choice ?? "", letterAt), votes }));
+  return { options: lettered(question.options), others: [...frequent, ...merged(bars.slice(MAX_ANSWERS))] };
+}
+
+/**
+ * Return what the slide shows of a lesson step. An explanation or a conclusion appears only beside the moment that it describes.
+ * A question and its answer stay until the conclusion replaces them.
+ * @param {Step} step @param {ViewModel} vm @param {Split[]} splits @param {Pick<Conclusions, "update">} conclusions
+ * @returns {Content}
+ */
+export function stepContent(step, vm, splits, conclusions) {
+  const { title, acts } = step;
+  const found = vm.questions?.get(step.question ?? "");
+  const question = found?.branch && found.branch !== vm.branch ? undefined : found;
+  const done = acts.findLastIndex(({ id }) => vm.acted?.has(id));
+  const isOpen = question?.state === "open";
+  const isOver = isReached(step, vm.goals) && done === acts.length - 1 && !isUnderWay(vm) && !isOpen;
+  const isComplete = isOver && Boolean(question || !step.question) && !question?.disturbed;
+  const moment = conclusions.update(step, isComplete, vm);
+  const isAtEnd = isComplete && !ifLeft(moment, vm) && vm.position >= (moment?.position ?? 0);
+  const conclusion = isAtEnd ? step.reveal : undefined;
+  const isEarlier = Boolean(ifLeft(verdictMoment(question ?? null, vm), vm));
+  if (conclusion && (!question || isEarlier)) return { title, conclusion };
+  if (!question) return { title, text: step.text };
+
+  const split = splits.find((each) => each.question === question.id && each.revealed);
+  const isJudged = question.state === "right" || question.state === "wrong";
+  const isDecided = isJudged && (isEarlier || vm.position >= (question.position ?? 0));
+  const answers = question.kind === "predict" || question.kind === "design" ? choiceAnswers : freeAnswers;
+  return {
+    title,
+    // A question that opens with its step would otherwise hide the text that leads to it.
+    text: isOpen && done < 0 ? step.text : undefined,
+    prompt: question.prompt,
+    ...answers(question, split, isDecided),
+    split,
+    explanation: isDecided && !isEarlier ? question.feedback : null,
+    conclusion,
+    isEarlier,
+  };
+}
+
+/** Return the presenter's own question or its results, if the class sees one. @param {ClassDocument} known @returns {Content|null} */
+export function asideContent(known) {
+  const [{ asks }, split] = [known.head, shownResults(known)];
+  const title = t("A question for you");
+  if (asks) return { title, prompt: asks.prompt, options: lettered(asks.options) };
+  if (!split) return null;
+  const options = split.bars.map(({ choice, says }) => ({ id: choice, says }));
+  return { title, prompt: split.prompt, options: lettered(options, split), split };
+}

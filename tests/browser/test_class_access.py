@@ -10,6 +10,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.classes import Dashboard, open_class, student
 from tests.browser.conftest import NewContext, Server, Watch
+from tests.browser.lab import Lab
 
 REFUSED: Final = re.compile("status of 40[134]")
 
@@ -41,6 +42,7 @@ def test_codes_ignore_case_and_separators(page: Page, new_context: NewContext, s
     learner.get_by_role("textbox", name="Your name").fill("Amara")
     learner.keyboard.press("Enter")
     expect(dashboard.row("Amara")).to_be_visible()
+    Lab(learner).ready()
 
 
 def test_a_wrong_instructor_key_is_rejected(page: Page, server: Server, watch: Watch) -> None:

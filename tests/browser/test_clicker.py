@@ -164,3 +164,20 @@ def test_the_clicker_ends_a_custom_question_and_moves_to_the_next_scenario(
         expect(hall.projector.get_by_role("dialog")).not_to_contain_text("still open")
         hall.press(hall.projector)
         expect(hall.phone).to_have_title(re.compile("^Log replication"))
+
+
+def test_the_projector_reconnects_without_a_notice(new_context: NewContext, server: Server) -> None:
+    with hall_for(new_context, server, ELECTION) as hall:
+        sockets = []
+
+        def connect_once(socket):
+            sockets.append(socket)
+            if len(sockets) == 1:
+                socket.connect_to_server()
+
+        hall.projector.route_web_socket(re.compile("/ws/rooms/"), connect_once)
+        hall.projector.reload()
+        hall.check(hall.projector)
+        sockets[0].close(code=1012)
+        assert hall.until(hall.projector, move="wait")["move"] == "wait"
+        assert not hall.projector.locator(".banner").is_visible()

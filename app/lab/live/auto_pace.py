@@ -27,7 +27,7 @@ from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
 FLIGHT_S: Final = 1.05
-"""The least real time that a message with news takes to cross its link."""
+"""The minimum time on screen, in seconds, for a message that can change something, unlike a routine heartbeat."""
 MIN_SPEED: Final = 0.001
 REST_S: Final = 0.7
 REST_US: Final = 100

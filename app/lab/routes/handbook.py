@@ -30,7 +30,7 @@ from raft_core.phrase import Text, Texts
 
 ENDINGS: Final = ("with", "without")
 ANSWER: Final = "answer"
-"""The only ending of a question's run."""
+"""Replaces one of `ENDINGS` in the URL of a question's run, which has no version without a rule."""
 
 
 class HandbookTexts(Texts):

@@ -99,9 +99,9 @@
  * @property {{branch: string, position: number}|null} resumeFrom the last position received before the connection was lost
  */
 
-/** The subject of the notice that a lesson action timed out while waiting for an event. */
+/** The `about` value of the toast shown when a lesson action times out while waiting for an event. */
 export const WAIT = "wait";
-/** The subject of the notice that a server refused a request. The reason may no longer hold after the next action. */
+/** The `about` value of the toast shown when a server refuses a request. The next action closes it, because its reason may no longer hold. */
 export const REFUSAL = "refusal";
 
 /**

@@ -1,5 +1,6 @@
 // Script of the text pages: the theme button, and the learner's locally saved progress in lessons and practice.
 
+import { icon, mount } from "../page/html.js";
 import { listenToLanguage } from "../page/language.js";
 import { clearProgress, completion, listenToProgress, readProgress, underWay } from "../room/progress.js";
 import { currentTheme, rememberTheme } from "../page/shell.js";
@@ -22,15 +23,7 @@ function describeSeen(skipped, needsChallenge) {
 /** @import { Progress } from "../room/progress.js" */
 
 /** @param {string} name */
-const symbol = (name) => {
-  const picture = document.createElementNS("http://www.w3.org/2000/svg", "svg");
-  const use = document.createElementNS("http://www.w3.org/2000/svg", "use");
-  picture.setAttribute("class", "ico");
-  picture.setAttribute("aria-hidden", "true");
-  use.setAttribute("href", `#i-${name}`);
-  picture.append(use);
-  return picture;
-};
+const symbol = (name) => mount(icon(name));
 
 /**
  * Mark a scenario in the catalogue as done, seen, in progress or not started.

@@ -5,6 +5,7 @@
 /** @import { Recording } from "./recorded_room.js" */
 
 import { at } from "../page/base.js";
+import { saveFile } from "../page/download.js";
 import { html, mount } from "../page/html.js";
 import { t } from "../words/translate.js";
 import { showLoading } from "./loading.js";
@@ -145,13 +146,6 @@ async function download(event) {
   const response = await fetch(link.href);
   if (!response.ok) return alert((await response.json()).says);
   saveFile(/filename="(.*)"/.exec(response.headers.get("content-disposition") ?? "")?.[1] ?? "", await response.blob());
-}
-
-/** @param {string} name @param {Blob} content */
-export function saveFile(name, content) {
-  const href = URL.createObjectURL(content);
-  Object.assign(document.createElement("a"), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
 /** Prepare for the visitor's next click, for the loss of the network, and for a new build. */

@@ -2,11 +2,12 @@
 
 /** @import { Failure } from "./results.js" */
 
+import { saveFile } from "../../page/download.js";
 import { mount, render } from "../../page/html.js";
 import { recall, save } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
 import { showLoading } from "../loading.js";
-import { saveFile, site } from "../main.js";
+import { site } from "../main.js";
 import { Debugger } from "./debugger.js";
 import { drawCluster, drawNotes, FailureEntry, resetStages, setStage, stateOf } from "./results.js";
 import { Sandbox } from "./sandbox.js";

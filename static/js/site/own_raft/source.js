@@ -1,8 +1,8 @@
 // The student's code: its editor, its copy in the browser's storage, and its files.
 
+import { saveFile } from "../../page/download.js";
 import { textOf } from "../../input/text_of_file.js";
 import { t } from "../../words/translate.js";
-import { saveFile } from "../main.js";
 import { EarlierCode } from "./earlier_code.js";
 import { protectCode } from "../storage.js";
 

@@ -3,7 +3,7 @@
 import { count, lasting, numberRange, seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { classes, html } from "../../page/html.js";
-import { termClass } from "../../page/term_hues.js";
+import { termChip } from "../../page/symbols.js";
 import { election, votersWho } from "../../raft/quorum.js";
 import { describeNextCommit, describeTally } from "../../raft/quorum_sentences.js";
 import { lastIndex } from "../logs/model.js";
@@ -103,7 +103,7 @@ export function persistentBox(server, previous) {
     t("survives a crash"),
     unknownRow(server, "term", "currentTerm") ?? row(
       "currentTerm",
-      html`<span class="chip term ${termClass(server.term)}">T${server.term}</span>`,
+      termChip(server.term),
       was(server.term, previous?.term, (term) => `T${term}`),
       server.durable_term === server.term ? "" : t("T{term} on disk", { term: server.durable_term }),
     ),

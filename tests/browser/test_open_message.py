@@ -25,6 +25,14 @@ def test_an_event_in_the_past_shows_the_message_that_arrived(page, server):
     lab.outcome("x=1").click()
     card = lab.inspector.get_by_role("region", name=re.compile("^AppendEntriesReply from S[23] to S1"))
     expect(card.locator("dl")).to_contain_text("successtrue")
+    expect(lab.inspector.get_by_role("heading", name="How S1 decided")).to_be_visible()
+
+
+def test_a_crash_by_hand_is_not_explained_as_a_decision(page, server):
+    lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual\ntimeout S1\nsettle\ncrash S3")
+    why = lab.inspect("Why")
+    expect(why.get_by_role("heading", name="Rules applied")).to_be_visible()
+    expect(why).to_contain_text("S3 crashed")
 
 
 def test_a_message_shows_its_fields_and_whether_it_would_be_accepted(page, server):

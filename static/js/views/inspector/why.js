@@ -78,7 +78,9 @@ export class WhyTab {
   /** @param {Why} why @param {ViewModel} vm */
   #explanation(why, vm) {
     const step = stepAt(vm.steps, why.position);
-    const heading = why.server ? t("How {server} decided", { server: why.server }) : t("Rules applied");
+    // A server does not decide what is done to it by hand, such as a crash.
+    const isByHand = step?.cause.kind === "intervention" && !step.cause.message;
+    const heading = why.server && !isByHand ? t("How {server} decided", { server: why.server }) : t("Rules applied");
     const bare = t(
       "This page does not explain this event. In a long recording, only interesting events have explanations. The lab explains every event.",
     );

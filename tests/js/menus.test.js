@@ -96,7 +96,15 @@ Deno.test("a server's card shows the few actions that fit its state", () => {
   state.servers.S1.up = false;
   const quick = (/** @type {string} */ id) =>
     menuFor({ kind: "server", id }, model(state))?.quick?.map(({ says }) => says);
-  assert.deepEqual(quick("S5"), ["Crash", "Send heartbeat", "Cut off", "Remove from the cluster", "As S5 sees it"]);
+  state.servers.S2.last_applied = 0;
+  assert.deepEqual(quick("S5"), [
+    "Crash",
+    "Send heartbeat",
+    "Cut off",
+    "Take a snapshot",
+    "Remove from the cluster",
+    "As S5 sees it",
+  ]);
   assert.deepEqual(quick("S2"), ["Crash", "Time out now", "Cut off", "Remove from the cluster", "As S2 sees it"]);
   assert.deepEqual(quick("S1"), ["Restart", "Lose disk", "Cut off", "Remove from the cluster", "As S1 sees it"]);
 });

@@ -327,13 +327,14 @@ function serverMenu(id, vm, state) {
   const groups = [
     lifecycleItems(id, server),
     timerItems(id, server),
-    [...moves, ...environmentItems(id, state)],
     maintenanceItems(id, server, state),
+    [...moves, ...environmentItems(id, state)],
     membershipItems(id, state),
     viewpointItems(id, vm),
   ];
   const withKeys = (/** @type {string[]} */ keys) =>
     keys.flatMap((key) => groups.flat().filter((item) => item.key === key));
+  const snapshot = withKeys(["S"]).filter(({ why }) => !why);
   const removal = withKeys(membershipStatus(state, id) === "outside" ? [] : ["⇧V"]);
   return {
     title: id,
@@ -346,7 +347,7 @@ function serverMenu(id, vm, state) {
       )
       : "",
     tip: isOffered(vm, `isolate ${id}`) ? t("You can also drag the server.") : "",
-    quick: [...withKeys(quickKeys(id, state)), ...moves.slice(0, 2), ...removal, ...withKeys(["O"])],
+    quick: [...withKeys(quickKeys(id, state)), ...moves.slice(0, 2), ...snapshot, ...removal, ...withKeys(["O"])],
   };
 }
 

@@ -24,6 +24,7 @@ def lab(new_context: NewContext, server: Server) -> Lab:
 def set_up(lab: Lab) -> None:
     lab.top.get_by_role("button", name="Set up").click()
     expect(lab.page.get_by_role("heading", name="A cluster of your own")).to_be_focused()
+    expect(lab.page.get_by_role("button", name="Start it")).to_be_in_viewport()
 
 
 def test_the_form_builds_a_script_and_rates_its_timing(lab: Lab) -> None:

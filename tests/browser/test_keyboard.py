@@ -76,6 +76,18 @@ def test_the_skip_link_leads_to_the_cluster(visitor: Visitor) -> None:
     assert visitor.page.evaluate(LANDMARK) == "Cluster"
 
 
+def test_the_central_play_button_passes_on_the_focus(visitor: Visitor) -> None:
+    visitor.go("/lab")
+    visitor.lab.stage.get_by_role("button", name="Play", exact=True).press("Enter")
+    expect(visitor.lab.pause).to_be_focused()
+
+
+def test_help_starts_with_the_keys_that_reach_links(visitor: Visitor) -> None:
+    visitor.enter(ELECTION)
+    visitor.press("?")
+    expect(visitor.page.get_by_text("on a server: its links")).to_be_in_viewport()
+
+
 def test_arrow_keys_move_between_servers_links_and_messages(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     visitor.lab.server("S2").focus()

@@ -8,7 +8,22 @@ import { iconButton } from "../page/buttons.js";
 import { html, live, mount, render } from "../page/html.js";
 import { pictureKey } from "./picture_key.js";
 
-const KEYS = /** @type {{title: string, keys: [string, string, "acts"?][]}[]} */ ([
+/** "acts" marks the keys that a recording lacks. @typedef {{title: string, keys: [string, string, "acts"?][]}} KeyGroup */
+
+/** These come first, beside the gestures that they replace. @type {KeyGroup} */
+const STAGE_KEYS = {
+  title: t("Keys on the stage"),
+  keys: [
+    ["1 … 9", t("select a server")],
+    ["← →", t("on a server: the next on the ring")],
+    ["↓ ↑", t("on a server: its links, then its messages, and back")],
+    ["Enter", t("actions of the selection"), "acts"],
+    ["Esc V", t("close, clear the selection")],
+    ["⇧H", t("heal everything"), "acts"],
+  ],
+};
+
+const KEYS = /** @type {KeyGroup[]} */ ([
   {
     title: t("Time"),
     keys: [
@@ -18,17 +33,6 @@ const KEYS = /** @type {{title: string, keys: [string, string, "acts"?][]}[]} */
       ["Home End", t("start, end")],
       ["− =", t("slower, faster")],
       ["0", t("Auto")],
-    ],
-  },
-  {
-    title: t("Stage"),
-    keys: [
-      ["1 … 9", t("select a server")],
-      ["← →", t("on a server: the next on the ring")],
-      ["↓ ↑", t("on a server: its links, then its messages, and back")],
-      ["Enter", t("actions of the selection"), "acts"],
-      ["Esc V", t("close, clear the selection")],
-      ["⇧H", t("heal everything"), "acts"],
     ],
   },
   {
@@ -107,12 +111,11 @@ const definitions = (rows) =>
 /** @param {string} keys alternative keys, separated by spaces */
 const keycaps = (keys) => keys.split(" ").map((key) => html`<kbd class="kbd">${key}</kbd>`);
 
-/** @param {boolean} acts */
-const shortcuts = (acts) =>
-  KEYS.map(({ title, keys }) => {
-    const rows = keys.filter(([, , needs]) => acts || !needs).map(([key, does]) => [keycaps(key), does]);
-    return rows.length > 0 && section(title, definitions(rows));
-  });
+/** @param {KeyGroup} group @param {boolean} acts */
+function shortcuts({ title, keys }, acts) {
+  const rows = keys.filter(([, , needs]) => acts || !needs).map(([key, does]) => [keycaps(key), does]);
+  return rows.length > 0 && section(title, definitions(rows));
+}
 
 /** @param {string} says @param {string} note @param {boolean} isOn @param {(on: boolean) => void} set */
 function setting(says, note, isOn, set, isFixed = false) {
@@ -160,16 +163,19 @@ export function createHelp(root, send, acts) {
   const content = () =>
     html`
       <header>
-        <h2 id="help-title">${t("Help")}</h2>
-        ${iconButton("cross", t("Close"), () => dialog.close())}
-      </header>
+              <h2 id="help-title">${t("Help")}</h2>
+              ${iconButton("cross", t("Close"), () => dialog.close())}
+            </header>
       <div class="help-b">
-        ${acts && section(t("Gestures"), definitions(GESTURES))}
-        ${pictureKey().map(({ title, content }) => section(title, content))}
-      </div>
+              ${acts && section(t("Gestures"), definitions(GESTURES))}
+      ${shortcuts(STAGE_KEYS, acts)}
+              ${pictureKey().map(({ title, content }) => section(title, content))}
+            </div>
       <h2 class="help-keys">${t("Keys")}</h2>
       <section class="settings" aria-label="${t("Settings")}">${settings(send)}</section>
-      <div class="help-b" tabindex="0" role="group" aria-label="${t("Help")}">${shortcuts(acts)}</div>
+      <div class="help-b" tabindex="0" role="group" aria-label="${t("Help")}">
+      ${KEYS.map((group) => shortcuts(group, acts))}
+      </div>
       <p class="help-f">${tip}</p>
     `;
   return {

@@ -189,23 +189,25 @@ export function createSetup(root, send) {
       "Change it, or add lines such as “server S1 log=1,1,2”, which “Edit the logs” writes for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
     );
     const form = html`
-      <p class="narr">${t("Choose, and start. Your current cluster is kept. Use Back to return to it.")}</p>
-      ${dial(t("Servers"), STOPS.servers, cluster.servers, String, (servers) => change({ servers }))}
-      ${timingFields(cluster, change)}
-      ${stabilityNote(cluster)}
-      <h2 class="lh">${t("Options")}</h2>
-      ${optionFields(cluster, change)}
-      <h2 class="lh">${t("As Raft script")}</h2>
-      <textarea class="input mono" rows="6" spellcheck="false" aria-label="${t("As Raft script")}" .value="${live(
-        script,
-      )}"
+            <p class="narr">${t("Choose, and start. Your current cluster is kept. Use Back to return to it.")}</p>
+            ${dial(t("Servers"), STOPS.servers, cluster.servers, String, (servers) => change({ servers }))}
+            ${timingFields(cluster, change)}
+            ${stabilityNote(cluster)}
+            <h2 class="lh">${t("Options")}</h2>
+            ${optionFields(cluster, change)}
+            <h2 class="lh">${t("As Raft script")}</h2>
+            <textarea class="input mono" rows="6" spellcheck="false" aria-label="${t("As Raft script")}" .value="${live(
+              script,
+            )}"
         @input="${withValue((text) => script = text)}"></textarea>
-      <p class="faint">${tip}</p>
-      <p class="wrong" role="alert">${error || null}</p>
+            <p class="faint">${tip}</p>
+            <div class="sideacts">
+              ${button(t("Copy script"), () => send({ type: "copy", text: script }))}
+              ${button(t("Open a file"), () => send({ type: "pick_file" }), { look: "ghost" })}
+            </div>
       <div class="sideacts start">
-        ${button(t("Start it"), start, { look: "primary", icon: "play", disabled: isStarting })}
-        ${button(t("Copy script"), () => send({ type: "copy", text: script }))}
-        ${button(t("Open a file"), () => send({ type: "pick_file" }), { look: "ghost" })}
+      <p class="wrong" role="alert">${error || null}</p>
+              ${button(t("Start it"), start, { look: "primary", icon: "play", disabled: isStarting })}
       </div>
     `;
     render(form, root);

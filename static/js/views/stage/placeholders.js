@@ -20,7 +20,12 @@ function whyNoStart({ role, held, inClass, recorded }) {
 
 /** @param {Send} send */
 export function createEmptyRun(send) {
-  const play = mount(button(t("Play"), () => send({ type: "play" }), { look: "primary", icon: "play" }));
+  /** The button disappears, so the keyboard's focus moves to the one that pauses. @param {MouseEvent} event */
+  function start({ detail }) {
+    send({ type: "play" });
+    if (detail === 0) /** @type {HTMLElement|null} */ (document.querySelector("#time .play"))?.focus();
+  }
+  const play = mount(button(t("Play"), start, { look: "primary", icon: "play" }));
   const text = el("span");
   const node = el("div", { class: "empty start", hidden: true }, text, play);
   return {

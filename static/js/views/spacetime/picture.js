@@ -58,7 +58,7 @@ export class Picture {
     "g",
     { class: "now" },
     svg("path", { class: "nowline" }),
-    svg("path", { class: "nowpin", d: "M-6,-10H6V-3L0,4L-6,-3Z" }),
+    svg("path", { class: "nowpin", d: "M-6,0H6L0,8Z" }),
   );
   #chosen = svg("g", { class: "chosen" });
   #labels = svg("g", { class: "names" });

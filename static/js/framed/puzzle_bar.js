@@ -86,10 +86,14 @@ export function createPuzzleBar(roots, { goal, field: { verbs, par, limit }, has
 
   /** @param {typeof verbs[number]} id @returns {Click} */
   const openMenu = (id) => ({ currentTarget }) => {
-    const { left, bottom } = currentTarget.getBoundingClientRect();
+    const { left, top, width, height } = currentTarget.getBoundingClientRect();
     // The menu lists the messages of this moment.
     if (["drop", "delay", "deliver", "duplicate"].includes(id)) send({ type: "pause" });
-    send({ type: "menu", target: { kind: "move", id }, at: { x: left, y: bottom + 4 } });
+    send({
+      type: "menu",
+      target: { kind: "move", id },
+      at: { x: left + width / 2, y: top + height / 2, radius: height / 2 },
+    });
   };
 
   /** @param {Partial<Situation>} situation */

@@ -1,11 +1,7 @@
-// A popup menu anchored to a button or a point. It takes focus when it opens and restores it when it closes.
+// A popup menu that opens at a button. It takes focus when it opens and restores it when it closes.
 
-/** @import { Anchor } from "../types/view.js" */
-
-import { scale } from "./projector.js";
 import { attributes, html, mount, render } from "./html.js";
-
-const MARGIN = 8;
+import { place } from "./placement.js";
 
 /** @param {ParentNode} root */
 const items = (root) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll("[role^=menuitem], input")]);
@@ -22,41 +18,10 @@ function moveFocus(node, event) {
   // In a text field, Home and End move the caret.
   const ends = document.activeElement instanceof HTMLInputElement ? {} : { Home: 0, End: all.length - 1 };
   const places = { ArrowDown: next, ArrowUp: before, Tab: event.shiftKey ? before : next, ...ends };
-  const place = places[/** @type {keyof typeof places} */ (event.key)];
-  if (place === undefined || all.length === 0) return false;
-  all[place].focus();
+  const index = places[/** @type {keyof typeof places} */ (event.key)];
+  if (index === undefined || all.length === 0) return false;
+  all[index].focus();
   return true;
-}
-
-/** Return the area that two boxes share. @param {DOMRect} a @param {DOMRect} b */
-const sharedArea = (a, b) =>
-  Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
-  Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
-
-/** Position a fixed element beside, below or above an anchor, wherever it covers least. @param {HTMLElement} node @param {Anchor} anchor */
-export function placeBeside({ offsetWidth, offsetHeight, style }, { x, y, radius = 0, avoid = [] }) {
-  const z = scale();
-  const [width, height, gap] = [offsetWidth * z, offsetHeight * z, radius + MARGIN];
-  const own = new DOMRect(x - gap, y - gap, 2 * gap, 2 * gap);
-  const places = [
-    ...[x + gap, x - gap - width].flatMap((left) =>
-      [y - gap, y + gap - height, y, y - height].map((top) => [left, top])
-    ),
-    ...[y + gap, y - gap - height].flatMap((top) =>
-      [x - width / 2, x - gap, x + gap - width].map((left) => [left, top])
-    ),
-  ].map(([left, top]) => {
-    const box = new DOMRect(
-      Math.max(MARGIN, Math.min(left, innerWidth - width - MARGIN)),
-      Math.max(MARGIN, Math.min(top, innerHeight - height - MARGIN)),
-      width,
-      height,
-    );
-    return { box, cost: avoid.reduce((sum, other) => sum + sharedArea(box, other), 100 * sharedArea(box, own)) };
-  });
-  const { box } = places.reduce((best, place) => place.cost < best.cost - 1 ? place : best);
-  style.left = `${box.left / z}px`;
-  style.top = `${box.top / z}px`;
 }
 
 export class Popup {
@@ -72,7 +37,7 @@ export class Popup {
   #previousFocus = null;
 
   /**
-   * @param {HTMLElement|null} anchor the button that opens it, or null to open at a point
+   * @param {HTMLElement|null} anchor the button that opens it, or null if the caller places it
    * @param {string} kind
    * @param {HTMLElement} parent
    */
@@ -130,13 +95,13 @@ export class Popup {
     for (const item of items(this.node)) item.tabIndex = item === document.activeElement ? 0 : -1;
   }
 
-  /** @param {Anchor} [at] @param {boolean} [focusesItem] false to focus the popup itself, so that Space chooses nothing */
-  open(at, focusesItem = true) {
+  /** @param {boolean} [focusesItem] false to focus the popup itself, so that Space chooses nothing */
+  open(focusesItem = true) {
     if (!this.isOpen) this.#previousFocus = document.activeElement;
     this.isOpen = true;
     this.onopen();
     this.node.hidden = false;
-    this.#place(at);
+    if (this.anchor) place(this.node, this.anchor.getBoundingClientRect());
     this.anchor?.setAttribute("aria-expanded", "true");
     ((focusesItem && items(this.node)[0]) || this.node).focus({ preventScroll: true });
   }
@@ -157,20 +122,6 @@ export class Popup {
   toggle() {
     if (this.isOpen) this.close();
     else this.open();
-  }
-
-  /** Position the popup within the viewport. @param {Anchor|undefined} at */
-  #place(at) {
-    if (at?.radius !== undefined) return placeBeside(this.node, at);
-    const z = scale();
-    const box = this.anchor?.getBoundingClientRect();
-    const { offsetWidth, offsetHeight, style } = this.node;
-    const x = (at?.x ?? box?.right ?? 0) / z - (at ? 0 : offsetWidth);
-    const below = (at?.y ?? box?.bottom ?? 0) / z + (at ? 0 : 4);
-    const fitsBelow = below + offsetHeight + MARGIN <= innerHeight / z;
-    const y = box && !at && !fitsBelow ? box.top / z - offsetHeight - 4 : below;
-    style.left = `${Math.max(MARGIN, Math.min(x, innerWidth / z - offsetWidth - MARGIN))}px`;
-    style.top = `${Math.max(MARGIN, Math.min(y, innerHeight / z - offsetHeight - MARGIN))}px`;
   }
 
   /** @param {KeyboardEvent} event */

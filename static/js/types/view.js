@@ -28,8 +28,8 @@
 /** @typedef {"servers"|"links"|"partitions"|"messages"|"members"|"client"} Gesture a kind of action that a lesson step may offer */
 
 /**
- * A place in the window. A menu opens beside the disc of this radius, where it covers least of the boxes to `avoid`.
- * @typedef {{x: number, y: number, radius?: number, avoid?: DOMRect[], byPointer?: boolean}} Anchor
+ * A place in the window. A menu opens beside the disc of this radius.
+ * @typedef {{x: number, y: number, radius?: number, byPointer?: boolean}} Anchor
  */
 
 /** @typedef {{step: string, views: string[], targets: string[], awaitsAnswer?: boolean, gestures?: Gesture[]|null, viewpoint?: string|null}} Needs a lesson step's views and targets, and whether its question is still unanswered */

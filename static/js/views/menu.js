@@ -11,11 +11,13 @@ import { onPhone } from "../page/shell.js";
 import { joinOneSide } from "../raft/partitions.js";
 import { isFreePlay } from "../state/view_model.js";
 import { t } from "../words/translate.js";
-import { classes, html, icon, keyed, render } from "../page/html.js";
+import { html, icon, keyed, render } from "../page/html.js";
+import { place } from "../page/placement.js";
 import { createPopup } from "../page/popup.js";
+import { boxOf, placeCard } from "./cards.js";
 import { fieldsOf } from "./inspector/message_card.js";
 
-/** A menu with more items is set tighter, and is a bottom sheet on a phone. */
+/** A full menu with more items is set tighter, and is a bottom sheet on a phone. */
 const MAX_CARD_ITEMS = 6;
 
 /** @param {MenuTarget} target @param {ViewModel} vm */
@@ -24,9 +26,19 @@ function menuOf(target, vm) {
   return target.kind === "move" ? moveMenu(target.id, vm) : menuFor(target, vm);
 }
 
+/** @param {MenuTarget} target @param {ViewModel|null} vm */
+const messageOf = ({ kind, id }, vm) => kind === "message" && vm?.state?.messages.find((one) => String(one.id) === id);
+
+/** Return the servers that a menu describes. @param {MenuTarget} target @param {ViewModel|null} vm */
+function serversOf(target, vm) {
+  const message = messageOf(target, vm);
+  if (message) return [message.from, message.to];
+  return target.kind === "server" || target.kind === "link" ? target.id.split("-") : [];
+}
+
 /** Draw the fields of a message under the paper's names. @param {MenuTarget} target @param {ViewModel} vm */
 function messageFields(target, vm) {
-  const message = target.kind === "message" && vm.state?.messages.find(({ id }) => String(id) === target.id);
+  const message = messageOf(target, vm);
   if (!message) return null;
   const rows = fieldsOf(message).paper.filter(([name]) => name !== "leaderId" && name !== "candidateId");
   const fields = rows.map(([name, value]) => html`<span><span class="faint">${name}</span> <b>${value}</b></span>`);
@@ -35,8 +47,9 @@ function messageFields(target, vm) {
 
 /** Draw an item's script, the reason why it is disabled, or else a tip. @param {Partial<Item>|undefined} item @param {string} [tip] */
 function footer(item, tip) {
-  const text = item ? item.why ?? item.script ?? item.prompt?.presets[0]?.script : tip;
-  return html`<p class="${classes("menu-script", item && (item.why ? "refused" : "mono"))}">${text}</p>`;
+  const text = item?.why ?? item?.script ?? item?.prompt?.presets[0]?.script;
+  if (!text) return html`<p class="menu-script">${tip || t("An action's script appears here.")}</p>`;
+  return html`<p class="menu-script ${item?.why ? "refused" : "mono"}">${text}</p>`;
 }
 
 /**
@@ -85,7 +98,10 @@ class ActionMenu {
   #show(card, focusesItem = true) {
     this.#shown = card;
     this.#draw();
-    this.#popup.open(card.at, focusesItem);
+    this.#popup.open(focusesItem);
+    // A puzzle's list of moves stays at its button.
+    if (card.target.kind === "move") place(this.#popup.node, boxOf(card.at));
+    else placeCard(this.#popup.node, boxOf(card.at), serversOf(card.target, this.#last));
   }
 
   /** Open the menu directly at an item's prompt. @param {MenuTarget} target @param {Anchor} at @param {Prompt} prompt */
@@ -121,7 +137,7 @@ class ActionMenu {
     const { prompt } = Object.assign(card, changes);
     render(keyed(card, prompt ? this.#prompt(prompt, card) : this.#actions(menu, card, vm)), popup.node);
     popup.setLabel(prompt?.title ?? [menu.title, menu.name, menu.note].filter(Boolean).join(", "));
-    const isLong = !prompt && popup.items.length > MAX_CARD_ITEMS;
+    const isLong = !prompt && (card.isFull || !menu.quick) && popup.items.length > MAX_CARD_ITEMS;
     popup.node.classList.toggle("long", isLong);
     popup.node.classList.toggle("sheet", isLong && onPhone());
     // The focused item is gone if the list has become shorter.

@@ -6,8 +6,8 @@
 import { t } from "../words/translate.js";
 import { button, iconButton } from "../page/buttons.js";
 import { classes, html, mount, render, repeat } from "../page/html.js";
-import { placeBeside } from "../page/popup.js";
 import { scale } from "../page/projector.js";
+import { boxOf, placeCard } from "./cards.js";
 
 const STAY_MS = 6000;
 /** A toast with a button stays longer, because the effect of a fault takes some seconds to show. */
@@ -97,7 +97,7 @@ export function createToasts(root) {
       const toast = { ...notice };
       fitIntoTopBar(list);
       show([...toasts.filter((earlier) => !replaces(notice, earlier)), toast].slice(-MAX_TOASTS));
-      if (toast.at) placeBeside(/** @type {HTMLElement} */ (list.lastElementChild), toast.at);
+      if (toast.at) placeCard(/** @type {HTMLElement} */ (list.lastElementChild), boxOf(toast.at));
       leaveLater(toast, toast.action ? ACTION_STAY_MS : STAY_MS);
     },
   };

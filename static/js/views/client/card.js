@@ -1,15 +1,17 @@
 // The client on the stage: one press writes or reads, "More" opens the form for other requests, and a list shows the latest outcomes.
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
+/** @import { State } from "../../types/state.js" */
 /** @import { Send, ViewModel } from "../../types/view.js" */
 /** @import { Draft } from "./form.js" */
 
 import { isOffered } from "../../input/gestures.js";
 import { button, iconButton } from "../../page/buttons.js";
-import { classes, html, render } from "../../page/html.js";
+import { html, render } from "../../page/html.js";
 import { outcomesOf, stepOf } from "../../raft/outcomes.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t } from "../../words/translate.js";
+import { placeCard } from "../cards.js";
 import { advance, FIRST_DRAFT, hasNumber, keyOf, operationOf, quoted, requestFields } from "./form.js";
 import { isWaiting, nextValue, UnseenRequests } from "./next_request.js";
 import { outcomeList } from "./outcomes.js";
@@ -41,7 +43,8 @@ class ClientCard {
       this.#setOpen(false);
       if (this.#opener instanceof HTMLElement || this.#opener instanceof SVGElement) this.#opener.focus();
     });
-    // The open form covers part of the cluster, so a press there closes it.
+    addEventListener("resize", () => this.#placeForm());
+    // A press on the cluster may open a menu in the form's place.
     document.addEventListener("pointerdown", ({ target }) => {
       if (this.#isOpen && target instanceof Element && target.closest(".stage-svg")) this.#setOpen(false);
     });
@@ -54,7 +57,8 @@ class ClientCard {
     this.#isOpen = wanted && this.#canRequest;
     if (this.#isOpen && state && hasNumber(this.#draft)) this.#draft.value = nextValue(state, keyOf(this.#draft));
     this.#draw();
-    const key = this.#isOpen ? this.#root.querySelector("input") : null;
+    this.#placeForm();
+    const key = this.#root.querySelector("input");
     key?.focus();
     key?.select();
   }
@@ -126,6 +130,23 @@ class ClientCard {
     this.#draw();
   }
 
+  /** @param {State} state */
+  #form(state) {
+    const { kind, how } = this.#draft;
+    return html`
+      <div class="request" role="dialog" aria-label="${t("Other requests")}">
+        <form class="cform" data-kind="${kind}" data-how="${how}" @submit="${this.#submit}">
+          ${requestFields(this.#draft, state, this.#change)}
+        </form>
+      </div>
+    `;
+  }
+
+  #placeForm() {
+    const form = this.#root.querySelector(".request");
+    if (form instanceof HTMLElement) placeCard(form, this.#root.getBoundingClientRect());
+  }
+
   #draw() {
     const [state, draft, isOpen] = [this.#last?.state, this.#draft, this.#isOpen];
     if (!state) return;
@@ -133,20 +154,18 @@ class ClientCard {
     const key = keyOf(draft);
     const write = t("Write {key} = {value}", { key, value: String(this.#unseen.value(state, key)) });
     const card = html`
-      <div class="${classes("ccard", isOpen && "open")}" ?hidden="${!this.#canRequest && outcomes.length === 0}">
+      <div class="ccard" ?hidden="${!this.#canRequest && outcomes.length === 0}">
         <b class="ctitle">${t("Client")}</b>
         <div class="cbuttons" ?hidden="${!this.#canRequest}">
           ${button(write, (event) => this.#press("put", event.currentTarget), { look: "primary write" })}
           ${button(t("Read"), (event) => this.#press("get", event.currentTarget))}
           ${iconButton("dots", t("Other requests"), () => this.#setOpen(!isOpen), { "aria-expanded": String(isOpen) })}
         </div>
-        <form class="cform" data-kind="${draft.kind}" data-how="${draft.how}" ?hidden="${!isOpen}" @submit="${this
-          .#submit}">
-          ${isOpen && requestFields(draft, state, this.#change)}
-        </form>
+        ${isOpen && this.#form(state)}
         ${outcomeList(outcomes, (outcome) => this.#showStep(outcome))}
       </div>
     `;
+    this.#root.classList.toggle("open", isOpen);
     render(card, this.#root);
   }
 }

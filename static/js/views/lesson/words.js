@@ -3,6 +3,7 @@
 import { at } from "../../page/base.js";
 import { t, tc } from "../../words/translate.js";
 import { html, mount } from "../../page/html.js";
+import { place } from "../../page/placement.js";
 import { keepPunctuation } from "./names.js";
 
 /** @type {Record<string, string>} */
@@ -23,8 +24,6 @@ const SECTION_TITLES = {
   "§7": t("Log compaction"),
   "§8": t("Client interaction"),
 };
-
-const GAP = 6;
 
 /**
  * Replace each marked term with a button, and each citation with a link.
@@ -74,10 +73,7 @@ export function showTooltips(root) {
     current = word;
     tip.textContent = word.getAttribute("data-says");
     tip.hidden = false;
-    const [place, box] = [word.getBoundingClientRect(), tip.getBoundingClientRect()];
-    const below = place.bottom + GAP + box.height < innerHeight;
-    tip.style.left = `${Math.max(12, Math.min(place.left, innerWidth - box.width - 12))}px`;
-    tip.style.top = `${below ? place.bottom + GAP : place.top - GAP - box.height}px`;
+    place(tip, word.getBoundingClientRect());
   };
   // Ignore events caused by text scrolling under a stationary pointer.
   root.addEventListener("pointermove", (event) => {

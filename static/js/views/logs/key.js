@@ -4,9 +4,9 @@ import { partsShown } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
 import { iconButton } from "../../page/buttons.js";
 import { html, mount, render } from "../../page/html.js";
+import { place } from "../../page/placement.js";
 import { logKey } from "../picture_key.js";
 
-const GAP = 6;
 /** The selector for each legend item's cells. The commit line is always present, so it has none. @type {Record<string, string>} */
 const SELECTORS = {
   band: ".in-band",
@@ -49,10 +49,7 @@ export function createLogKey() {
     filterLegend(tip, button.closest("#logs"));
     tip.hidden = false;
     button.setAttribute("aria-expanded", "true");
-    const [place, box] = [button.getBoundingClientRect(), tip.getBoundingClientRect()];
-    tip.style.left = `${Math.max(GAP, Math.min(place.left, innerWidth - box.width - GAP))}px`;
-    const fitsBelow = place.bottom + GAP + box.height <= innerHeight;
-    tip.style.top = `${fitsBelow ? place.bottom + GAP : Math.max(GAP, place.top - GAP - box.height)}px`;
+    place(tip, button.getBoundingClientRect());
   };
   const hide = () => {
     tip.hidden = true;

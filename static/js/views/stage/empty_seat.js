@@ -23,11 +23,7 @@ export function createEmptySeat(send) {
   node.addEventListener("click", ({ detail }) => {
     const { left, top, width } = disc.getBoundingClientRect();
     const at = { x: left + width / 2, y: top + width / 2, radius: width / 2, byPointer: detail > 0 };
-    send({
-      type: "menu",
-      target: { kind: "cluster", id: "seat" },
-      at: { ...at, avoid: [...document.querySelectorAll("#logs")].map((logs) => logs.getBoundingClientRect()) },
-    });
+    send({ type: "menu", target: { kind: "cluster", id: "seat" }, at });
   });
 
   return {

@@ -174,14 +174,10 @@ export class StageTouch {
     const vm = this.surface.model();
     const radius = selection.kind === "link" ? 0 : MESSAGE_RADIUS;
     const disc = node && selection.kind !== "link" ? discOf({ selection, node }) : { ...pointer, radius };
-    const others = [...document.querySelectorAll("#stage .node, #stage .tag, #logs .cell, #headline > *, #top")].filter(
-      (other) => other !== node,
-    );
-    const avoid = others.map((node) => node.getBoundingClientRect());
     this.surface.offer("");
     this.send({ type: "select", selection });
     if (!isFull && selection.kind !== "message" && (vm?.picking || vm?.role !== "control")) return;
-    this.send({ type: "menu", target: selection, at: { ...disc, avoid, byPointer: !isFull }, isFull });
+    this.send({ type: "menu", target: selection, at: { ...disc, byPointer: !isFull }, isFull });
   }
 
   /** @param {PointerEvent} event */

@@ -1,0 +1,41 @@
+// Places cards over the lab, so that they cover no server.
+
+/** @import { Box } from "../page/placement.js" */
+/** @import { Anchor } from "../types/view.js" */
+
+import { place, SUBJECT_COST } from "../page/placement.js";
+
+/** The cost of covering each part of the lab. A card crosses the window to avoid a server, but moves only a little for a panel. */
+const COSTS = {
+  "#stage .node": 100,
+  "#headline > *, .cbuttons, .request": 0.05,
+  "#stage g:has(> [data-link])": 0.01,
+  "#top, #time, #stage [data-keep-clear], #logs [role=grid]": 0.003,
+};
+
+/** @param {string} selector @param {number} cost @param {Element} card */
+const measure = (selector, cost, card) =>
+  [...document.querySelectorAll(selector)]
+    .filter((node) => node !== card)
+    .map((node) => ({ box: node.getBoundingClientRect(), cost }))
+    .filter(({ box }) => box.width > 0);
+
+/** @param {Anchor} anchor @returns {Box} */
+export const boxOf = ({ x, y, radius = 0 }) => ({
+  left: x - radius,
+  top: y - radius,
+  right: x + radius,
+  bottom: y + radius,
+});
+
+/**
+ * Place a card near its subject.
+ * @param {HTMLElement} card @param {Box} subject
+ * @param {string[]} [servers] those that the card describes, which stay visible even if others cannot
+ */
+export function placeCard(card, subject, servers = []) {
+  place(card, subject, [
+    ...Object.entries(COSTS).flatMap(([selector, cost]) => measure(selector, cost, card)),
+    ...servers.flatMap((id) => measure(`#stage .node[data-server="${CSS.escape(id)}"]`, SUBJECT_COST, card)),
+  ]);
+}

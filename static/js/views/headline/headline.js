@@ -81,8 +81,10 @@ export function createHeadline(root, send, announce) {
     if (drawn.viewpoint) document.body.dataset.viewpoint = drawn.viewpoint;
     else delete document.body.dataset.viewpoint;
     const focused = root.querySelector(":focus");
-    for (const second of [...drawn.wordings, null]) {
-      render(headline(drawn, second, send, explain), root);
+    const { wordings, remedies } = drawn;
+    // If the buttons do not fit, the wordings are tried again without them.
+    for (const [at, second] of [...wordings, ...(remedies.length > 0 ? wordings : []), null].entries()) {
+      render(headline(at < wordings.length ? drawn : { ...drawn, remedies: [] }, second, send, explain), root);
       if (shrinkToFit(root, second === null ? [...SCALES, ...LAST_SCALES] : SCALES)) break;
     }
     if (focused?.getClientRects().length === 0) root.parentElement?.focus();

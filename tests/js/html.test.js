@@ -16,6 +16,7 @@ Deno.test("line breaks are no spaces, except inside a tag", () => {
 
 Deno.test("null, undefined and false are omitted, but zero is not", () => {
   assert.deepEqual(html`${null}${undefined}${false}${0}`.values, [nothing, nothing, nothing, 0]);
+  assert.deepEqual(html`${[0, [false]]}`.values, [[0, [nothing]]]);
 });
 
 Deno.test("a template keeps its identity, so that its elements are reused", () => {

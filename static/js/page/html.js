@@ -1,19 +1,31 @@
 // Templates for views. They are lit-html's, with the two differences that `html` describes.
 
 // @ts-types="../vendor/lit-html/types.d.ts"
-import { html as litHtml, nothing, render, svg as litSvg } from "../vendor/lit-html/lit-html.js";
+import { html as litHtml, nothing, render as litRender, svg as litSvg } from "../vendor/lit-html/lit-html.js";
 // @ts-types="../vendor/lit-html/types.d.ts"
 import { Directive, directive } from "../vendor/lit-html/directive.js";
 // @ts-types="../vendor/lit-html/types.d.ts"
-import { guard } from "../vendor/lit-html/directives/guard.js";
+import { guard as litGuard } from "../vendor/lit-html/directives/guard.js";
 // @ts-types="../vendor/lit-html/types.d.ts"
-import { keyed } from "../vendor/lit-html/directives/keyed.js";
+import { keyed as litKeyed } from "../vendor/lit-html/directives/keyed.js";
 // @ts-types="../vendor/lit-html/types.d.ts"
 import { live } from "../vendor/lit-html/directives/live.js";
 // @ts-types="../vendor/lit-html/types.d.ts"
-import { repeat } from "../vendor/lit-html/directives/repeat.js";
+import { repeat as litRepeat } from "../vendor/lit-html/directives/repeat.js";
 
-export { guard, keyed, live, nothing, render, repeat };
+export { live, nothing };
+
+/** Replace null, undefined and false with `nothing`. lit-html would print "false". @param {unknown} value @returns {unknown} */
+const omitEmpty = (value) => Array.isArray(value) ? value.map(omitEmpty) : value === false ? nothing : value ?? nothing;
+
+/** @type {typeof litRender} */
+export const render = (value, container, options) => litRender(omitEmpty(value), container, options);
+/** @type {typeof litGuard} */
+export const guard = (inputs, create) => litGuard(inputs, () => omitEmpty(create()));
+/** @type {typeof litKeyed} */
+export const keyed = (key, value) => litKeyed(key, omitEmpty(value));
+/** @type {typeof litRepeat} */
+export const repeat = (items, key, draw) => litRepeat(items, key, (item, index) => omitEmpty(draw(item, index)));
 
 /** @typedef {ReturnType<typeof litHtml>} Template */
 
@@ -31,7 +43,7 @@ function compact(strings) {
 const adapt = (tag) => (strings, ...values) => {
   let parts = compacted.get(strings);
   if (!parts) compacted.set(strings, parts = compact(strings));
-  return tag(parts, ...values.map((value) => value === false ? nothing : value ?? nothing));
+  return tag(parts, ...values.map(omitEmpty));
 };
 
 /**

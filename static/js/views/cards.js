@@ -8,9 +8,9 @@ import { place, SUBJECT_COST } from "../page/placement.js";
 /** The cost of covering each part of the lab. A card crosses the window to avoid a server, but moves only a little for a panel. */
 const COSTS = {
   "#stage .node": 100,
-  "#headline > *, .cbuttons, .request": 0.05,
-  "#stage g:has(> [data-link])": 0.01,
-  "#top, #time, #stage [data-keep-clear], #logs [role=grid]": 0.003,
+  "#headline > *, .cbuttons, .request": 0.5,
+  "#stage g:has(> [data-link])": 0.004,
+  "#top, #time, #stage [data-keep-clear], #logs [role=grid]": 0.001,
 };
 
 /** @param {string} selector @param {number} cost @param {Element} card */

@@ -163,7 +163,7 @@ function drawLife(scene, life, across, scale, part) {
       const dim = cone !== null && (cut === null || before !== (cone.direction === "causes"));
       scene.segments.push(segment(life.id, span, cuts[i - 1], cuts[i], across, dim, part.name ?? ""));
     }
-    const title = span.up && span.role === "leader" ? titleOf(life.id, span, from, to, across, part) : null;
+    const title = span.up && span.role === "leader" ? titleOf(life.id, span, from, to, across, part, scale) : null;
     if (title) scene.titles.push(title);
   }
 }
@@ -200,12 +200,20 @@ function segment(server, { up, role, term, paused }, from, to, across, dim, name
  * @param {number} to
  * @param {number} across
  * @param {Part} part
+ * @param {TimeScale} scale
  * @returns {Title|null}
  */
-function titleOf(server, span, from, to, across, part) {
+function titleOf(server, span, from, to, across, part, scale) {
   // Leave room for the term disc at the start of the bar, and for the edge of the view.
-  const along = Math.max(from + 14, part.from + 34);
-  const room = to - along;
+  const start = Math.max(from + 14, part.from + 34);
+  // On a phone, a fold's label lies across the bar.
+  const folds = scale.folds.filter((fold) => fold.to > start && fold.from < to);
+  const stretches = [start, ...folds.map((fold) => fold.to + 4)].map((along, i) => ({
+    along,
+    room: (folds[i]?.from ?? to) - along,
+  }));
+  const fitting = (/** @type {number} */ length) => stretches.find(({ room }) => room >= length);
+  const { along, room } = fitting(ROOM.whole) ?? fitting(ROOM.short) ?? { along: start, room: to - start };
   if (room < ROOM.short) return null;
   return {
     key: `${part.name ?? ""}${server} ${span.from_us}`,

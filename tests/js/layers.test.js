@@ -36,6 +36,9 @@ const LAYERS = [
   ["types/", "vendor/"],
 ];
 
+/** The views that animate their own elements, and may therefore create them without a template. */
+const ANIMATED = /^views\/(stage|logs|timeline|spacetime)\//;
+
 /** @typedef {Map<string, string[]>} Graph the imported paths of each module */
 
 /** @param {string} folder @returns {string[]} */
@@ -85,6 +88,10 @@ function findCycles(graph) {
   return [...graph.keys()].flatMap((path) => visit(path, []));
 }
 
+/** @param {Graph} graph */
+const findViewsWithoutTemplates = (graph) =>
+  [...graph.keys()].filter((path) => graph.get(path)?.includes("page/elements.js") && !ANIMATED.test(path));
+
 /** @type {Graph} */
 const graph = new Map(
   listModules("").map((path) => [path, parseImports(path, readFileSync(new URL(path, SCRIPTS), "utf8"))]),
@@ -92,6 +99,13 @@ const graph = new Map(
 
 Deno.test("modules import only from their own part and from lower layers", () => {
   assert.deepEqual(findForbiddenImports(graph), []);
+});
+
+Deno.test("only animated views import el and the other helpers of page/elements.js", () => {
+  assert.ok(graph.has("page/elements.js"));
+  assert.deepEqual(findViewsWithoutTemplates(graph), []);
+  const broken = new Map(["views/stage/a.js", "views/b.js"].map((path) => [path, ["page/elements.js"]]));
+  assert.deepEqual(findViewsWithoutTemplates(broken), ["views/b.js"]);
 });
 
 Deno.test("every module is in a folder", () => {

@@ -1,7 +1,7 @@
 // The model behind the log matrix.
 
 import assert from "node:assert/strict";
-import { termClass } from "../../static/js/page/elements.js";
+import { termClass } from "../../static/js/page/term_hues.js";
 import {
   cellAt,
   cellLabel,

@@ -1,8 +1,5 @@
-// Generic DOM helpers shared by all panels.
-
-import { termClass } from "./term_hues.js";
-
-export { assignHue, HUES, SPARE_HUES, termClass, usualHue } from "./term_hues.js";
+// DOM helpers for the views that animate their own elements: the stage, the logs, the timeline and the space-time view.
+// All other views are templates (html.js).
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -57,14 +54,6 @@ export function svg(tag, attributes = {}, ...children) {
 }
 
 /**
- * Create an icon from the page's SVG symbols. It is hidden from screen readers, so it needs a label next to it.
- * @param {string} name
- */
-export function icon(name) {
-  return svg("svg", { class: "ico", "aria-hidden": "true" }, svg("use", { href: `#i-${name}` }));
-}
-
-/**
  * Set the text if it differs, so that an unchanged frame causes no DOM writes.
  * @param {Element} node
  * @param {string} text
@@ -103,29 +92,4 @@ export function setHidden(node, hidden) {
 export function setProperty(node, name, value) {
   const style = /** @type {HTMLElement} */ (node).style;
   if (style.getPropertyValue(name) !== value) style.setProperty(name, value);
-}
-
-/**
- * @param {number} term
- */
-export function termChip(term, label = `T${term}`) {
-  return el("span", { class: `chip term ${termClass(term)}` }, label);
-}
-
-/**
- * Create the glyph for a server's role: a circle, diamond or square, dashed if the server is down.
- * @param {Pick<import("../types/state.js").Server, "up"|"role"|"term">} server
- */
-export function roleGlyph(server) {
-  const role = server.up ? server.role : "down";
-  const glyph = svg("svg", {
-    class: `rg ${role} ${termClass(server.term)}`,
-    viewBox: "0 0 16 16",
-    "aria-hidden": "true",
-  });
-  if (role === "leader") glyph.append(svg("rect", { x: 2, y: 2, width: 12, height: 12, rx: 3.5 }));
-  else if (role === "candidate" || role === "pre_candidate") {
-    glyph.append(svg("rect", { x: 3, y: 3, width: 10, height: 10, rx: 2, transform: "rotate(45 8 8)" }));
-  } else glyph.append(svg("circle", { cx: 8, cy: 8, r: 6 }));
-  return glyph;
 }

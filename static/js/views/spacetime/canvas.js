@@ -5,7 +5,8 @@
 /** @import { Arrow, Scene, Segment } from "./scene.js" */
 /** @import { Piece } from "./time_scale.js" */
 
-import { el, termClass } from "../../page/elements.js";
+import { el } from "../../page/elements.js";
+import { termClass } from "../../page/term_hues.js";
 import { CROSS, glyphOf, HEAD, isPreVote } from "./glyphs.js";
 import { HALF } from "./scene.js";
 

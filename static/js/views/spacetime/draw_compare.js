@@ -7,7 +7,8 @@
 import { createJoin } from "../keyed.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
+import { setAttribute, setText, svg } from "../../page/elements.js";
+import { termClass } from "../../page/term_hues.js";
 import { textWidth } from "../stage/measure.js";
 import { BEFORE } from "./compare_frame.js";
 import { spanAt } from "./history.js";

@@ -6,7 +6,8 @@
 import { createJoin } from "../keyed.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { setAttribute, setText, svg, termClass } from "../../page/elements.js";
+import { setAttribute, setText, svg } from "../../page/elements.js";
+import { termClass } from "../../page/term_hues.js";
 import { CROSS, glyphOf, HEAD, isPreVote } from "./glyphs.js";
 import { HALF } from "./scene.js";
 

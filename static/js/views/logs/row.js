@@ -311,9 +311,8 @@ function updateSnapshot(parts, props) {
   const [range, term] = [numberRange(1, snapshot.index), `T${snapshot.term}`];
   const fits = (/** @type {string} */ text) => props.fits(text, props.snapshotRoom - SNAPSHOT_FRAME_PX);
   const word = fits(t("snapshot")) && html`<span class="snapword">${t("snapshot")}</span>`;
-  const lastTerm = fits(`${range} ${term}`) && html`
-    <span class="snapterm ${termClass(snapshot.term)}">${term}</span>
-  `;
+  const lastTerm = fits(`${range} ${term}`) &&
+    [" ", html`<span class="snapterm ${termClass(snapshot.term)}">${term}</span>`];
   render(html`${word}${fits(range) && html`<span>${range}${lastTerm}</span>`}`, parts.snap);
   setAttribute(
     parts.snap,

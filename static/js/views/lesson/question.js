@@ -109,7 +109,9 @@ function drawFeedback({ question, vm, mayAnswer, send }, isStepDone, retry) {
   const { position, state, kind } = question;
   // The notice below the question says why there is no verdict.
   if (question.disturbed) return null;
-  if (state === "locked" && voteOn(question, vm)) return html`<p class="feedback">${t("Waiting for the class.")}</p>`;
+  if (state === "locked" && !question.polled && voteOn(question, vm)) {
+    return html`<p class="feedback">${t("Waiting for the class.")}</p>`;
+  }
   const says = state === "locked"
     ? describeLocked(question.chosen !== null || question.polled === true, isStepDone)
     : question.feedback ?? VERDICTS[state === "right" ? "right" : "wrong"];

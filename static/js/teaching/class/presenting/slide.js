@@ -37,7 +37,8 @@ const answerItem = ({ letter, says, votes, look }, split) =>
   html`
     <li class="${look}">
       <span>
-        ${letter && html`<b class="slide-letter">${letter}</b>`}${look === "right" && icon("check")}${says}
+        ${letter && html`<b class="slide-letter" data-letter="${letter}"></b>`}${look === "right" &&
+          icon("check")}${says}
         ${look === "right" && html`<span class="vh">${`, ${t("came true")}`}</span>`}
       </span>
       ${votes && split && html`<span class="slide-votes">${bars(votes, split)}</span>`}

@@ -233,7 +233,7 @@ def test_trying_another_design_resets_the_step(page: Page, server: Server) -> No
     button(name="Next").click()
     lab.lesson.get_by_role("radio", name="PreVote").check()
     button(name="Choose this design").click()
-    for action in ("Cut the leader off here", "Go on: Cut the leader off", "Switch the rules off, and reconnect it"):
+    for action in ("Cut the leader off here", "Go on: see what follows", "Switch the rules off, and reconnect it"):
         lab.lesson.locator(".act.next", has_text=action).click()
     button(name=f"Done: {action}").wait_for()
     lab.lesson.get_by_text("The next step begins with a question").wait_for()

@@ -15,6 +15,17 @@ import { instruction } from "./gestures.js";
  */
 
 /**
+ * Return the label of a paused action. It names the action only while that is still to happen: a crash or a write is made at once,
+ * and a verdict shows what a wait was for.
+ * @param {{says: string, does: string}} act
+ * @param {Pick<import("../../types/view.js").ViewModel, "questions"|"actedAt">} vm
+ */
+export function resumeLabel({ says, does }, { questions, actedAt = 0 }) {
+  const hasVerdict = [...questions?.values() ?? []].some(({ position }) => position !== null && position > actedAt);
+  return does.startsWith("play") && !hasVerdict ? t("Go on: {says}", { says }) : t("Go on: see what follows");
+}
+
+/**
  * Replace the server's mark for an action with a button.
  * @param {Element} place @param {boolean} isByHand whether the learner is asked for gestures first @param {() => void} click
  */

@@ -2,7 +2,7 @@
 
 import { NEXT_ACTION_EVENT } from "../../page/shell.js";
 import { t } from "../../words/translate.js";
-import { createActButton } from "./act_button.js";
+import { createActButton, resumeLabel } from "./act_button.js";
 import { firstMissing, splitAction } from "./gestures.js";
 
 /** @import { Send, ViewModel } from "../../types/view.js" */
@@ -249,7 +249,7 @@ export class LessonActs {
     const gesture = this.#awaitGestures(this.#acts[next], vm, isReady);
     const before = this.#ready;
     this.#ready = null;
-    this.#acts.forEach(({ id, says, button, isByHand, draw }, at) => {
+    this.#acts.forEach(({ id, says, does, button, isByHand, draw }, at) => {
       const done = this.#isDone(id);
       const running = showing ? showing === id : busy && id === last;
       const state = running
@@ -263,7 +263,7 @@ export class LessonActs {
         : "";
       const asked = state === "next" ? gesture : undefined;
       if (state === "next") this.#ready = { button, gesture };
-      const label = id === paused ? t("Go on: {says}", { says }) : says;
+      const label = id === paused ? resumeLabel({ says, does }, vm) : says;
       const isBlocked = (waits || (this.#inOrder && at !== next)) && !done;
       draw({ state, gesture: asked, label, isDone: done, isBlocked, mayAct });
       // An action inside a sentence stays with that sentence.

@@ -26,8 +26,7 @@ EXPECT: Final = """async ([wanted, timeout]) => {
     if (!isDrawn(node)) return yield `${name} is not shown`;
     if (!plain(node.innerText).includes(plain(text))) yield `${name} says "${node.innerText}", not "${text}"`;
     const [box, view] = [node, one(".lesson-body")].map((each) => each.getBoundingClientRect());
-    const bottom = isDrawn(one(".more")) ? one(".more").getBoundingClientRect().top : view.bottom;
-    const cut = Math.max(view.top - box.top, box.bottom - Math.min(bottom, innerHeight));
+    const cut = Math.max(view.top - box.top, box.bottom - Math.min(view.bottom, innerHeight));
     if (cut > 1) yield `${name} is cut off by ${cut.toFixed()} px`;
   }
   const control = () => typeof wanted.control === "number"

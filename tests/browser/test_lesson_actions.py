@@ -10,6 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 from app.cli.sheets.reader import Reader
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
+from tests.browser.legibility import illegible_at_rest
 from tests.browser.reader import read_on
 
 RUNBOOK = "/lab?lesson=why-consensus-is-hard&scenario=the-runbook"
@@ -253,6 +254,8 @@ def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server:
     lab.lesson.locator(".lesson-body").evaluate("text => text.scrollTo({ top: 0, behavior: 'instant' })")
     more = lab.lesson.get_by_role("button", name="Read on")
     expect(more).to_be_visible()
+    text = lab.lesson.locator(".lesson-body").bounding_box()
+    assert more.bounding_box()["y"] >= text["y"] + text["height"]
     more.click()
     expect(more).to_be_hidden()
     assert _hidden_below(lab.lesson.locator(".reveal")) <= 0
@@ -302,6 +305,22 @@ def test_on_a_phone_the_verdict_is_shown_before_the_next_action(new_context: New
     expect(more).to_be_hidden()
 
 
+@pytest.mark.parametrize("height", [844, 700])
+def test_on_a_phone_a_step_with_many_views_is_read_from_its_start(
+    new_context: NewContext, server: Server, height: int
+) -> None:
+    page = new_context(390, height, reduced_motion="reduce").new_page()
+    lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
+    read_on(lab, steps=5)
+    lab.lesson.get_by_role("button", name="Next").click()
+    expect(lab.lesson.get_by_text("Two servers are still a majority")).to_be_in_viewport(ratio=1)
+    expect(lab.next_action).to_be_in_viewport(ratio=1)
+    read_on(lab, steps=1)
+    lab.settle(lab.lesson)
+    expect(lab.lesson.locator(".reveal")).to_be_in_viewport(ratio=1)
+    assert [fault for fault in illegible_at_rest(page) if "#lesson" in fault] == []
+
+
 def test_a_play_only_action_stays_done_after_a_reload(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=raft-in-practice&scenario=from-three-to-five")
     for name in ("Make S1 the leader", "Add S4 and S5", "Let C-old,new commit"):
@@ -326,7 +345,7 @@ def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server
     expect(lab.lesson.locator(".act.goes")).to_be_visible()
     page.keyboard.press("Home")
     following = lab.lesson.locator(".act.next")
-    expect(following).to_have_text(re.compile("^Go on: Write x"))
+    expect(following).to_have_text("Go on: see what follows")
     page.keyboard.press("0")
     lab.lesson.get_by_role("button", name="Go on", exact=True).click()
     expect(lab.lesson.get_by_role("button", name="Done: Write x = 1 without S1")).to_be_visible()

@@ -91,6 +91,10 @@ export class Collapse {
       : title;
     const says = this.#expanded ? t("Hide what is finished") : summary;
     Object.assign(this.node, { hidden: this.#level === 0, ariaExpanded: String(this.#expanded), title });
-    render(html`${icon("check")}<span>${says}</span>${icon("chevd")}`, this.node);
+    const show = (/** @type {string} */ text) =>
+      render(html`${icon("check")}<span>${text}</span>${icon("chevd")}`, this.node);
+    show(says);
+    const line = this.node.children[1];
+    if (title && line.scrollWidth > line.clientWidth) show(title);
   }
 }

@@ -80,6 +80,7 @@ export function lessonNavigation(status, acts, { showsReason, hasMore, back, for
       ${!reason && optionalChallenge(status)}
       ${button(tc("lesson back", "Back"), back, { look: "ghost", icon: "chevl", disabled: status.at === 0 })}
       ${goalPips(status)}
+      ${button([t("Read on"), icon("chevd")], readOn, { look: "ghost more", hidden: !hasMore })}
       <button
         class="${classes("btn next", !reason && "ready", !acts.ready && "alone")}"
         type="button"
@@ -95,9 +96,6 @@ export function lessonNavigation(status, acts, { showsReason, hasMore, back, for
       </button>
       ${button(t("Go on"), resume, { look: "primary resume", icon: "play", hidden: !resumes })}
       <p class="nextwhy" role="status">${(showsReason && reason) || waits}</p>
-      <button class="more" type="button" ?hidden="${!hasMore}" @click="${readOn}">
-        ${t("Read on")}${icon("chevd")}
-      </button>
     </div>
   `;
 }

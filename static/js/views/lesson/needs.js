@@ -1,6 +1,7 @@
 // Computes the parts, views and targets that a step needs from the rest of the lab.
 
 import { isProjecting } from "../../page/projector.js";
+import { onPhone } from "../../page/shell.js";
 import { serversNamedIn } from "../pointing.js";
 
 /** @import { StepStatus } from "./status.js" */
@@ -20,9 +21,11 @@ export function partsOf({ vm, scenario: { steps }, farthest }) {
 /** @param {StepStatus} status @param {import("./step_text.js").StepText} text */
 export function needsOf(status, text) {
   const { vm, step, question } = status;
+  const views = question?.picks ? [question.picks === "entries" ? "logs" : "stage", ...step.views] : step.views;
   return {
     step: step.id,
-    views: question?.picks ? [question.picks === "entries" ? "logs" : "stage", ...step.views] : step.views,
+    // On a phone, the logs and the whole timeline together would leave only a few lines for the text.
+    views: views.includes("logs") && onPhone() ? views.filter((view) => view !== "timeline") : views,
     targets: step.targets.length > 0 ? step.targets : serversNamedIn(textBeingRead(status, text)),
     awaitsAnswer: !vm.recorded && (question ? question.state === "open" : step.question !== null),
     gestures: step.gestures,

@@ -95,6 +95,8 @@ export class Collapse {
       render(html`${icon("check")}<span>${text}</span>${icon("chevd")}`, this.node);
     show(says);
     const line = this.node.children[1];
-    if (title && line.scrollWidth > line.clientWidth) show(title);
+    if (line.scrollWidth > line.clientWidth) {
+      show(t("Done so far: {count:task|tasks}", { count: this.#finished.length }));
+    }
   }
 }

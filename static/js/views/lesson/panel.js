@@ -96,7 +96,7 @@ export function createLessonPanel(root, draw, send, region) {
 
     drawBody();
     drawFrame();
-    if (!before) keepLinesWhole(body, () => text.end, measureMore);
+    if (!before) keepLinesWhole(body, () => toRead() ?? text.end, measureMore);
     if (before?.at !== status.at || (status.skipped >= 0 && status.skipped !== before.skipped)) toTop(body);
     collapseFinished();
     // Do not scroll in a new step, which is read from the top.

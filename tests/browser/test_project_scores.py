@@ -24,6 +24,7 @@ def test_folder_is_handed_in_and_its_score_is_checked(page, watch, new_context, 
     folder = shutil.copytree("own_raft/starters/rust", tmp_path / "my-raft")
     (folder / "target").mkdir()
     (folder / "target" / "build.log").write_text("x" * 600_000)
+    (folder / "src" / "debug.log").write_text("x" * 600_000)
     (folder / "my-raft").write_bytes(b"\x7fELF\0\0" * 100_000)
     (folder / "Cargo.toml:Zone.Identifier").write_text("[ZoneTransfer]")
     (folder / "report.json").write_text(report("talk"))

@@ -87,6 +87,7 @@ ROUTES = {
     f"GET {C}/me/assignments/{{}}": (STUDENTS,),
     f"GET {C}/me/assignments/{{}}/report": (STUDENTS,),
     f"POST {C}/me/assignments/{{}}/open": (STUDENTS,),
+    f"GET {C}/me/assignments/{{}}/submission": (STUDENTS,),
     f"POST {C}/me/assignments/{{}}/submission": (STUDENTS, {"text": report()}),
     **below(f"{C}/me/assignments/{{}}", GRADED_PROBLEMS),
     f"POST {C}/qr": (MEMBERS, {"link": "x"}),

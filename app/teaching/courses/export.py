@@ -83,7 +83,9 @@ def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> E
         if student.deletions
     ]
     exported = export_columns(wanted.form, people, columns, wanted.gradebook, keep_higher=wanted.keep_higher)
-    return Export(exported.text, (*exported.notes, *notes, *remarks))
+    # The notes about Canvas's gradebook begin with the grades that are held back, which matter most.
+    notes = [*exported.notes, *notes] if wanted.gradebook else [*notes, *exported.notes]
+    return Export(exported.text, (*notes, *remarks))
 
 
 def _column(

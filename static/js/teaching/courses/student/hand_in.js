@@ -16,7 +16,7 @@ import { api } from "../page.js";
 /** The server's limits, from app/teaching/grading/hand_ins.py. */
 const [MAX_FILES, MAX_KIB] = [200, 512];
 /** Matches hidden files, the output of builds, and what tests write. */
-const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|zip|log)$/;
+const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|zip)$/;
 /** Matches paths that the server refuses, such as `run.py:Zone.Identifier`, which copying into WSL leaves. */
 const STRAY = /[:\\\p{Cc}]|[^/]{61}|(\/[^/]*){8}/u;
 const LANGUAGES = { python: "Python", cpp: "C++", go: "Go", java: "Java", rust: "Rust" };
@@ -26,7 +26,11 @@ const FOLDER_FIELD = "project-folder";
 async function readSource(folder) {
   const files = Array.from(
     folder.files ?? [],
-    (file) => ({ file, path: file.webkitRelativePath.replace(/^.*?\//, "") }),
+    // A debug log can be large. It is handed in empty, because the program may need its folder.
+    (file) => ({
+      file: file.name.endsWith(".log") ? new Blob() : file,
+      path: file.webkitRelativePath.replace(/^.*?\//, ""),
+    }),
   )
     .filter(({ path }) => !NOT_SOURCE.test(path) && !STRAY.test(path));
   /** @type {[string, string][]} */

@@ -12,9 +12,9 @@ import { rivalConfigurations } from "../../raft/members.js";
 import { reachOf } from "../../raft/partitions.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { list } from "../../words/punctuation.js";
+import { hidesCounts } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { hull } from "./geometry.js";
-import { hidesMajority } from "./tags.js";
 
 /** There are two colours, and more outlines could not be told apart. */
 const MAX_OUTLINES = 2;
@@ -79,7 +79,7 @@ export class Configurations {
 
   /** @param {ViewModel} vm @param {State} state @param {Ring} ring */
   update(vm, state, ring) {
-    const isHidden = hidesMajority(vm) || Boolean(vm.verbs || vm.recorded?.imported);
+    const isHidden = hidesCounts(vm) || Boolean(vm.recorded?.imported);
     const now = [changeMarker(state.servers), state.links, ring, isHidden];
     if (now.every((one, i) => one === this.#shown[i])) return;
     this.#shown = now;

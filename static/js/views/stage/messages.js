@@ -13,6 +13,7 @@ import { setAttribute } from "../../page/elements.js";
 import { classes } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
 import { AHEAD_US } from "../../state/playhead.js";
+import { hidesCounts } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { createDotBatch } from "./dot_batch.js";
 import { MessageSprite } from "./flying.js";
@@ -20,7 +21,6 @@ import { canMoveLinearly, isReply, placeMessages } from "./motion.js";
 import { passagesOf } from "./outlook.js";
 import { classOf, describeMessage, shapeParts } from "./shapes.js";
 import { spread } from "./spread.js";
-import { hidesMajority } from "./tags.js";
 import { flightPoint, wayBetween } from "./ways.js";
 import { wordingsOf } from "./wordings.js";
 
@@ -94,7 +94,7 @@ export class Messages {
 
   /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {Box[]} labels to keep clear */
   update(vm, state, ring, labels) {
-    const context = { isAsked: hidesMajority(vm), hidesTerms: vm.shown?.has("terms") === false };
+    const context = { isAsked: hidesCounts(vm), hidesTerms: vm.shown?.has("terms") === false };
     const wordings = (/** @type {Message} */ message) => wordingsOf(message, state, context);
     // A question may ask when the acknowledgement is sent, so one that waits for the disk is hidden meanwhile.
     const held = heldMessages(state, ring).filter(({ message }) => !vm.held || message.type !== "AppendEntriesReply");

@@ -9,20 +9,21 @@ import { setAttribute, svg } from "../../page/elements.js";
 import { groupsOf } from "../../raft/links.js";
 import { countVoters, reachOf } from "../../raft/partitions.js";
 import { isUnknown } from "../../raft/unknown.js";
+import { hidesCounts } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { createJoin } from "../keyed.js";
 import { boxAround, centroid, clamp, overlaps, shifted } from "./geometry.js";
 import { frameOf, isMainSide } from "./layout.js";
 import { longestFitting } from "./measure.js";
 import { BASELINE, captionLines, captionWidth, LEADING } from "./sizes.js";
-import { describeCounts, hidesMajority } from "./tags.js";
+import { describeCounts } from "./tags.js";
 
 /** @typedef {{key: string, look: string, isMain: boolean, outline: Box, caption: Box, lines: string[], ring: Ring}} Region */
 
 /** @param {string[]} side @param {boolean} isMain @param {ViewModel} vm @param {State} state */
 function describeSide(side, isMain, vm, state) {
   const neutral = { look: "minority", lines: isMain ? [] : [tc("region", "Cut off")] };
-  if (hidesMajority(vm) || side.some((id) => isUnknown(state.servers[id], "quorum"))) return neutral;
+  if (hidesCounts(vm) || side.some((id) => isUnknown(state.servers[id], "quorum"))) return neutral;
   const { counts, isEnough } = countVoters(state, side);
   // Servers do not forward messages, so a side with cuts inside may have enough voters and still no server that reaches them.
   if (isEnough && !side.some((id) => countVoters(state, reachOf(state, id)).isEnough)) return neutral;
@@ -101,7 +102,7 @@ export class Regions {
   /** @param {ViewModel} vm @param {State} state @param {Ring} ring */
   update(vm, state, ring) {
     const sides = groupsOf(state);
-    const now = [sides, ring, sides.length > 1 && state.servers, hidesMajority(vm)];
+    const now = [sides, ring, sides.length > 1 && state.servers, hidesCounts(vm)];
     if (now.every((one, i) => one === this.#shown[i])) return;
     this.#shown = now;
     const spotsOf = (/** @type {string[]} */ side) => side.flatMap((id) => ring.spots.get(id) ?? []);

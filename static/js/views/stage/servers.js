@@ -12,12 +12,13 @@ import { pickLook } from "../../raft/picking.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
+import { hidesCounts } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { termClass } from "../../page/term_hues.js";
 import { drawTag } from "./tag_drawing.js";
 import { countWordings, subjectWordings, tallyAt } from "./meter_model.js";
-import { describeStanding, hidesMajority, tagOf } from "./tags.js";
+import { describeStanding, tagOf } from "./tags.js";
 import { activeClients } from "./client_model.js";
 import { stripColumns } from "./strips.js";
 import { newestKey, valueTexts } from "./values.js";
@@ -201,7 +202,7 @@ function ariaLabel(id, server, state, vm) {
     server.up && server.role.endsWith("candidate") && !isUnknown(server, "quorum") &&
     t("votes: {tally}", { tally: describeTally(election(state, id).circles) }),
     tally && !tally.kind.endsWith("vote") &&
-    `${subjectWordings(tally, state)[0]}: ${countWordings(tally, hidesMajority(vm))[0]}`,
+    `${subjectWordings(tally, state)[0]}: ${countWordings(tally, hidesCounts(vm))[0]}`,
     valueTexts(server, newestKey(state))[0],
     vm.viewpoint && vm.viewpoint !== id && describeHeard(vm.heard?.[id], vm.time_us),
     server.paused && t("paused"),

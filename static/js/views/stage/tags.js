@@ -10,6 +10,7 @@ import { changeInProgress, isRemoved, MANUAL_FAILOVER, membershipStatus } from "
 import { shortReach } from "../../raft/partitions.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
+import { hidesCounts } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { lasting } from "../../words/numbers.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
@@ -36,9 +37,6 @@ export const audienceOf = (vm) => vm.projector ? "projector" : isBeginner(vm) ? 
 
 /** Return whether the lesson has not introduced the lab's tools yet. @param {ViewModel} vm */
 export const isBeginner = ({ shown }) => Boolean(shown && !shown.has("tools"));
-
-/** Return whether the stage must not say who has a majority, because a lesson may be asking just that. @param {ViewModel} vm */
-export const hidesMajority = (vm) => Boolean(vm.held || vm.awaitsAnswer);
 
 /** Return what the layout has to reserve in each tag. @param {ViewModel} vm */
 export function tagNeeds(vm) {
@@ -95,7 +93,7 @@ export function describeCounts([first, second]) {
 
 /** Return a server's meter, and its count in words. Two rows leave no room for those. @param {string} id @param {ViewModel} vm @param {State} state */
 function meterLines(id, vm, state) {
-  const [tally, isAsked] = [tallyAt(id, vm, state), hidesMajority(vm)];
+  const [tally, isAsked] = [tallyAt(id, vm, state), hidesCounts(vm)];
   if (!tally) return { meter: [], count: [], comesFirst: false };
   /** @type {Line[]} */
   const meter = [{ look: "meter", tally, subject: subjectWordings(tally, state), isAsked }];
@@ -154,7 +152,7 @@ function memberLines(id, vm, state, value) {
   }
   const isLeading = server.up && server.role === "leader";
   const notes = [
-    ...line("fault", isLeading && !hidesMajority(vm) && !isUnknown(server, "quorum") && describeReach(id, state)),
+    ...line("fault", isLeading && !hidesCounts(vm) && !isUnknown(server, "quorum") && describeReach(id, state)),
     ...line("note", describeMembership(id, vm, state)),
     ...line("note", server.up && activityOf(server, vm.time_us)),
     ...hardwareFaults(server, state.settings).flatMap((fault) => line("fault", fault)),

@@ -15,7 +15,7 @@ const MARK = 5;
 const WEIGHT = 620;
 /** The widest slot, and the narrowest for which a caption is worth its space, relative to the font size. */
 const MAX_SLOT = 1.75;
-const MIN_SLOT = 1.05;
+const MIN_SLOT = 0.9;
 
 /**
  * Return the slots of one group of voters: those who agree, the unanswered ones, and those who refused. A server that is down or cut

@@ -28,9 +28,9 @@ const LEVELS = [
   { width: WIDE, hasStrip: true, lines: 3, bodies: [42, 37, 32], projected: [42, 37] },
   { width: WIDE, hasStrip: true, lines: 2, bodies: [32, 28], projected: [32] },
   { width: NARROW, hasStrip: true, lines: 2, bodies: [32, 28, 25], projected: [32, 28] },
-  { width: TIGHT, hasStrip: true, lines: 2, bodies: [25, 22], projected: [28] },
-  { width: NARROW, hasStrip: false, lines: 2, bodies: [25, 22], projected: [28] },
-  { width: TIGHT, hasStrip: false, lines: 2, bodies: [22, 19], projected: [25] },
+  { width: TIGHT, hasStrip: true, lines: 2, bodies: [25, 22], projected: [32] },
+  { width: NARROW, hasStrip: false, lines: 2, bodies: [25, 22], projected: [37, 32, 28] },
+  { width: TIGHT, hasStrip: false, lines: 2, bodies: [22, 19], projected: [32, 28, 25] },
   { width: TIGHT, hasStrip: false, lines: 1, bodies: [22, 19], projected: [25] },
   { width: ROLE_ONLY, hasStrip: false, lines: 0, bodies: [22, 19, 16], projected: [25] },
   { width: ROLE_ONLY, hasStrip: false, lines: -1, bodies: [19, 16, 13, 10, 8], projected: [25, 19, 16, 13] },
@@ -44,7 +44,7 @@ const MIN_PROJECTED_FONT = 18;
 function fontsFor(body, audience) {
   if (audience === "projector") {
     const size = MIN_PROJECTED_FONT;
-    return { id: Math.max(size, body * 0.78), term: size, role: body >= 32 ? 20 : size, line: size, label: size };
+    return { id: Math.max(size, body * 0.82), term: size, role: body >= 28 ? 19 : size, line: size, label: size };
   }
   const line = clamp(Math.round(body * 0.41), MIN_FONT, audience === "beginner" ? 15 : 13);
   const [id, term] = [0.56, 0.33].map((share) => Math.max(MIN_FONT, body * share));
@@ -71,7 +71,9 @@ export function sizesFor(servers, wanted, audience) {
         tagWidth: Math.ceil(width * fonts.line),
         scale: isProjected ? 1.5 : clamp(body / 30, 0.85, 1.2),
         // A link must be long enough for a message's words to travel on it.
-        gap: lines > 0 ? Math.max(3.8 * fonts.label, body * (body > 28 ? 2.7 : 2)) : body * (body >= 19 ? 1.6 : 0.9),
+        gap: lines > 0
+          ? Math.max((isProjected && hasStrip ? 5 : 3.8) * fonts.label, body * (body > 28 ? 2.7 : 2))
+          : body * (body >= 19 ? 1.6 : 0.9),
         stretch: body > 32 ? 1.15 : body > 28 ? 1.6 : 2.2,
         fonts,
       };

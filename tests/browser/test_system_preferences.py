@@ -186,6 +186,7 @@ def test_selected_controls_are_distinct_in_forced_colours(new_context: NewContex
     visitor = enter_with(new_context, server, forced_colors="active", color_scheme=scheme)
     state_tab(visitor)
     page = visitor.page
+    page.get_by_role("button", name="Other requests").click()
     for group in (".opseg", ".tabs"):
         chosen = style(page, f"{group} :is([aria-pressed=true], [aria-selected=true])", "backgroundColor")
         other = style(page, f"{group} :is([aria-pressed=false], [aria-selected=false])", "backgroundColor")

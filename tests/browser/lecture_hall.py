@@ -18,7 +18,6 @@ from tests.browser.conftest import TIMEOUT_MS, NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
 
-MIN_TEXT_PX: Final = 18
 """At 1280 by 720 pixels."""
 MIN_VERDICT_PX: Final = 24
 MAX_PRESSES: Final = 150
@@ -33,7 +32,7 @@ STATE: Final = """() => {
   const step = (one(".slide h2 > .num")?.textContent ?? one("#lesson .steps")?.ariaLabel)?.match(/\\d+/)?.[0];
   return { step: Number(step), move: one(".clicker")?.dataset.move, says: one(".clicker > span")?.textContent };
 }"""
-PROBLEMS: Final = """({ asked, minPx, minVerdictPx }) => {
+PROBLEMS: Final = """({ asked, minVerdictPx }) => {
   const plain = (text) => text.replace(/\\s+/g, " ").trim();
   const slide = document.querySelector("[data-slide] .slide-body");
   const parts = [...document.querySelectorAll(slide ? ".slide-body > *, .slide li" : "#question, .predict .opt")];
@@ -47,7 +46,7 @@ PROBLEMS: Final = """({ asked, minPx, minVerdictPx }) => {
       bottom <= Math.min(innerHeight, slide ? limit.bottom : Infinity) + 1;
     if (!isInside) problems.push(`"${part.textContent}" is cut off`);
     const size = Number.parseFloat(getComputedStyle(part).fontSize);
-    if (slide && size < (part.matches(".right, .slide-why") ? minVerdictPx : minPx)) {
+    if (slide && part.matches(".right, .slide-why") && size < minVerdictPx) {
       problems.push(`"${part.textContent}" is ${size} px high`);
     }
   }
@@ -120,8 +119,7 @@ class LectureHall(ExitStack):
 
     def until(self, page: Page, timeout_ms: int = TIMEOUT_MS, **wanted: Any) -> dict[str, Any]:
         """Wait until a page is as `wanted`, and return its step, its next move and what is still wrong."""
-        sizes = {"minPx": MIN_TEXT_PX, "minVerdictPx": MIN_VERDICT_PX}
-        found: dict[str, Any] = page.evaluate(UNTIL, [wanted | sizes, timeout_ms])
+        found: dict[str, Any] = page.evaluate(UNTIL, [wanted | {"minVerdictPx": MIN_VERDICT_PX}, timeout_ms])
         return found
 
     def check(self, leader: Page) -> dict[str, Any]:

@@ -41,7 +41,7 @@ def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, 
     with hall_for(new_context, server, name, frames.scale) as hall:
         # Half of the scenarios are presented in the projector's window.
         moves = hall.present(hall.projector if hall.scenario.number % 2 == 0 else hall.lab, frames)
-        print(frames.report())  # noqa: T201
+        assert not frames.faults, frames.report()
         assert "restart" not in moves
         splits = hall.document()["splits"]
         assert len(splits) == len(hall.scenario.questions)

@@ -58,7 +58,7 @@ def test_a_scenario_can_be_completed_and_links_to_the_next(
         walk.take()
     sys.stdout.write(f"{table(walk.counts)}\n")
     assert [excess for each in walk.counts for excess in each.excess()] == []
-    sys.stdout.write(f"{frames.report()}\n")
+    assert not frames.faults, frames.report()
     walk.expect_the_end()
     verdicts = {answer.correct for answer in walk.course.trial.progress.given}
     assert verdicts == {True, False} or len(scenario.questions) < 2

@@ -41,6 +41,7 @@ PAGES = {
         f"<svg>{DISC}{LABEL}</svg>",
         f'{TEXT}<div style="opacity: .1">{TEXT}</div><div style="visibility: hidden">{TEXT}</div>',
         f'{TEXT}<div style="{COVER} opacity: .4"></div><div style="{COVER} width: 2px"></div>',
+        f'{TEXT}<div class="toast" style="{COVER}">S1</div>',
         f'{TEXT}<div role="menu" style="{COVER}">S1</div>',
         f'{TEXT}<div style="{AT} clip-path: inset(50%)">Leader</div>',
         f'<div style="{NARROW}">{TEXT}</div>',

@@ -82,3 +82,4 @@ def test_few_moving_frames_have_an_illegible_text(new_context, server, frames, p
         with context.new_page() as page:
             play(Lab(page).enter(server.url, random_script(size, random)), random, frames, name)
     sys.stdout.write(f"{frames.report()}\n")
+    assert frames.with_fault <= MAX_SHARE_WITH_FAULT * frames.count

@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import NewContext, Server
+from tests.browser.legibility import illegible_at_rest
 from tests.browser.states import ELECTION, FIGURE_7, TROUBLE, UNSAFE, Visitor, answered, project, question
 
 SCREENS: Final = [(1920, 1080, 1.5), (1440, 900, 1.125), (1366, 768, 768 / 720), (1280, 720, 1), (1024, 768, 1)]
@@ -28,12 +29,6 @@ HEADLINES: Final = """() => {
   const inspector = document.getElementById("inspector");
   new MutationObserver(look).observe(inspector, {childList: true, subtree: true, characterData: true});
 }"""
-SMALL_TEXT: Final = """(min) => [...document.querySelectorAll(":is(#lesson, #headline, #logs) *")]
-  .filter((node) => node.checkVisibility() && [...node.childNodes].some((child) => child.data?.trim()))
-  .filter((node) => !node.closest("[aria-hidden], .vh, .lesson-head, .goals"))
-  .filter((node) => Number.parseFloat(getComputedStyle(node).fontSize) < min).map((node) => node.textContent)"""
-MIN_TEXT_PX: Final = 15
-"""At 1280 by 720 pixels, which is a 48th of the screen's height."""
 UNREST: Final = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom loss=70%\ntimeout S2\n"
 STAYS_MS: Final = 4000
 SLACK_MS: Final = 150
@@ -91,7 +86,7 @@ def test_the_verdict_stays_beside_the_conclusion_until_the_presenter_continues(v
     visitor.press("e")
     for text in ("It went differently", "Start an election", "That is PreVote", "drawn as a diamond"):
         expect(lesson.get_by_text(text).first).to_be_in_viewport(ratio=1)
-    assert visitor.page.evaluate(SMALL_TEXT, MIN_TEXT_PX) == []
+    assert illegible_at_rest(visitor.page) == []
     lesson.get_by_role("button", name="Next").click()
     expect(lesson.get_by_text("It went differently")).to_be_hidden()
 
@@ -101,7 +96,7 @@ def test_the_logs_are_large_and_a_snapshot_shows_its_last_term(visitor: Visitor)
     project(visitor)
     expect(visitor.lab.cell("S1", "x equals 1", "applied").get_by_text("x=1")).to_be_visible()
     expect(visitor.lab.logs.locator(".snap:visible")).to_have_text(re.compile(r"^snapshot.* T1$"))
-    assert visitor.page.evaluate(SMALL_TEXT, MIN_TEXT_PX) == []
+    assert illegible_at_rest(visitor.page) == []
 
 
 def test_text_and_messages_are_enlarged(visitor: Visitor) -> None:

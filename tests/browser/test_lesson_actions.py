@@ -289,7 +289,8 @@ def _hidden_below(end: Locator) -> float:
 
 
 def test_on_a_phone_the_verdict_is_shown_before_the_next_action(new_context: NewContext, server: Server) -> None:
-    lab = Lab(new_context(390, 620).new_page()).open(server.url + WRITE_IT)
+    # On this screen the next action does not fit below the verdict.
+    lab = Lab(new_context(390, 590).new_page()).open(server.url + WRITE_IT)
     read_on(lab, steps=1)
     lab.lesson.get_by_role("button", name="Next", exact=True).click()
     lab.lesson.get_by_role("radio", name="S1 has to come back").check()

@@ -65,6 +65,23 @@ def test_a_new_build_replaces_only_its_own_files(tmp_path, monkeypatch):
     }
 
 
+def test_the_version_changes_with_any_built_file(tmp_path, monkeypatch):
+    def build(brief):
+        async def render(version, minify):
+            return {"own-raft.html": f"{brief} {version}".encode()}
+
+        monkeypatch.setattr(folder, "render_site", render)
+        assert main(["site", str(tmp_path)]) == 0
+        version = json.loads((tmp_path / MANIFEST).read_bytes())["build"]
+        assert (tmp_path / "own-raft.html").read_text() == f"{brief} {version}"
+        assert f"python/v-{version}/lab" in (tmp_path / SERVICE_WORKER).read_text()
+        return version
+
+    monkeypatch.setattr(folder, "collect_lab", lambda _: {"lab": b""})
+    monkeypatch.setattr(folder, "build_runtime", lambda lab, _: lab)
+    assert build("brief") == build("brief") != build("corrected brief")
+
+
 def test_a_server_refuses_a_folder_without_a_site(tmp_path, capsys):
     assert main(["serve", "--port", "0", "--no-open", "--data-dir", str(tmp_path), "--site-dir", str(tmp_path)]) == 2
     assert "has no site" in capsys.readouterr().err

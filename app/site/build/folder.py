@@ -9,14 +9,17 @@ from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from hashlib import blake2b
 from pathlib import Path
+from typing import Final
 
-from app.common.data import data_folder
 from app.common.site import MANIFEST, SERVICE_WORKER, read_manifest
 from app.site.build.packages import BROWSER, BuildError, Packages
 from app.site.build.pages import render_site
 from app.site.build.recordings import CRASHES
 from app.site.build.runtime import build_runtime, collect_lab, write_files
 from raft_core import ENGINE_VERSION
+
+VERSION: Final = "@build-version@"
+"""The placeholder for the version, which is known only when all files are built."""
 
 
 def build_site(out: Path, cache: Path, tell: Callable[[str], None]) -> None:
@@ -29,15 +32,13 @@ def build_site(out: Path, cache: Path, tell: Callable[[str], None]) -> None:
         raise BuildError(f"{out} is neither empty nor a site; name a new folder")
     packages = Packages(cache, tell)
     lab = collect_lab(packages)
-    # A browser must never combine files of two builds, or keep a worker of the earlier one.
-    sources = sorted(path for path in (*BROWSER.iterdir(), *data_folder("static").rglob("*")) if path.is_file())
-    version = blake2b(b"".join([*lab.values(), *(path.read_bytes() for path in sources)]), digest_size=8).hexdigest()
     tell("rendering the pages, and compiling Python for the browser")
     with ThreadPoolExecutor(1) as thread:
-        pages = thread.submit(asyncio.run, render_site(version, packages.minify))
-        files = {f"python/v-{version}/{name}": content for name, content in build_runtime(lab, packages).items()}
+        pages = thread.submit(asyncio.run, render_site(VERSION, packages.minify))
+        files = {f"python/v-{VERSION}/{name}": content for name, content in build_runtime(lab, packages).items()}
         files |= pages.result()
-    files[SERVICE_WORKER] = _service_worker(version, files)
+    files[SERVICE_WORKER] = _service_worker(files)
+    version, files = _insert_version(files)
     # Without this file, GitHub Pages would treat the folder as a blog's source.
     files[".nojekyll"] = b""
     entries = sorted({path.partition("/")[0] for path in files})
@@ -47,8 +48,23 @@ def build_site(out: Path, cache: Path, tell: Callable[[str], None]) -> None:
     write_files(out, {MANIFEST: json.dumps(manifest).encode(), **files})
 
 
-def _service_worker(version: str, paths: Iterable[str]) -> bytes:
-    build = json.dumps({"version": version, "files": sorted(path for path in paths if f"/{CRASHES}/" not in path)})
+def _insert_version(files: dict[str, bytes]) -> tuple[str, dict[str, bytes]]:
+    """Return the hash of the built files, and the files with that hash in place of `VERSION`.
+
+    Browsers keep a build until its version changes, so every byte has to count.
+    """
+    digest = blake2b(digest_size=8)
+    for path, content in sorted(files.items()):
+        digest.update(path.encode() + blake2b(content).digest())
+    version = digest.hexdigest()
+    return version, {
+        path.replace(VERSION, version): content.replace(VERSION.encode(), version.encode())
+        for path, content in files.items()
+    }
+
+
+def _service_worker(paths: Iterable[str]) -> bytes:
+    build = json.dumps({"version": VERSION, "files": sorted(path for path in paths if f"/{CRASHES}/" not in path)})
     return f"const BUILD = {build};\n".encode() + (BROWSER / "service_worker.js").read_bytes()
 
 

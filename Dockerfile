@@ -1,4 +1,4 @@
-# Orbital Raft with the compiled engine. See docs/hosting.md#containers.
+# Orbital Raft with the compiled engine and the editor. See docs/hosting.md#containers.
 ARG PYTHON=3.11
 
 FROM python:${PYTHON}-slim AS build
@@ -10,12 +10,14 @@ RUN pip install "$(grep --only-matching '^uv==[^ ]*' requirements-dev.lock)" \
     && python -m venv --without-pip /opt/orbital-raft \
     && ORBITAL_COMPILE=1 uv pip install --python /opt/orbital-raft --compile-bytecode \
         --constraint requirements-dev.lock --build-constraint requirements-dev.lock ".[postgres,dask]"
+RUN /opt/orbital-raft/bin/orbital-raft site /opt/orbital-raft/site
 
 FROM python:${PYTHON}-slim
 RUN useradd --uid 10001 --user-group --no-create-home orbital \
     && install --directory --owner orbital --group orbital --mode 700 /data
 COPY --from=build /opt/orbital-raft /opt/orbital-raft
-ENV PATH=/opt/orbital-raft/bin:$PATH ORBITAL_HOST=0.0.0.0 ORBITAL_PORT=8000 ORBITAL_DATA_DIR=/data
+ENV PATH=/opt/orbital-raft/bin:$PATH ORBITAL_HOST=0.0.0.0 ORBITAL_PORT=8000 ORBITAL_DATA_DIR=/data \
+    ORBITAL_SITE_DIR=/opt/orbital-raft/site
 USER 10001:10001
 WORKDIR /data
 VOLUME /data

@@ -127,8 +127,10 @@ def pass_on(environment: Environment, name: str, arguments: list[str]) -> int:
 
 
 def offer_editor(site: Path) -> None:
-    """Have the server offer the editor of a built site, unless the environment names another site."""
-    if (site / "orbital-raft-site.json").is_file():
+    """Have the server prepare the editor. Where downloads are forbidden, offer that of a built site, if any."""
+    if not is_offline():
+        os.environ.setdefault("ORBITAL_EDITOR", "true")
+    elif (site / "orbital-raft-site.json").is_file():
         os.environ.setdefault("ORBITAL_SITE_DIR", str(site))
 
 

@@ -19,8 +19,7 @@ from babel.messages import Catalog
 from babel.messages.pofile import read_po, write_po
 from tree_sitter import Language, Parser, Query, QueryCursor
 
-import app.server.application  # imports every other module that defines texts
-import app.site.texts  # noqa: F401
+import app.server.application  # noqa: F401 - imports every other module that defines texts
 from app.common.data import data_folder
 from app.common.languages import NAME_KEY
 from app.learning.explain.rulebook import BOXES, generic_question

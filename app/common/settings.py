@@ -52,6 +52,9 @@ class Settings(BaseModel):
         None, description=f"folder of additional lessons; several with {os.pathsep} between them"
     )
     only_lessons_dir: bool = Field(False, description="offer the lessons of lessons_dir without the built-in ones")
+    editor: bool = Field(
+        False, description="download and build the editor for a student's Raft in the background, unless it is current"
+    )
     site_dir: Path | None = Field(
         None, description="a folder from `orbital-raft site`, to offer its editor for a student's Raft"
     )

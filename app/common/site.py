@@ -1,13 +1,28 @@
-"""The file that marks a folder as a built static site."""
+"""The file that marks a folder as a built static site, and the states of a server's own copy."""
 
 from __future__ import annotations
 
 import json
+from enum import StrEnum
 from pathlib import Path
 from typing import Final, TypedDict
 
 MANIFEST: Final = "orbital-raft-site.json"
 SERVICE_WORKER: Final = "service-worker.js"
+
+
+class EditorState(StrEnum):
+    """Whether a server has the site's editor for a student's Raft."""
+
+    OFF = "off"
+    CHECKING = "checking"
+    DOWNLOADING = "downloading"
+    BUILDING = "building"
+    READY = "ready"
+    FAILED = "failed"
+
+
+PREPARATION_STEPS: Final = (EditorState.CHECKING, EditorState.DOWNLOADING, EditorState.BUILDING)
 
 
 class Manifest(TypedDict):

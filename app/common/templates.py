@@ -41,7 +41,7 @@ class Templates:
 
         `base` is the path prefix added by a reverse proxy; every URL in a page starts with it. `files` returns the path
         of the static files below `base`. `site` is the configuration of a static site's pages, which leave out what
-        needs a server. With `has_own_raft`, pages link to the editor for a student's Raft.
+        needs a server. `has_own_raft` tells pages that the editor for a student's Raft is offered.
         """
         self._environment = Environment(loader=FileSystemLoader(folder), autoescape=True, undefined=StrictUndefined)
         self._environment.globals.update(base=base, site=site, has_own_raft=has_own_raft)

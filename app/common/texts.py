@@ -20,7 +20,11 @@ class Pages(Texts):
     teach = Text("Teach")
     write_your_raft = Text("Write your own Raft")
     own_raft_short = Text("Your Raft")
-    own_raft_in_short = Text("Write it in Python, test it and play it, all in this browser.")
+    own_raft_in_short = Text(
+        "Your code plays the servers, and the tests attack it with crashes and lost messages, stage by stage."
+    )
+    project_in_short = Text("The core path ends here. Build what you have learned.")
+    several_evenings = Text("Several evenings")
     start_lecture_now = Text("Start a lecture now")
     class_without_course = Text("It needs no course. Earlier classes and homework are listed there too.")
     whole_term = Text("Teaching a whole term?")

@@ -27,6 +27,7 @@ from app.common.templates import Templates
 from app.common.workers import Workers
 from app.lab.live.rooms import Rooms
 from app.lab.live.store.room_store import RoomStore
+from app.lab.own_raft.preparation import EditorPreparation
 from app.lab.routes.api import api_router, downloads_router, reading_router
 from app.lab.routes.authoring import authoring_router
 from app.lab.routes.handbook import handbook_figures_router, handbook_router
@@ -42,8 +43,9 @@ from app.lab.routes.starting_states import starting_states_router
 from app.learning.lessons import Library
 from app.learning.lessons.history import packaged_files
 from app.learning.practice.service import Practice
+from app.server.own_raft_page import own_raft_router
 from app.server.security_contact import security_contact_router
-from app.server.site_files import PREFIX, SiteFiles, own_raft_link_router
+from app.server.site_files import PREFIX, SiteFiles
 from app.storage import Journal, JournalError, SqliteJournal
 from app.storage.batching import BatchingJournal
 from app.storage.copy import BACKUP_NOTE, open_backup
@@ -107,8 +109,7 @@ def create_app(
         app.add_middleware(TrustedHostMiddleware, allowed_hosts=LOOPBACK, www_redirect=False)
     # Mount static files first, because they account for most requests.
     app.mount("/static", context.files, name="static")
-    if settings.site_dir is not None:
-        app.mount(PREFIX, SiteFiles(settings.site_dir, context))
+    app.mount(PREFIX, SiteFiles(context))
     for router in routers(context):
         answer_heads(router)
         # `include_router` would analyse every endpoint a second time, only to apply options that we do not use.
@@ -140,6 +141,7 @@ def store_added_lessons(library: Library, journal: Journal) -> None:
 
 def build_context(settings: Settings, open_journal: OpenJournal | None = None) -> Context:
     """Create the application's shared services, and restore its classes, homework and courses."""
+    editor = EditorPreparation(settings)
     metrics = Metrics()
     signer = Signer(settings.data_dir)
     journal = (open_journal or partial(SqliteJournal, settings.data_dir))(commit_lag(metrics.registry).observe)
@@ -157,7 +159,7 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     courses = Courses(settings, classes, homework, practice, library, journal, signer, workers)
     tool, connections = Tool(settings, signer), Connections(courses, journal)
     homework.listeners.append(AutoSubmitter(courses, connections).on_progress)
-    has_own_raft = settings.site_dir is not None
+    has_own_raft = settings.editor or settings.site_dir is not None
     pages = Templates(templates, languages, settings.root_path, lambda: files.address, has_own_raft=has_own_raft)
     context = Context(
         settings,
@@ -176,6 +178,7 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
         GradeSync(tool, courses, connections, homework.retention.restored_at),
         courses,
         connections,
+        editor,
         practice=practice,
     )
     restore(context)
@@ -210,6 +213,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
         context.courses.tick_forever,
         Upgrade(context.courses, context.connections, context.lti.platforms).run_forever,
         context.grade_sync.run_forever,
+        context.editor.run,
         partial(measure_loop_lag, context.metrics),
     ]
     tasks = [asyncio.create_task(_keep_running(loop)) for loop in loops]
@@ -236,8 +240,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield practice_router(context)
     if context.settings.authoring:
         yield authoring_router(context)
-    if context.settings.site_dir is not None:
-        yield own_raft_link_router(context)
+    yield own_raft_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, class_socket_router):
         yield router(context, context.classes)
     for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS):

@@ -6,16 +6,15 @@ import re
 from pathlib import Path
 from typing import Final
 
-from fastapi import APIRouter, Request
+from starlette.exceptions import HTTPException
 from starlette.responses import RedirectResponse, Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
 from app.common.assets.static_files import EACH_TIME, FOR_EVER
-from app.common.languages import ENGLISH_TAG
 from app.common.security import POLICY_HEADER
-from app.common.site import MANIFEST, SERVICE_WORKER, read_manifest
-from app.lab.context import LabContext
+from app.common.site import MANIFEST, SERVICE_WORKER, EditorState
+from app.teaching.context import Context
 
 PREFIX: Final = "/site"
 SANDBOX: Final = "sandbox.html"
@@ -25,12 +24,12 @@ _SERVED: Final = re.compile(r"(?:python|static|data|api)/.*|own-raft(?:-cluster)
 class SiteFiles(StaticFiles):
     """The editor's files. The site's other pages redirect to the server's own, where work counts for a course."""
 
-    def __init__(self, folder: Path, context: LabContext) -> None:
-        """Raise ValueError if the folder has no site."""
-        if read_manifest(folder) is None:
-            raise ValueError(f"{folder} has no site; `orbital-raft site {folder}` writes one")
-        super().__init__(directory=folder)
+    def __init__(self, context: Context) -> None:
+        super().__init__(directory=context.editor.folder, check_dir=False)
         self._context = context
+
+    async def check_config(self) -> None:
+        """Accept a missing folder, because the site may not be built yet."""
 
     async def get_response(self, path: str, scope: Scope) -> Response:
         parts = Path(path).parts
@@ -42,23 +41,13 @@ class SiteFiles(StaticFiles):
             page = name.removesuffix("index.html").removesuffix(".html") if re.fullmatch(r"\w[\w/.-]*", name) else ""
             query = scope["query_string"].decode("latin-1")
             return RedirectResponse(f"{self._context.settings.root_path}/{page}{query and '?'}{query}")
+        if self._context.editor.state is not EditorState.READY:
+            if name != "own-raft.html":
+                raise HTTPException(404)
+            return RedirectResponse(f"{self._context.settings.root_path}/own-raft")
         response = await super().get_response(path, scope)
         # The pages have the rest of their policy in a `meta` element. `sandbox` holds even outside of a frame.
         framers = " ".join(("frame-ancestors 'self'", *self._context.trusted_framers))
         response.headers[POLICY_HEADER] = f"{framers}; sandbox allow-scripts" if name.endswith(SANDBOX) else framers
         response.headers["Cache-Control"] = FOR_EVER if "/v-" in name else EACH_TIME
         return response
-
-
-def own_raft_link_router(context: LabContext) -> APIRouter:
-    """Create the route that lessons link to."""
-    router = APIRouter()
-
-    @router.get("/own-raft")
-    async def editor(request: Request) -> RedirectResponse:
-        """Redirect to the editor in the user's language."""
-        tag = context.words(request).tag
-        folder = "" if tag == ENGLISH_TAG else f"/{tag}"
-        return RedirectResponse(f"{context.settings.root_path}{PREFIX}{folder}/own-raft.html")
-
-    return router

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from app.lab.context import LabContext
+from app.lab.own_raft.preparation import EditorPreparation
 from app.teaching.classroom.classes import Classes
 from app.teaching.courses.registry import Courses
 from app.teaching.homework.registry import HomeworkRegistry
@@ -23,6 +24,7 @@ class Context(LabContext):
     grade_sync: GradeSync
     courses: Courses
     connections: Connections
+    editor: EditorPreparation
 
     @property
     def trusted_framers(self) -> tuple[str, ...]:

@@ -242,11 +242,10 @@ def publish_another_build(folder, monkeypatch):
     """Replace a site by one with other pages, scripts and paths. Rendering and compiling again would take a minute."""
     files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
     old = json.loads(files[MANIFEST])["build"]
-    [static] = (path.name for path in folder.glob("static/*"))
     python = {path.rpartition("/")[2]: content for path, content in files.items() if path.startswith("python/")}
 
     def change(content, version):
-        renamed = content.replace(old.encode(), version.encode()).replace(static.encode(), b"v-second")
+        renamed = content.replace(old.encode(), version.encode())
         # Neither build's pages can talk to the other's worker.
         return renamed.replace(b"Orbital Raft</title>", b"Second</title>").replace(b'"start"', b'"begin"')
 

@@ -13,8 +13,8 @@ from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.talk import interview
 from app.checking.own_raft.trial import try_once
 from app.cli import main
+from app.lab.own_raft.briefs import load_briefs
 from app.learning.handbook.load import handbook
-from app.site.build.briefs import load_briefs
 from raft_core.programs.moment import ProgramError
 from raft_core.programs.reference import Reference
 

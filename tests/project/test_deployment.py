@@ -85,6 +85,12 @@ def test_the_image_is_compiled_and_runs_as_an_ordinary_user():
     assert instruction("USER") == f"{user}:{user}" != "0:0"
 
 
+def test_the_image_serves_the_editor_that_it_builds():
+    settings = read_settings(environment_of(SERVERS[0]))
+    assert f"orbital-raft site {settings.site_dir}\n" in DOCKERFILE
+    assert settings.site_dir.is_relative_to(instruction("COPY").split()[-1])
+
+
 def test_the_build_context_has_only_what_the_wheel_needs():
     lines = [line for line in (ROOT / ".dockerignore").read_text(encoding="utf-8").splitlines() if line[0] != "#"]
     needed = {

@@ -87,7 +87,7 @@ def test_installed_wheel_serves_the_lab(installed: Path, tmp_path: Path) -> None
 def test_the_services_of_the_compose_file_work_without_containers(
     installed: Path, database: str, tmp_path: Path
 ) -> None:
-    """Only addresses and folders differ from compose.yaml, and the wheel is not compiled."""
+    """Only addresses and folders differ from compose.yaml. The wheel is not compiled, and no editor is built."""
     program, *arguments = deployment.command_of("ENTRYPOINT") + deployment.command_of("CMD")
     python, *health_check = deployment.command_of("HEALTHCHECK")
     https, health = free_port(), free_port()
@@ -117,6 +117,7 @@ def test_the_services_of_the_compose_file_work_without_containers(
         for service in deployment.SERVERS:
             port, variables = free_port(), deployment.environment_of(service)
             replacements[f"{deployment.address_of(service)}:{variables['ORBITAL_PORT']}"] = f"127.0.0.1:{port}"
+            del variables["ORBITAL_SITE_DIR"]
             variables |= {
                 "PATH": os.defpath,
                 "ORBITAL_HOST": "127.0.0.1",

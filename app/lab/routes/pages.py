@@ -34,7 +34,8 @@ class HomeTexts(Texts):
 
     in_english = Text("Some or all in English")
     core_path = Text(
-        "The core path takes about {hours:hour|hours}, and Next follows it. The rest is under Going deeper."
+        "The core path takes about {hours:hour|hours}, not counting the challenges and the project. Next follows it. "
+        "The rest is under Going deeper."
     )
     more_scenarios = Text("{n:scenario|scenarios}, {minutes} min")
 

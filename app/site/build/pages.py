@@ -22,6 +22,8 @@ from app.common.languages import ENGLISH_TAG
 from app.common.security import CONTENT_SECURITY_POLICY, NO_FRAMES
 from app.common.templates import Templates, TranslatedTexts
 from app.lab.context import LabContext
+from app.lab.own_raft.briefs import load_briefs
+from app.lab.own_raft.texts import OwnRaftTexts
 from app.lab.routes.api import reading_router
 from app.lab.routes.handbook import ANSWER, ENDINGS
 from app.lab.routes.home_cluster import home_cluster_router
@@ -33,11 +35,9 @@ from app.learning.handbook.load import handbook
 from app.site import bridge
 from app.site.application import ROUTERS, build_context, create_app
 from app.site.build.assets import Assets
-from app.site.build.briefs import load_briefs
 from app.site.build.packages import BROWSER, BuildError
 from app.site.build.recordings import CRASHES, record_crashes, record_openings
 from app.site.openings import SANDBOXES
-from app.site.texts import OwnRaftTexts
 from app.storage import MemoryJournal
 from raft_core.practice import TYPES
 
@@ -59,7 +59,7 @@ FOLDER_PAGES: Final = {"lessons": "./#lessons", "sandbox": "lab.html"} | {
 async def render_site(version: str, minify: Callable[[str], bytes]) -> dict[str, bytes]:
     """Return the pages, the static files and the saved responses of a build. Raises BuildError."""
     context = build_context(MemoryJournal())
-    languages, address, assets = context.languages, context.files.address, Assets(context.files)
+    languages, address, assets = context.languages, f"/static/v-{version}", Assets(context.files)
     python, data = f"python/v-{version}", f"data/v-{version}"
     panels = [f"{data}/api/rules.json", *(f"{address[1:]}/{name}" for name in assets.panel_sheets())]
     config = {"root": ROOT, "version": version, "languages": languages.tags, "sandboxes": SANDBOXES, "panels": panels}

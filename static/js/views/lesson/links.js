@@ -3,10 +3,8 @@
 
 import { at } from "../../page/base.js";
 import { html, icon, mount, render } from "../../page/html.js";
-import { t } from "../../words/translate.js";
 
 const KEY = "orbital-raft.watched";
-/** The editor for a student's Raft. Where it is not offered, a paragraph that links to it says how to get it instead. */
 const OWN_RAFT = "/own-raft";
 
 /** Return the recordings opened from this tab, including before a reload. */
@@ -28,11 +26,7 @@ export class LessonLinks {
   open(root, place) {
     for (const link of root.querySelectorAll("a[href]:not([class])")) {
       const href = link.getAttribute("href") ?? "";
-      if (href === OWN_RAFT && !("ownRaft" in document.documentElement.dataset)) {
-        link.closest("p")?.replaceChildren(
-          t("To write it in your browser, run “make site” in the lab’s folder, and then “make run” again."),
-        );
-      } else if (place === null) link.replaceWith(...link.childNodes);
+      if (place === null) link.replaceWith(...link.childNodes);
       else if (href.endsWith(".jsonl")) {
         link.replaceWith(
           this.#recording(at(`/recordings/${place}/${href.replace(/\.jsonl$/, "")}`), link.textContent ?? ""),

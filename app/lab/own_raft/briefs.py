@@ -1,4 +1,4 @@
-"""The briefs of the own-Raft stages, which the editor's page shows.
+"""The briefs of the own-Raft stages, which the page *Your Raft* shows.
 
 `own_raft/briefs` has one Markdown file for each language. A `##` heading names a stage, and a `###` heading starts one
 of its hints.

@@ -4,7 +4,7 @@ from raft_core.phrase import Text, Texts
 
 
 class OwnRaftTexts(Texts):
-    """The controls, the stages and the guide."""
+    """The controls, the stages, the guide, and the page without an editor."""
 
     code = Text("Your code")
     tests = Text("Tests")
@@ -53,3 +53,31 @@ class OwnRaftTexts(Texts):
     figure_2 = Text("The rules of Figure 2")
     leave_editor = Text("Tab indents. To leave the editor with the keyboard, press Escape and then Tab.")
     terminal = Text("To continue in a terminal, download both files into one folder, and run:")
+    fixed = Text("The run that failed now passes.")
+    in_browser = Text("In your browser")
+    preparing = Text(
+        "The editor is being prepared, and opens here when it is ready. That takes a minute or two after an "
+        "installation or an upgrade. Meanwhile, you can read the first stage below."
+    )
+    preparation_step = Text("Step {number} of {count}: {step}")
+    checking = Text("looking for an earlier build")
+    downloading = Text("downloading Python for the browser")
+    building = Text("building the editor")
+    preparation_failed = Text("The editor could not be prepared. The rest of the lab works.")
+    try_again = Text(
+        "The server's terminal shows the reason. If a download failed, check the network, and start the server again."
+    )
+    tell_operator = Text("Tell the person who runs this server. Its log has the reason.")
+    start_with_editor = Text(
+        "This server was started without the editor and its debugger. Start it again with --editor, which downloads "
+        "and builds them once:"
+    )
+    ask_for_editor = Text("This server does not offer the editor. The person who runs it can turn it on:")
+    in_terminal = Text("In a terminal")
+    create_project = Text(
+        "These commands create a project and test it. There are also starters for rust, go, java and cpp, each with "
+        "its test command in its README."
+    )
+    install_first = Text(
+        "Install Orbital Raft first: ask your instructor for its address, and run pip install git+ADDRESS."
+    )

@@ -13,9 +13,9 @@ from app.checking.own_raft.in_process import COMMAND, FILE, SourceProgram
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.profile import REPLIES
 from app.checking.own_raft.report import document
-from app.checking.own_raft.running import STOPPED, Plan, StageReport, StageRunner
+from app.checking.own_raft.running import RETRY, STOPPED, Plan, StageReport, StageRunner
 from app.checking.own_raft.selection import select
-from app.checking.own_raft.stage import Scene, Stage
+from app.checking.own_raft.stage import Scene, Stage, scenes
 from app.checking.own_raft.starter_wording import StarterWording
 from app.checking.own_raft.trial import try_once
 from app.checking.own_raft.verdict import Check, of_scene
@@ -46,17 +46,24 @@ def run_tests(
     """Do what `orbital-raft test --stage LAST_STAGE` does, and emit its progress, failures, stages and report.
 
     A run that `stops` ends at its first failure, with the event `stopped` instead of a report. It begins with the
-    `last` failure of the previous run.
+    `last` failure of the previous run. The event `fixed` follows as soon as that failure's schedule has passed.
     """
     program = SourceProgram(COMMAND, Timeouts(), source)
     stages, _ = select(last_stage, None, None)
     plan = Plan(program, stages, SEED, stops=True, wording=StarterWording())
     console = Console(COMMAND, (), None)
+    is_retrying = False
 
     def begins(stage: Stage, check: str) -> None:
+        nonlocal is_retrying
+        if is_retrying:
+            emit({"type": "fixed"})
+        is_retrying = last is not None and _is_retry(stage, check, last)
         emit({"type": "check", "stage": stage.name, "title": check})
 
     def fails(stage: Stage, check: Check) -> None:
+        nonlocal is_retrying
+        is_retrying = False
         # The console has no lines for a failure whose cause it has shown.
         if console.failure(stage, check):
             failed = next((each for each in program.failed if check.says.startswith(f"{each.server}: ")), None)
@@ -69,10 +76,12 @@ def run_tests(
 
     def stage_reports() -> Iterator[StageReport]:
         for report in runner.stages():
+            if last and last["stage"] == report.stage.name == "talk" and report.state == "passed":
+                emit({"type": "fixed"})
             yield report
             stage = next((each for each in stages if last and each.name == last["stage"]), None)
             if stops and last and stage and report.stage.name == "talk":
-                begins(stage, f"{last['title']}, which failed last time")
+                emit({"type": "check", "stage": stage.name, "title": last["title"] + RETRY})
                 if check := _repeat(plan, runner.profile.fit(stage), last):
                     fails(stage, check)
 
@@ -80,6 +89,14 @@ def run_tests(
         _emit_stages(stage_reports(), runner, console, emit)
     except _FirstFailure:
         emit({"type": "stopped"})
+
+
+def _is_retry(stage: Stage, check: str, last: Event) -> bool:
+    """Return whether a check repeats the script or the random schedule of the last failure."""
+    if stage.name != last["stage"] or not check.endswith(RETRY):
+        return False
+    titles = {check.removesuffix(RETRY), last["title"]}
+    return len(titles) == 1 or titles.isdisjoint(scene.title for scene in scenes(stage.name))
 
 
 def _repeat(plan: Plan, stage: Stage, last: Event) -> Check | None:

@@ -64,7 +64,7 @@ class Editor:
 
 @pytest.fixture(scope="module")
 def shared(browser, host):
-    with open_context(browser, watch := Watch()) as context:
+    with open_context(browser, watch := Watch(), viewport={"width": 1366, "height": 768}) as context:
         yield Editor(context.new_page(), f"{host.url}/own-raft.html"), watch
 
 
@@ -99,6 +99,7 @@ def test_the_starter_fails_with_the_first_instruction_and_runs_in_a_terminal(bro
 
         editor.test(with_code("self.set_timer(election=self.election_timeout)"), "talk")
         expect(editor.status).to_have_text("1 of 1 stage passed.")
+        expect(page.get_by_text("The run that failed now passes.")).to_be_visible()
         page.locator("#guide summary").click()
         program = editor.download("my_raft.py", tmp_path)
         editor.download("protocol.py", tmp_path)
@@ -155,6 +156,7 @@ def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     expect(editor.lab.locator("#inspector")).to_contain_text("S3 restarted")
     expect(editor.lab.locator(".played thead")).to_contain_text("The paper")
     expect(editor.failure.locator("dl").first).to_contain_text("Figure 2")
+    expect(editor.failure.locator("dl").first).to_be_in_viewport(ratio=1)
     expect(editor.lab.locator(".played .differs > *")).to_have_text(["votedFor", "none", "S1"])
     editor.write(STARTER)
     expect(editor.page.locator(".own-status")).to_have_text("Stopped at the first failure. The code has changed since.")
@@ -175,6 +177,7 @@ def test_a_failure_opens_in_the_handler_with_the_mistake_and_a_variable_leads_to
     expect(page.locator(".debug-input")).to_contain_text("AppendEntriesReply from")
     expect(editor.lab.locator("#time")).to_be_in_viewport(ratio=0.9)
     expect(editor.lab.locator(".msgcard")).not_to_contain_text("conflictTerm")
+    expect(page.locator("[data-variable=log] small").first).to_have_text("1")
     expect(variable.locator("ins")).to_be_visible()
     variable.click()
     expect(current).to_have_text(mistake)
@@ -264,5 +267,8 @@ def test_a_server_offers_the_page_and_the_code_cannot_reach_it(browser, built_si
 def test_without_a_site_the_capstone_says_how_to_get_the_editor(page, server):
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=write-it")
     expect(lab.lesson).to_contain_text("write your own Raft")
-    expect(lab.lesson).to_contain_text("make site")
-    expect(lab.lesson.get_by_role("link", name="in your browser")).to_have_count(0)
+    page.goto(server.url + lab.lesson.get_by_role("link", name="in your browser").get_attribute("href"))
+    expect(page.locator("#preparation")).to_contain_text("serve --editor")
+    expect(page.locator(".mainnav [aria-current]")).to_have_text("Your Raft")
+    expect(page.locator(".own-brief")).to_have_count(len(STAGES))
+    assert violations(page) == []

@@ -129,12 +129,27 @@ def test_a_run_stops_at_its_first_failure_which_the_next_run_repeats_first(event
     again = run(f"{WRONG}# An edit.\n", first["earlier"], first)
     assert [event["stage"] for event in again if event["type"] == "check"] == ["talk", "replication"]
     assert [failure_in(again)[name] for name in ("title", "says")] == [first["title"], first["says"]]
+    assert {"type": "fixed"} not in again
 
 
-def test_make_run_offers_the_editor_once_the_site_is_built(tmp_path, monkeypatch):
+def test_a_fix_is_announced_before_the_other_checks_run(events):
+    def emit(event):
+        if event["type"] == "fixed":
+            raise InterruptedError
+        assert event["stage"] == "talk" or event["title"].endswith("failed last time")
+
+    first = failure_in(events)
+    with pytest.raises(InterruptedError):
+        run_tests(STUDENT, "replication", EarlierFailures(rows=first["earlier"]), emit, stops=True, last=first)
+
+
+def test_make_run_prepares_the_editor_unless_downloads_are_forbidden(tmp_path, monkeypatch):
     monkeypatch.setattr(os, "environ", {})
     offer_editor(tmp_path)
-    assert os.environ == {}
+    assert os.environ == {"ORBITAL_EDITOR": "true"}
+    monkeypatch.setattr(os, "environ", {"ORBITAL_OFFLINE": "1"})
+    offer_editor(tmp_path)
+    assert os.environ == {"ORBITAL_OFFLINE": "1"}
     (tmp_path / MANIFEST).touch()
     offer_editor(tmp_path)
-    assert os.environ == {"ORBITAL_SITE_DIR": str(tmp_path)}
+    assert os.environ == {"ORBITAL_OFFLINE": "1", "ORBITAL_SITE_DIR": str(tmp_path)}

@@ -29,6 +29,7 @@ BATCH: Final = 25
 SHORT_TIMEOUTS: Final = Timeouts(1.0, 5.0, 1.0)
 """Shorter timeouts for a program that has already timed out once."""
 HEALED: Final = STAGES[-1]
+RETRY: Final = ", which failed last time"
 STOPPED: Final = "the run stopped, because the program could not answer"
 
 
@@ -143,12 +144,12 @@ class StageRunner:
         scripts = [(stage, scene) for stage, scene in scripts if not self.profile.skips_scene(scene)]
         for stage, scene in scripts:
             if (seed := self._earlier.get(stage.name, scene.name)) is not None:
-                self._begins(stage, f"{scene.title}, which failed last time")
+                self._begins(stage, f"{scene.title}{RETRY}")
                 yield stage, scene, try_once(self._processes, stage, scene, seed).broken
         for stage in filter(self._has_schedules, stages):
             number = self._earlier.get(stage.name, SCHEDULES)
             if number is not None and number < self._plan.schedules:
-                self._begins(stage, f"schedule {number}, which failed last time")
+                self._begins(stage, f"schedule {number}{RETRY}")
                 yield stage, None, self._schedules(stage, range(number, number + 1)).broken
         for stage in stages:
             self._begins(stage, "each script once")

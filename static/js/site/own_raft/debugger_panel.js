@@ -1,11 +1,14 @@
 // The debugger's templates: the input and effects of a handler, the server's variables, and the controls.
 
 /** @import { View } from "./debugger.js" */
-/** @import { Trace, Value } from "./trace.js" */
+/** @import { Entry, Log } from "./log_columns.js" */
+/** @import { Trace, Value, Variables } from "./trace.js" */
 
 import { iconButton } from "../../page/buttons.js";
 import { classes, html, icon, live, repeat } from "../../page/html.js";
+import { logCell } from "../../page/symbols.js";
 import { t } from "../../words/translate.js";
+import { compareLogs, parseLog } from "./log_columns.js";
 import { compareItems, textOf, variablesAt } from "./trace.js";
 
 /** @typedef {{view: View|null, cursor: number|null, isFolded: boolean, isWaiting: boolean, isEdited: boolean}} State */
@@ -58,7 +61,36 @@ function effectsOf({ write, send = [], timers, apply = [], restore, not_leader }
   ]);
 }
 
-/** @param {string[][]} pairs */
+/** Draw a log as cells below their indices. An entry that was removed is below the one that replaced it. @param {Log} before @param {Log} after */
+function logCells(before, after) {
+  const cell = (/** @type {Entry} */ { term, text }) =>
+    html`<span title="${text}">${logCell(term, null, `T${term}`)}</span>`;
+  const columns = compareLogs(before, after).map((column) => {
+    if (!column) return html`<span>…</span>`;
+    const { index, entry, removed, isChanged } = column;
+    const current = entry && (isChanged ? html`<ins>${cell(entry)}</ins>` : cell(entry));
+    return html`<span><small>${index}</small>${current}${removed && html`<del>${cell(removed)}</del>`}</span>`;
+  });
+  return html`<span class="debug-log">${columns}</span>`;
+}
+
+/** Draw the variable `log`, or return null if it has no entries to draw. @param {Variables} before @param {Variables} after */
+function logVariable(before, after) {
+  const [old, fresh] = [before, after].map(({ log = ["[", "]"], last_included_index = ["0"] }) =>
+    parseLog(log, Number(last_included_index[0]))
+  );
+  return old && fresh && old.size + fresh.size > 0 ? logCells(old, fresh) : null;
+}
+
+/** Show a field of an input. A request's entries are numbered like the log. @param {Record<string, any>} values @param {string} name */
+function inputField(values, name) {
+  const value = values[name];
+  const isEntries = name === "entries" && Array.isArray(value) && value.length > 0;
+  const log = isEntries && parseLog(["[", ...value.map(python), "]"], values.prevLogIndex);
+  return log ? logCells(log, log) : python(value);
+}
+
+/** @param {[string, unknown][]} pairs */
 const fields = (pairs) =>
   html`<dl class="debug-fields" lang="en">${
     pairs.map(([name, text]) =>
@@ -82,7 +114,7 @@ function inputAndEffects({ input, answer, printed, lines }, cursor) {
   `;
   return html`
     <h3>${t("Input")}${" "}<b class="debug-input">${says}</b></h3>
-    ${fields(Object.entries(values).map(([name, value]) => [name, python(value)]))}
+    ${fields(Object.keys(values).map((name) => [name, inputField(values, name)]))}
     ${line && Object.keys(line.locals).length > 0 && locals}
     ${answer &&
       html`<h3>${t("Effects")}${" "}${effects.length === 0 && html`<b>${t("Nothing is sent, saved or set")}</b>`}</h3>`}
@@ -116,7 +148,11 @@ function variables(trace, cursor, { goToChange }) {
   const values = variablesAt(trace, cursor);
   const differs = (/** @type {string} */ name, /** @type {Value|undefined} */ value) =>
     String(trace.before[name]) !== String(value);
-  const rank = (/** @type {string} */ name) => SETTINGS.includes(name) ? 2 : differs(name, trace.after[name]) ? 0 : 1;
+  const rank = (/** @type {string} */ name) =>
+    SETTINGS.includes(name) ? 3 : !differs(name, trace.after[name]) ? 2 : name === "log" ? 0 : 1;
+  const show = (/** @type {string} */ name) =>
+    name === "log" && logVariable(trace.before, values) ||
+    html`<span>${change(trace.before[name], values[name])}</span>`;
   const row = (/** @type {string} */ name) =>
     html`
       <button type="button" class="${classes(
@@ -124,7 +160,7 @@ function variables(trace, cursor, { goToChange }) {
         differs(name, values[name]) && "changed",
       )}" data-variable="${name}"
         title="${t("Go to the line that last changed it")}" @click="${() => goToChange(name)}">
-        <b>${name}</b><span>${change(trace.before[name], values[name])}</span>
+        <b>${name}</b>${show(name)}
       </button>
     `;
   return html`

@@ -81,6 +81,7 @@ function begin(next, says) {
   ran = editor.value;
   editor.pin(entries[0]?.source);
   editor.markLine(0, "");
+  byId("fixed").hidden = true;
   byId("guide").removeAttribute("open");
   setActivity(next, says);
 }
@@ -111,7 +112,11 @@ function test(stops = true) {
       if (stateOf(event.stage) === "waiting") setStage(event.stage, "running");
       [check, check_s] = [`${event.stage}: ${event.title}`, 0];
       byId("progress").textContent = check;
+    } else if (event.type === "fixed") {
+      byId("fixed").hidden = false;
     } else if (event.type === "failure") {
+      // The same check can still fail with another seed.
+      if (event.stage === last?.stage && event.title === last?.title) byId("fixed").hidden = true;
       earlier = event.earlier;
       setStage(event.stage, "failed");
       addFailure(event);

@@ -160,9 +160,11 @@ export class FailureEntry {
       <div class="${classes("own-view", recording && "with-lab")}">
         <div class="own-steps">${steps}</div>
         <div class="own-lab">${this.#run && drawCluster(this.#run, t("The failed run"))}</div>
+        <dl class="own-rules">
+          ${figure_2.filter((line) => line !== this.cause?.says).map((line) => drawFact(t("Figure 2"), line))}
+        </dl>
       </div>
       <dl>
-        ${figure_2.filter((line) => line !== this.cause?.says).map((line) => drawFact(t("Figure 2"), line))}
         ${drawFact(t("Why nothing more happens"), waits)}
         ${drawFact(t("This check tests"), rule)}
       </dl>

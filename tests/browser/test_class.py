@@ -47,10 +47,10 @@ def kill_and_restart(server: Restarted, *present: Person) -> None:
     """Kill and restart the server, and wait until every page has reconnected."""
     server.kill()
     for each in present:
-        expect(each.lab.stage.get_by_text("What has loaded is still here.")).to_be_visible()
+        expect(each.lab.stage.get_by_text("Reconnecting", exact=True)).to_be_visible()
     server.start()
     for each in present:
-        expect(each.lab.stage.get_by_text("What has loaded is still here.")).to_be_hidden(timeout=300_000)
+        expect(each.lab.stage.get_by_text("Reconnecting", exact=True)).to_be_hidden(timeout=300_000)
 
 
 def everybody_answers(dashboard: Dashboard, presenter: Person, amara: Person, ben: Person, chidi: Person) -> None:

@@ -99,7 +99,7 @@ def test_the_starter_fails_with_the_first_instruction_and_runs_in_a_terminal(bro
 
         editor.test(with_code("self.set_timer(election=self.election_timeout)"), "talk")
         expect(editor.status).to_have_text("1 of 1 stage passed.")
-        expect(page.get_by_text("The run that failed now passes.")).to_be_visible()
+        expect(page.get_by_text("The previous failure is gone.")).to_be_visible()
         page.locator("#guide summary").click()
         program = editor.download("my_raft.py", tmp_path)
         editor.download("protocol.py", tmp_path)

@@ -53,7 +53,7 @@ class OwnRaftTexts(Texts):
     figure_2 = Text("The rules of Figure 2")
     leave_editor = Text("Tab indents. To leave the editor with the keyboard, press Escape and then Tab.")
     terminal = Text("To continue in a terminal, download both files into one folder, and run:")
-    fixed = Text("The run that failed now passes.")
+    fixed = Text("The previous failure is gone.")
     in_browser = Text("In your browser")
     preparing = Text(
         "The editor is being prepared, and opens here when it is ready. That takes a minute or two after an "

@@ -72,3 +72,12 @@ def test_the_solution_comes_after_the_last_hint(new_context, server):
         lab.lesson.locator(".hints > .hintb").click()
     read_on(lab, steps=1)
     expect(lab.lesson.locator(".reveal")).to_contain_text("The attack needs")
+
+
+def test_a_stray_crash_is_not_mistaken_for_the_crash_of_the_leader(new_context, server):
+    lab, stage = open_scenario(new_context, server, "first-steps", "your-first-cluster")
+    read_on(lab, steps=4)
+    lab.lesson.locator(".btn.next.ready").click()
+    stage.act("S3", "Crash")
+    stage.act("S1", "Crash")
+    expect(lab.lesson).to_contain_text("You also did “crash S3”.")

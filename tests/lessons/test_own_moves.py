@@ -35,12 +35,14 @@ def test_a_solution_needs_actions(tmp_path):
         ("the-november-storm", 0, ["partition S1 S2 | S3 S4 S5", "isolate S4"], ["isolate S4"]),
         ("the-runbook", 1, ["partition S1 S2 S3 S4 | S5"], []),
         ("the-runbook", 1, ["cut S1-S5", "cut S1-S2", "isolate S4"], ["cut S1-S2", "isolate S4"]),
+        ("your-first-cluster", 4, ["crash S3", "crash S1"], ["crash S3"]),
+        ("your-first-cluster", 4, ["crash S1", "crash S3"], ["crash S3"]),
         ("the-careless-voter", 1, ["isolate S2", "crash S3", "timeout S2"], []),
     ],
 )
 def test_other_ways_to_the_same_fault_are_expected(scenario, step, moves, unexpected):
     records = [SimpleNamespace(position=10 + at, who="", directive=move) for at, move in enumerate(moves)]
-    found = unexpected_records(SCENARIOS[scenario], [0] * (step + 1), records)
+    found = unexpected_records(SCENARIOS[scenario], [0] * (step + 1), records, lambda position: "S1")
     assert [record.directive for record in found] == unexpected
 
 

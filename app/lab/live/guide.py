@@ -12,6 +12,7 @@ from app.common.wire.server import Question as QuestionFrame
 from app.learning.explain.evidence import evidence, refusal_evidence
 from app.learning.lessons import AnswerRefused, Answers, Changes, Design, Lesson, Progress, Question, Scenario
 from app.learning.lessons.answers import Answer
+from app.learning.lessons.conditions import operand
 from app.learning.lessons.deciding_condition import deciding_condition
 from app.learning.lessons.designing import WHO, apply_design, plan_of, rest_of
 from app.learning.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
@@ -49,6 +50,8 @@ class Guide:
         self._answered_at: dict[str, dict[str, int]] = {session.main.id: {}}
         # The Unix timestamp of each answer.
         self._answered_s: dict[str, int] = {}
+        # The leader at a position of a branch. It is cached because an old world may have to be replayed.
+        self._leaders: dict[tuple[str, int], str] = {}
 
     @property
     def id(self) -> str:
@@ -131,9 +134,15 @@ class Guide:
         return max(len(progress.began) for progress in self._progress.values()) - 1
 
     def _unexpected(self, branch: Branch) -> list[Recorded]:
-        return unexpected_records(
-            self.scenario, self._progress[branch.id].began, self._session.timeline.recorded(branch)
-        )
+        began, records = self._progress[branch.id].began, self._session.timeline.recorded(branch)
+        return unexpected_records(self.scenario, began, records, lambda position: self._leader_at(branch, position))
+
+    def _leader_at(self, branch: Branch, position: int) -> str:
+        key = branch.id, position
+        if key not in self._leaders:
+            view = View(self._session.timeline.world(branch, position), self._session.checks(branch))
+            self._leaders[key] = str(operand("leader").value(view))
+        return self._leaders[key]
 
     def is_disturbed(self, branch: Branch, question: str) -> bool:
         """Return whether a branch has contradicted a fixed answer, or had a fault while its question is open."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 import html
 import re
 from bisect import bisect_left
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache
 from itertools import islice
 from typing import Final
@@ -27,32 +27,35 @@ HARMLESS_VERBS: Final = ("client", "deliver", "heartbeat")
 _HINTED_ACTION: Final = re.compile(r'data-do="([^"]*)"')
 _PIECES: Final = {"partition": ("isolate", "partition", "cut"), "heal": ("heal", "partition", "isolate")}
 """The verbs of the gestures that lead to a partition or to a complete heal, one server or link at a time."""
+_LEADER_FAULTS: Final = ("crash {leader}", "pause {leader}", "isolate {leader}")
 _ANY_SERVER: Final = "S9"
 _PLACEHOLDER: Final = re.compile(r"\{[^{}]*\}")
 
 
-def unexpected_records(scenario: Scenario, began: Sequence[int], records: Iterable[Recorded]) -> list[Recorded]:
+def unexpected_records(
+    scenario: Scenario, began: Sequence[int], records: Iterable[Recorded], leader_at: Callable[[int], str]
+) -> list[Recorded]:
     """Return the learner's interventions that no action of a step so far accounts for.
 
     Each line of an action accounts for one intervention. Nothing is unexpected in a step that leaves the way to the
     learner. Neither are the gestures that build a partition or a heal piece by piece, nor the step's own lines when the
-    learner tries a button again that something else has spoiled.
+    learner tries a button again that something else has spoiled. `leader_at` returns the leader at a position.
     """
     found: list[Recorded] = []
-    expected: list[re.Pattern[str]] = []
+    expected: list[str] = []
     steps_read = 0
     for record in islice(records, MAX_RECORDS):
         steps_begun = max(1, bisect_left(began, record.position))
         for step in scenario.steps[steps_read:steps_begun]:
-            expected += map(_pattern, _lines_of(step))
+            expected += _lines_of(step)
         steps_read = steps_begun
         if record.who == WHO:
             continue
         current, directive = scenario.steps[steps_begun - 1], _canonical(record.directive)
-        match = next((pattern for pattern in expected if pattern.fullmatch(directive)), None)
+        match = next((line for line in expected if _matches(line, record, leader_at)), None)
         if match is not None:
             expected.remove(match)
-        elif found and any(_pattern(line).fullmatch(directive) for line in _lines_of(current)):
+        elif found and any(_matches(line, record, leader_at) for line in _lines_of(current)):
             continue
         elif current.acts and not current.solution and not _is_on_the_way(directive, current, expected):
             found.append(record)
@@ -64,12 +67,21 @@ def is_harmless(directive: str) -> bool:
     return directive.partition(" ")[0] in HARMLESS_VERBS
 
 
-def _is_on_the_way(directive: str, step: Step, expected: Sequence[re.Pattern[str]]) -> bool:
+def _matches(line: str, record: Recorded, leader_at: Callable[[int], str]) -> bool:
+    """Return whether an intervention does what a line of an action asks for."""
+    directive = _canonical(record.directive)
+    if not _pattern(line).fullmatch(directive):
+        return False
+    # If a follower's crash counted as the leader's, the lesson's own action would be reported in its place.
+    return line not in _LEADER_FAULTS or directive == line.format(leader=leader_at(record.position - 1))
+
+
+def _is_on_the_way(directive: str, step: Step, expected: Sequence[str]) -> bool:
     """Return whether a directive can be one piece of a line of the step that is still to be done."""
     verb, _, link = directive.partition(" ")
     for line in _lines_of(step):
         wanted, _, server = line.partition(" ")
-        if _pattern(line) not in expected:
+        if line not in expected:
             continue
         if verb in _PIECES.get(wanted if wanted == "partition" else line, ()):
             return True

@@ -13,10 +13,14 @@ import { areMet } from "./scenario.js";
 
 const MAX_NAMED = 3;
 
-/** @param {string[]} lines interventions, as Raft script */
+/** @param {string} line an intervention, as Raft script */
+const isFault = (line) => !HARMLESS_VERBS.has(line.split(" ")[0]);
+
+/** List the likeliest causes: the first faults, since later ones are often attempts to repair them. @param {string[]} lines */
 function listOf(lines) {
-  const named = lines.slice(-MAX_NAMED).map((line) => `“${line}”`);
-  return `${lines.length > MAX_NAMED ? "… " : ""}${named.join(", ")}`;
+  const causes = lines.some(isFault) ? lines.filter(isFault) : lines;
+  const named = causes.slice(0, MAX_NAMED).map((line) => `“${line}”`);
+  return `${named.join(", ")}${causes.length > MAX_NAMED ? " …" : ""}`;
 }
 
 /** @param {Question} question @param {string[]} lines */
@@ -31,9 +35,8 @@ function aboutQuestion({ state, chosen, kind }, lines) {
 /** @param {string[]} lines */
 function aboutText(lines) {
   // A harmless intervention is only named as a cause once the run has contradicted an answer.
-  const faults = lines.filter((line) => !HARMLESS_VERBS.has(line.split(" ")[0]));
-  if (faults.length === 0) return "";
-  return t("You also did {actions}. The text may not match your run.", { actions: listOf(faults) });
+  if (!lines.some(isFault)) return "";
+  return t("You also did {actions}. The text may not match your run.", { actions: listOf(lines) });
 }
 
 /** @param {StepStatus} status */

@@ -54,9 +54,9 @@ assignments:
     options:
       lesson: the-raft-algorithm
       scenario: only-your-own-term
-      next_scenarios: [the-raft-algorithm/five-properties]
+      next_scenarios: []
       notes: |
-        Teach “Figure 8”, and give it half of the time. Then teach “The five safety properties”.
+        Teach “Figure 8”, with both endings. If time is left, add “The five safety properties” from Going deeper.
         Expect the belief that an entry on a majority is committed. Let the class vote before you show either ending.
         Look at Understanding beforehand, and put the most common misconception on the projector.
   - kind: homework

@@ -59,7 +59,7 @@ def test_a_lesson_can_be_played_in_chinese(new_context: NewContext, server: Serv
     server_four = page.get_by_role("main").get_by_role("button", name=re.compile("^S4, "))
     expect(server_four).to_have_accessible_name(re.compile("候选人, 任期 1, 投给 S4"))
     lesson.get_by_role("button", name="下一步").click()
-    expect(lesson.get_by_text("S4 需要五票中的三票才能领导")).to_be_visible()
+    expect(lesson.get_by_text("S4 目前只有自己的一票")).to_be_visible()
 
 
 def test_the_picked_language_is_remembered_and_overrides_the_locale(new_context: NewContext, server: Server) -> None:
@@ -84,7 +84,7 @@ def test_a_lesson_can_be_reopened_in_a_newly_picked_language(page: Page, server:
     expect(notices).to_contain_text("这一课是以英语打开的。")
     notices.get_by_role("button", name="改用我的语言打开").click()
     lesson = page.get_by_role("region", name="课程")
-    expect(lesson.get_by_text("S4 需要五票中的三票才能领导")).to_be_visible()
+    expect(lesson.get_by_text("S4 目前只有自己的一票")).to_be_visible()
     server_four = page.get_by_role("main").get_by_role("button", name=re.compile("^S4, "))
     expect(server_four).to_have_accessible_name(re.compile("候选人, 任期 1"))
 

@@ -29,14 +29,14 @@ def test_predictions_are_locked_and_then_judged(page: Page, server: Server) -> N
     expect(lab.lesson.get_by_text("You were right")).to_be_visible()
     expect(following).not_to_have_attribute("aria-disabled", "true")
     following.click()
-    expect(lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
+    expect(lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()
 
     for key in ("1", "c", "2", "c", "3", "c"):
         page.keyboard.press(key)
     expect(lab.server("S3")).to_have_accessible_name(re.compile(", down, "))
     lab.faster()
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_visible()
-    lab.lesson.get_by_role("radio", name=re.compile("^Yes: every server that is up")).check()
+    lab.lesson.get_by_role("radio", name=re.compile("^It wins, once")).check()
     lab.lesson.get_by_role("button", name="Lock in answer").click()
     expect(lab.lesson.get_by_text("Your prediction is locked")).to_be_visible()
     lab.play.click()

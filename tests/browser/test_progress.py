@@ -31,7 +31,7 @@ def test_a_lesson_resumes_where_it_was_left(page: Page, server: Server) -> None:
     expect(entry).to_contain_text("Step 2 of 4")
     page.get_by_role("link", name="Resume “Leader election”").click()
     lab.ready()
-    expect(lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
+    expect(lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()
     expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
     expect(lab.notices).to_contain_text("You are back where you left off.")
 
@@ -50,7 +50,7 @@ def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, wat
         page.goto(second.url)
         page.get_by_role("link", name="Resume “Leader election”").click()
         lab.ready()
-        expect(lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
+        expect(lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()
         expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
         # The request for the old room may return 404.
         assert all("404" in error for error in watch.errors)

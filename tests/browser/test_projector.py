@@ -84,7 +84,7 @@ def test_the_verdict_stays_beside_the_conclusion_until_the_presenter_continues(v
     lesson.get_by_role("button", name="Lock in answer").click()
     visitor.press("4")
     visitor.press("e")
-    for text in ("It went differently", "Start an election", "That is PreVote", "drawn as a diamond"):
+    for text in ("It went differently", "Start an election", "That is PreVote", "has gone up by one"):
         expect(lesson.get_by_text(text).first).to_be_in_viewport(ratio=1)
     assert illegible_at_rest(visitor.page) == []
     lesson.get_by_role("button", name="Next").click()
@@ -199,7 +199,7 @@ def test_a_question_is_asked_in_the_caption(visitor: Visitor) -> None:
     visitor.press("4")
     visitor.press("e")
     visitor.lab.lesson.get_by_role("button", name="Next").click()
-    expect(visitor.lab.lesson.get_by_text("S4 needs three of the five votes")).to_be_visible()
+    expect(visitor.lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()
 
 
 def test_each_explanation_stays_long_enough_to_be_read(visitor: Visitor) -> None:

@@ -1,9 +1,15 @@
 """Tests for the core path: the scenarios that Next follows. The others are under "Going deeper"."""
 
+import re
+from pathlib import Path
+
+import pytest
+
 from app.learning.lessons import load
 from app.learning.lessons.document import lesson_document
 from app.learning.lessons.front_matter import OUTCOMES
 from app.learning.lessons.history import LessonHistory
+from app.learning.lessons.render import plain_html
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import SCENARIO, only_lesson, replaced, write_lesson
 
@@ -16,6 +22,15 @@ RELEASED = {
     "capstone": "6f2846bf49b6",
 }
 """The revisions of release 24dce098, which had no core path."""
+OUTCOMES_PAGE = (Path(__file__).parents[2] / "docs/outcomes.md").read_text(encoding="utf-8")
+CLAUSES = re.findall(r"^\| (\d) \| [^|]+ \| (\S+) \| “(.+)” \| (\S+) `(\S+)` \|$", OUTCOMES_PAGE, re.MULTILINE)
+
+
+def core_step(place):
+    """Return the step at a place such as 2.4/5. Its scenario must be on the core path."""
+    lesson, scenario, step = map(int, re.split("[./]", place))
+    (found,) = (each for each in built_in_lessons().working[lesson].core if each.number == scenario)
+    return found.steps[step - 1]
 
 
 def next_of(lesson, scenario):
@@ -28,6 +43,20 @@ def test_the_core_path_takes_about_three_hours():
 
 def test_the_core_path_covers_the_six_outcomes():
     assert {outcome for scenario in CORE for outcome in scenario.outcomes} == set(OUTCOMES)
+
+
+def test_the_docs_list_steps_for_every_outcome():
+    assert {int(outcome) for outcome, *_ in CLAUSES} == set(OUTCOMES)
+    assert len(CLAUSES) == len(re.findall(r"^\| \d \|", OUTCOMES_PAGE, re.MULTILINE))
+
+
+@pytest.mark.parametrize(("stated", "quote", "asked", "question"), [clause[1:] for clause in CLAUSES])
+def test_each_part_of_an_outcome_is_shown_stated_and_asked_on_the_core_path(stated, quote, asked, question):
+    step = core_step(stated)
+    verdict = step.question.because(None, step.question.answer) if step.question else ""
+    assert step.acts
+    assert quote in " ".join(f"{step.text} {verdict} {plain_html(step.reveal)}".split())
+    assert core_step(asked).question.id == question
 
 
 def test_the_core_path_reaches_leader_election_in_about_half_an_hour():
@@ -61,7 +90,8 @@ def test_results_saved_in_a_browser_still_name_the_goals_and_questions_of_their_
             now = built_in_lessons().lesson(lesson).scenario(old.id)
             for part in ("goals", "questions"):
                 before, after = ({each.id: each.points for each in getattr(one, part)} for one in (old, now))
-                assert before == after, old.id
+                # A later addition has no points, so that the possible points stay the same.
+                assert dict.fromkeys(after, 0) | before == after, old.id
 
 
 def test_leaving_the_core_path_keeps_the_revision(tmp_path):

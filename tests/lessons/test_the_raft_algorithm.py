@@ -195,10 +195,12 @@ def test_either_up_to_date_server_may_become_leader() -> None:
     room.until("c2.last = ok")
     room.do("crash S2", "restart S4", "timeout S4")
     room.until_step(4)
+    room.do("timeout S4")
+    room.until_step(5)
     room.run(SECOND)
     room.do("set variant=votes_for_any_log", "timeout S4")
-    room.until_step(5)
-    assert room.verdicts() == [True] * 5
+    room.until_step(6)
+    assert room.verdicts() == [True] * 6
 
 
 def test_variant_can_still_be_set_after_a_second_failed_election() -> None:
@@ -216,11 +218,13 @@ def test_variant_can_still_be_set_after_a_second_failed_election() -> None:
     room.do("crash S3", "restart S4", "timeout S4")
     room.until_step(4)
     room.do("timeout S4")
+    room.until_step(5)
+    room.do("timeout S4")
     room.run(2 * SECOND)
     assert room.progress.is_disturbed("what-of-the-write")
     assert room.progress.answers.given["what-of-the-write"].correct is None
     room.do("set variant=votes_for_any_log", "timeout S4")
-    room.until_step(5)
+    room.until_step(6)
 
 
 @pytest.mark.parametrize("seed", range(6))

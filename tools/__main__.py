@@ -21,6 +21,7 @@ COMMANDS: Final = {
     "check": "run the checks alone: lint, format, types, layers, JavaScript",
     "legibility": "play random runs in the sandbox, and list the texts that cannot be read",
     "mutate": "change the protocol in many small ways, and list the changes that no test notices",
+    "mutate-rafts": "put slips into correct Rafts, and count how many `orbital-raft test` finds and explains",
     "install": "set up the development environment; with --all, also the programs that test-all needs",
     "compile": "compile the simulator with mypyc, into build/compiled",
     "bench": "measure the simulator, and print a table",
@@ -36,6 +37,13 @@ COMMANDS: Final = {
 SITE: Final = "build/site"
 PASSED_ON: Final = {"run": ("serve",), "site": ("site", SITE), "bench": ("bench",)}
 """The commands that start `orbital-raft`, with its subcommand and default arguments."""
+MODULES: Final = {
+    "bench-load": "bench.load",
+    "frame-types": "frame_types",
+    "mutate-rafts": "raft_mutation",
+    "translations": "translations",
+}
+"""The commands that only start a module of this package."""
 LONG_WALK: Final = ("tests/browser/test_moving_frames.py", "--walk-seed=0", "-n0", "-s")
 COSMIC_RAY: Final = "cosmic-ray==8.9.0"
 TOOLS: Final = ("cache", "hypothesis", "import_linter_cache", "mypy_cache", "pytest_cache", "ruff_cache")
@@ -75,12 +83,8 @@ def main(arguments: list[str]) -> int:
             if chromium is None:
                 stop("measuring the lab needs Chromium or Chrome; ORBITAL_CHROMIUM names one that is not on the path")
             return start(environment.python, "-m", "tools.bench.lab", "--chromium", str(chromium), *rest)
-        case "bench-load":
-            return start(environment.python, "-m", "tools.bench.load", *rest)
-        case "frame-types":
-            return start(environment.python, "-m", "tools.frame_types", *rest)
-        case "translations":
-            return start(environment.python, "-m", "tools.translations", *rest)
+        case command if command in MODULES:
+            return start(environment.python, "-m", f"tools.{MODULES[command]}", *rest)
         case "screenshot":
             browser.need(environment)
             return start(environment.python, "-m", "tools.screenshot", *rest)

@@ -28,6 +28,7 @@ from cosmic_ray.mutating import mutate_code
 from cosmic_ray.operators.provider import OperatorProvider
 
 from tools.environment import ROOT
+from tools.slips import lines_of, omit_parts
 
 FOLDERS: Final = ("raft_core/rules", "raft_core/protocol")
 TESTS: Final = (
@@ -96,11 +97,11 @@ def mutants_of(path: Path) -> Iterator[Mutant]:
     source = path.read_text(encoding="utf-8")
     tree = ast.parse(source)
     wording = _wording_lines(tree)
-    owners = {line: _defined_name(node) for node in tree.body for line in _lines(node)}
-    bodies = {line for node in ast.walk(tree) for part in _body(node) for line in _lines(part)}
+    owners = {line: _defined_name(node) for node in tree.body for line in lines_of(node)}
+    bodies = {line for node in ast.walk(tree) for part in _body(node) for line in lines_of(part)}
     module = path.relative_to(ROOT / "raft_core").as_posix()
     seen: Counter[str] = Counter()
-    for changed in (*_replace_operators(source), *_omit_parts(source, tree)):
+    for changed in (*_replace_operators(source), *omit_parts(source, tree)):
         pairs = enumerate(zip(source.splitlines(), changed.splitlines(), strict=False), 1)
         number, (before, after) = next(pair for pair in pairs if pair[1][0] != pair[1][1])
         if number in bodies and number not in wording:
@@ -117,30 +118,12 @@ def _replace_operators(source: str) -> Iterator[str]:
             yield mutate_code(source, operator, occurrence)
 
 
-def _omit_parts(source: str, tree: ast.Module) -> Iterator[str]:
-    """Yield the source without one call, assignment or bound. Cosmic Ray has no such operators."""
-    for node in ast.walk(tree):
-        match node:
-            case ast.Expr(ast.Call()) | ast.Assign([ast.Attribute() | ast.Subscript()]) | ast.AugAssign():
-                yield _replace(source, node, "pass")
-            case ast.Call(ast.Name("min" | "max"), [first, second]):
-                yield _replace(source, node, f"({ast.unparse(first)})")
-                yield _replace(source, node, f"({ast.unparse(second)})")
-
-
-def _replace(source: str, node: ast.stmt | ast.expr, text: str) -> str:
-    lines, numbers = source.encode().splitlines(keepends=True), _lines(node)
-    start = b"".join(lines[: numbers[0] - 1]) + lines[numbers[0] - 1][: node.col_offset]
-    end = lines[numbers[-1] - 1][node.end_col_offset :] + b"".join(lines[numbers[-1] :])
-    return start.decode() + text + end.decode()
-
-
 def _wording_lines(tree: ast.Module) -> set[int]:
     """Return the lines that only word an explanation, including the private functions that nothing else uses."""
-    lines = {line for node in ast.walk(tree) if _is_wording(node) for line in _lines(node)}
+    lines = {line for node in ast.walk(tree) if _is_wording(node) for line in lines_of(node)}
     used = {node.id for node in ast.walk(tree) if isinstance(node, ast.Name) and node.lineno not in lines}
     private = [node for node in tree.body if isinstance(node, ast.FunctionDef) and node.name.startswith("_")]
-    return lines | {line for node in private if node.name not in used for line in _lines(node)}
+    return lines | {line for node in private if node.name not in used for line in lines_of(node)}
 
 
 def _is_wording(node: ast.AST) -> bool:
@@ -156,10 +139,6 @@ def _body(node: ast.AST) -> list[ast.AST]:
     if isinstance(node, ast.Lambda):
         return [node.body]
     return [*node.body] if isinstance(node, ast.FunctionDef) else []
-
-
-def _lines(node: ast.AST) -> range:
-    return range(getattr(node, "lineno", 0), getattr(node, "end_lineno", 0) + 1)
 
 
 def _defined_name(node: ast.stmt) -> str:

@@ -11,6 +11,8 @@ from app.cli.files import print_error
 
 BAD_INPUT: Final = 2
 STARTERS: Final = "own_raft"
+LAB: Final = "http://127.0.0.1:8000"
+"""The default address of `orbital-raft serve`, which has the handbook that the briefs link to."""
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -48,8 +50,23 @@ def execute(args: argparse.Namespace) -> int:
         return BAD_INPUT
     try:
         shutil.copytree(data_folder(STARTERS) / "starters" / args.language, folder, dirs_exist_ok=True)
+        _write_briefs(folder, args.language)
     except OSError as error:
         print_error(f"orbital-raft: cannot write {folder}: {error.strerror or error}")
         return BAD_INPUT
-    print(f"{folder} is ready. Begin with {folder / 'README.md'}.")
+    print(f"{folder} is ready. Begin with {folder / 'README.md'}. BRIEFS.md has the rules of each stage.")
     return 0
+
+
+def _write_briefs(folder: Path, language: str) -> None:
+    """Write the stages' briefs into a project, in English and in each translation."""
+    from app.common.data import data_folder
+
+    briefs = data_folder(STARTERS) / "briefs"
+    for path in briefs.glob("*.md"):
+        preface = briefs / "prefaces" / path.name
+        text = (preface if preface.exists() else preface.with_stem("en")).read_text(encoding="utf-8")
+        # The preface's only section maps the Python starter's names to the other starters.
+        text = text.partition("\n## ")[0] if language == "python" else text
+        text += "\n" + path.read_text(encoding="utf-8").replace("](/", f"]({LAB}/")
+        (folder / ("BRIEFS.md" if path.stem == "en" else f"BRIEFS.{path.name}")).write_text(text, encoding="utf-8")

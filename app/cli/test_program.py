@@ -131,8 +131,10 @@ def _run(plan: Plan, named: tuple[str, ...], out: Path | None, executor: Executo
     from app.checking.own_raft.console import Console
     from app.checking.own_raft.earlier_failures import EarlierFailures
     from app.checking.own_raft.running import STOPPED, StageRunner
+    from app.checking.own_raft.source_lines import locate_in_subprocess
 
-    console, progress = Console(named, _options(plan), out), Progress()
+    console = Console(named, _options(plan), out, plan.wording, partial(locate_in_subprocess, plan.program.command))
+    progress = Progress()
 
     def show(lines: Iterable[str]) -> None:
         progress.clear()

@@ -18,7 +18,7 @@ from app.checking.own_raft.selection import select
 from app.checking.own_raft.stage import Scene, Stage, scenes
 from app.checking.own_raft.starter_wording import StarterWording
 from app.checking.own_raft.trial import try_once
-from app.checking.own_raft.verdict import Check, of_scene
+from app.checking.own_raft.verdict import Check, heading_of, of_scene
 from app.lab.offline.imported_log import recording_of_log
 from app.site.own_raft_runs import inputs_of
 from raft_core.observe.observation import LogError
@@ -140,6 +140,7 @@ def _describe(check: Check) -> Event:
         recording = ""
     return {
         "title": check.title or check.name,
+        "heading": heading_of(check),
         "property": check.property or "",
         "says": check.says,
         "waits": check.waits,

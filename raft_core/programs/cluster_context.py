@@ -6,6 +6,7 @@ from typing import Protocol
 
 from raft_core import event as happened
 from raft_core.node import Node
+from raft_core.programs.exchange import Exchange
 from raft_core.programs.moment import Moment
 from raft_core.programs.texts import Texts
 from raft_core.role import LEADER
@@ -21,12 +22,16 @@ class Witness(Protocol):
 
 
 class ClusterContext:
-    """The state that a cluster's program-run servers share. `coverage` counts what they have been through."""
+    """The state that a cluster's program-run servers share. `coverage` counts what they have been through.
 
-    __slots__ = ("coverage", "texts", "witnesses")
+    If there are witnesses, `rejected` is the first input that had no valid answer, which they do not see.
+    """
+
+    __slots__ = ("coverage", "rejected", "texts", "witnesses")
 
     def __init__(self, witnesses: tuple[Witness, ...] = (), coverage: "Counter[str] | None" = None) -> None:
         self.texts = Texts()
+        self.rejected: Exchange | None = None
         self.witnesses = witnesses
         self.coverage: Counter[str] = Counter() if coverage is None else coverage
 

@@ -13,6 +13,7 @@ from raft_core.programs.answer import Answer, Entry
 from raft_core.programs.moment import ProgramError
 from raft_core.programs.player import Player
 from raft_core.programs.report import Report, append_applied_entry
+from raft_core.programs.requirements import explain_skipped
 from raft_core.programs.texts import UnknownCommandError, unpacked
 from raft_core.reaction import Answer as Reply
 from raft_core.role import FOLLOWER
@@ -21,6 +22,7 @@ from raft_core.sim.world import World
 
 OWN_ERROR: Final = "the program found something wrong with itself: "
 """The beginning of the message for an answer with an `error`."""
+_COMMANDS: Final = 'Keep a client\'s command unchanged. A no-op has no "command", as in {"term": 3}.'
 
 
 def take_effect(player: Player, world: World, machine: Server, answer: Answer, cause: object, starts: bool) -> None:
@@ -41,7 +43,7 @@ def take_effect(player: Player, world: World, machine: Server, answer: Answer, c
         if answer.apply:
             _apply(player, world, machine, answer)
     except UnknownCommandError as error:
-        raise ProgramError(f"it tells of {error.args[0]}") from None
+        raise ProgramError(f"it tells of {error.args[0]}. {_COMMANDS}") from None
     for target, payload in answer.send:
         if target != machine.id and world.servers[target] is not None:
             world.transmit(machine, program_messages.message(payload, machine.id, target, machine.node))
@@ -141,7 +143,10 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
     first, last = answer.apply[0].index, answer.apply[-1].index
     for place, told in enumerate(answer.apply):
         if told.index != first + place:
-            raise ProgramError(f"it applies index {told.index} right after index {first + place - 1}")
+            skipped = explain_skipped(node.log, first + place) if told.index > first + place else ""
+            raise ProgramError(
+                f"it applies index {told.index} right after index {first + place - 1}. {skipped}".strip()
+            )
     if "log" not in player.tells:
         entry = node.log.entry(first - 1) if node.log.base_index < first - 1 <= node.log.last_index else None
         for told in answer.apply:

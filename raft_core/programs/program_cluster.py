@@ -25,6 +25,7 @@ class ProgramCluster(Players, Conversation):
         self.witnesses: tuple[Witness, ...] = ()
         self.coverage: Counter[str] = Counter()
         self.was_slow = self.was_garbled = False
+        self.context = ClusterContext()
         self._remembers = remembers
         self._starts: dict[bytes, Moment | ProgramError] = {}
 
@@ -46,7 +47,8 @@ class ProgramCluster(Players, Conversation):
     def begin(self) -> ExternalCluster:
         self._starts = {}
         self.was_slow = self.was_garbled = False
-        return ProgramServers(self, ClusterContext(self.witnesses, self.coverage))
+        self.context = ClusterContext(self.witnesses, self.coverage)
+        return ProgramServers(self, self.context)
 
     def ask(self, server: ServerId, at: Moment | None, line: bytes) -> Moment:
         known = self._starts if at is None else at.next

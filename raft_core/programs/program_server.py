@@ -14,9 +14,11 @@ from raft_core.event import WriteStarted
 from raft_core.ids import SERVER_NAMES, ServerId
 from raft_core.machine import Command
 from raft_core.messages import Carrier
-from raft_core.node import Write
+from raft_core.node import Node, Write
+from raft_core.programs.answer import Answer
 from raft_core.programs.cluster_context import ClusterContext
 from raft_core.programs.effect import reply, take_effect
+from raft_core.programs.exchange import Exchange
 from raft_core.programs.moment import Conversation, Moment, ProgramError
 from raft_core.programs.player import MANUAL_TIMERS, Held, Player
 from raft_core.programs.texts import packed
@@ -81,8 +83,12 @@ class ProgramServer(Player):
         told = self._told(world, machine, handle, input_)
         if told is None:
             return
-        line = _encoded({"now": machine.local_us(world.time_us), **told})
-        moment = self.at = self.conversation.ask(machine.id, self.at, line.encode() + b"\n")
+        line = _encoded({"now": machine.local_us(world.time_us), **told}).encode() + b"\n"
+        try:
+            moment = self.at = self.conversation.ask(machine.id, self.at, line)
+        except ProgramError:
+            self._note_rejection(world, machine.node, Moment(self.at, line, b"", Answer()), input_)
+            raise
         for name, span in moment.answer.timers.items():
             if span is None:
                 self.timers.pop(name, None)
@@ -199,12 +205,21 @@ class ProgramServer(Player):
         witnesses = self.context.witnesses
         before = machine.node.copy() if witnesses else None
         first_event = len(world.events)
-        take_effect(self, world, machine, moment.answer, cause, starts=moment.starts)
+        try:
+            take_effect(self, world, machine, moment.answer, cause, starts=moment.starts)
+        except ProgramError:
+            self._note_rejection(world, before or machine.node, moment, cause)
+            raise
         self.context.count(world.events[first_event:], machine.node, is_restart=moment.starts and self.starts > 1)
         self._offer_snapshot(world, machine)
         if before is not None:
             for witness in witnesses:
                 witness.saw(world, before.copy(), machine, moment, cause)
+
+    def _note_rejection(self, world: World, before: Node, moment: Moment, cause: object) -> None:
+        if self.context.witnesses and self.context.rejected is None:
+            node = before.copy()
+            self.context.rejected = Exchange(world.time_us, world.position, node, node, moment, cause)
 
     def _offer_snapshot(self, world: World, machine: Server) -> None:
         """Schedule a snapshot offer, in its own step, after every `snapshot_every` applied entries."""

@@ -7,28 +7,29 @@ from typing import Final
 
 from raft_core.event import Event, MessageSent
 from raft_core.explain import Verdict
-from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.listener import Listener
 from raft_core.messages import (
     AppendEntries,
     AppendEntriesReply,
     Carrier,
+    InstallSnapshot,
+    InstallSnapshotReply,
     Message,
     ProgramMessage,
     RequestVote,
     RequestVoteReply,
 )
 from raft_core.node import Node
-from raft_core.programs.departures import (
-    Part,
-    describe_difference,
-    differing_parts,
-    explain_follower_commit,
-    is_on_disk,
-)
+from raft_core.programs.departures import describe_difference, explain_follower_commit
+from raft_core.programs.disk_audit import DiskAudit
+from raft_core.programs.duties import Duties
+from raft_core.programs.exchange import Compared, Deviation, Exchange
+from raft_core.programs.log_comparison import compare_logs
 from raft_core.programs.moment import Moment
 from raft_core.programs.player import Player
 from raft_core.programs.program_messages import logged_message_of
+from raft_core.programs.requirements import SENT, compare_requirements
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
 from raft_core.reaction import Reaction
@@ -43,7 +44,7 @@ DECIDES: Final[dict[str, tuple[str, ...]]] = {
     "vote granted": ("may_grant_vote",),
     "votedFor": ("may_grant_vote", "vote_in_new_term", "candidate_vote"),
     "success": ("accepts_entries",),
-    "last entry": ("merged_log",),
+    "log": ("merged_log",),
     "commitIndex": ("may_commit", "follower_commit_index"),
     "currentTerm": ("observed_term", "may_campaign"),
     "role": ("wins_election", "counts_vote", "steps_down", "may_campaign"),
@@ -55,31 +56,13 @@ _FOLLOWS_FROM: Final[dict[str, tuple[str, ...]]] = {
     "success": ("currentTerm",),
     "votedFor": ("currentTerm", "vote granted"),
     "role": ("currentTerm",),
-    "last entry": ("currentTerm", "success"),
-    "commitIndex": ("currentTerm", "success", "last entry"),
+    "log": ("currentTerm", "success", "snapshot"),
+    "commitIndex": ("currentTerm", "success", "log"),
     TIMER: ("currentTerm", "vote granted", "success", "role"),
 }
 """For each value, the values that make it differ as a mere consequence."""
-_BY_LOG: Final = frozenset({"vote granted", "votedFor", "success", "last entry", "commitIndex"})
+_BY_LOG: Final = frozenset({"vote granted", "votedFor", "success", "log", "commitIndex"})
 """The compared values that depend on log contents."""
-
-
-@dataclass(slots=True, frozen=True)
-class Compared:
-    """One value, as computed by the program and by the reference.
-
-    `reference` is "" if the program reported too little for the reference to compute it. `remark` qualifies it.
-    """
-
-    what: str
-    yours: str
-    reference: str
-    remark: str = ""
-
-    @property
-    def differs(self) -> bool:
-        """Whether the reference computed a different value."""
-        return self.reference != "" and self.yours != self.reference
 
 
 @dataclass(slots=True, frozen=True)
@@ -102,41 +85,20 @@ class Comparison:
         return [row for row in self.rows if row.differs and differing.isdisjoint(_FOLLOWS_FROM.get(row.what, ()))]
 
 
-@dataclass(slots=True, frozen=True)
-class Deviation:
-    """A point where a program deviates from Figure 2: the time, the input, the difference and the deciding clause.
-
-    `what` is the value that differs. Deviations of the same `kind` probably come from the same line of the program.
-    `index` is the log entry concerned. A deviation `is_cautious` if the program did less than Figure 2 allows.
-    """
-
-    time_us: int
-    position: int
-    server: ServerId
-    about: str
-    differs: str
-    clause: str
-    what: str = ""
-    kind: str = ""
-    index: int | None = None
-    is_cautious: bool = False
-
-    @property
-    def says(self) -> str:
-        """The deviation as text."""
-        when = f"{self.time_us / 1_000_000:.3f} s"
-        return f"{when}: {SERVER_NAMES[self.server]} {self.about}. {self.differs}. {self.clause}".rstrip()
-
-
 class Reference:
     """An observer that compares a program's answers with Figure 2. `latest` is the most recent comparison.
 
-    `losses` has the persistent state that restarts have lost, each at the step that should have saved or loaded it.
+    A reference that `explains` a failure also keeps the `exchanges` by position, and watches the servers' `duties`.
+    One that `reads_disks` starts the program again after each change, and has the results in `disks`.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, *, explains: bool = False, reads_disks: bool = False) -> None:
         self.deviations: list[Deviation] = []
-        self.losses: list[Deviation] = []
+        self.exchanges: dict[int, Exchange] = {}
+        self.duties = Duties()
+        self.disks = DiskAudit()
+        self._explains = explains
+        self._reads_disks = reads_disks
         self.latest: Comparison | None = None
         # The matchIndex of each follower, by leader and term.
         self._match: dict[tuple[ServerId, int], dict[ServerId, int]] = {}
@@ -145,10 +107,12 @@ class Reference:
         # The time at which each server last heard from a leader.
         self._heard_us: dict[ServerId, int] = {}
         # The deviations that Raft allows, and those that it allows if the program catches up later.
-        self._legal: set[Deviation] = set()
+        self._legal: set[tuple[int, str]] = set()
         self._delayed: list[tuple[Deviation, int]] = []
-        # The answer that last changed each part of a server's persistent state.
-        self._changes: dict[tuple[ServerId, Part], tuple[int, int, Moment]] = {}
+        # The answer with which each server last became or ceased to be leader.
+        self._role_changes: dict[ServerId, Exchange] = {}
+        # The messages that misstate their sender's state, by `id()`. Their receivers are not to blame.
+        self._misleading: dict[int, Message] = {}
 
     @property
     def kinds(self) -> list[Deviation]:
@@ -160,53 +124,77 @@ class Reference:
 
     def is_legal(self, deviation: Deviation) -> bool:
         """Return whether a deviation is a choice of design: a pre-vote, staying with a live leader, or a delay."""
-        return deviation in self._legal
+        return (deviation.position, deviation.kind) in self._legal
 
     def saw(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
         """Compare an answer that has taken effect, and record any deviation."""
-        was, node = before.copy(), machine.node
+        was, node, player = before.copy(), machine.node.copy(), machine.external
+        exchange = Exchange(world.time_us, world.position, was, node, moment, cause, _sent(world.events))
         key = was.id, was.current_term
         match = self._match.setdefault(key, {})
-        self.latest = compare(world, before, node, moment, cause, match)
+        comparison = None if id(cause) in self._misleading else compare(world, before, node, moment, cause, match)
+        self.latest = comparison
         if isinstance(cause, AppendEntriesReply) and cause.success:
             if cause.term == was.current_term:
                 match[cause.source] = max(match.get(cause.source, 0), cause.match_index)
             elif cause.term < was.current_term:
                 self._stale.setdefault(key, []).append(cause)
-        if moment.starts:
-            # The checker of durability reports what a restart has lost, and knows which losses are harmless.
-            self._note_loss(world, was, node, moment)
-            return
-        for part in differing_parts(node, was):
-            self._changes[node.id, part] = world.time_us, world.position, moment
-        if isinstance(cause, AppendEntries) and cause.term >= was.current_term:
+        if self._explains:
+            self.exchanges[world.position] = exchange
+            if isinstance(player, Player) and player.tells >= {"term", "role"}:
+                self.duties.note(exchange, player, match)
+                self._note_stray_timer(exchange)
+        if self._reads_disks and isinstance(player, Player) and (rows := self.disks.note(exchange, player)):
+            known = comparison or Comparison(exchange.about, (), ())
+            self.latest = replace(known, rows=[*known.rows, *rows])
+        if moment.starts or (isinstance(cause, AppendEntries) and cause.term >= was.current_term):
             self._heard_us[node.id] = world.time_us
-        self._note_catching_up(node)
-        if self.latest is not None:
-            for row in self.latest.causes:
-                self._note_deviation(world, self.latest, row, cause, was, node)
+        if node.commit_index > was.commit_index or node.role.kind != was.role.kind:
+            self._note_catching_up(node)
+        if comparison is None:
+            return
+        for row in comparison.causes:
+            # The checker of durability reports what a restart has lost, and knows which losses are harmless.
+            if row.rule or not moment.starts:
+                self._note_deviation(world, comparison, row, exchange)
+            if row.what.endswith(SENT):
+                self._misleading |= {id(message): message for message in exchange.sent}
 
-    def _note_deviation(
-        self, world: World, comparison: Comparison, row: Compared, cause: object, was: Node, node: Node
-    ) -> None:
+    def _note_stray_timer(self, exchange: Exchange) -> None:
+        """Blame a change of role that left the old role's timer running, once that timer has an effect."""
+        was, node, timer = exchange.before, exchange.after, exchange.timer
+        if was.role.kind == LEADER:
+            is_stray = timer == "election" and node.current_term > was.current_term
+        else:
+            is_stray = timer == "heartbeat" and any(isinstance(message, AppendEntries) for message in exchange.sent)
+        change = self._role_changes.get(node.id)
+        if is_stray and change is not None and change.moment.answer.timers.get(timer, True) is not None:
+            row = Compared(f"{timer} timer", "left running", "stopped")
+            differs = f"Your program left the {timer} timer running, and later acted on it as a {was.role_name}"
+            rule = f"A {was.role_name} stops that timer, or ignores it (5.2)."
+            self.deviations.append(Deviation(change, row, differs, rule, f"stray {timer} timer"))
+        if (was.role.kind == LEADER) != (node.role.kind == LEADER):
+            self._role_changes[node.id] = exchange
+
+    def _note_deviation(self, world: World, comparison: Comparison, row: Compared, exchange: Exchange) -> None:
+        was, node, cause = exchange.before, exchange.after, exchange.cause
         was_in = was.current_term
-        differs = describe_difference(row.what, row.yours, row.reference)
-        clause = _reason(row, cause, was_in) or _clause(comparison.verdicts, row.what)
-        kind, is_cautious = _kind(row, cause, was_in), _is_cautious(row, cause, was, node)
+        differs = describe_difference(row)
+        clause = row.rule or _reason(row, cause, was_in) or _clause(comparison.verdicts, row.what)
+        kind, is_cautious = _kind(row, exchange), _is_cautious(row, cause, was, node)
         if row.what == "vote granted" and row.yours == "no" and was.voted_for and node.current_term > was_in:
             name = SERVER_NAMES[was.voted_for]
             clause = f"A new term clears votedFor, which was {name} in term {was_in} (Figure 2, State). {clause}"
         elif row.what == "commitIndex":
-            clause = self._commit_rule(cause, was, node) or clause
+            clause = (_late_commit_rule(row, cause) if is_cautious else self._commit_rule(cause, was, node)) or clause
             if node.commit_index < was.commit_index:
                 differs = f"Your program lowered commitIndex from {was.commit_index} to {node.commit_index}"
             kind += " later" if is_cautious else ""
-        where, index = (world.time_us, world.position, node.id), _index(row, cause, was, node)
-        deviation = Deviation(*where, comparison.about, differs, clause, row.what, kind, index, is_cautious)
+        deviation = Deviation(exchange, row, differs, clause, kind, _index(row, cause), is_cautious)
         self.deviations.append(deviation)
         is_sticky = is_cautious and isinstance(cause, RequestVote) and self._has_live_leader(world, was)
         if is_sticky or _is_pre_vote(cause, was, node, _sent(world.events)):
-            self._legal.add(deviation)
+            self._legal.add((deviation.position, deviation.kind))
         elif is_cautious and row.what in ("commitIndex", "role"):
             self._delayed.append((deviation, was_in))
 
@@ -242,26 +230,8 @@ class Reference:
                 continue
             has_won = node.role.kind == LEADER and node.current_term == term
             if has_won if deviation.index is None else node.commit_index >= deviation.index:
-                self._legal.add(deviation)
-        self._delayed = [each for each in self._delayed if each[0] not in self._legal]
-
-    def _note_loss(self, world: World, was: Node, node: Node, restart: Moment) -> None:
-        """Record the first part of the persistent state that a restart has lost, if any."""
-        self._heard_us[node.id] = world.time_us
-        part = next((part for part in differing_parts(was, node) if (node.id, part) in self._changes), None)
-        if part is None:
-            return
-        time_us, position, change = self._changes[node.id, part]
-        name, index = (part, None) if isinstance(part, str) else (f"entry {part}", part)
-        what = name if index is None else "last entry"
-        rule = "A server saves currentTerm, votedFor and its log at each change, and loads them when it starts (5.1)."
-        loss = Deviation(world.time_us, world.position, node.id, "restarted", "", rule, what, f"lost {what}", index)
-        if is_on_disk(part, was, change, restart):
-            self.losses.append(replace(loss, differs=f"Its disk has {name}, but your program did not load it"))
-        else:
-            about = f"changed {name}" if index is None else f"added {name} to its log"
-            differs = "The change was gone after its restart, so check that this handler saves it"
-            self.losses.append(replace(loss, time_us=time_us, position=position, about=about, differs=differs))
+                self._legal.add((deviation.position, deviation.kind))
+        self._delayed = [each for each in self._delayed if not self.is_legal(each[0])]
 
 
 def compare(
@@ -274,8 +244,24 @@ def compare(
     player = world.server(after.id).external
     if not isinstance(player, Player) or "term" not in player.tells:
         return None
+    exchange = Exchange(world.time_us, world.position, before.copy(), after, moment, cause, _sent(world.events))
+    verdicts: list[Verdict] = []
     if moment.starts:
-        return _compare_restart(player, before, after)
+        rows = _compare_restart(player, before, after)
+    elif isinstance(cause, InstallSnapshot | InstallSnapshotReply):
+        rows = [Compared("currentTerm", str(after.current_term), str(max(before.current_term, cause.term)))]
+        rows += _timer(before, moment, cause, exchange.sent) if player.reveals("election") else []
+    else:
+        rows, verdicts = _run_reference(world, player, before, exchange, match)
+    rows += compare_requirements(exchange, player)
+    return Comparison(exchange.about, rows, verdicts) if rows else None
+
+
+def _run_reference(
+    world: World, player: Player, before: Node, exchange: Exchange, match: Mapping[ServerId, int]
+) -> tuple[list[Compared], list[Verdict]]:
+    """Let the reference handle an input of Figure 2 on the node `before`, and compare the results."""
+    after, moment, cause = exchange.after, exchange.moment, exchange.cause
     uncheckable = _uncomparable(player, before, cause)
     # A literal step 5 of AppendEntries agrees with such a program, so say which part of Figure 2 does not.
     remarks = {"commitIndex": " (State: it never decreases)"} if after.commit_index < before.commit_index else {}
@@ -285,19 +271,15 @@ def compare(
     listener = Listener()
     reaction = Reaction(before, RAFT, world.options, world.time_us, world.position, [], [], listener)
     if isinstance(cause, RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply):
-        if isinstance(cause, AppendEntriesReply):
-            if not isinstance(before.role, Leader):
-                return None
+        if isinstance(cause, AppendEntriesReply) and isinstance(before.role, Leader):
             before.role = _as_leader(before, match)
-        about = f"received {cause.type_name} of term {cause.term} from {SERVER_NAMES[cause.source]}"
         receive(reaction, cause)
     elif _is_election_timeout(before, after, moment, cause):
-        about = "had its election timer run out"
         on_election_by_hand(reaction, None)
         if after.role.kind == CANDIDATE:
             timer = [_compare_timer(moment, is_due=True, otherwise="stopped")]
     else:
-        return None
+        return [], []
     mine = _state(after, cause, _sent(world.events))
     theirs = _state(before, cause, [*reaction.sends, *reaction.durable_sends])
     rows = [
@@ -307,24 +289,29 @@ def compare(
         for name, value in mine.items()
         if name in theirs
     ]
-    if "last entry" not in uncheckable:
-        rows += _overstated_match(after, cause, _sent(world.events))
-    return Comparison(about, [*rows, *timer], _once(listener.verdicts))
+    if isinstance(cause, AppendEntries):
+        log = compare_logs(after.log, before.log)
+        rows += (
+            [replace(log, reference="")] if "log" in uncheckable else [log, *_wrong_match(after, cause, exchange.sent)]
+        )
+    return [*rows, *timer], _once(listener.verdicts)
 
 
-def _compare_restart(player: Player, before: Node, after: Node) -> Comparison | None:
-    """Compare the persistent state after a restart with that before the crash. Return None if there was none."""
+def _compare_restart(player: Player, before: Node, after: Node) -> list[Compared]:
+    """Compare the persistent state after a restart with that before the crash, if there was any."""
     if before.current_term == 0:
-        return None
-    mine, theirs = ({**_state(node, None, ()), "last entry": _last_entry(node)} for node in (after, before))
-    fields = {"term": "currentTerm", "vote": "votedFor", "log": "last entry"}
-    names = [name for field, name in fields.items() if field in player.tells]
-    return Comparison("restarted", [Compared(name, _words(mine[name]), _words(theirs[name])) for name in names], ())
+        return []
+    rows = {
+        "term": Compared("currentTerm", str(after.current_term), str(before.current_term)),
+        "vote": Compared("votedFor", SERVER_NAMES[after.voted_for], SERVER_NAMES[before.voted_for]),
+        "log": compare_logs(after.log, before.log),
+    }
+    return [row for field, row in rows.items() if field in player.tells]
 
 
 def _timer(before: Node, moment: Moment, cause: object, sent: Sequence[Message]) -> list[Compared]:
     """Compare whether a request restarts the election timer, where Figure 2 decides that."""
-    if isinstance(cause, AppendEntries):
+    if isinstance(cause, AppendEntries | InstallSnapshot):
         is_due = cause.term >= before.current_term
     elif isinstance(cause, RequestVote) and not any(isinstance(reply, ProgramMessage) for reply in sent):
         # A reply that is not understood may or may not grant the vote.
@@ -342,15 +329,16 @@ def _compare_timer(moment: Moment, *, is_due: bool, otherwise: str = "left runni
     return Compared(TIMER, words[moment.answer.timers.get("election") is not None], words[is_due])
 
 
-def _overstated_match(after: Node, cause: object, sent: Sequence[Message]) -> list[Compared]:
-    """Compare a reply's matchIndex if it claims more than the request and the committed entries prove."""
-    if not isinstance(cause, AppendEntries):
-        return []
-    proven = cause.prev_log_index + len(cause.entries)
+def _wrong_match(after: Node, request: AppendEntries, sent: Sequence[Message]) -> list[Compared]:
+    """Compare a reply's matchIndex if it claims more than is proven, or leaves out entries of the request."""
+    proven = request.prev_log_index + len(request.entries)
+    least = proven if request.entries and request.prev_log_index >= after.commit_index else 0
+    replies = [reply for reply in sent if isinstance(reply, AppendEntriesReply) and reply.success]
+    logged = [logged_message_of(reply.payload, reply.source, reply.target) for reply in replies]
     return [
-        Compared("matchIndex", str(reply.match_index), str(proven))
-        for reply in sent
-        if isinstance(reply, AppendEntriesReply) and reply.match_index > max(proven, after.commit_index)
+        Compared("matchIndex", str(reply.match), str(proven))
+        for reply in logged
+        if reply is not None and reply.match is not None and not least <= reply.match <= max(proven, after.commit_index)
     ]
 
 
@@ -378,7 +366,7 @@ def _uncomparable(player: Player, node: Node, cause: object) -> set[str]:
         if cause.prev_log_index and None in (logged.prev_index, logged.prev_term):
             names |= _BY_LOG
         if logged.count is None:
-            names |= {"last entry", "commitIndex"}
+            names |= {"log", "commitIndex"}
         if logged.commit is None:
             names.add("commitIndex")
     elif isinstance(cause, AppendEntriesReply) and cause.success and logged.match is None:
@@ -421,19 +409,11 @@ def _state(node: Node, cause: object, sent: Sequence[Message]) -> State:
         elif isinstance(cause, AppendEntries) and isinstance(reply, AppendEntriesReply):
             state["success"] = reply.success
     state["currentTerm"] = node.current_term
-    leads = node.role.kind == LEADER
-    if cause is None or isinstance(cause, RequestVote):
-        state["votedFor"] = SERVER_NAMES[node.voted_for]
+    state["votedFor"] = SERVER_NAMES[node.voted_for]
     state["role"] = ROLE_NAMES[node.role.kind]
-    if isinstance(cause, AppendEntries):
-        state["last entry"] = _last_entry(node)
-    if isinstance(cause, AppendEntries) or (isinstance(cause, AppendEntriesReply) and leads):
+    if isinstance(cause, AppendEntries | AppendEntriesReply):
         state["commitIndex"] = node.commit_index
     return state
-
-
-def _last_entry(node: Node) -> str:
-    return f"{node.log.last_index} of term {node.log.last_term}"
 
 
 def _words(value: object) -> str:
@@ -452,35 +432,51 @@ def _is_cautious(row: Compared, cause: object, was: Node, node: Node) -> bool:
     """Return whether the program did less than Figure 2 allows, which cannot break a safety property."""
     if row.what == "commitIndex":
         return was.commit_index <= node.commit_index < int(row.reference)
+    if row.what == "matchIndex":
+        return int(row.yours) < int(row.reference)
+    if row.what == "currentTerm" and isinstance(cause, AppendEntriesReply) and was.role.kind != LEADER:
+        return node.current_term == was.current_term
     if row.what == "currentTerm":
         return (
             isinstance(cause, RequestVote) and node.current_term == was.current_term and node.voted_for == was.voted_for
         )
     if row.what == "votedFor":
-        return isinstance(cause, RequestVote) and node.voted_for == was.voted_for != cause.source
+        if isinstance(cause, RequestVote):
+            return node.voted_for == was.voted_for != cause.source
+        return row.reference == SERVER_NAMES[NOBODY]
     return row.yours == "no" or (row.yours, row.reference) == ("candidate", "leader")
 
 
-def _index(row: Compared, cause: object, was: Node, node: Node) -> int | None:
+def _index(row: Compared, cause: object) -> int | None:
     """Return the index of the log entry that a difference is about, or None."""
     if row.what in ("commitIndex", "matchIndex"):
         # The first entry that was claimed too early, or the last one that was left out.
         return int(row.reference) + (int(row.yours) > int(row.reference))
-    if not isinstance(cause, AppendEntries) or row.what not in ("success", "last entry"):
-        return None
-    if row.what == "success":
+    if isinstance(cause, AppendEntries) and row.what == "success":
         return cause.prev_log_index or None
-    removed = (part for part in differing_parts(was, node) if isinstance(part, int))
-    return next(removed, cause.prev_log_index + 1)
+    return row.index
 
 
-def _kind(row: Compared, cause: object, was_in: int) -> str:
+def _late_commit_rule(row: Compared, cause: object) -> str:
+    """Return the rule by which the reference has committed more than the program."""
+    if isinstance(cause, AppendEntries):
+        return "A follower raises commitIndex to the smaller of leaderCommit and its last new entry (Figure 2)."
+    return (
+        f"A majority has entry {row.reference}, which is of the leader's term. That commits it and all entries before "
+        "it, whatever their terms (5.3, 5.4.2)."
+    )
+
+
+def _kind(row: Compared, exchange: Exchange) -> str:
     """Classify a difference by its input and its value, without the numbers."""
+    cause, was_in = exchange.cause, exchange.before.current_term
+    if row.what.endswith(SENT):
+        return row.what
     if isinstance(cause, Carrier):
         age = "stale " if cause.term < was_in else ""
         input_ = "newer term" if row.what == "currentTerm" and not age else f"{age}{cause.type_name}"
     else:
-        input_ = "timeout"
+        input_ = exchange.occasion
     has_numbers = any(letter.isdigit() for letter in row.yours + row.reference)
     return f"{input_}: {row.what}" if has_numbers else f"{input_}: {row.what} {row.yours}"
 
@@ -495,8 +491,10 @@ def _reason(row: Compared, cause: object, was_in: int) -> str:
             "other request (Figure 2, Followers)."
         )
     if row.what == "matchIndex":
-        return "A request proves only that the logs match up to its last entry; later entries may be stale (5.3)."
-    if row.what == "last entry":
+        return "A request proves that the logs match up to its last entry, and no further (5.3)."
+    if row.what == "votedFor" and isinstance(cause, Carrier) and not isinstance(cause, RequestVote):
+        return "A newer term clears votedFor, and nothing else does (Figure 2, State)."
+    if row.what == "log":
         return (
             "A follower removes entries only from the first one that conflicts with a new one, and appends those that "
             "it lacks (Figure 2, AppendEntries, steps 3 and 4)."

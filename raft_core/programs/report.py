@@ -128,12 +128,15 @@ class Report(ObservedReaction):
         return bool(following) and following[0].term == log.term_at(index + 1)
 
     def forgotten(self) -> str:
-        """Describe the durable entries that a restarted program has lost, or return "" if it has them all."""
+        """Describe the entries that a restarted program has lost or gained, or return "" if there are none."""
         held, change = self.node.disk.log.last_index, self.answer.log
         last = change[0] - 1 + len(change[1]) if change is not None else held
+        name = SERVER_NAMES[self.node.id]
+        # A start that writes may have appended entries itself.
+        if last > held > 0 and not self.answer.write:
+            return f"{name} came back with a log up to index {last}, but its log ended at index {held} when it crashed."
         if last >= held:
             return ""
-        name = SERVER_NAMES[self.node.id]
         return (
             f"{name} came back with a log up to index {last}, but its log had reached index {held} before it crashed. "
             "Either the log was not saved after that change, or it was not loaded."

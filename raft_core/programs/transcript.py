@@ -9,6 +9,7 @@ from raft_core.ids import SERVER_NAMES
 from raft_core.messages import Carrier
 from raft_core.node import Node
 from raft_core.programs.account import Account
+from raft_core.programs.exchange import Deviation
 from raft_core.programs.moment import Moment
 from raft_core.programs.player import Player
 from raft_core.programs.program_messages import logged_message_of
@@ -43,12 +44,18 @@ class Transcript:
         """The log as JSON Lines."""
         return self._log({})
 
-    def of_failure(self, says: str, position: int | None = None) -> str:
+    def of_failure(self, says: str, mistake: Deviation | None = None) -> str:
         """Return the log of a failed test. Its first line has the failure message, and the line of the mistake.
 
-        The mistake is the answer that took effect at `position`, or else the last line.
+        Without a known `mistake`, that is the last line.
         """
-        return self._log({"note": {"failed": says, "line": self.step_at(position) + 1}})
+        step = self.step_at(mistake.position if mistake else None)
+        if mistake is not None:
+            # An omission shows only after its step has been logged.
+            rows, row = self._lines[step - 1]["note"]["compared"], mistake.row
+            if all(each["what"] != row.what for each in rows):
+                rows.append({"what": row.what, "yours": row.yours, "reference": row.reference})
+        return self._log({"note": {"failed": says, "line": step + 1}})
 
     def step_at(self, position: int | None) -> int:
         """Return the number of lines up to the answer that took effect at `position`, or else of all lines."""

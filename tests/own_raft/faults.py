@@ -251,7 +251,7 @@ SUBTLE: Final = (
         "        match = before + len(entries)\n"
         "        if match < self.last_index():\n            self.replace_after(match, [])\n",
         check="late request",
-        says="Your program's last entry is",
+        says="Your program's log differs from index 2 on",
     ),
     fault(
         "commit_goes_back",

@@ -148,7 +148,7 @@ def test_a_correct_design_passes_the_scripts_of_single_rules(changes):
 def test_a_legal_difference_of_design_is_never_a_suspect(name):
     program = InProcessCluster(source(next(each for each in VARIATIONS if each.name == name)))
     for stage, scene in fixed_scenes(STAGES[1:3]):
-        program.witnesses = (reference := Reference(),)
+        program.witnesses = (reference := Reference(explains=True),)
         try_once(program, stage, scene, SEED)
         assert find_suspects(reference, None) == [], scene.name
 

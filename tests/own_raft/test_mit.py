@@ -173,9 +173,9 @@ class TestWithGo:
         folder = lab(tmp_path, {"m.Data, method = r.image,": "m.Data, method = nil,"})
         code, said = run(capsys, folder, "--check", "installed snapshot is saved", "--out", str(tmp_path))
         assert code == 1
-        assert "an installed snapshot is saved: S3: an ApplyMsg has SnapshotIndex 1, but its Snapshot is empty" in said
+        assert "snapshots: S3: an ApplyMsg has SnapshotIndex 1, but its Snapshot is empty" in said
         assert "replaces your persister.go" in said
-        assert "This check tests: " in said
+        assert "This check tests: " not in said
         _, said = run(capsys, folder, "--replay", str(tmp_path / "snapshots-an-installed-snapshot-is-saved.raft"))
         assert "received from S1: Raft.Vote {Term:1 From:0 LastLogIndex:0" in said
         assert "to S1: the reply to RequestVote {Term:1 VoteGranted:true}" in said

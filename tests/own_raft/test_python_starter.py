@@ -61,6 +61,11 @@ def test_a_placeholder_in_the_log_is_explained(entry):
         answers(f"self.log.append({entry})")
 
 
+@pytest.mark.parametrize("arguments", ["2, term=1", "2, index=2, term=1", "index=2, term=1"])
+def test_an_applied_entry_may_have_its_own_index(arguments):
+    assert answers(f"self.apply({arguments})")[-1] == {"apply": [{"index": 2, "term": 1}]}
+
+
 def test_the_attributes_of_a_program_that_reports_by_itself_are_not_read():
     assert answers("self.log = [None]; self.tell(term=2)", base="Server") == [{}, {"term": 2}]
 
@@ -109,7 +114,7 @@ STATED = {
         *("every matchIndex to 0", "ignores replies of earlier terms", "with equal terms the longer log"),
         *("late request removes nothing", "first one that conflicts", "of an older term", "of its current term"),
         *("later last term wins", "not to the end of its own log", "itself included", "lowers nextIndex"),
-        "the last new entry, and never lowers it",
+        *("the last new entry, and never lowers it", "commits all earlier entries", "the entries from nextIndex on"),
     ],
     "persistence": [
         *("Save voted_for", "applies its entries again", "Save log", "even if you grant no vote", "vote for yourself"),
@@ -119,6 +124,7 @@ STATED = {
         *("Keep only the later entries", "starts with a snapshot", "sends InstallSnapshot", "keeps the entries after"),
         *("ignores a snapshot", "discards its whole log", "not to the current term", "If no entry follows"),
         *("it saves the snapshot", "at or before its commit_index"),
+        *("together with the shortened log", "Keep only the later entries"),
     ],
     "membership": [
         *("A new server starts", "latest configuration", "steps down once", "until the previous one is committed"),

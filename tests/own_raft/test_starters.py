@@ -55,6 +55,16 @@ def new(language: str, folder: Path) -> Path:
     return folder
 
 
+@pytest.mark.parametrize("language", PROJECTS)
+def test_a_new_project_has_the_briefs(language: str, tmp_path: Path) -> None:
+    assert "BRIEFS.md" in (new(language, tmp_path) / "README.md").read_text(encoding="utf-8")
+    for name in ("BRIEFS.md", "BRIEFS.zh-CN.md"):
+        text = (tmp_path / name).read_text(encoding="utf-8")
+        assert all(f"\n## {stage.name}\n" in text for stage in STAGES)
+        assert "](/" not in text
+        assert ("`stop_timer`" in text) == (language != "python")
+
+
 def test_every_language_is_covered() -> None:
     assert languages() == sorted(PROJECTS)
 

@@ -2,15 +2,21 @@
 
 from __future__ import annotations
 
+import sys
 from dataclasses import dataclass
 from typing import Final
 
 from raft_core.check import Finding
-from raft_core.programs.reference import TIMER, Deviation, Reference
+from raft_core.programs.disk_audit import ON_DISK
+from raft_core.programs.exchange import Deviation, Exchange
+from raft_core.programs.reference import TIMER, Reference
+from raft_core.programs.requirements import SENT
 
 MAX_DEVIATIONS: Final = 4
+FLOOD: Final = "messages within a second"
+"""A part of the error of a program that repeats a request without making progress."""
 _ELECTION_PROPERTIES: Final = frozenset({"election_safety", "one_vote_per_term", "leader_term", "monotonic_term"})
-_ELECTION_VALUES: Final = frozenset({"currentTerm", "votedFor", "vote granted", "role"})
+_ELECTION_VALUES: Final = frozenset({"currentTerm", "votedFor", "vote granted", "role", "term sent", TIMER})
 
 
 @dataclass(slots=True, frozen=True)
@@ -32,24 +38,43 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
     `finding` is None if a script's expectation failed.
     """
     broken = finding.property if finding is not None else "liveness"
+    if finding is not None and FLOOD in finding.says:
+        broken = "liveness"
     involved = finding.servers if finding is not None else ()
-    suspects = [each for each in reference.deviations if _can_break(each, broken) and not reference.is_legal(each)]
-    losses = [each for each in reference.losses if _can_break(each, broken) and broken != "program"]
-    if broken == "durability" or not suspects:
-        # A server may lose what it has not acknowledged yet, so a loss is the last resort for other properties.
-        suspects = losses
+    end = finding.position if finding is not None else sys.maxsize
+    suspects = [each for each in reference.deviations if not reference.is_legal(each)] + reference.duties.omissions
+    on_disk = reference.disks.losses(end)
+    if broken in ("durability", "commit_backing"):
+        on_disk += reference.disks.unsaved(end)
+    if broken == "durability":
+        on_disk = [each for each in on_disk if each.server in involved]
+        suspects = [] if on_disk else [each for each in suspects if each.position == end]
+    # A server may lose what it has not acknowledged yet, and a delay is often harmless, so these come last.
+    ranked = [(2 * _only_delays(each), each) for each in suspects] + [(1, each) for each in on_disk]
     first: dict[str, Deviation] = {}
-    for each in sorted(suspects, key=lambda each: each.server not in involved):
-        first.setdefault(each.kind, each)
-    # A kind that had occurred long before without harm is less likely to be the mistake than a new one.
-    return sorted(first.values(), key=lambda each: (each.server not in involved, -each.position))[:MAX_DEVIATIONS]
+    for _, each in sorted(ranked, key=lambda pair: (pair[0], pair[1].server not in involved, pair[1].position)):
+        if each.position <= end and _can_break(each, broken):
+            first.setdefault(each.kind, each)
+    return list(first.values())[:MAX_DEVIATIONS]
+
+
+def can_lead_to_error(deviation: Deviation, failed: Exchange) -> bool:
+    """Return whether a departure sent the message on which a program failed, or damaged that server's log."""
+    if any(message is failed.cause for message in deviation.exchange.sent):
+        return deviation.what == "matchIndex" or deviation.what.endswith(SENT)
+    return deviation.server == failed.before.id and deviation.what.removesuffix(ON_DISK) in ("log", "snapshot")
+
+
+def _only_delays(deviation: Deviation) -> bool:
+    """Return whether a departure is safe: it changes only when an election starts, or does less than is allowed."""
+    return deviation.is_cautious or (deviation.what == TIMER and deviation.row.reference != "stopped")
 
 
 def _can_break(deviation: Deviation, broken: str) -> bool:
     """Return whether a departure can lead to a violation of the property `broken`."""
     if broken == "liveness":
         return True
-    # Timers decide only when things happen, and doing less than Figure 2 allows is safe.
-    if deviation.what == TIMER or (deviation.is_cautious and broken != "program"):
+    if _only_delays(deviation):
         return False
-    return broken not in _ELECTION_PROPERTIES or deviation.what in _ELECTION_VALUES
+    is_about_elections = deviation.what.removesuffix(ON_DISK) in _ELECTION_VALUES
+    return is_about_elections or broken not in _ELECTION_PROPERTIES

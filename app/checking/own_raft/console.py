@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -11,6 +11,8 @@ from app.checking.own_raft.profile import STATE, Profile
 from app.checking.own_raft.running import StageReport
 from app.checking.own_raft.stage import SCHEDULES, Stage
 from app.checking.own_raft.verdict import Check
+from app.checking.own_raft.wording import Wording
+from app.checking.own_raft.wrong_step import WrongStep
 
 STATES: Final = {"passed": "passed", "failed": "FAILED", "not_attempted": "not attempted"}
 COVERAGE: Final = {
@@ -29,9 +31,21 @@ MAX_LISTED: Final = 3
 
 
 class Console:
-    """A formatter that remembers what it has shown. `options` are those that a repeated run needs."""
+    """A formatter that remembers what it has shown. `options` are those that a repeated run needs.
 
-    def __init__(self, command: Sequence[str], options: Sequence[str], out: Path | None) -> None:
+    `locate` returns the lines of the program that are responsible for a step.
+    """
+
+    def __init__(
+        self,
+        command: Sequence[str],
+        options: Sequence[str],
+        out: Path | None,
+        wording: Wording | None = None,
+        locate: Callable[[WrongStep], list[str]] = lambda step: [],
+    ) -> None:
+        self._wording = wording or Wording()
+        self._locate = locate
         self._command = command
         self._options = options
         self._out = out
@@ -55,14 +69,19 @@ class Console:
         return ["", *self._failure(stage, check), ""]
 
     def _failure(self, stage: Stage, check: Check) -> Iterator[str]:
-        yield f"  {stage.name}, {_title(check)}: {check.says}"
-        if check.waits:
-            yield f"  Why nothing more happens: {check.waits}"
+        yield f"  {stage.name}: {check.says}"
         if check.property is not None:
             yield f"  Broken: {check.property}"
+        if check.waits:
+            yield f"  Why nothing more happens: {check.waits}"
+        if check.step is not None:
+            yield f"  Probable cause: {check.cause.says}" if check.cause else f"  It showed at {check.step.title}."
+            rows = [*self._wording.step(check.step), *(("code", line) for line in self._locate(check.step))]
+            yield from (f"    {label:<9} {text}" for label, text in rows)
         for line in check.figure_2.splitlines():
-            is_cause = check.cause is not None and line == check.cause.says
-            yield f"  {'Probable cause' if is_cause else 'Figure 2'}: {line}"
+            if check.cause is None or line != check.cause.says:
+                yield f"  Figure 2: {line}"
+        yield f"  Found by the check: {_title(check)}"
         if check.rule:
             yield f"  This check tests: {check.rule}"
         if check.script is not None:

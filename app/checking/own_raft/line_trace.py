@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from types import FrameType
 from typing import Any, Final
@@ -58,9 +58,13 @@ class Trace:
 
 
 class Replay:
-    """One server of a program. Asked for a later input of the same run, it continues instead of starting again."""
+    """One server of a program. Asked for a later input of the same run, it continues instead of starting again.
 
-    def __init__(self, source: str) -> None:
+    With `shows_effects`, a line's changes include the fields of the answer, as `answer.send` and so on.
+    """
+
+    def __init__(self, source: str, *, shows_effects: bool = False) -> None:
+        self._read = _variables_and_effects if shows_effects else _variables
         self._source = source
         self._restart()
 
@@ -105,7 +109,7 @@ class Replay:
 
     def _trace(self, line: bytes) -> Trace:
         trace = Trace(json.loads(line))
-        recorder, outer = _Recorder(trace, self._server), sys.gettrace()
+        recorder, outer = _Recorder(trace, self._server, self._read), sys.gettrace()
         sys.settrace(recorder)
         try:
             answer, trace.printed = self._process.ask(line)
@@ -153,10 +157,11 @@ class _Call:
 class _Recorder:
     """The trace function for one input. Each event ends the line before it, so it collects that line's changes."""
 
-    def __init__(self, trace: Trace, server: object) -> None:
+    def __init__(self, trace: Trace, server: object, read: Callable[[object], dict[str, object]]) -> None:
         self.server = server
+        self._read = read
         self._trace = trace
-        self._variables = _Watch(_variables(server))
+        self._variables = _Watch(read(server))
         self._calls: dict[FrameType, _Call] = {}
         self._events = 0
         trace.before = self._variables.values
@@ -201,7 +206,7 @@ class _Recorder:
         call = self._calls[frame]
         if (line := call.line) is None:
             return
-        changes, assigned = self._variables.update(_variables(self.server)), call.locals.update(self._locals(frame))
+        changes, assigned = self._variables.update(self._read(self.server)), call.locals.update(self._locals(frame))
         if (changes or assigned) and line is not self._trace.lines[-1]:
             line = self._begin(call, line.number, line.function)
         if changes or assigned:
@@ -217,3 +222,10 @@ class _Recorder:
 
 def _variables(server: object) -> dict[str, object]:
     return {name: value for name, value in getattr(server, "__dict__", {}).items() if name not in HIDDEN}
+
+
+def _variables_and_effects(server: object) -> dict[str, object]:
+    answer = getattr(server, "answer", {})
+    # A write or a message may share a list with the server, and must not seem to change along with it.
+    effects = {name: len(value) if name in ("write", "send") else value for name, value in answer.items()}
+    return _variables(server) | {f"answer.{name}": value for name, value in effects.items()}

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Executor, ProcessPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
+from itertools import groupby
 from multiprocessing import get_context
 from typing import Final
 
@@ -15,14 +16,15 @@ from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.remote import in_current_folder
-from app.checking.own_raft.stage import SCHEDULES, SEEDS, STAGES, Scene, Stage, scenes
+from app.checking.own_raft.stage import SCHEDULES, SEEDS, STAGES, Scene, Stage, quickest_first, scenes
 from app.checking.own_raft.talk import interview
 from app.checking.own_raft.trial import Broken, Program, Tried, seed_of, try_once, try_scene, try_schedules
 from app.checking.own_raft.verdict import Check, of_scene, of_schedule, passed
 from app.checking.own_raft.wording import Wording
 from app.common.memory import tune_garbage_collector
 from raft_core.check import PROPERTIES
-from raft_core.programs.reference import Deviation, Reference
+from raft_core.programs.exchange import Deviation
+from raft_core.programs.reference import Reference
 
 BATCH: Final = 25
 """The number of consecutive schedules in one worker task."""
@@ -140,7 +142,7 @@ class StageRunner:
                 return
 
     def _quick_runs(self, stages: Sequence[Stage]) -> Iterator[tuple[Stage, Scene | None, Broken | None]]:
-        scripts = [(stage, scene) for stage in stages for scene in self._scenes(stage)]
+        scripts = [(stage, scene) for stage, scene in quickest_first(stages) if self._plan.check in ("", scene.name)]
         scripts = [(stage, scene) for stage, scene in scripts if not self.profile.skips_scene(scene)]
         for stage, scene in scripts:
             if (seed := self._earlier.get(stage.name, scene.name)) is not None:
@@ -151,11 +153,9 @@ class StageRunner:
             if number is not None and number < self._plan.schedules:
                 self._begins(stage, f"schedule {number}{RETRY}")
                 yield stage, None, self._schedules(stage, range(number, number + 1)).broken
-        for stage in stages:
+        for stage, own in groupby(scripts, key=lambda pair: pair[0]):
             self._begins(stage, "each script once")
-            own = [scene for its_stage, scene in scripts if its_stage is stage]
-            # After the basic script come the fixed ones, which are the shortest and isolate one rule each.
-            for scene in [*own[:1], *sorted(own[1:], key=lambda each: not each.is_fixed)]:
+            for _, scene in own:
                 yield stage, scene, self._first_run(stage, scene)[0].broken
 
     def _stage(self, stage: Stage) -> StageReport:
@@ -189,7 +189,7 @@ class StageRunner:
             report.skipped.append(replace(passed(scene), state="skipped", says=f"it assumes that {tried.unmet}"))
             return
         report.coverage += tried.coverage
-        if tried.broken is None and not scene.is_fixed:
+        if tried.broken is None and not scene.runs_once:
             seeds = tuple(seed_of(self._plan.seed, number) for number in range(2, self._plan.seeds + 1))
             middle = (len(seeds) + 1) // 2
             halves = [some for some in (seeds[:middle], seeds[middle:]) if some]
@@ -204,8 +204,7 @@ class StageRunner:
         else:
             report.checks.append(passed(scene))
         for deviation in deviations:
-            about = f"{deviation.about}, in the check {scene.title!r}"
-            report.deviations.setdefault(deviation.kind, replace(deviation, about=about))
+            report.deviations.setdefault(deviation.kind, replace(deviation, place=f", in the check {scene.title!r}"))
 
     def _run_schedules(self, report: StageReport) -> None:
         stage, name = report.stage, f"{self._plan.schedules} {SCHEDULES}"
@@ -310,7 +309,7 @@ class StageRunner:
             if scene is not None:
                 check = of_scene(self._processes, stage, scene, broken, shrinks=shrinks)
             else:
-                check = of_schedule(self._processes, name, self._plan.seed, broken, shrinks=shrinks)
+                check = of_schedule(self._processes, name, self._plan.seed, broken, shrinks=shrinks, stage=stage)
             self._explained[key] = self._plan.wording.failure(check, scene)
         # Failures that share only a harmless difference have different causes.
         return replace(self._explained[key], causes=self._explained[key].causes - self._harmless())

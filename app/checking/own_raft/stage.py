@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from typing import Final
@@ -55,7 +56,7 @@ STAGES: Final = (
     Stage("liveness", "recovers when the faults are over", frozenset(PROPERTIES), "healed", inputs=_BOTH),
 )
 
-_COMMENT: Final = re.compile(r"# (title|goal|rule|reads|given|else): (.*)")
+_COMMENT: Final = re.compile(r"# (title|goal|rule|symptoms|runs|reads|given|else): (.*)")
 _NEEDS: Final = {
     "role": r"\bleader\b|\bconverged\b|\.role\b|elections|changes_of_leader",
     "term": r"\bleader\b|\bconverged\b|\.term\b",
@@ -81,6 +82,9 @@ class Scene:
     - `# given:` what the next directive assumes. Raft allows designs that never get into this situation, so the script
       is skipped if the directive fails. `premises` has them by line number.
     - `# rule:` the rule that the script tests.
+    - `# symptoms:` how a violation of that rule shows, as glob patterns with commas between them. They match the kind
+      of the failure's cause, or else the broken property. Other failures do not mention the rule.
+    - `# runs: once` for a long script that other seeds would add nothing to.
     - `# reads:` the state that the checkers need to see a violation of that rule. Without it, the script can still
       fail, but it is skipped instead of passed.
     - `# title:` the name to show, if it is not `name`.
@@ -97,6 +101,13 @@ class Scene:
     title: str = ""
     goal: str = ""
     reads: tuple[str, ...] = ()
+    symptoms: tuple[str, ...] = ()
+    runs: str = ""
+
+    @property
+    def runs_once(self) -> bool:
+        """Whether the script runs with one seed only, and is reported as it is."""
+        return self.runs == "once" or self.is_fixed
 
     @property
     def needs(self) -> list[str]:
@@ -120,6 +131,19 @@ def scenes(name: str) -> tuple[Scene, ...]:
     return tuple(_scene(path.stem, path.read_text(encoding="utf-8")) for path in paths)
 
 
+def quickest_first(stages: Sequence[Stage]) -> list[tuple[Stage, Scene]]:
+    """Return the stages' scripts in the order that finds a first failure soonest.
+
+    After a stage's basic script come the fixed ones, which are the shortest and isolate one rule each. The long scripts
+    of all stages come last.
+    """
+    ordered = []
+    for stage in stages:
+        first, *others = scenes(stage.name)
+        ordered += [(stage, scene) for scene in (first, *sorted(others, key=lambda each: not each.is_fixed))]
+    return sorted(ordered, key=lambda pair: pair[1].runs == "once")
+
+
 def _order(name: str) -> int:
     number = name.partition("-")[0]
     return int(number) if number.isdigit() else 0
@@ -137,4 +161,6 @@ def _scene(file: str, text: str) -> Scene:
             else:
                 header[key] = says
     reads = tuple(header.pop("reads", "").split())
-    return Scene(name, text, parse(text, f"{file}.raft"), by_line["else"], by_line["given"], reads=reads, **header)
+    symptoms = tuple(header.pop("symptoms", "").split(", "))
+    script = parse(text, f"{file}.raft")
+    return Scene(name, text, script, by_line["else"], by_line["given"], reads=reads, symptoms=symptoms, **header)

@@ -36,10 +36,15 @@ PHRASES: Final = {
     ),
     r"its log ends at \d+\.": r"\g<0> Index 1 is self.log[0]. A Server reports each change with self.tell_log.",
     r"without changing it\?": r"\g<0> Or is a timer too short? Times are in microseconds.",
+    r"apply\(\) got multiple values for argument 'index'": (
+        r'\g<0>. Your entries have their own "index", so write self.apply(**entry)'
+    ),
     r"is not JSON serializable\.": r"\g<0> Send, save and report only numbers, strings, lists and dictionaries.",
     r' The input was \{"now":\d+,"start".*': "",
     r'The input was \{"now":\d+,"timer":"(\w+)"\}\.?': r"Its \1 timer had run out.",
-    r'The input was \{"now":\d+,"receive":\{"from":"(\w+)","message":(.*?)(?:\}\})?$': r"It had received from \1: \2",
+    r'The input was \{"now":\d+,"receive":\{"from":"(\w+)","message":(.*?)(?:\}\}(\.?))?$': (
+        r"It had received from \1: \2\3"
+    ),
     r'The input was \{"now":\d+,"request":(.*)\}\.?': r"A client had asked for \1.",
     r'The input was \{"now":\d+,"(change|snapshot)":.*': r"This happened in on_\1.",
 }

@@ -9,7 +9,7 @@ from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.stage import Scene, Stage
 from app.checking.own_raft.trial import FoundError, play
-from app.checking.own_raft.verdict import Check, passed, unanswered
+from app.checking.own_raft.verdict import Check, passed, unanswered, watch
 from raft_core.edition import first_world
 from raft_core.role import NEVER
 
@@ -44,11 +44,14 @@ def talk(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int) -> 
 
 def interview(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int) -> Interview:
     """Run the checks of the first stage, and find out what the program reports."""
+    reference, transcript = watch(processes, stage)
     try:
         session = play(processes, scene, seed, stage).session
     except FoundError as found:
         profile = Profile(frozenset({"snapshot", "change"}) - processes.wants)
-        return Interview([unanswered(scene, seed, found.finding)], profile)
+        return Interview([unanswered(processes, scene, seed, found.finding, reference, transcript)], profile)
+    finally:
+        processes.witnesses = ()
     profile = Profile.of(session.world(session.main), processes.wants)
     contradiction = processes.contradiction()
     noisy = processes.noisy(QUIET_S)

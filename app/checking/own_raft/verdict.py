@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
 from typing import Final
 
-from app.checking.own_raft.cause import Cause, find_suspects
-from app.checking.own_raft.stage import Scene, Stage
+from app.checking.own_raft.cause import Cause, can_lead_to_error, find_suspects
+from app.checking.own_raft.stage import STAGES, Scene, Stage
 from app.checking.own_raft.trial import Broken, FoundError, play
+from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.check import Finding
 from raft_core.explore.case import Act, Case, Replay, case_of, script_of
 from raft_core.explore.case import play as play_case
@@ -18,8 +20,9 @@ from raft_core.observe.observation import LogError
 from raft_core.observe.read import read_log
 from raft_core.observe.stuck import why_stuck
 from raft_core.observe.verdict import judged
+from raft_core.programs.exchange import Deviation
 from raft_core.programs.program_cluster import ProgramCluster
-from raft_core.programs.reference import Deviation, Reference
+from raft_core.programs.reference import Reference
 from raft_core.programs.transcript import Transcript
 from raft_core.script import format_scenario
 from raft_core.session import Session
@@ -68,7 +71,8 @@ class Check:
     waiting for. Two failures that share one of their `causes` probably come from the same mistake. `title`, `goal` and
     `rule` are those of the script. A check is skipped for something that the program lacks if `is_lacking` is set, and
     otherwise because it does not apply to the program's design. `cause` is the earlier step that led to the failure, if
-    one is known, and `index` the log entry that the failure is about.
+    one is known, and `index` the log entry that the failure is about. `step` has the details of the cause, or else of
+    the step that failed. `rule` is empty unless that rule is what the program broke.
     """
 
     name: str
@@ -86,6 +90,14 @@ class Check:
     is_lacking: bool = False
     cause: Cause | None = None
     index: int | None = None
+    step: WrongStep | None = None
+
+
+def heading_of(check: Check) -> str:
+    """Return what broke in a failed check, which need not be what the check is named after."""
+    if check.property not in (None, "liveness"):
+        return f"{check.property} is broken".replace("_", " ")
+    return re.split(r"(?<=[.?])\s", check.says, maxsplit=1)[0].removesuffix(".")
 
 
 def passed(scene: Scene) -> Check:
@@ -93,32 +105,46 @@ def passed(scene: Scene) -> Check:
     return Check(scene.name, title=scene.title, goal=scene.goal)
 
 
-def unanswered(scene: Scene, seed: int, finding: Finding) -> Check:
-    """Return the result of a script in which the program could not answer, without running it again."""
-    return replace(_of_program(scene.name, finding, _until(scene, seed, None)), title=scene.title, goal=scene.goal)
+def unanswered(
+    players: ProgramCluster, scene: Scene, seed: int, finding: Finding, reference: Reference, transcript: Transcript
+) -> Check:
+    """Return the result of a watched script in which the program could not answer, without running it again."""
+    check = _of_finding(players, scene.name, finding, _until(scene, seed, None), reference, transcript)
+    return replace(check, title=scene.title, goal=scene.goal, log=check.log if check.cause else "")
 
 
 def of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broken, *, shrinks: bool = True) -> Check:
     """Build the report for a failed script."""
-    check = _of_scene(players, stage, scene, broken, shrinks=shrinks and not scene.is_fixed)
-    is_about_raft = broken.finding is None or broken.finding.property != "program"
-    return replace(check, title=scene.title, goal=scene.goal, rule=scene.rule if is_about_raft else "")
+    check = _of_scene(players, stage, scene, broken, shrinks=shrinks and not scene.runs_once)
+    rule = scene.rule if _breaks_own_rule(scene, broken, check) else ""
+    return replace(check, title=scene.title, goal=scene.goal, rule=rule)
+
+
+def _breaks_own_rule(scene: Scene, broken: Broken, check: Check) -> bool:
+    """Return whether a script failed because of the rule that it tests, and not on its way there."""
+    if check.step is not None and check.step.kind:
+        symptom = check.step.kind
+    elif broken.finding is not None:
+        symptom = broken.finding.property
+    else:
+        return broken.failure is not None and broken.failure.directive.startswith("expect")
+    return any(fnmatchcase(symptom, pattern) for pattern in scene.symptoms)
 
 
 def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broken, *, shrinks: bool) -> Check:
     whole = _until(scene, broken.number, None)
     if broken.finding is not None and not _can_repeat(broken):
         return _of_program(scene.name, broken.finding, whole)
-    reference, transcript = _watched(players)
+    reference, transcript = watch(players, stage)
     try:
         failure = play(players, scene, broken.number, stage).failure
     except FoundError as found:
         players.witnesses = ()
         origin = f"Found in the stage {stage.name}, by {scene.title or scene.name!r}."
         case = _case_of_session(found.session, found.finding)
-        check = of_case(players, scene.name, case, origin, SCRIPT_STEPS) if shrinks else None
         script = f"{whole}expect violated.{found.finding.property}\n"
-        return check or _of_finding(scene.name, found.finding, script, reference, transcript)
+        check = _of_finding(players, scene.name, found.finding, script, reference, transcript)
+        return (of_case(players, scene.name, case, origin, SCRIPT_STEPS, stage) if shrinks else None) or check
     players.witnesses = ()
     if failure is None:
         says = "It failed once, and passed when it was repeated. Does the program always do the same?"
@@ -134,14 +160,17 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
         says,
         _until(scene, broken.number, failure.place.line),
         "\n".join(deviation.says for deviation in deviations),
-        transcript.of_failure(f"{says} {waits}".rstrip(), deviations[0].position if deviations else None),
+        transcript.of_failure(f"{says} {waits}".rstrip(), deviations[0] if deviations else None),
         waits,
         _causes(deviations, _awaited(failure.directive) if is_waiting else says),
         cause=_cause(deviations, transcript),
+        step=WrongStep.of(deviations[0].exchange, deviations[0]) if deviations else None,
     )
 
 
-def of_schedule(players: ProgramCluster, name: str, seed: int, broken: Broken, *, shrinks: bool = True) -> Check:
+def of_schedule(
+    players: ProgramCluster, name: str, seed: int, broken: Broken, *, shrinks: bool = True, stage: Stage = STAGES[-1]
+) -> Check:
     """Build the report for a failed fault schedule."""
     if broken.outcome is None or broken.finding is None:
         raise ValueError("a schedule fails with a finding")
@@ -151,11 +180,13 @@ def of_schedule(players: ProgramCluster, name: str, seed: int, broken: Broken, *
     origin = f"Found in schedule {broken.number} of seed {seed} ({outcome.strategy})."
     if broken.was_slow or broken.was_garbled:
         return _of_program(name, finding, _script(case, Replay(finding, case.acts, case.tail), origin))
-    check = of_case(players, name, case, origin, SCHEDULE_STEPS if shrinks else 0)
+    check = of_case(players, name, case, origin, SCHEDULE_STEPS if shrinks else 0, stage)
     return check or Check(name, "failed", _name(finding), finding.says, causes=_causes([], _symptom(finding)))
 
 
-def of_case(players: ProgramCluster, name: str, case: Case, origin: str, steps: int = SCHEDULE_STEPS) -> Check | None:
+def of_case(
+    players: ProgramCluster, name: str, case: Case, origin: str, steps: int = SCHEDULE_STEPS, stage: Stage = STAGES[-1]
+) -> Check | None:
     """Shrink a failing case and replay it to build a report. Return None if the failure does not recur."""
     length = sum(act.steps + 1 for act in case.acts) + case.tail
     rounds = min(FEW_ROUNDS if case.breaks == "program" else ROUNDS, steps // max(1, length))
@@ -164,12 +195,12 @@ def of_case(players: ProgramCluster, name: str, case: Case, origin: str, steps: 
             case, _ = shrink(case, players, rounds)
         except ValueError:
             return None
-    reference, transcript = _watched(players)
+    reference, transcript = watch(players, stage)
     replay = play_case(case, players)
     players.witnesses = ()
     if replay.finding is None:
         return None
-    return _of_finding(name, replay.finding, _script(case, replay, origin), reference, transcript)
+    return _of_finding(players, name, replay.finding, _script(case, replay, origin), reference, transcript)
 
 
 def _can_repeat(broken: Broken) -> bool:
@@ -190,8 +221,9 @@ def _why_stuck(log: str) -> str:
         return ""
 
 
-def _watched(players: ProgramCluster) -> tuple[Reference, Transcript]:
-    reference = Reference()
+def watch(players: ProgramCluster, stage: Stage) -> tuple[Reference, Transcript]:
+    """Attach the observers that explain a failure to the next cluster."""
+    reference = Reference(explains=True, reads_disks="durability" in stage.judges)
     transcript = Transcript(reference)
     players.witnesses = (transcript,)
     return reference, transcript
@@ -201,18 +233,23 @@ def _of_program(name: str, finding: Finding, script: str) -> Check:
     return Check(name, "failed", None, finding.says, script, causes=_causes([], _symptom(finding)))
 
 
-def _of_finding(name: str, finding: Finding, script: str, reference: Reference, transcript: Transcript) -> Check:
+def _of_finding(
+    players: ProgramCluster, name: str, finding: Finding, script: str, reference: Reference, transcript: Transcript
+) -> Check:
     deviations = find_suspects(reference, finding)
     figure_2 = "\n".join(deviation.says for deviation in deviations) or FIGURE_2.get(finding.property, "")
-    # An exception or a malformed answer is wrong at the step where it happens.
-    blamed = deviations if finding.property != "program" else []
-    log = transcript.of_failure(finding.says, blamed[0].position if blamed else None)
+    failed, blamed = reference.exchanges.get(finding.position), deviations
+    if finding.property == "program" and (failed := players.context.rejected) is not None:
+        blamed = [each for each in deviations if can_lead_to_error(each, failed)]
+    step = WrongStep.of(blamed[0].exchange, blamed[0]) if blamed else WrongStep.of(failed) if failed else None
+    log = transcript.of_failure(finding.says, blamed[0] if blamed else None)
     check = Check(name, "failed", _name(finding), finding.says, script, figure_2, log)
     index = re.search(r"\b(?:index|entry) (\d+)", finding.says)
     return replace(
         check,
         causes=_causes(deviations, _symptom(finding)),
         cause=_cause(blamed, transcript),
+        step=step,
         index=int(index[1]) if index else None,
     )
 

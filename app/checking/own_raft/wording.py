@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from app.checking.own_raft.profile import REASONS
 from app.checking.own_raft.stage import Scene
 from app.checking.own_raft.verdict import Check
+from app.checking.own_raft.wrong_step import WrongStep, describe_answer, describe_input
 
 
 class Wording:
@@ -26,3 +27,7 @@ class Wording:
     def exchange(self, line: bytes, answer: bytes) -> list[tuple[str, str]]:
         """Return the rows of a replay for one input and its answer, each as a label and a text."""
         return [("was told", line.decode().strip()), ("said", answer.decode().strip())]
+
+    def step(self, step: WrongStep) -> list[tuple[str, str]]:
+        """Return the rows for the step at which a run went wrong, each as a label and a text."""
+        return step.rows(("input", describe_input(step.inputs[-1])), describe_answer(step.answer))

@@ -13,6 +13,7 @@ from app.checking.own_raft.profile import REASONS
 from app.checking.own_raft.stage import Scene
 from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wording import Wording
+from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.programs.effect import OWN_ERROR
 
 LAB_REASONS: Final = {
@@ -59,13 +60,15 @@ class LabWording(Wording):
         return _INPUT.sub(lambda found: _occasion(found[1]), says)
 
     def failure(self, check: Check, scene: Scene | None) -> Check:
-        """Reword a failure. What the adapter finds is a mistake about Raft, so the script's rule applies to it too."""
-        rule = scene.rule if scene is not None and OWN_ERROR in check.says else check.rule
-        return replace(check, says=self.message(check.says), rule=rule)
+        return replace(check, says=self.message(check.says))
 
     def exchange(self, line: bytes, answer: bytes) -> list[tuple[str, str]]:
         """Return what happened to a peer, and what it did."""
         return [_input(json.loads(line)), *_effects(json.loads(answer))]
+
+    def step(self, step: WrongStep) -> list[tuple[str, str]]:
+        event, *effects = self.exchange(step.inputs[-1], step.answer or b"{}")
+        return step.rows(event, effects)
 
 
 def _occasion(line: str) -> str:

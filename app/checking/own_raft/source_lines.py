@@ -1,0 +1,118 @@
+"""The lines of a program on the Python starter that made a wrong change, or the functions that omitted one."""
+
+from __future__ import annotations
+
+import ast
+import json
+import re
+import subprocess
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final
+
+from app.checking.own_raft.line_trace import Line, Replay
+from app.checking.own_raft.starter_wording import uses_starter
+from app.checking.own_raft.wrong_step import WrongStep
+from raft_core.programs.disk_audit import ON_DISK
+from raft_core.programs.requirements import APPLIED
+
+MAX_LINES: Final = 6
+TIMEOUT_S: Final = 60
+_VARIABLES: Final = {
+    "currentTerm": ("current_term", "answer.term"),
+    "votedFor": ("voted_for", "answer.vote"),
+    "commitIndex": ("commit_index", "answer.commit"),
+    "snapshot": ("last_included_index", "last_included_term", "answer.snapshot"),
+    "restored index": ("answer.restore",),
+    **dict.fromkeys(("role", "stepping down"), ("role", "answer.role")),
+    **dict.fromkeys(("log", "new entry"), ("log", "answer.log")),
+    **dict.fromkeys((APPLIED, "lastApplied", "applying"), ("answer.apply",)),
+    **dict.fromkeys(("election timer", "heartbeat timer"), ("answer.timers",)),
+}
+"""The attributes and effects behind each compared value. All other values are about messages."""
+
+
+def locate_in_subprocess(command: Sequence[str], step: WrongStep) -> list[str]:
+    """Return `locate`'s lines for a command such as `python3 my_raft.py`, and none for any other command.
+
+    Another command may confine the program, and tracing would run it outside that confinement.
+    """
+    is_plain = re.fullmatch(r"py(thon[\d.]*)?(\.exe)?", Path(command[0]).name) and all(
+        option.startswith("-") for option in command[1:-1]
+    )
+    if not (step.answer and is_plain and uses_starter(command)):
+        return []
+    request = json.dumps([[line.decode() for line in step.inputs], step.answer.decode(errors="replace"), step.what])
+    tracer = [sys.executable, "-P", "-m", __name__, command[-1]]
+    try:
+        done = subprocess.run(tracer, input=request, capture_output=True, text=True, timeout=TIMEOUT_S, check=True)
+        return [f"{command[-1]}:{number}  {text}" for number, text in json.loads(done.stdout)]
+    except (OSError, ValueError, subprocess.SubprocessError):
+        return []
+
+
+def locate(source: str, inputs: Sequence[bytes], answer: bytes, what: str) -> list[tuple[int, str]]:
+    """Trace a step in this process, and return the number and text of each line that decided the value `what`.
+
+    If no line changed it, return the functions that could have. Return nothing if the trace gives another answer.
+    """
+    trace = Replay(source, shows_effects=True).trace(inputs)
+    if trace.answer != json.loads(answer):
+        return []
+    tree, texts = ast.parse(source), source.split("\n")
+    variables = set(_VARIABLES.get(what.removesuffix(ON_DISK), ("answer.send",))) if what else set()
+    is_unsaved = what.endswith(ON_DISK)
+    wanted = variables | {"answer.write"} if is_unsaved else variables
+    numbers: list[int] = []
+    for place, line in enumerate(trace.lines):
+        if not wanted.isdisjoint(line.changes):
+            statement = _statement_at(tree, line.number)
+            numbers += [] if is_unsaved else _find_operands(statement, line, trace.lines[:place])
+            numbers.append(statement.lineno)
+    if numbers:
+        return [(number, texts[number - 1].strip()) for number in list(dict.fromkeys(numbers))[-MAX_LINES:]]
+    remark = f"ran, and left out: {what}" if what and not trace.is_cut else "ran"
+    return [(each.lineno, f"{each.name} {remark}") for each in _find_handlers(tree, trace.lines, variables)]
+
+
+def _statement_at(tree: ast.Module, number: int) -> ast.stmt:
+    """Return the innermost statement that spans a line."""
+    return [node for node in ast.walk(tree) if isinstance(node, ast.stmt) and _spans(node, number)][-1]
+
+
+def _spans(node: ast.stmt, number: int) -> bool:
+    return node.lineno <= number <= (node.end_lineno or node.lineno)
+
+
+def _find_operands(statement: ast.stmt, line: Line, earlier: Sequence[Line]) -> list[int]:
+    """Return the lines that last assigned the local variables which a statement uses."""
+    used = {node.id for node in ast.walk(statement) if isinstance(node, ast.Name)}
+    assigned = {name: each.number for each in earlier if each.function == line.function for name in each.assigned}
+    return sorted(number for name, number in assigned.items() if name in used)
+
+
+def _find_handlers(tree: ast.Module, lines: Sequence[Line], variables: set[str]) -> list[ast.FunctionDef]:
+    """Return the functions that ran and can assign one of the variables, or else those that are no mere getters."""
+    functions = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)]
+    ran = list(dict.fromkeys(each for line in lines for each in functions if _spans(each, line.number)))
+    assigning = [each for each in ran if not variables.isdisjoint(_assigned_attributes(each))]
+    acting = [each for each in ran if not (isinstance(last := each.body[-1], ast.Return) and last.value)]
+    return (assigning or acting or ran)[-MAX_LINES:]
+
+
+def _assigned_attributes(function: ast.FunctionDef) -> set[str]:
+    attributes = (node for node in ast.walk(function) if isinstance(node, ast.Attribute))
+    return {node.attr for node in attributes if isinstance(node.ctx, ast.Store)}
+
+
+def _main(path: Path) -> None:
+    inputs, answer, what = json.load(sys.stdin)
+    # The program may import the modules beside it.
+    sys.path.insert(0, str(path.parent))
+    found = locate(path.read_text(encoding="utf-8"), [line.encode() for line in inputs], answer.encode(), what)
+    json.dump(found, sys.stdout)
+
+
+if __name__ == "__main__":
+    _main(Path(sys.argv[1]))

@@ -1,0 +1,105 @@
+"""The step at which a run went wrong, as the terminal shows it: the input, the state before, and the answer."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from typing import Final
+
+from raft_core.ids import SERVER_NAMES
+from raft_core.node import Node
+from raft_core.programs.exchange import Deviation, Exchange
+from raft_core.programs.log_comparison import describe_log
+from raft_core.programs.moment import Moment
+
+MAX_LENGTH: Final = 240
+Row = tuple[str, str]
+
+
+@dataclass(slots=True, frozen=True)
+class WrongStep:
+    """One answer of a server. `inputs` lead from its start to this step, and `answer` is empty if it gave none.
+
+    If the answer departs from the paper, `what` is the value that differs, and `kind` the kind of the deviation.
+    """
+
+    title: str
+    inputs: tuple[bytes, ...]
+    answer: bytes
+    before: str
+    changes: str
+    required: str = ""
+    what: str = ""
+    kind: str = ""
+
+    @classmethod
+    def of(cls, exchange: Exchange, deviation: Deviation | None = None) -> WrongStep:
+        """Describe an exchange, and its deviation if it has one."""
+        moment, index = exchange.moment, deviation.index if deviation else None
+        before, after = (_describe_state(node, exchange, index) for node in (exchange.before, exchange.after))
+        return cls(
+            f"{exchange.time_us / 1_000_000:.3f} s, when {exchange.before.name} {exchange.about}",
+            tuple(moment.inputs),
+            moment.text,
+            "; ".join(before),
+            "; ".join(part for part in after if part not in before),
+            f"{deviation.what}: {deviation.row.reference}{deviation.row.remark}" if deviation else "",
+            deviation.what if deviation else "",
+            deviation.kind if deviation else "",
+        )
+
+    def rows(self, event: Row, effects: Iterable[Row]) -> list[Row]:
+        """Return the labels and texts to print, given those of the input and of the answer."""
+        changes = [("changed", self.changes)] if self.changes else []
+        did = [*changes, *effects] or [("did", "nothing" if self.answer else "not answer")]
+        return [row for row in (event, ("before", self.before), *did, ("the paper", self.required)) if row[1]]
+
+
+def describe_input(line: bytes) -> str:
+    """Return an input without its envelope."""
+    [(name, value)] = [item for item in json.loads(line).items() if item[0] != "now"]
+    if name == "receive":
+        return f"from {value['from']}: {_format(value['message'])}"
+    return f"start with the disk {_format(value['disk'])}" if name == "start" else f"{name} {_format(value)}"
+
+
+def describe_answer(text: bytes) -> Iterator[Row]:
+    """Yield an answer's effects, other than its changes of state."""
+    answer = json.loads(text.decode(errors="replace") or "{}")
+    for field, label in (("write", "saved"), ("restore", "restored"), ("apply", "applied"), ("timers", "timers")):
+        if answer.get(field):
+            yield label, _format(answer[field])
+    for sent in answer.get("send", ()):
+        yield "sent", f"to {sent['to']}: {_format(sent['message'])}"
+
+
+def _format(value: object) -> str:
+    """Format JSON. Each field of an object is shortened by itself, so that a long log hides none of the others."""
+    if isinstance(value, dict) and value:
+        return " ".join(f"{name}={_shorten(inner)}" for name, inner in value.items())
+    return _shorten(value)
+
+
+def _shorten(value: object) -> str:
+    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
+    return text if len(text) <= MAX_LENGTH else f"{text[:MAX_LENGTH]}..."
+
+
+def _describe_state(node: Node, exchange: Exchange, index: int | None) -> list[str]:
+    """Describe the parts of a server's state that its program has reported."""
+    reported: set[str] = set()
+    parts = {
+        "role": node.role_name,
+        "term": f"currentTerm {node.current_term}",
+        "vote": f"votedFor {SERVER_NAMES[node.voted_for]}",
+        "commit": f"commitIndex {node.commit_index}",
+        "apply": f"lastApplied {node.last_applied}",
+        "snapshot": f"snapshot {node.snapshot.words}" if node.snapshot.index else "no snapshot",
+        "log": f"log {describe_log(node.log, index)}",
+    }
+    moment: Moment | None = exchange.moment
+    while moment is not None:
+        reported.update(field for field in parts if getattr(moment.answer, field) not in (None, []))
+        moment = moment.before
+    return [text for field, text in parts.items() if field in reported]

@@ -1,0 +1,154 @@
+"""The comparison of a program's disk with its reported state.
+
+A disk may have any format, and only the program can read it. So after each change, a spare instance is started from
+the disk. What it reports is what a crash at that moment would leave.
+"""
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
+from raft_core.node import Node
+from raft_core.programs.answer import Answer
+from raft_core.programs.exchange import Compared, Deviation, Exchange
+from raft_core.programs.log_comparison import build_log, compare_logs, describe_place, describe_snapshot
+from raft_core.programs.moment import ProgramError
+from raft_core.programs.player import Player
+from raft_core.programs.texts import UnknownCommandError
+
+ON_DISK: Final = " after a restart"
+"""The suffix of a value that was read from the disk."""
+_RULE: Final = "A server saves currentTerm, votedFor and its log at each change, and loads them when it starts (5.1)."
+_SNAPSHOT_RULE: Final = "A server saves a snapshot together with the shortened log, and loads both when it starts (7)."
+
+
+@dataclass(slots=True)
+class _Gap:
+    """A period in which a restart would not bring back a value. It begins with `exchange`, and ends at `until`."""
+
+    exchange: Exchange
+    row: Compared
+    until: int | None = None
+    restart: Exchange | None = None
+
+
+class DiskAudit:
+    """The periods in which the disks of a cluster's servers did not match their state."""
+
+    def __init__(self) -> None:
+        self._gaps: list[_Gap] = []
+        self._open: dict[tuple[ServerId, str], _Gap] = {}
+        self._starts: dict[ServerId, dict[str, Any]] = {}
+        self._has_failed = False
+
+    def note(self, exchange: Exchange, player: Player) -> list[Compared]:
+        """Compare the disk with the state, if an answer has changed either."""
+        server, answer = exchange.after.id, exchange.moment.answer
+        if exchange.moment.starts:
+            self._starts[server] = exchange.input
+            for key in [key for key in self._open if key[0] == server]:
+                self._open.pop(key).restart = exchange
+            return []
+        changes = (answer.write, answer.term, answer.vote, answer.log, answer.snapshot)
+        if self._has_failed or server not in self._starts or all(change is None for change in changes):
+            return []
+        start = self._starts[server]
+        line = json.dumps(start | {"start": start["start"] | {"disk": player.disk}}, separators=(",", ":"))
+        try:
+            loaded = player.conversation.ask(NOBODY, None, line.encode() + b"\n").answer
+            rows = [] if loaded.error else list(_compare(loaded, exchange.after, player))
+        except (ProgramError, UnknownCommandError):
+            # A real restart reports the error.
+            self._has_failed = True
+            return []
+        for row in rows:
+            key = server, row.what
+            if row.differs and key not in self._open:
+                self._open[key] = _Gap(exchange, row)
+                self._gaps.append(self._open[key])
+            elif not row.differs and key in self._open:
+                self._open.pop(key).until = exchange.position
+        return rows
+
+    def losses(self, position: int) -> list[Deviation]:
+        """Return what restarts had lost by a position, each at the step that should have saved or loaded it."""
+        found = []
+        for gap in self._gaps:
+            if gap.restart is not None and gap.restart.position <= position:
+                if _is_written(gap):
+                    found.append(_not_loaded(gap, gap.restart))
+                elif _is_readable(gap):
+                    found.append(_not_saved(gap))
+        return found
+
+    def unsaved(self, position: int) -> list[Deviation]:
+        """Return the changes that were not on disk at a position."""
+        gaps = [gap for gap in self._gaps if gap.restart is None or gap.restart.position > position]
+        gaps = [gap for gap in gaps if gap.exchange.position <= position < (gap.until or position + 1)]
+        return [_not_saved(gap) for gap in gaps if _is_readable(gap) and not _is_written(gap)]
+
+
+def _compare(loaded: Answer, node: Node, player: Player) -> Iterator[Compared]:
+    if loaded.term is not None:
+        yield Compared("currentTerm" + ON_DISK, str(loaded.term), str(node.current_term))
+    if loaded.vote is not None:
+        yield Compared("votedFor" + ON_DISK, SERVER_NAMES[loaded.vote], SERVER_NAMES[node.voted_for])
+    if loaded.log is None:
+        return
+    if node.snapshot.index:
+        index, term = loaded.snapshot or (0, 0)
+        yield Compared("snapshot" + ON_DISK, describe_place(index, term), describe_snapshot(node.snapshot))
+        if index != node.snapshot.index:
+            return
+    entries = [player.context.texts.entry(None, entry) for entry in loaded.log[1]]
+    yield compare_logs(build_log(loaded.log[0] - 1, entries), node.log, what="log" + ON_DISK)
+
+
+def _values(written: object) -> list[object]:
+    """Return the values in nested dictionaries."""
+    if isinstance(written, dict):
+        return [value for inner in written.values() for value in _values(inner)]
+    return [written]
+
+
+def _is_readable(gap: _Gap) -> bool:
+    """Return whether a write shows what it lacks. In an encoded one, saving and loading cannot be told apart."""
+    values = _values(gap.exchange.moment.answer.write or {})
+    return not values or any(not isinstance(value, str) or value in SERVER_NAMES for value in values)
+
+
+def _is_written(gap: _Gap) -> bool:
+    """Return whether the answer that began a gap visibly wrote the value, so that loading is what fails."""
+    node, values = gap.exchange.after, _values(gap.exchange.moment.answer.write or {})
+    name = gap.row.what.removesuffix(ON_DISK)
+    if name == "currentTerm":
+        return node.current_term in values
+    if name == "votedFor":
+        return SERVER_NAMES[node.voted_for] in values
+    if name == "snapshot":
+        index, term = node.snapshot.index, node.snapshot.term
+        return index in values and values.count(term) > (index == term)
+    length = node.log.last_index - node.log.base_index
+    lists = [value for value in values if isinstance(value, list) and not any(each in SERVER_NAMES for each in value)]
+    return any(len(value) == length for value in lists)
+
+
+def _not_saved(gap: _Gap) -> Deviation:
+    row, name = gap.row, gap.row.what.removesuffix(ON_DISK)
+    differs = (
+        f"Its {name} is now {row.reference}, but after a restart from its disk it is {row.yours}, so check that this "
+        "handler saves it"
+    )
+    return Deviation(gap.exchange, row, differs, _rule(gap), f"{gap.exchange.occasion}: unsaved {name}", row.index)
+
+
+def _not_loaded(gap: _Gap, restart: Exchange) -> Deviation:
+    row, name = gap.row, gap.row.what.removesuffix(ON_DISK)
+    differs = f"Its disk has {f'entry {row.index}' if row.index else name}, but your program did not load it"
+    return Deviation(restart, replace(row, what=name), differs, _rule(gap), f"unloaded {name}", row.index)
+
+
+def _rule(gap: _Gap) -> str:
+    return _RULE if gap.exchange.after.snapshot is gap.exchange.before.snapshot else _SNAPSHOT_RULE

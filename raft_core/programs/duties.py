@@ -1,0 +1,189 @@
+"""What a server has to do sooner or later: reply, send, apply, and keep its timers running.
+
+Designs differ in when they do these things. So an omission counts only if no later answer has made up for it.
+"""
+
+from collections.abc import Iterator
+from typing import Final
+
+from raft_core.configuration import Change
+from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.machine import Command
+from raft_core.messages import AppendEntries, AppendEntriesReply, InstallSnapshot, ProgramMessage, RequestVote
+from raft_core.programs import program_messages as fields
+from raft_core.programs.exchange import Compared, Deviation, Exchange
+from raft_core.programs.player import MANUAL_TIMERS, Player
+from raft_core.programs.requirements import explain_skipped, may_change_members
+from raft_core.role import CANDIDATE, LEADER
+
+PATIENCE_US: Final = 200_000
+"""The time after which an omission counts even in a program that is known to postpone things."""
+REPEATS: Final = 3
+"""The number of requests without progress after which a leader counts as stuck."""
+_RULES: Final = {
+    "election timer": "The election timer of a follower or candidate is always running (5.2).",
+    "heartbeat timer": "A leader repeats its heartbeats, and a timer runs out only once (5.2).",
+    "reply": "A server replies to each request of its term (Figure 2).",
+    "vote request": "A candidate sends RequestVote to all other servers (Figure 2, Candidates).",
+    "heartbeat": "A leader sends AppendEntries to each server, and repeats that when idle (Figure 2, Leaders).",
+    "new entries": "A leader sends a follower the entries from its nextIndex on (Figure 2, Leaders).",
+    "retry": "If a follower refuses, the leader lowers its nextIndex and tries again (Figure 2, Leaders).",
+    "leaderCommit": "AppendEntries carries the leader's commitIndex (Figure 2).",
+    "applying": "While commitIndex > lastApplied, a server applies the next entry (Figure 2, All Servers).",
+    "new entry": "A leader appends a command, or a change that is allowed, to its log (5.3, dissertation 4.1).",
+    "snapshot": "A server replaces its log with a newer snapshot, its own or the leader's (7).",
+    "stepping down": "A leader that has removed itself steps down once that is committed (dissertation 4.2.2).",
+}
+_Key = tuple[ServerId, str, ServerId]
+
+
+class Duties:
+    """The omissions of a cluster's servers, each by server, duty and peer."""
+
+    def __init__(self) -> None:
+        self._open: dict[_Key, Deviation] = {}
+        self._repeats: dict[_Key, int] = {}
+        # The duties that the program has been seen to fulfil in a later answer.
+        self._postponed: set[str] = set()
+        self._timers: dict[ServerId, set[str]] = {}
+        self._previous: dict[tuple[ServerId, ServerId], int] = {}
+        self._has_own_timers = self._has_own_messages = False
+        self._now_us = 0
+
+    @property
+    def omissions(self) -> list[Deviation]:
+        """The omissions that are overdue."""
+        return [each for key, each in self._open.items() if self._is_overdue(key, each)]
+
+    def _is_overdue(self, key: _Key, omission: Deviation) -> bool:
+        if key[2] and self._has_own_messages:
+            return False
+        if omission.what in ("new entries", "retry", "leaderCommit", "heartbeat") and self._repeats[key] < REPEATS:
+            return False
+        if omission.what.endswith("timer"):
+            return not self._has_own_timers
+        may_postpone = self._has_own_timers or omission.what in self._postponed
+        return not may_postpone or self._now_us - omission.exchange.time_us > PATIENCE_US
+
+    def note(self, exchange: Exchange, player: Player, match: dict[ServerId, int]) -> None:
+        """Record what an answer has done and left undone. `match` has a leader's matchIndex values."""
+        server, self._now_us = exchange.after.id, exchange.time_us
+        self._has_own_messages |= any(isinstance(message, ProgramMessage) for message in exchange.sent)
+        if exchange.moment.starts or (exchange.before.role.kind == LEADER and exchange.after.role.kind != LEADER):
+            # The server no longer has to do what was not yet overdue.
+            self._open = {
+                key: each
+                for key, each in self._open.items()
+                if key[0] != server or self._now_us - each.exchange.time_us > PATIENCE_US
+            }
+        results = [*self._check_timers(exchange), *_check_messages(exchange)]
+        if "log" in player.tells:
+            results += [*_check_state(exchange), *self._check_progress(exchange, match)]
+        for duty, peer, omitted in results:
+            key = server, duty, peer
+            if not omitted:
+                if self._open.pop(key, None) is not None:
+                    self._postponed.add(duty)
+            elif key in self._open:
+                self._repeats[key] += 1
+            else:
+                self._open[key], self._repeats[key] = _omission(exchange, duty, omitted), 1
+
+    def _check_timers(self, exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
+        """Yield each duty that an answer concerns, its peer or 0, and what was omitted or "" if it is fulfilled."""
+        node, changed = exchange.after, exchange.moment.answer.timers
+        running = set() if exchange.moment.starts else self._timers.get(node.id, set()) - {exchange.timer, *changed}
+        running = self._timers[node.id] = running | {name for name, span in changed.items() if span is not None}
+        self._has_own_timers |= not running.issubset(MANUAL_TIMERS)
+        name = "heartbeat" if node.role.kind == LEADER else "election"
+        if node.configuration.is_voter(node.id):
+            yield f"{name} timer", 0, "" if name in running else f"has no {name} timer running"
+
+    def _check_progress(self, exchange: Exchange, match: dict[ServerId, int]) -> Iterator[tuple[str, ServerId, str]]:
+        """Check that a leader's requests bring its followers further."""
+        node, cause = exchange.after, exchange.cause
+        if node.role.kind != LEADER:
+            return
+        if isinstance(cause, AppendEntriesReply) and cause.term == node.current_term:
+            if cause.success:
+                yield "retry", cause.source, ""
+            elif not _has_hint(cause) and self._previous.get((node.id, cause.source)):
+                yield "retry", cause.source, f"never went back to an earlier entry for {SERVER_NAMES[cause.source]}"
+        for request in exchange.sent:
+            peer, name = request.target, SERVER_NAMES[request.target]
+            if isinstance(request, InstallSnapshot):
+                yield "retry", peer, ""
+            if not isinstance(request, AppendEntries):
+                continue
+            if request.prev_log_index < self._previous.get((node.id, peer), 0):
+                yield "retry", peer, ""
+            self._previous[node.id, peer] = request.prev_log_index
+            known = match.get(peer, 0)
+            is_stuck = request.prev_log_index + len(request.entries) <= known < node.log.last_index
+            yield "new entries", peer, f"did not send {name} entry {known + 1}, then or later" if is_stuck else ""
+            is_behind = request.leader_commit < min(node.commit_index, known)
+            yield "leaderCommit", peer, f"never told {name} its commitIndex {node.commit_index}" if is_behind else ""
+
+
+def _has_hint(refusal: AppendEntriesReply) -> bool:
+    """Return whether a refusal may tell the leader where to continue, so that either side may be wrong."""
+    payload = refusal.payload if isinstance(refusal.payload, dict) else {}
+    extra = payload.keys() - {"type", *fields.TERM, *fields.ACCEPTED}
+    return any(name not in fields.MATCH or payload[name] for name in extra)
+
+
+def _check_messages(exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
+    was, node, cause = exchange.before, exchange.after, exchange.cause
+    done = {(_duty_of(message.type_name), message.target) for message in exchange.sent}
+    yield from ((duty, peer, "") for duty, peer in sorted(done))
+    due: list[tuple[str, ServerId]] = []
+    peers = [peer for peer in node.configuration.voters if peer != node.id]
+    if node.role.kind == CANDIDATE and node.current_term > was.current_term:
+        due = [("vote request", peer) for peer in peers]
+    elif node.role.kind == LEADER and (was.role.kind != LEADER or exchange.timer == "heartbeat"):
+        due = [("heartbeat", peer) for peer in peers]
+    elif isinstance(cause, RequestVote | AppendEntries | InstallSnapshot) and cause.term == node.current_term:
+        # Neither a refused vote nor the heartbeat of an empty log needs a reply.
+        is_refused = isinstance(cause, RequestVote) and node.voted_for != cause.source
+        is_empty = isinstance(cause, AppendEntries) and not cause.prev_log_index and not cause.entries
+        due = [] if is_refused or is_empty else [("reply", cause.source)]
+    yield from (
+        (duty, peer, f"sent no {duty} to {SERVER_NAMES[peer]}") for duty, peer in due if (duty, peer) not in done
+    )
+
+
+def _duty_of(type_name: str) -> str:
+    return "reply" if type_name.endswith("Reply") else "vote request" if "Vote" in type_name else "heartbeat"
+
+
+def _check_state(exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
+    was, node, cause = exchange.before, exchange.after, exchange.cause
+    is_behind = node.last_applied < node.commit_index
+    yield "applying", 0, f"did not apply the committed index {node.last_applied + 1}" if is_behind else ""
+    leads = node.role.kind == LEADER
+    has_left = leads and not node.configuration.is_voter(node.id) and node.configurations[-1][0] <= node.commit_index
+    yield "stepping down", 0, "stayed leader" if has_left else ""
+    if node.log.last_index > was.log.last_index:
+        yield "new entry", 0, ""
+    elif leads and isinstance(cause, Change) and may_change_members(was):
+        if len(set(exchange.input["change"]) ^ {SERVER_NAMES[each] for each in was.configuration.voters}) == 1:
+            yield "new entry", 0, "did not append the change"
+    elif leads and isinstance(cause, Command) and node.machine.answer_to(cause) is None:
+        is_repeated = any(entry.data == cause for entry in node.log.entries(1, node.log.last_index))
+        if not is_repeated:
+            yield "new entry", 0, "did not append the command"
+    if node.snapshot.index > was.snapshot.index:
+        yield "snapshot", 0, ""
+    elif isinstance(cause, InstallSnapshot) and cause.term >= was.current_term:
+        index = cause.last_included_index
+        if index > node.commit_index and node.log.term_at(index) != cause.last_included_term:
+            yield "snapshot", 0, f"did not install the snapshot up to index {index}"
+    elif cause is None and (index := exchange.input.get("snapshot", {}).get("index", 0)) > node.snapshot.index:
+        yield "snapshot", 0, f"did not report a snapshot up to index {index}"
+
+
+def _omission(exchange: Exchange, duty: str, omitted: str) -> Deviation:
+    node = exchange.after
+    rule = (explain_skipped(node.log, node.last_applied + 1) if duty == "applying" else "") or _RULES[duty]
+    row = Compared(duty, "missing", "required")
+    return Deviation(exchange, row, f"Your program {omitted}", rule, f"no {duty}", is_cautious=True)

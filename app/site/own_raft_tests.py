@@ -107,7 +107,8 @@ def _repeat(plan: Plan, stage: Stage, last: Event) -> Check | None:
     if not last["script"] or last["property"] not in stage.judges:
         return None
     script = parse(last["script"], "the last failure")
-    scene = Scene(last["title"], last["script"], script, {}, rule=last["rule"], title=last["title"])
+    symptoms = next((each.symptoms for each in scenes(stage.name) if each.title == last["title"]), ())
+    scene = Scene(last["title"], last["script"], script, {}, rule=last["rule"], title=last["title"], symptoms=symptoms)
     with plan.program.start() as processes:
         broken = try_once(processes, stage, scene, script.scenario.settings.seed).broken
         if broken is None or broken.finding is None or broken.finding.property != last["property"]:

@@ -20,6 +20,7 @@ from raft_core.programs.texts import UnknownCommandError
 
 ON_DISK: Final = " after a restart"
 """The suffix of a value that was read from the disk."""
+SNAPSHOT_DATA: Final = "snapshot data" + ON_DISK
 _RULE: Final = "A server saves currentTerm, votedFor and its log at each change, and loads them when it starts (5.1)."
 _SNAPSHOT_RULE: Final = "A server saves a snapshot together with the shortened log, and loads both when it starts (7)."
 
@@ -60,9 +61,9 @@ class DiskAudit:
             loaded = player.conversation.ask(NOBODY, None, line.encode() + b"\n").answer
             rows = [] if loaded.error else list(_compare(loaded, exchange.after, player))
         except (ProgramError, UnknownCommandError):
-            # A real restart reports the error.
-            self._has_failed = True
-            return []
+            # A real restart reports the error. It may come from loading, unless the write visibly lacks something.
+            rows = [Compared(SNAPSHOT_DATA, "missing", "present")] if _lacks_snapshot_data(exchange) else []
+            self._has_failed = not rows
         for row in rows:
             key = server, row.what
             if row.differs and key not in self._open:
@@ -106,6 +107,14 @@ def _compare(loaded: Answer, node: Node, player: Player) -> Iterator[Compared]:
     yield compare_logs(build_log(loaded.log[0] - 1, entries), node.log, what="log" + ON_DISK)
 
 
+def _lacks_snapshot_data(exchange: Exchange) -> bool:
+    """Return whether an answer adopted a snapshot without writing any text that is long enough to be its data."""
+    answer = exchange.moment.answer
+    data = answer.restore[1] if answer.restore else exchange.input.get("snapshot", {}).get("data", "")
+    is_new = exchange.after.snapshot is not exchange.before.snapshot
+    return is_new and all(not isinstance(value, str) or len(value) < len(data) for value in _values(answer.write))
+
+
 def _values(written: object) -> list[object]:
     """Return the values in nested dictionaries."""
     if isinstance(written, dict):
@@ -123,6 +132,8 @@ def _is_written(gap: _Gap) -> bool:
     """Return whether the answer that began a gap visibly wrote the value, so that loading is what fails."""
     node, values = gap.exchange.after, _values(gap.exchange.moment.answer.write or {})
     name = gap.row.what.removesuffix(ON_DISK)
+    if gap.row.what == SNAPSHOT_DATA:
+        return False
     if name == "currentTerm":
         return node.current_term in values
     if name == "votedFor":

@@ -32,6 +32,7 @@ _RULES: Final = {
     "applying": "While commitIndex > lastApplied, a server applies the next entry (Figure 2, All Servers).",
     "new entry": "A leader appends a command, or a change that is allowed, to its log (5.3, dissertation 4.1).",
     "snapshot": "A server replaces its log with a newer snapshot, its own or the leader's (7).",
+    "decision": "The only voter is a majority by itself, so it waits for no reply (dissertation 4.1).",
     "stepping down": "A leader that has removed itself steps down once that is committed (dissertation 4.2.2).",
 }
 _Key = tuple[ServerId, str, ServerId]
@@ -42,22 +43,33 @@ class Duties:
 
     def __init__(self) -> None:
         self._open: dict[_Key, Deviation] = {}
+        self._final: list[Deviation] = []
         self._repeats: dict[_Key, int] = {}
         # The duties that the program has been seen to fulfil in a later answer.
         self._postponed: set[str] = set()
         self._timers: dict[ServerId, set[str]] = {}
         self._previous: dict[tuple[ServerId, ServerId], int] = {}
-        self._has_own_timers = self._has_own_messages = False
+        self._has_own_timers = self._has_own_messages = self._has_heartbeats = False
         self._now_us = 0
 
     @property
     def omissions(self) -> list[Deviation]:
         """The omissions that are overdue."""
-        return [each for key, each in self._open.items() if self._is_overdue(key, each)]
+        return self._final + [each for key, each in self._open.items() if self._is_overdue(key, each)]
+
+    def find_skip(self, server: ServerId, index: int | None) -> Deviation | None:
+        """Return the answer that committed an entry and stopped applying before it, unless that may be a delay."""
+        omission = self._open.get((server, "applying", 0))
+        if omission is None or self._has_own_timers or omission.exchange.after.last_applied + 1 != index:
+            return None
+        return omission
 
     def _is_overdue(self, key: _Key, omission: Deviation) -> bool:
         if key[2] and self._has_own_messages:
             return False
+        if omission.what == "heartbeat" and not (self._has_heartbeats or self._has_own_timers):
+            # No leader has sent anything yet, so this is no heartbeat that was left out as redundant.
+            return True
         if omission.what in ("new entries", "retry", "leaderCommit", "heartbeat") and self._repeats[key] < REPEATS:
             return False
         if omission.what.endswith("timer"):
@@ -70,6 +82,8 @@ class Duties:
         server, self._now_us = exchange.after.id, exchange.time_us
         self._has_own_messages |= any(isinstance(message, ProgramMessage) for message in exchange.sent)
         if exchange.moment.starts or (exchange.before.role.kind == LEADER and exchange.after.role.kind != LEADER):
+            # A follower without heartbeats deposes its leader, and the next term does not make up for that.
+            self._final += [each for each in self.omissions if (each.server, each.what) == (server, "heartbeat")][:1]
             # The server no longer has to do what was not yet overdue.
             self._open = {
                 key: each
@@ -79,6 +93,7 @@ class Duties:
         results = [*self._check_timers(exchange), *_check_messages(exchange)]
         if "log" in player.tells:
             results += [*_check_state(exchange), *self._check_progress(exchange, match)]
+        self._has_heartbeats |= any(isinstance(message, AppendEntries) for message in exchange.sent)
         for duty, peer, omitted in results:
             key = server, duty, peer
             if not omitted:
@@ -111,16 +126,18 @@ class Duties:
                 yield "retry", cause.source, f"never went back to an earlier entry for {SERVER_NAMES[cause.source]}"
         for request in exchange.sent:
             peer, name = request.target, SERVER_NAMES[request.target]
+            known = match.get(peer, 0)
+            stuck = f"did not send {name} entry {known + 1}, then or later"
             if isinstance(request, InstallSnapshot):
                 yield "retry", peer, ""
+                yield "new entries", peer, stuck if request.last_included_index <= known < node.log.last_index else ""
             if not isinstance(request, AppendEntries):
                 continue
             if request.prev_log_index < self._previous.get((node.id, peer), 0):
                 yield "retry", peer, ""
             self._previous[node.id, peer] = request.prev_log_index
-            known = match.get(peer, 0)
             is_stuck = request.prev_log_index + len(request.entries) <= known < node.log.last_index
-            yield "new entries", peer, f"did not send {name} entry {known + 1}, then or later" if is_stuck else ""
+            yield "new entries", peer, stuck if is_stuck else ""
             is_behind = request.leader_commit < min(node.commit_index, known)
             yield "leaderCommit", peer, f"never told {name} its commitIndex {node.commit_index}" if is_behind else ""
 
@@ -163,6 +180,9 @@ def _check_state(exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
     leads = node.role.kind == LEADER
     has_left = leads and not node.configuration.is_voter(node.id) and node.configurations[-1][0] <= node.commit_index
     yield "stepping down", 0, "stayed leader" if has_left else ""
+    can_commit = leads and node.commit_index < node.log.last_index and node.log.last_term == node.current_term
+    waits = tuple(node.configuration.voters) == (node.id,) and (can_commit or node.role.kind == CANDIDATE)
+    yield "decision", 0, f"did not count its own {'copy' if leads else 'vote'}" if waits else ""
     if node.log.last_index > was.log.last_index:
         yield "new entry", 0, ""
     elif leads and isinstance(cause, Change) and may_change_members(was):

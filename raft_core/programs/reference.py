@@ -29,7 +29,7 @@ from raft_core.programs.log_comparison import compare_logs
 from raft_core.programs.moment import Moment
 from raft_core.programs.player import Player
 from raft_core.programs.program_messages import logged_message_of
-from raft_core.programs.requirements import SENT, compare_requirements
+from raft_core.programs.requirements import APPLIED, SENT, compare_requirements
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
 from raft_core.reaction import Reaction
@@ -139,11 +139,6 @@ class Reference:
                 match[cause.source] = max(match.get(cause.source, 0), cause.match_index)
             elif cause.term < was.current_term:
                 self._stale.setdefault(key, []).append(cause)
-        if self._explains:
-            self.exchanges[world.position] = exchange
-            if isinstance(player, Player) and player.tells >= {"term", "role"}:
-                self.duties.note(exchange, player, match)
-                self._note_stray_timer(exchange)
         if self._reads_disks and isinstance(player, Player) and (rows := self.disks.note(exchange, player)):
             known = comparison or Comparison(exchange.about, (), ())
             self.latest = replace(known, rows=[*known.rows, *rows])
@@ -151,11 +146,21 @@ class Reference:
             self._heard_us[node.id] = world.time_us
         if node.commit_index > was.commit_index or node.role.kind != was.role.kind:
             self._note_catching_up(node)
-        if comparison is None:
-            return
+        if comparison is not None:
+            self._note_differences(world, comparison, exchange)
+        if self._explains:
+            self.exchanges[world.position] = exchange
+            if isinstance(player, Player) and player.tells >= {"term", "role"}:
+                self.duties.note(exchange, player, match)
+                self._note_stray_timer(exchange)
+
+    def _note_differences(self, world: World, comparison: Comparison, exchange: Exchange) -> None:
         for row in comparison.causes:
+            is_gap = row.what == APPLIED and int(row.yours) > int(row.reference)
+            if is_gap and (skip := self.duties.find_skip(exchange.after.id, row.index)):
+                self.deviations.append(replace(skip, is_cautious=False))
             # The checker of durability reports what a restart has lost, and knows which losses are harmless.
-            if row.rule or not moment.starts:
+            elif row.rule or not exchange.moment.starts:
                 self._note_deviation(world, comparison, row, exchange)
             if row.what.endswith(SENT):
                 self._misleading |= {id(message): message for message in exchange.sent}

@@ -13,7 +13,7 @@ from app.checking.own_raft.trial import play, schedules_break, try_once
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.programs.answer import AnswerFormatError, read_answer
 from raft_core.programs.moment import Moment, ProgramError
-from tests.own_raft.designs import DESIGNS, hides
+from tests.own_raft.designs import DESIGNS, HEARTBEAT_PACE, ONE_ENTRY, hides
 from tests.own_raft.faults import FAULTS, WHOLE, fault, source
 from tests.own_raft.in_process import InProcessCluster
 
@@ -52,6 +52,13 @@ def design(name: str) -> InProcessCluster:
 @pytest.mark.parametrize("each", DESIGNS, ids=lambda design: design.name)
 def test_correct_design_passes(each) -> None:
     assert failures(InProcessCluster(source(each)), each.stage, with_timers=each.name in SLOW_DESIGNS) == []
+
+
+@pytest.mark.slow
+def test_the_slowest_design_catches_up_on_the_long_log() -> None:
+    program = InProcessCluster(source(fault("slowest", "", *HEARTBEAT_PACE, *ONE_ENTRY)))
+    [scene] = [scene for scene in scenes("replication") if scene.runs == "once"]
+    assert try_once(program, STAGES[2], scene, SEED).broken is None
 
 
 def test_no_script_is_skipped_for_the_complete_raft() -> None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from raft_core.check import Finding
-from raft_core.programs.disk_audit import ON_DISK
+from raft_core.programs.disk_audit import ON_DISK, SNAPSHOT_DATA
 from raft_core.programs.exchange import Deviation, Exchange
 from raft_core.programs.reference import TIMER, Reference
 from raft_core.programs.requirements import SENT
@@ -46,8 +46,11 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
     on_disk = reference.disks.losses(end)
     if broken in ("durability", "commit_backing"):
         on_disk += reference.disks.unsaved(end)
-    if broken == "durability":
-        on_disk = [each for each in on_disk if each.server in involved]
+    elif broken == "program":
+        on_disk += [each for each in reference.disks.unsaved(end) if each.what == SNAPSHOT_DATA]
+    if finding is not None and broken == "durability":
+        is_about_log = "index" in finding.says or "entry" in finding.says
+        on_disk = [each for each in on_disk if each.server in involved and _is_about_log(each) == is_about_log]
         suspects = [] if on_disk else [each for each in suspects if each.position == end]
     # A server may lose what it has not acknowledged yet, and a delay is often harmless, so these come last.
     ranked = [(2 * _only_delays(each), each) for each in suspects] + [(1, each) for each in on_disk]
@@ -59,10 +62,17 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
 
 
 def can_lead_to_error(deviation: Deviation, failed: Exchange) -> bool:
-    """Return whether a departure sent the message on which a program failed, or damaged that server's log."""
-    if any(message is failed.cause for message in deviation.exchange.sent):
-        return deviation.what == "matchIndex" or deviation.what.endswith(SENT)
-    return deviation.server == failed.before.id and deviation.what.removesuffix(ON_DISK) in ("log", "snapshot")
+    """Return whether a departure damaged the log of the server that failed, or a message to or from it."""
+    server = failed.before.id
+    if deviation.what == SNAPSHOT_DATA:
+        return deviation.server == server and failed.moment.starts
+    if deviation.what == "matchIndex" or deviation.what.endswith(SENT):
+        return any(server in (message.source, message.target) for message in deviation.exchange.sent)
+    return deviation.server == server and _is_about_log(deviation)
+
+
+def _is_about_log(deviation: Deviation) -> bool:
+    return deviation.what.removesuffix(ON_DISK) in ("log", "snapshot")
 
 
 def _only_delays(deviation: Deviation) -> bool:

@@ -24,6 +24,8 @@ _VARIABLES: Final = {
     "votedFor": ("voted_for", "answer.vote"),
     "commitIndex": ("commit_index", "answer.commit"),
     "snapshot": ("last_included_index", "last_included_term", "answer.snapshot"),
+    "decision": ("commit_index", "answer.commit", "role", "answer.role"),
+    "snapshot data": (),
     "restored index": ("answer.restore",),
     **dict.fromkeys(("role", "stepping down"), ("role", "answer.role")),
     **dict.fromkeys(("log", "new entry"), ("log", "answer.log")),
@@ -64,15 +66,17 @@ def locate(source: str, inputs: Sequence[bytes], answer: bytes, what: str) -> li
     variables = set(_VARIABLES.get(what.removesuffix(ON_DISK), ("answer.send",))) if what else set()
     is_unsaved = what.endswith(ON_DISK)
     wanted = variables | {"answer.write"} if is_unsaved else variables
+    statements = {number: _statement_at(tree, number) for number in {line.number for line in trace.lines}}
     numbers: list[int] = []
     for place, line in enumerate(trace.lines):
-        if not wanted.isdisjoint(line.changes):
-            statement = _statement_at(tree, line.number)
+        statement = statements[line.number]
+        # A `del` with a wrong index may remove nothing.
+        if wanted & (line.changes.keys() | (_targets(statement) if isinstance(statement, ast.Delete) else set())):
             numbers += [] if is_unsaved else _find_operands(statement, line, trace.lines[:place])
             numbers.append(statement.lineno)
     if numbers:
         return [(number, texts[number - 1].strip()) for number in list(dict.fromkeys(numbers))[-MAX_LINES:]]
-    remark = f"ran, and left out: {what}" if what and not trace.is_cut else "ran"
+    remark = f"ran without the required change ({what})" if what and not trace.is_cut else "ran"
     return [(each.lineno, f"{each.name} {remark}") for each in _find_handlers(tree, trace.lines, variables)]
 
 
@@ -93,17 +97,28 @@ def _find_operands(statement: ast.stmt, line: Line, earlier: Sequence[Line]) -> 
 
 
 def _find_handlers(tree: ast.Module, lines: Sequence[Line], variables: set[str]) -> list[ast.FunctionDef]:
-    """Return the functions that ran and can assign one of the variables, or else those that are no mere getters."""
+    """Return the functions that ran and can change one of the variables, or else those that are no mere getters."""
     functions = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)]
     ran = list(dict.fromkeys(each for line in lines for each in functions if _spans(each, line.number)))
-    assigning = [each for each in ran if not variables.isdisjoint(_assigned_attributes(each))]
+    assigning = [each for each in ran if not variables.isdisjoint(_targets(each))]
     acting = [each for each in ran if not (isinstance(last := each.body[-1], ast.Return) and last.value)]
     return (assigning or acting or ran)[-MAX_LINES:]
 
 
-def _assigned_attributes(function: ast.FunctionDef) -> set[str]:
-    attributes = (node for node in ast.walk(function) if isinstance(node, ast.Attribute))
-    return {node.attr for node in attributes if isinstance(node.ctx, ast.Store)}
+def _targets(code: ast.stmt) -> set[str]:
+    """Return the attributes and effects that some code can change."""
+    found = set()
+    for node in ast.walk(code):
+        match node:
+            case (
+                ast.Attribute(attr=name, ctx=ast.Store())
+                | ast.Subscript(ast.Attribute(attr=name), ctx=ast.Store() | ast.Del())
+                | ast.Attribute(ast.Attribute(attr=name), "append" | "extend" | "pop")
+            ):
+                found.add(name)
+            case ast.Attribute(attr="apply" | "restore" | "send" as name):
+                found.add(f"answer.{name}")
+    return found
 
 
 def _main(path: Path) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from app.checking.own_raft.processes import ProgramProcesses
@@ -10,6 +10,7 @@ from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.stage import Scene, Stage
 from app.checking.own_raft.trial import FoundError, play
 from app.checking.own_raft.verdict import Check, passed, unanswered, watch
+from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.edition import first_world
 from raft_core.role import NEVER
 
@@ -60,6 +61,9 @@ def interview(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int
         Check(name, "failed" if says else "passed", None, says, causes=frozenset({name}), title=title)
         for (name, title), says in zip(CHECKS.items(), (contradiction, noise, _idle(processes, scene)), strict=True)
     ]
+    starts = [each for each in reference.duties.omissions if each.exchange.moment.starts]
+    if checks[-1].state == "failed" and starts:
+        checks[-1] = replace(checks[-1], step=WrongStep.of(starts[0].exchange, starts[0]))
     return Interview([passed(scene), *checks], profile)
 
 

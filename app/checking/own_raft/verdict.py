@@ -16,22 +16,28 @@ from raft_core.explore.case import Act, Case, Replay, case_of, script_of
 from raft_core.explore.case import play as play_case
 from raft_core.explore.shrink import ROUNDS, shrink
 from raft_core.ids import SERVER_NAMES
+from raft_core.node import Node
 from raft_core.observe.observation import LogError
 from raft_core.observe.read import read_log
 from raft_core.observe.stuck import why_stuck
 from raft_core.observe.verdict import judged
 from raft_core.programs.exchange import Deviation
+from raft_core.programs.moment import Moment
 from raft_core.programs.program_cluster import ProgramCluster
 from raft_core.programs.reference import Reference
 from raft_core.programs.transcript import Transcript
 from raft_core.script import format_scenario
 from raft_core.session import Session
+from raft_core.sim.server import Server
+from raft_core.sim.world import World
 
 FEW_ROUNDS: Final = 25
 """The maximum number of shrinking rounds when each attempt is slow because of timeouts or process restarts."""
 SCRIPT_STEPS: Final = 6_000
 SCHEDULE_STEPS: Final = 100_000
 """The number of steps that shrinking may take. A script is readable as it is, so the user should not wait for it."""
+ANSWERS_AFTER_CAUSE: Final = 1_500
+"""The minimum number of answers after its cause with which the log of a long failure ends."""
 
 FIGURE_2: Final[dict[str, str]] = {
     "election_safety": "A candidate needs the votes of a majority, and a server gives one vote in a term (5.2).",
@@ -131,13 +137,38 @@ def _breaks_own_rule(scene: Scene, broken: Broken, check: Check) -> bool:
     return any(fnmatchcase(symptom, pattern) for pattern in scene.symptoms)
 
 
+class _CauseFoundError(Exception):
+    """Ends the repetition of a failed script."""
+
+
+class _Limit:
+    """An observer that ends a long run once its cause is old. A stuck cluster may exchange messages without end."""
+
+    def __init__(self, reference: Reference) -> None:
+        self._reference = reference
+        self._count = 0
+        self._suspects: list[Deviation] = []
+
+    def saw(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
+        self._count += 1
+        if self._count % ANSWERS_AFTER_CAUSE == 0:
+            earlier, self._suspects = self._suspects, find_suspects(self._reference, None)[:1]
+            if earlier and earlier == self._suspects:
+                raise _CauseFoundError
+
+
 def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broken, *, shrinks: bool) -> Check:
     whole = _until(scene, broken.number, None)
     if broken.finding is not None and not _can_repeat(broken):
         return _of_program(scene.name, broken.finding, whole)
     reference, transcript = watch(players, stage)
+    is_cut = False
+    if broken.failure is not None:
+        players.witnesses += (_Limit(reference),)
     try:
         failure = play(players, scene, broken.number, stage).failure
+    except _CauseFoundError:
+        failure, is_cut = broken.failure, True
     except FoundError as found:
         players.witnesses = ()
         origin = f"Found in the stage {stage.name}, by {scene.title or scene.name!r}."
@@ -151,7 +182,7 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
         return Check(scene.name, "failed", None, says, whole, causes=frozenset({says}))
     says = scene.sentences.get((failure.monitor or failure.place).line) or f"{failure.directive} {failure.says}."
     is_waiting = failure.directive.startswith("run until")
-    waits = _why_stuck(transcript.text) if is_waiting else ""
+    waits = _why_stuck(transcript.text) if is_waiting and not is_cut else ""
     deviations = find_suspects(reference, None)
     return Check(
         scene.name,

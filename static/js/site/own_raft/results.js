@@ -12,7 +12,8 @@ import { lineIn } from "./source.js";
 /**
  * @typedef {object} Failure
  * @property {string} stage
- * @property {string} title
+ * @property {string} title the name of the check
+ * @property {string} heading what broke
  * @property {string} says
  * @property {string} waits
  * @property {string[]} figure_2
@@ -141,7 +142,7 @@ export class FailureEntry {
   }
 
   #draw() {
-    const { stage, title, waits, figure_2, rule, script, printed, recording } = this.failure;
+    const { stage, heading, waits, figure_2, rule, script, printed, recording } = this.failure;
     const play = () => this.playOn(this.#lab?.timeOf(this.#steps[0].position ?? this.#lab.last) ?? 0);
     const help = t("Run this schedule with your current code, and stop just before it went wrong");
     const steps = this.#steps.map((step) => {
@@ -152,7 +153,7 @@ export class FailureEntry {
       `;
     });
     const content = html`
-      <summary><b>${stage}</b>${" "}<span lang="en">${title}</span></summary>
+      <summary><b>${stage}</b>${" "}<span lang="en">${heading}</span></summary>
       <div class="own-actions">
         ${button(t("Read the brief"), null, { look: "ghost sm", "data-brief": stage })}
         ${recording && script && button(t("Play from here"), play, { look: "sm", icon: "play", title: help })}

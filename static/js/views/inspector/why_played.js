@@ -66,7 +66,9 @@ function compared(rows, program) {
   const way = rows.some(isDifferent) ? "differs" : "agrees";
   const verdict = {
     differs: program ? t("{program} and the paper differ", { program }) : t("Your program and the paper differ"),
-    agrees: program ? t("{program} and the paper agree", { program }) : t("Your program and the paper agree"),
+    agrees: program
+      ? t("{program} and the paper agree on the values compared", { program })
+      : t("Your program and the paper agree on the values compared"),
   }[way];
   return html`
     <h3>${verdict}</h3>

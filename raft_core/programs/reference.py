@@ -198,7 +198,7 @@ class Reference:
         deviation = Deviation(exchange, row, differs, clause, kind, _index(row, cause), is_cautious)
         self.deviations.append(deviation)
         is_sticky = is_cautious and isinstance(cause, RequestVote) and self._has_live_leader(world, was)
-        if is_sticky or _is_pre_vote(cause, was, node, _sent(world.events)):
+        if is_sticky or (exchange.timer == "election" and _is_pre_vote(cause, was, node, exchange.sent)):
             self._legal.add((deviation.position, deviation.kind))
         elif is_cautious and row.what in ("commitIndex", "role"):
             self._delayed.append((deviation, was_in))

@@ -79,7 +79,7 @@ class DiskAudit:
         for gap in self._gaps:
             if gap.restart is not None and gap.restart.position <= position:
                 if _is_written(gap):
-                    found.append(_not_loaded(gap, gap.restart))
+                    found += [] if _is_ambiguous(gap) else [_not_loaded(gap, gap.restart)]
                 elif _is_readable(gap):
                     found.append(_not_saved(gap))
         return found
@@ -144,6 +144,15 @@ def _is_written(gap: _Gap) -> bool:
     length = node.log.last_index - node.log.base_index
     lists = [value for value in values if isinstance(value, list) and not any(each in SERVER_NAMES for each in value)]
     return any(len(value) == length for value in lists)
+
+
+def _is_ambiguous(gap: _Gap) -> bool:
+    """Return whether a number that seems to be a snapshot's index or term may be currentTerm instead."""
+    node = gap.exchange.after
+    values, place = _values(gap.exchange.moment.answer.write), (node.snapshot.index, node.snapshot.term)
+    return gap.row.what == "snapshot" + ON_DISK and 0 < values.count(node.current_term) <= place.count(
+        node.current_term
+    )
 
 
 def _not_saved(gap: _Gap) -> Deviation:

@@ -125,6 +125,7 @@ STATED = {
         *("ignores a snapshot", "discards its whole log", "not to the current term", "If no entry follows"),
         *("it saves the snapshot", "at or before its commit_index"),
         *("together with the shortened log", "Keep only the later entries", "sends InstallSnapshot"),
+        *("sets both attributes", "Terms and the election timer work"),
     ],
     "membership": [
         *("A new server starts", "latest configuration", "steps down once", "until the previous one is committed"),

@@ -148,11 +148,11 @@ def test_harmless_difference_is_no_common_cause(tmp_path: Path, capsys) -> None:
             '    elif "timer" in told:\n'
         ),
     )
-    command = program(tmp_path, combined("saves_term_only_with_vote", "saves_only_longer_logs", also=leads_later))
+    command = program(tmp_path, combined("forgets_vote", "saves_only_longer_logs", also=leads_later))
     assert main(["test", "--only", "persistence", "--workers", "1", *command]) == 1
     said = capsys.readouterr().out
     assert "role is candidate" not in said
-    assert "saves currentTerm whenever it changes" in said
+    assert "saves votedFor before it replies, and loads it" in said
     assert "even if it gets no longer" in said
 
 

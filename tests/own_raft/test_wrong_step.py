@@ -84,6 +84,21 @@ def test_a_slip_leads_to_its_step_and_its_line(slip):
     assert any(row["reference"] not in ("", row["yours"]) for row in compared)
 
 
+def test_a_disk_that_leaves_open_whether_saving_or_loading_failed_gives_no_cause():
+    source = slipped("last_included_index=self.last_included_index, ", "").replace(NO_OP, "pass")
+    assert failure(source, "an installed snapshot is saved").cause is None
+
+
+def test_a_snapshot_term_that_is_not_loaded_fails():
+    check = failure(slipped('disk.get("last_included_term", 0)', "0"), "a restart keeps the last term")
+    assert check.property == "leader_completeness"
+
+
+def test_a_snapshot_of_an_older_term_must_be_refused():
+    guard = "def on_install(self, sender, message):\n        if "
+    assert "refuses InstallSnapshot" in failure(slipped(guard, f"{guard}False and "), "installs nothing").rule
+
+
 def test_the_heading_is_what_broke():
     check = failure(slipped(*SLIPS["truncates one late"][0]), "a longer log is not")
     assert heading_of(check) == "log matching is broken"
@@ -122,6 +137,7 @@ def test_an_exception_is_followed_by_its_message(tmp_path, capsys):
 def test_a_sample_of_mechanical_slips_gets_the_right_step():
     mutants = generate_mutants()
     assert len(mutants) > 400
-    for mutant in (mutants[number] for number in (0, 1, 2, 3, 5, 7, 8, 9)):
+    # These slips in elections and saving fail quickly. Others keep a cluster busy for many seconds.
+    for mutant in (mutants[number] for number in (23, 27, 31, 43, 69)):
         outcome, check = find_failure(mutant.source, mutant.stage)
         assert (outcome, judge_step(mutant, check)) == ("caught", "right step"), mutant.name

@@ -5,6 +5,7 @@
 // @ts-types="../vendor/minisearch/types.d.ts"
 import MiniSearch from "../vendor/minisearch/index.js";
 import { createTokenizer, isChinese, SYNONYM } from "./terms.js";
+import { createCorrector } from "./typos.js";
 
 /**
  * @typedef {object} Entry something that can be found, as app/learning/handbook/search.py describes
@@ -49,8 +50,17 @@ export function createSearch(corpus) {
     fields: Object.keys(FIELD_BOOSTS),
     tokenize: (text) => tokenize(text).map(({ term }) => (known.add(term), term)),
   });
-  index.addAll(entries.map((entry, id) => ({ ...entry, id, text: entry.passages.map(([, text]) => text).join(" ") })));
-  const mayBeMistyped = (/** @type {string} */ term) =>
+  const documents = entries.map((entry, id) => ({
+    ...entry,
+    id,
+    text: entry.passages.map(([, text]) => text).join(" "),
+  }));
+  index.addAll(documents);
+  const correct = createCorrector(
+    [...documents.flatMap(({ title, keywords, text }) => [title, keywords, text]), ...corpus.synonyms.flat()].join(" "),
+    (word) => tokenize(word).every(({ term }) => known.has(term)),
+  );
+  const mayBeUnfinished = (/** @type {string} */ term) =>
     !known.has(term) && term.length > 3 && !term.startsWith(SYNONYM) && !isChinese(term);
 
   /** Return an entry's passage with the most matching terms. @param {Entry} entry @param {string[]} terms @returns {Hit} */
@@ -65,14 +75,15 @@ export function createSearch(corpus) {
 
   /** @param {string} query @returns {Hit[]} */
   return (query) => {
-    const results = index.search(query, {
+    const results = index.search(correct(query), {
       tokenize: (text) => [...new Set(tokenize(text).map(({ term }) => term))],
       boost: FIELD_BOOSTS,
       boostDocument: (id) => KIND_BOOSTS[entries[id].kind],
-      fuzzy: (term) => mayBeMistyped(term) && (term.length > 5 ? 2 : 1),
-      prefix: mayBeMistyped,
+      prefix: (term, at, terms) => at === terms.length - 1 && mayBeUnfinished(term),
     });
     const relevant = results.filter(({ score }) => score >= MIN_SHARE * results[0].score);
-    return relevant.slice(0, MAX_HITS).map(({ id, terms }) => createHit(entries[id], terms));
+    const hits = relevant.slice(0, MAX_HITS).map(({ id, terms }) => createHit(entries[id], terms));
+    // A variant describes a bug, which a reader must not take for the answer.
+    return hits.toSorted((one, other) => Number(one.entry.kind === "variant") - Number(other.entry.kind === "variant"));
   };
 }

@@ -3,7 +3,7 @@
 synonyms:
   - [server, node, peer, machine, member, station, instance, 服务器, 节点, 机器, 成员]
   - [leader, master, primary, 领导者, 领导人, 主节点]
-  - [follower, replica, slave, secondary, backup, 跟随者, 追随者, 从节点, 副本]
+  - [follower, replica, slave, secondary, 跟随者, 追随者, 从节点, 副本]
   - [candidate, 候选]
   - [learner, non-voter, observer, 学习者]
   - [majority, quorum, 多数, 过半, 法定人数]
@@ -48,6 +48,13 @@ synonyms:
   - [late, delayed, reordered, out of order, 迟到, 乱序]
   - [liveness, terminate, progress, FLP, 活性, 终止]
   - [client, 客户端]
+  - [replay, reapply, apply again, 重放, 回放]
+  - [Byzantine, BFT, lie, lying, malicious, 拜占庭, 撒谎, 恶意]
+  - [deterministic, nondeterministic, 确定性]
+  - [two-phase commit, 2PC, 两阶段提交, 二阶段提交]
+  - [data centre, data center, datacenter, region, availability zone, 数据中心, 机房, 可用区]
+  - [backup, restore, 备份]
+  - [upgrade, rolling restart, maintenance, 升级, 维护]
 
 # Words that only make a sentence a question.
 ignored: [

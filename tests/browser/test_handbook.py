@@ -41,6 +41,16 @@ def test_a_rule_of_figure_2_opens_at_its_decision(page, server):
     expect(page.locator("iframe")).to_have_attribute("src", "/handbook/runs/own-term/without")
 
 
+def test_a_figure_opens_at_the_moment_that_its_text_describes(page, server):
+    # A figure waits until it is scrolled into view.
+    page.add_init_script("IntersectionObserver.prototype.observe = () => {}")
+    page.emulate_media(reduced_motion="no-preference")
+    page.goto(f"{server.url}/handbook/runs/two-leaders/answer")
+    expect(
+        page.locator("#stage").get_by_role("button", name=re.compile(r"^S[12], leader", re.IGNORECASE))
+    ).to_have_count(2)
+
+
 def test_the_reader_chooses_a_range_of_timeouts(page, server):
     page.goto(f"{server.url}/handbook/timeouts")
     page.get_by_label("Random spread").press("ArrowLeft")
@@ -76,6 +86,13 @@ def test_search_allows_for_endings_mistakes_synonyms_and_the_other_language(page
     assert "snapshots" in search(page, "snapshto")
     assert "majorities" in search(page, "quorum")
     assert "two-leaders" in search(page, "脑裂")
+    assert "elections" in search(page, "electoins")
+    assert search(page, "ejected") == []
+    assert "commit-index-on-disk" in search(page, "node replays the whole log after every restart, is that expected")
+    assert "apply-fails" in search(page, "state machine fails to apply an entry")
+    assert "limits" in search(page, "raft vs 2PC")
+    assert "what-the-disk-must-remember" in search(page, "forgets its vote in a crash")
+    assert page.locator(".hb-hit a").all_inner_texts().index("Forgets its vote in a crash") > 2
     search(page, "split vote")
     expect(page.locator(".hb-results dd")).to_contain_text("An election without a winner")
     assert search(page, "<i>zebra") == []

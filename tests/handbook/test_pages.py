@@ -10,7 +10,7 @@ import pytest
 from app.common.data import data_folder
 from app.learning.handbook.election_times import election_times
 from app.learning.handbook.load import handbook, load_handbook
-from app.learning.handbook.runs import deciding_position
+from app.learning.handbook.runs import deciding_position, opening_position
 from app.learning.lessons.citations import citations_in, is_known
 from app.learning.lessons.load import note_translation
 from app.learning.lessons.render import plain_html, word_count
@@ -51,6 +51,7 @@ def test_a_run_ends_as_its_text_says_and_only_because_of_the_rule(pair):
         assert (outcome.failure, outcome.refused) == (None, [])
         assert not run(parse(f"{other.script}expect {ending.holds}")).passed
     assert run(parse(f"{pair.with_rule.script}expect violations = 0")).passed
+    assert not pair.with_rule.opens_us or 0 < opening_position(pair.with_rule) <= deciding_position(pair)
 
 
 @pytest.mark.parametrize("item", FIGURE_2.values(), ids=FIGURE_2)

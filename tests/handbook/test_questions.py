@@ -3,6 +3,7 @@
 import pytest
 
 from app.learning.handbook.load import handbook
+from app.learning.handbook.runs import opening_position
 from app.learning.lessons.citations import citations_in, is_known
 from app.learning.lessons.render import plain_html, word_count
 from raft_core.script import parse, run
@@ -34,3 +35,8 @@ def test_an_answer_is_short_and_its_citations_exist(question):
 
 def test_every_question_is_translated():
     assert [each.id for each in handbook("zh-CN").questions.values() if not each.is_translated] == []
+
+
+@each_question
+def test_a_figure_opens_before_its_end(question):
+    assert opening_position(question.run) < run(parse(question.run.script)).branch.last_position

@@ -20,7 +20,8 @@ from app.lab.context import LabContext
 from app.lab.routes.script_recordings import RecordingCache, record_script
 from app.learning.handbook.election_times import MAX_TIMEOUTS, MINIMUMS_MS, SPREADS_MS, election_times
 from app.learning.handbook.load import handbook
-from app.learning.handbook.runs import deciding_position
+from app.learning.handbook.model import Ending
+from app.learning.handbook.runs import deciding_position, opening_position
 from app.learning.handbook.search import MAX_QUERY_LENGTH, build_corpus
 from app.learning.lessons.citations import DISSERTATION, PAPER
 from app.learning.lessons.words import words as glossary
@@ -139,13 +140,13 @@ def handbook_figures_router(context: LabContext) -> APIRouter:
     jobs = JobLimit(context.settings.max_jobs)
     experiments: dict[tuple[int, int], asyncio.Future[list[float | None]]] = {}
 
-    def find_run(request: Request, run_id: str, ending: str) -> tuple[str, str]:
-        """Return the title and the script of a run."""
+    def find_run(request: Request, run_id: str, ending: str) -> tuple[str, Ending]:
+        """Return the title of a run, and its version with this ending."""
         book = handbook(context.words(request).tag)
         if ending == ANSWER and (question := book.questions.get(run_id)):
-            return question.title, question.run.script
+            return question.title, question.run
         if ending in ENDINGS and (run := book.runs.get(run_id)):
-            return run.title, (run.with_rule if ending == "with" else run.without_rule).script
+            return run.title, run.with_rule if ending == "with" else run.without_rule
         raise HTTPException(HTTPStatus.NOT_FOUND)
 
     @router.get("/handbook/runs/{run_id}/{ending}", response_class=HTMLResponse)
@@ -160,11 +161,11 @@ def handbook_figures_router(context: LabContext) -> APIRouter:
 
     @router.get("/api/handbook/runs/{run_id}/{ending}")
     async def recording(request: Request, run_id: str, ending: str) -> Response:
-        """Return a run's script, its recording, and the position at which the rule decides."""
-        (_, script), words = find_run(request, run_id, ending), context.words(request)
+        """Return a run's script, its recording, and the positions at which it opens and the rule decides."""
+        (_, shown), words = find_run(request, run_id, ending), context.words(request)
 
         def render() -> bytes:
-            return _document(script, 0 if ending == ANSWER else deciding_position(handbook().runs[run_id]), words)
+            return _document(shown, 0 if ending == ANSWER else deciding_position(handbook().runs[run_id]), words)
 
         return await recordings.respond(request, (run_id, ending, words.tag), render)
 
@@ -194,11 +195,12 @@ def handbook_figures_router(context: LabContext) -> APIRouter:
     return router
 
 
-def _document(script: str, decides: int, words: Words) -> bytes:
-    rendered = record_script(script, words)
+def _document(shown: Ending, decides: int, words: Words) -> bytes:
+    rendered = record_script(shown.script, words)
     return orjson.dumps(
         {
-            "script": script,
+            "script": shown.script,
+            "opens": opening_position(shown),
             "edition": rendered.session.timeline.scenario.edition,
             "decides": decides,
             "recording": "\n".join((*rendered.frames, *(line.decode() for line in rendered.reasons.lines()))),

@@ -89,13 +89,13 @@ def _untranslated_blocks(document: Document, english: set[str] | None) -> set[st
 def _question(
     block: Block, folder: Path, files: LessonFiles, pages: Mapping[str, Page], untranslated: set[str]
 ) -> Question:
-    allow_fields(block, ("title", "idea"))
+    allow_fields(block, ("title", "idea", "opens"))
     if [inner.kind for inner in block.blocks] != ["run"]:
         raise LessonError(block.place, "a question without its run", "::: run, once")
     idea = required(block, "idea")
     if idea.value not in pages:
         raise unknown_word(idea.place, idea.value, pages, "page")
-    run = _ending(block.blocks[0], files.read(folder / f"{block.name}.raft"))
+    run = _ending(block.blocks[0], files.read(folder / f"{block.name}.raft"), block)
     title, answer = required(block, "title").value, html_of(text_of(block))
     return Question(block.name, title, answer, run, idea.value, block.name not in untranslated)
 
@@ -118,18 +118,20 @@ def _section(block: Block, runs: Mapping[str, Run]) -> Section:
 
 
 def _run(block: Block, folder: Path, files: LessonFiles) -> Run:
-    allow_fields(block, ("title", "script", "change", "from"))
+    allow_fields(block, ("title", "script", "change", "from", "opens"))
     if [inner.kind for inner in block.blocks] != ["with", "without"]:
         raise LessonError(block.place, "a run without its two endings", "::: with, then ::: without")
     script = files.read(folder / f"{_optional(block, 'script') or block.name}.raft")
     changed = _with_setting(script, required(block, "change").value)
     from_us = parse_duration(_optional(block, "from") or "0s")
-    return Run(block.name, required(block, "title").value, from_us, *map(_ending, block.blocks, (script, changed)))
+    endings = (_ending(inner, each, block) for inner, each in zip(block.blocks, (script, changed), strict=True))
+    return Run(block.name, required(block, "title").value, from_us, *endings)
 
 
-def _ending(block: Block, script: str) -> Ending:
+def _ending(block: Block, script: str, parent: Block) -> Ending:
     allow_fields(block, ("title", "holds"))
-    return Ending(script, _optional(block, "title"), html_of(text_of(block)), required(block, "holds").value)
+    opens_us = parse_duration(_optional(parent, "opens") or "0s")
+    return Ending(script, _optional(block, "title"), html_of(text_of(block)), required(block, "holds").value, opens_us)
 
 
 def _with_setting(script: str, setting: str) -> str:

@@ -10,12 +10,16 @@ from app.learning.lessons.model import TranslationReport
 
 @dataclass(slots=True, frozen=True)
 class Ending:
-    """The end of a run: a sentence for the reader, and the predicate that a test checks it with."""
+    """The end of a run: a sentence for the reader, and the predicate that a test checks it with.
+
+    The figure opens at `opens_us`, the moment with which its text begins.
+    """
 
     script: str
     label: str
     text: str
     holds: str
+    opens_us: int = 0
 
 
 @dataclass(slots=True, frozen=True)

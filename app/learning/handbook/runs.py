@@ -1,11 +1,18 @@
-"""Finds the step at which a rule decides how a run continues."""
+"""Finds the steps at which a figure opens, and at which its rule decides how the run continues."""
 
 from __future__ import annotations
 
-from app.learning.handbook.model import Run
+from app.learning.handbook.model import Ending, Run
 from raft_core.script import parse, run
 from raft_core.sim.step import Step
 from raft_core.trace.digest import Digest
+
+
+def opening_position(ending: Ending) -> int:
+    """Return the position at which a figure opens, which is after all steps up to its time."""
+    if not ending.opens_us:
+        return 0
+    return sum(step.time_us <= ending.opens_us for step in run(parse(ending.script)).branch.steps[:])
 
 
 def deciding_position(pair: Run) -> int:

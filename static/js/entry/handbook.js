@@ -24,7 +24,7 @@ const NO_CLUSTER = /** @type {ViewModel} */ ({});
 /** @param {ParentNode} root @param {string} selector */
 const all = (root, selector) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]);
 
-/** Play a run from its start. @param {HTMLElement} figure @param {string} ending @param {string} [fragment] */
+/** Play a run in a new frame. @param {HTMLElement} figure @param {string} ending @param {string} [fragment] */
 function play(figure, ending, fragment = "") {
   const src = at(`/handbook/runs/${figure.dataset.run}/${ending}${fragment}`);
   // Navigating the old frame would add an entry to the browser's history.

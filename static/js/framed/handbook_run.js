@@ -8,8 +8,8 @@ import { fragmentOf } from "../room/share.js";
 import { t } from "../words/translate.js";
 import { arrange, linkToLab } from "./compact_lab.js";
 
-/** @param {{script: string, edition: number, decides: number, recording: string}} run */
-async function show({ script, edition, decides, recording: lines }) {
+/** @param {{script: string, edition: number, opens: number, decides: number, recording: string}} run */
+async function show({ script, edition, opens, decides, recording: lines }) {
   const recording = new Recording(lines);
   const lab = openLab((lab, listeners) => recording.playedTo(lab, listeners), recording.about);
   const isDeciding = location.hash === "#decides";
@@ -20,7 +20,7 @@ async function show({ script, edition, decides, recording: lines }) {
   } else if (lab.uiState.calm) {
     lab.send({ type: "seek", position: lab.playhead.edge.position });
   } else {
-    lab.send({ type: "seek", position: 0 });
+    lab.send({ type: "seek", position: opens });
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some((entry) => entry.isIntersecting)) return;
       observer.disconnect();

@@ -183,3 +183,21 @@ def test_explanations_are_capitalized_and_do_not_repeat_the_headline(make_settin
             assert not answer.strip(".,:").isalpha() or not answer.rstrip(",:").islower(), one.text
 
     asyncio.run(story())
+
+
+@pytest.mark.parametrize(
+    ("before", "expected"),
+    [
+        (("crash S1",), ("currentTerm 1, its vote for S1, and its log up to index 1", "lost its role", "starts empty")),
+        (("snapshot S1", "crash S1"), ("from the snapshot at index 1",)),
+        (("crash S1", "wipe S1"), ("no term, vote or entry",)),
+    ],
+)
+def test_a_restart_says_what_was_kept_and_lost(make_settings, before, expected):
+    async def story():
+        cluster = "cluster S1 S2 S3 network=manual timers=manual fsync=0us"
+        room = await played(make_settings, cluster, "timeout S1", "settle", *before, "restart S1")
+        return why(room, find(room, happened.ServerRestarted).position).text
+
+    text = asyncio.run(story())
+    assert [each for each in expected if each not in text] == []

@@ -15,7 +15,7 @@ from app.learning.explain.rulebook import source_words
 from app.learning.explain.sentences import Steps, about, cause_sentence, client_note, headline
 from raft_core.descriptions.texts import Events
 from raft_core.descriptions.values import opening
-from raft_core.event import MessageDelivered
+from raft_core.event import MessageDelivered, ServerRestarted
 from raft_core.explain import ClauseVerdict
 from raft_core.explain import Verdict as RuleVerdict
 from raft_core.ids import NOBODY, ServerId, server_name, server_number
@@ -49,6 +49,18 @@ class Reasons(Texts):
     election_due = Text("Its election timer has {seconds} s left.")
     on_its_way = Text("{message} from {source} is on its way.")
     waits_for_disk = Text("It waits for its disk.")
+    kept = Text("{server} has what was on its disk: currentTerm {term}, {vote}, and its log up to index {index}.")
+    kept_nothing = Text("{server} found no term, vote or entry on its disk, and starts as a follower.")
+    vote_for = Text("its vote for {candidate}")
+    no_vote = Text("no vote")
+    lost = Text("It has lost its role, commitIndex, lastApplied and any unfinished disk write (Figure 2).")
+    applies_again = Text(
+        "Its state machine starts empty. It applies the entries again as it learns that they are committed."
+    )
+    applies_after = Text(
+        "Its state machine starts from the snapshot at index {index}. It applies later entries again as it learns "
+        "that they are committed."
+    )
 
 
 @dataclass(slots=True, frozen=True)
@@ -124,12 +136,27 @@ def account(
     why = reason(step, number, decisions)
     head = t(headline(step, number))
     notes = "".join(f" {t(note)}" for event in step.events if (note := client_note(world, event)))
+    restarted = [world.server(event.server) for event in step.events if isinstance(event, ServerRestarted)]
+    notes += "".join(f" {t(note)}" for each in restarted for note in _describe_restart(each))
     return Account(
         server or (server_name(step.cause.server) if step.cause.server else None),
         head,
         _text(step, why, head, t) + notes + _stopped_disk(world, verdicts, t),
         source_words(why.verdict.source, t) if why is not None else None,
         [verdict_document(verdict, t) for verdict in verdicts],
+    )
+
+
+def _describe_restart(server: Server) -> tuple[Phrase, ...]:
+    """Say what a server that has just restarted has kept, what it has lost, and how it rebuilds its state machine."""
+    node = server.node
+    if node.current_term == node.log.last_index == 0:
+        return (Reasons.kept_nothing(node.name),)
+    vote = Reasons.no_vote() if node.voted_for == NOBODY else Reasons.vote_for(server_name(node.voted_for))
+    return (
+        Reasons.kept(server=node.name, term=node.current_term, vote=vote, index=node.log.last_index),
+        Reasons.lost(),
+        Reasons.applies_after(node.last_applied) if node.last_applied else Reasons.applies_again(),
     )
 
 

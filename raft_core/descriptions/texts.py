@@ -78,7 +78,7 @@ class Events(Texts):
     message_lost = Text("{message} from {source} to {target} was lost on the way.")
     message_cut_off = Text("{message} from {source} to {target} was lost because the link is cut.")
     message_to_stopped = Text("{message} from {source} to {target} was lost because the server is down.")
-    message_dropped = Text("{message} from {source} to {target} was dropped by hand.")
+    message_dropped = Text("{message} from {source} to {target} was dropped.")
     message_doubled = Text("{message} from {source} was duplicated.")
     message_delayed = Text("{message} from {source} to {target} was delayed by {delay}.")
     message_waits = Text("{target} is paused and will read the message later.")

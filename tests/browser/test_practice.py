@@ -199,3 +199,19 @@ def test_the_browser_follows_each_levels_rule_for_mastery(page, server):
     found = page.evaluate(MASTERY, json.loads(json.dumps([syllabus_document(), histories])))
     assert [({tuple(each) for each in levels}, set(outcomes)) for levels, outcomes in found] == expected
     assert {bool(outcomes) for _, outcomes in expected} == {True, False}
+
+
+def test_a_problem_and_its_feedback_fit_a_laptop_and_the_replay_lists_the_commit(page, server):
+    page.set_viewport_size({"width": 1280, "height": 720})
+    problem = ProblemPage(page, server.url, "commit-index", level=2, seed=548278936)
+    expect(problem.root.locator("[data-does=check]")).to_be_in_viewport(ratio=1)
+    problem.fill({"answer": 6})
+    assert problem.check() == "wrong"
+    expect(problem.picture).to_be_in_viewport(ratio=1)
+    expect(problem.verdict).to_be_in_viewport(ratio=1)
+    problem.show_me()
+    expect(page.locator(".demonstration")).to_have_attribute("data-state", "ready")
+    expect(page.get_by_text("S3 is the leader.").first).to_be_visible()
+    page.locator("[data-does=watch]").click()
+    story = page.locator(".demonstration-story li")
+    expect(story).to_contain_text(["S1 holds its log", "S2 holds its log", "S3 committed"], timeout=60_000)

@@ -47,16 +47,16 @@ CRASH_DISCARDS: Final = WriteMistakes.declare(
     "crash-discards-uncommitted",
     key="discarded",
     title="A crash discards every uncommitted entry",
-    feedback="You took an uncommitted entry for lost. A new leader keeps its whole log, and commits it later (§5.4.2).",
+    feedback="You took an entry beyond commitIndex for lost. A new leader keeps and replicates its whole log (§5.3).",
     scenario=_SCENARIO,
 )
 
 ONLY_COMMITTED_IS_SAFE: Final = WriteMistakes.declare(
     "only-committed-is-safe",
     key="only_committed",
-    title="A write is safe only once the leader has committed it",
-    feedback="You waited for the commit. An entry of the latest term is safe as soon as a majority has stored it, even "
-    "if no server knows that yet (§5.4.1).",
+    title="A write is safe only once the leader knows that it is committed",
+    feedback="You waited for the leader's commitIndex. An entry of the latest term is committed as soon as a majority "
+    "has stored it, even if no server knows that yet (§5.3).",
     scenario="the-election-restriction",
 )
 

@@ -75,8 +75,8 @@ class AfterThePartitionTexts(Texts):
     lost = Text("Must be lost")
     is_committed = Text("{entry} is committed, so every future leader has it.")
     is_guarded = Text(
-        "{entry} is not committed yet, but it must survive. Every majority includes one of {servers}, which refuse "
-        "every candidate that lacks it."
+        "{entry} must survive, although no commitIndex has reached it. Every majority includes one of {servers}, which "
+        "refuse every candidate that lacks it."
     )
     is_replaced = Text("{entry} must be lost. Every future leader has an entry of term {term} at that index.")
     follows_replaced = Text(

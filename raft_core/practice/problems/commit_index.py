@@ -19,8 +19,8 @@ from raft_core.practice.histories import (
     append_entries,
     common_length,
     electable,
-    exchange,
     hold_election,
+    let_clients_time_out,
     play_term,
     random_histories,
     replay,
@@ -48,8 +48,9 @@ from raft_core.practice.problem import (
     count_ambiguities,
     select,
 )
-from raft_core.practice.recorder import PAUSE, Recorder
+from raft_core.practice.recorder import Recorder
 from raft_core.quorum import majority
+from raft_core.role import Leader
 from raft_core.rules.leaders import known_match
 
 
@@ -93,14 +94,18 @@ class CommitIndexTexts(Texts):
         "This is safe although {successor} has been elected. One of its voters had the entry, so it has the entry too."
     )
     unchanged = Text("commitIndex stays {index}.")
-    no_majority = Text("That is no majority, so entry {index} is not committed.")
+    no_majority = Text("That is no majority, so commitIndex does not reach {index}.")
+    not_known = Text(
+        "The logs show that entry {index} is committed. But {leader} does not know that until more replies arrive, so "
+        "its commitIndex is {commit}."
+    )
     old_term = Text(
         "Entry {index} is on a majority, but it is of term {term}, not {current}. "
         "It is committed only when an entry of term {current} is on a majority."
     )
     counted = Text("counted")
     watch = Text("Watch the replies arrive")
-    caption = Text("{leader} replicates its log and counts the replies. Its commitIndex ends at {index}.")
+    caption = Text("{leader} counts each reply as it arrives. Its commitIndex ends at {index}.")
 
     hint_look = Text(
         "Read the matchIndex values and the roles, not the followers' logs. The leader itself has every entry of its "
@@ -142,6 +147,8 @@ _LEVELS: Final = (
 )
 _CANDIDATES: Final = 200
 _MAX_SERVERS: Final = 7
+_PAUSE: Final = "run 400ms"
+"""The time between two replies, which lets the longest replay end before its clients time out."""
 
 
 @dataclass(frozen=True)
@@ -199,33 +206,47 @@ def _needed(size: int, mistake: Misconception | None) -> int:
     return (size + 1) // 2 if mistake is HALF_IS_A_MAJORITY else majority(size)
 
 
-def _exchange(run: Recorder, situation: _Situation) -> None:
-    """Replicate until the leader has the situation's matchIndex values, and lose the replies for further entries."""
-    leader, followers = situation.leader, situation.followers
-    while behind := [each for each in followers if known_match(run.node(leader), each) < situation.match[each]]:
-        exchange(run, leader, behind)
-    for follower in followers:
-        if common_length(run.log(follower), situation.log) < situation.stored[follower]:
-            run.deliver(leader, follower, "AppendEntries")
-            run.do(f"drop {server_name(follower)}>{server_name(leader)} all")
+def _probe(run: Recorder, leader: ServerId, follower: ServerId, index: int) -> None:
+    """Deliver a new leader's entries up to `index` in one request, after any refusals. Its reply stays in flight."""
+    name = server_name(leader)
+    while isinstance(role := run.node(leader).role, Leader):
+        count = max(1, index + 1 - role.progress[follower].next_index)
+        run.do(f"set max_append_entries={count}", f"heartbeat {name}")
+        run.do(f"deliver {name}>{server_name(follower)} AppendEntries newest")
+        if common_length(run.log(follower), run.log(leader)) >= index:
+            return
+        run.deliver(follower, leader, "AppendEntriesReply")
 
 
-def _exchange_during_election(run: Recorder, situation: _Situation) -> None:
-    """Replicate to the deserters, let them elect their leader, replicate to the others, and deliver all replies."""
+def _replicate(run: Recorder, situation: _Situation, follower: ServerId) -> None:
+    """Give a follower its log. Its oldest reply in flight then confirms its matchIndex."""
+    leader, match = situation.leader, situation.match[follower]
+    for index in (match, situation.stored[follower]):
+        while (length := common_length(run.log(follower), situation.log)) < index:
+            if length < match:
+                run.attempt(f"drop {server_name(follower)}>{server_name(leader)} AppendEntriesReply all")
+            if known_match(run.node(leader), follower):
+                run.deliver(leader, follower, "AppendEntries")
+            else:
+                _probe(run, leader, follower, index)
 
-    def send_to(followers: Sequence[ServerId]) -> None:
-        while behind := [each for each in followers if len(run.log(each)) < situation.match[each]]:
-            run.do(PAUSE)
-            for follower in behind:
-                run.deliver(situation.leader, follower, "AppendEntries")
 
-    send_to(situation.deserters)
-    hold_election(run, situation.successor, [each for each in situation.deserters if each != situation.successor])
-    run.do(f"expect {server_name(situation.successor)}.role = leader")
-    send_to(situation.followers)
+def _prepare_replies(run: Recorder, situation: _Situation) -> None:
+    """Reach the logs of the picture without delivering any acknowledgement, so that the replay can start there."""
+    name, successor = server_name(situation.leader), situation.successor
+    if situation.deserters:
+        for follower in situation.deserters:
+            _replicate(run, situation, follower)
+        hold_election(run, successor, [each for each in situation.deserters if each != successor])
+        run.do(f"expect {server_name(successor)}.role = leader")
+    elif situation.commit and situation.log[situation.commit - 1] == situation.log[-1]:
+        # A leader that knows its followers' logs sends one more entry with each heartbeat.
+        run.do(f"set max_inflight={MAX_ENTRIES}", *[f"heartbeat {name}"] * (len(situation.log) - situation.commit - 1))
     for follower in situation.followers:
-        if situation.match[follower] > situation.commit:
-            run.do(PAUSE, f"deliver {server_name(follower)}>{server_name(situation.leader)} AppendEntriesReply all")
+        _replicate(run, situation, follower)
+    for follower in situation.followers:
+        run.attempt(f"drop {name}>{server_name(follower)} all")
+    run.do(f"set max_append_entries={MAX_ENTRIES}", f"expect {name}.commit = {situation.commit}")
 
 
 def _question(situation: _Situation) -> str:
@@ -245,14 +266,17 @@ class CommitIndex(Problem):
 
     def __init__(self, run: Recorder, situation: _Situation, level: Level) -> None:
         self._misconceptions = (*level.recognised, COUNTS_OLD_TERMS)
+        _prepare_replies(run, situation)
         self._run, self._start, self._situation = run, run.position, situation
         self._answer = situation.commit_index()
         leader, configuration = situation.leader, situation.configuration
         name = server_name(leader)
-        (_exchange_during_election if situation.deserters else _exchange)(run, situation)
         for follower in situation.followers:
+            if known_match(run.node(leader), follower) < situation.match[follower]:
+                run.do(_PAUSE)
+                run.deliver(follower, leader, "AppendEntriesReply")
             run.do(f"expect {name}.match.{server_name(follower)} = {situation.match[follower]}")
-        run.do(PAUSE, f"expect {name}.commit = {self._answer} and violations = 0")
+        run.do(_PAUSE, f"expect {name}.commit = {self._answer} and violations = 0")
 
         self.question = _question(situation)
         self.picture = LogsPicture(tuple(self._row(server) for server in configuration.members))
@@ -278,9 +302,9 @@ class CommitIndex(Problem):
         caption = CommitIndexTexts.caption(leader=server_name(situation.leader), index=answer)
         shown = self._run.demonstration(CommitIndexTexts.watch(), caption, self._start)
         if given == answer:
-            beyond = self._explain_uncommitted(max(answer + 1, situation.commit_index(COUNTS_OLD_TERMS)))
+            beyond = self._explain_beyond(max(answer + 1, situation.commit_index(COUNTS_OLD_TERMS)))
             return Verdict(True, (*self._explain_answer(), *beyond), (shown,), marks=self._marks())
-        explanation = self._explain_answer() if given < answer else self._explain_uncommitted(given)
+        explanation = self._explain_answer() if given < answer else self._explain_beyond(given)
         misconception = self.diagnose(response, self._misconceptions)
         harm = (misconception.harm,) if misconception is not None and misconception.harm is not None else ()
         return Verdict(
@@ -341,13 +365,18 @@ class CommitIndex(Problem):
         safe = () if successor == NOBODY else (CommitIndexTexts.still_safe(server_name(successor)),)
         return *counts, CommitIndexTexts.committed(self._answer), *safe
 
-    def _explain_uncommitted(self, index: int) -> tuple[str, ...]:
-        log = self._situation.log
+    def _explain_beyond(self, index: int) -> tuple[str, ...]:
+        """Explain why commitIndex does not reach an index: it is not committed, or the leader cannot know that."""
+        situation, log = self._situation, self._situation.log
         if index > len(log):
             return ()
-        for group in self._situation.configuration.majorities:
-            if len(self._holders(group, index)) < majority(len(group)):
-                return self._count(group, index), CommitIndexTexts.no_majority(index)
+        groups = situation.configuration.majorities
+        counts = [self._count(each, index) for each in groups if len(self._holders(each, index)) < majority(len(each))]
+        if index <= situation.commit_index(COUNTS_UNACKNOWLEDGED):
+            leader = server_name(situation.leader)
+            return *counts[:1], CommitIndexTexts.not_known(index=index, leader=leader, commit=self._answer)
+        if counts:
+            return counts[0], CommitIndexTexts.no_majority(index)
         return (CommitIndexTexts.old_term(index=index, term=log[index - 1], current=log[-1]),)
 
 
@@ -356,6 +385,7 @@ def _new_leader(random: SeededRandom, size: int, learners: Sequence[ServerId] = 
     histories = random_histories(random, size, range(2, 6), MAX_ENTRIES - 3)
     history = next(each for each in histories if all(len(each.logs[one - 1]) > 1 for one in electable(each.logs)))
     run, leader = replay(history, learners), random.pick(electable(history.logs))
+    let_clients_time_out(run)
     play_term(run, Leadership(leader, random.between(2, 3), {}), crash=False)
     return run, leader
 
@@ -369,6 +399,7 @@ def _settled_leader(
     """
     history = next(random_histories(random, size, range(random.between(1, 3), 4), random.between(0, 3)))
     run, leader = replay(history, learners), random.pick(electable(history.logs))
+    let_clients_time_out(run)
     play_term(run, Leadership(leader, 1, {}), crash=False)
     run.do("settle")
     if pipelined:

@@ -44,6 +44,7 @@ class LinearizableTexts(Texts):
         "At first x is {value}. Then {count} clients each write or read it once. The history is linearizable if "
         "each operation can take effect at one moment between its start and its end."
     )
+    with_reads = Text("{question} Each read must return the value of the latest write before its moment.")
     label = Text("Is this history linearizable?")
     yes = Text("Yes")
     no = Text("No")
@@ -239,7 +240,7 @@ def _tell(text: Text, precedence: Precedence) -> str:
     return text(first=precedence.earlier.value, second=precedence.later.value, earlier=earlier, later=later)
 
 
-def _generate(random: SeededRandom, number: int) -> Problem | None:
+def _draw(random: SeededRandom, number: int) -> Problem | None:
     level, is_valid = _LEVELS[number - 1], random.happens(50 if number == 3 else 45)
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     exposed = [each for each in _ORDERS if random.happens(90 if is_valid else 55)]
@@ -281,6 +282,12 @@ def _generate(random: SeededRandom, number: int) -> Problem | None:
     return None if best is None else best[1]
 
 
+def _generate(random: SeededRandom, number: int) -> Problem | None:
+    if problem := _draw(random, number):
+        problem.question = LinearizableTexts.with_reads(problem.question)
+    return problem
+
+
 TYPE: Final = ProblemType(
     name="is-it-linearizable",
     title=LinearizableTexts.title(),
@@ -290,4 +297,5 @@ TYPE: Final = ProblemType(
     order=110,
     levels=_LEVELS,
     generate=_generate,
+    generate_until={3: _draw},
 )

@@ -29,6 +29,7 @@ class PuzzleLab {
     this.#host = host;
     const lab = this.#lab = openCompactLab(host.seat, [this], (frame) => this.#adapt(frame));
     lab.uiState.verbs = host.field.verbs;
+    lab.uiState.setUpEnd = host.start;
     // Keys, gestures and the command palette act through `send` too, so the rules are enforced here.
     const send = lab.send;
     lab.send = (action) => {

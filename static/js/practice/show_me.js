@@ -4,7 +4,7 @@ import { at } from "../page/base.js";
 import { guard, html, mount, render } from "../page/html.js";
 import { button, linkButton } from "../page/buttons.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
-import { narrate } from "../raft/narrate.js";
+import { narrate, sentenceOf } from "../raft/narrate.js";
 import { knownVariant } from "../raft/rulebook.js";
 import { NoRoom, openRoom } from "../room/session.js";
 import { t, tc } from "../words/translate.js";
@@ -37,6 +37,12 @@ const STATES = {
  */
 
 const MAX_SENTENCES = 6;
+
+/** Describe an acknowledgement and the commit that it causes. @param {import("../types/state.js").Step} step */
+function describeAcknowledgement({ events }) {
+  const told = events.filter(({ kind }) => kind === "MatchAdvanced" || kind === "CommitAdvanced");
+  return told.map((event) => sentenceOf(event)).join(" ");
+}
 
 /**
  * Open a demonstration in a new room, and navigate to it. The current page must show the same verdict when its URL is opened again.
@@ -128,12 +134,16 @@ export async function createDemonstration(root, room, start, shared) {
   }
 
   /** List the last notable events since the start. @param {Lab} lab @param {ViewModel} vm */
-  function drawStory({ store }, { branch, position }) {
+  function drawStory({ store, joined }, { branch, position }) {
+    // In a longer run, acknowledgements would push out the events that matter.
+    const isShort = joined - start <= MAX_SENTENCES;
     /** @type {string[]} */
     const sentences = [];
     for (let each = position; each > start && sentences.length < MAX_SENTENCES; each--) {
       const step = store.stepAt(branch, each);
-      if (step?.interesting) {
+      const isCounted = isShort && step?.events.some(({ kind }) => kind === "MatchAdvanced");
+      if (step && isCounted) sentences.unshift(describeAcknowledgement(step));
+      else if (step?.interesting) {
         sentences.unshift(...narrate(step, store.stateAt(branch, each), store.stateAt(branch, each - 1)));
       }
     }
@@ -178,6 +188,7 @@ export async function createDemonstration(root, room, start, shared) {
   return {
     begin(opened) {
       lab = opened;
+      lab.uiState.setUpEnd = start;
       document.body.dataset.demonstration = "";
       if (home) document.querySelector("a.brand")?.setAttribute("href", home);
       root.setAttribute("aria-label", t("Show me"));

@@ -66,6 +66,7 @@ import { speedAfter } from "./pacing.js";
  * @property {number} seen the highest position shown so far
  * @property {import("../types/view.js").InClass|null} [inClass]
  * @property {ViewModel["verbs"]} [verbs]
+ * @property {number} [setUpEnd]
  */
 
 /**
@@ -213,6 +214,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     viewers: uiState.viewers,
     inClass: uiState.inClass,
     verbs: uiState.verbs,
+    setUpEnd: uiState.setUpEnd,
     behind: playhead.live || playhead.isHeldBack ? 0 : Math.max(0, edge.position - uiState.seen),
   };
 }

@@ -146,6 +146,7 @@
  * @property {number} viewers
  * @property {InClass|null} [inClass]
  * @property {readonly Move[]} [verbs] in a puzzle, the only actions that menus offer
+ * @property {number} [setUpEnd] in a puzzle or a demonstration, the position up to which steps only set the scene
  * @property {number} behind the number of received steps after `position` that have not been shown yet
  */
 

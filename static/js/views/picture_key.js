@@ -18,7 +18,9 @@ const words = {
     heartbeat: t("a sign of life from the leader"),
   },
   logs: {
-    band: t("the band: committed in fact, even if a server has not heard of it or has forgotten it"),
+    band: t(
+      "the band: committed, even if a server has not heard of it or has forgotten it. An entry of the leader's term is committed once a majority has stored it, with all before it. The band grows when the leader learns that.",
+    ),
     writing: t("no border: not on disk yet"),
     stored: t("on disk. The server has not heard that it counts, or forgot that in a crash."),
     committed: t("filled: this server knows that the entry is committed"),

@@ -218,8 +218,10 @@ export function createNewsFinder() {
 
   /** @param {Item[]} items the newest first @param {Run} run */
   function search(items, run) {
+    const { setUpEnd = 0 } = run;
     for (const item of items) {
       const { step, event } = item;
+      if (event && step.position <= setUpEnd && setUpEnd <= run.position) break;
       const counts = event && !hidesCounts(run) && !run.state?.settings.variant.includes(MANUAL_FAILOVER);
       const count = counts && run.state && describeCount(event, run.state);
       if (count) return { item, says: count, isCount: true };

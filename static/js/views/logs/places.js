@@ -72,7 +72,7 @@ export function preview(vm, state, { server, entry }) {
     servers: holders(state, entry).join(" "),
   });
   if (hidesOutcome(vm)) return line;
-  if (!isCommitted(state, entry)) return t("{entry}, not committed", { entry: line });
+  if (!isCommitted(state, entry)) return t("{entry}, not known to be committed", { entry: line });
   const step = committedAt(vm.steps, entry.index, vm.position);
   return step
     ? t("{entry}, committed at {seconds} s", { entry: line, seconds: seconds(step.time_us, 1) })

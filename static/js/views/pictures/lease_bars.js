@@ -39,11 +39,15 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
     if (from_ms === null || until_ms === null) return html`<p>${t("cut off earlier, so it is free to vote")}</p>`;
     const own = pins.filter((each) => each.server === server);
     const isEarly = is_real_time && until_ms < leaseEnd;
+    // In a problem, a promise starts half a round trip late, and the explanation compares durations.
+    const realTime = clocks.some(({ round_trip_ms }) => round_trip_ms > 0)
+      ? t("{seconds} s in real time", { seconds: toSeconds(until_ms - from_ms) })
+      : t("ends at {seconds} s", { seconds: toSeconds(until_ms) });
     const caption = [
       isLeader
         ? t("lease: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) })
         : t("promise: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) }),
-      is_real_time && t("ends at {seconds} s", { seconds: toSeconds(until_ms) }),
+      is_real_time && realTime,
     ].filter(
       Boolean,
     ).join(", ");

@@ -12,7 +12,7 @@ import { t, tc } from "../../words/translate.js";
 
 const SPAN_LABELS = {
   request: tc("waterfall", "waits for the reply"),
-  quorum: tc("waterfall", "uncommitted"),
+  quorum: tc("waterfall", "counting"),
   append: "AppendEntries",
   disk: tc("waterfall", "disk write"),
   ack: tc("waterfall", "acknowledgement"),

@@ -163,11 +163,11 @@ export class FailureEntry {
         <div class="own-lab">${this.#run && drawCluster(this.#run, t("The failed run"))}</div>
         <dl class="own-rules">
           ${figure_2.filter((line) => line !== this.cause?.says).map((line) => drawFact(t("Figure 2"), line))}
+          ${drawFact(t("This check tests"), rule)}
         </dl>
       </div>
       <dl>
         ${drawFact(t("Why nothing more happens"), waits)}
-        ${drawFact(t("This check tests"), rule)}
       </dl>
       ${drawListing(t("What your code printed"), printed)}
       ${drawListing(t("The schedule"), script)}

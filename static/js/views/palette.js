@@ -68,6 +68,7 @@ export function createPalette(root, send) {
 
   function draw() {
     const onInput = (/** @type {{target: HTMLInputElement}} */ { target }) => type(target.value);
+    const key = (/** @type {string} */ name) => html`<kbd class="kbd">${name}</kbd>`;
     const content = html`
       <div class="palin">
         <input class="mono" role="combobox" aria-label="${label}" placeholder="${t("cut S1-S2")}" autocomplete="off"
@@ -77,8 +78,8 @@ export function createPalette(root, send) {
       </div>
       <ul id="palette-list" role="listbox" aria-label="${label}">${offers.map(option)}</ul>
       <p class="palf">
-        <kbd class="kbd">Tab</kbd>${t("complete")}
-        <kbd class="kbd">Enter</kbd>${t("do it at {at} s", { at: seconds(last?.time_us ?? 0) })}
+        ${key("Tab")}${t("complete")}
+        ${key("Enter")}${t("do it at {at} s", { at: seconds(last?.time_us ?? 0) })}
       </p>
     `;
     render(content, dialog);

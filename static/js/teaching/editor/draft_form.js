@@ -50,7 +50,7 @@ function buttonFields(editing, { steps }, number, at) {
     <input class="input" id="${waitId}" aria-describedby="${waitId}-problems" type="number" min="0" max="${MAX_WAIT_S}"
       step="any" autocomplete="off" value="${own.wait_ms / 1000}" @input="${setWait}" @change="${showWait}">
   `;
-  const code = { isCode: true, placeholder: "crash S1" };
+  const code = { isCode: true, placeholder: t("crash S1") };
   return html`
     <div class="editor-button" role="group" aria-label="${t("Button {n}", { n: at + 1 })}">
       ${textField(editing, prefix, own, "label", t("Button {n}", { n: at + 1 }))}

@@ -42,7 +42,7 @@ export function textField(editing, prefix, owner, key, label, options = {}) {
   const { rows, maxlength = rows ? 2_000 : 300, placeholder, isCode } = options;
   const id = idOf(prefix + key);
   const code = isCode && { look: "mono", spellcheck: "false" };
-  const all = { id, rows, maxlength, placeholder, "aria-describedby": `${id}-problems`, ...code };
+  const all = { id, "aria-describedby": `${id}-problems`, rows, maxlength, placeholder, ...code };
   return checkedField(prefix + key, label, control(owner, key, { ...all, onInput: () => editing.changed() }));
 }
 

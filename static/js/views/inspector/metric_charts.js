@@ -147,6 +147,7 @@ function timeSlider(charted, cursor, { seek, point }, lines) {
 /** @param {typeof READINGS[number]} metric @param {Charted} charted @param {Reading} reading @param {State|null} now null if the user points at a moment */
 function clusterRow({ name, least, title, detail }, charted, reading, now) {
   const { readings, span } = charted;
+  const servers = Object.keys(readings.at(-1)?.servers ?? {}).length;
   const well = readings.at(-1)?.healthy?.cluster[name] ?? null;
   function drawing() {
     const points = readings.map(({ time_us, cluster }) => ({ time_us, value: cluster[name] }));
@@ -163,7 +164,7 @@ function clusterRow({ name, least, title, detail }, charted, reading, now) {
       <div class="mc-label" title="${CLUSTER_DESCRIPTIONS[name]}">
         <h3>${title}</h3>
         <p><b data-reading="${name}">${format(name, reading.cluster[name])}</b><span>${detail(reading, now)}</span></p>
-        ${well !== null && html`<small>${t("Healthy: {value}", { value: formatHealthy(name, well) })}</small>`}
+        ${well !== null && html`<small>${t("Healthy: {value}", { value: formatHealthy(name, well, servers) })}</small>`}
       </div>
       <div class="mc-drawing">${guard([charted], drawing)}</div>
     </section>

@@ -4,7 +4,7 @@ import { lasting, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 
 /** @param {number} us */
-export const formatSeconds = (us) => `${Number(seconds(us, 1))} s`;
+export const formatSeconds = (us) => t("{seconds} s", { seconds: Number(seconds(us, 1)) });
 
 export const CLUSTER_LABELS = {
   led_percent: t("Time with a leader"),

@@ -23,8 +23,8 @@ const SIZES = { term: t("Terms only"), command: t("Terms and commands"), full: t
 const footer = ({ marks, tip }) => [
   marks && html`
     <p class="marks-key ${termClass(marks.term)}">
-      <span class="mkkey m" aria-hidden="true"></span>matchIndex
-      <span class="mkkey n" aria-hidden="true"></span>nextIndex
+      <span class="mkkey m" aria-hidden="true"></span>${t("matchIndex")}
+      <span class="mkkey n" aria-hidden="true"></span>${t("nextIndex")}
       <span>${t("as {leader} believes", { leader: marks.leader })}</span>
     </p>
   `,

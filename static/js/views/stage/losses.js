@@ -98,7 +98,7 @@ export class Losses {
     const before = this.#shown;
     if (before?.state === state && before.ring === ring) return;
     this.#shown = { state, ring };
-    const losses = recentLosses(vm.steps, state);
+    const losses = recentLosses(vm.steps, state).filter(({ step }) => step.position > (vm.setUpEnd ?? 0));
     this.labels = [];
     render(groupByPlace(losses, outlines).map((group) => this.#mark(group, ring, outlines, taken)), this.#marks);
     if (!before || !vm.playing || vm.calm || vm.speed > 2) return;

@@ -9,7 +9,7 @@ import { muted } from "../../shared/templates.js";
 import { readText } from "../../../api/client.js";
 import { textOf } from "../../../input/text_of_file.js";
 import { at } from "../../../page/base.js";
-import { t } from "../../../words/translate.js";
+import { t, tc } from "../../../words/translate.js";
 import { FieldError, input, showFormError } from "../../shared/form.js";
 import { api } from "../page.js";
 
@@ -19,7 +19,13 @@ const [MAX_FILES, MAX_KIB] = [200, 512];
 const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|zip)$/;
 /** Matches paths that the server refuses, such as `run.py:Zone.Identifier`, which copying into WSL leaves. */
 const STRAY = /[:\\\p{Cc}]|[^/]{61}|(\/[^/]*){8}/u;
-const LANGUAGES = { python: "Python", cpp: "C++", go: "Go", java: "Java", rust: "Rust" };
+const LANGUAGES = {
+  python: t("Python"),
+  cpp: "C++",
+  go: tc("programming language", "Go"),
+  java: t("Java"),
+  rust: t("Rust"),
+};
 const FOLDER_FIELD = "project-folder";
 
 /** Return the text files of a chosen folder by path, without reports. @param {HTMLInputElement} folder @throws {FieldError} */

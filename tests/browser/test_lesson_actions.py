@@ -225,7 +225,7 @@ def test_skipping_an_action_warns_once(page: Page, server: Server) -> None:
     lab.lesson.get_by_role("button", name="Lock in answer").click()
     restart = lab.lesson.get_by_role("button", name="Restart S1")
     restart.click()
-    expect(lab.notices.get_by_text("“Write x = 1 without S1” comes first")).to_be_visible()
+    expect(lab.notices.get_by_text("“Write x = 1” comes first")).to_be_visible()
     expect(lab.server("S1")).to_have_accessible_name(re.compile(", down, "))
     restart.click()
     expect(lab.server("S1")).not_to_have_accessible_name(re.compile(", down, "))
@@ -295,7 +295,7 @@ def test_on_a_phone_the_verdict_is_shown_before_the_next_action(new_context: New
     lab.lesson.get_by_role("button", name="Next", exact=True).click()
     lab.lesson.get_by_role("radio", name="S1 has to come back").check()
     lab.lesson.get_by_role("button", name="Lock in answer").click()
-    lab.lesson.get_by_role("button", name="Write x = 1 without S1").click()
+    lab.lesson.get_by_role("button", name="Write x = 1").click()
     following = lab.lesson.locator(".act.next", has_text="Restart S1")
     expect(following).to_be_visible()
     more = lab.lesson.get_by_role("button", name="Read on")
@@ -342,14 +342,14 @@ def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server
     # At the lowest speed, the action is still playing when the key is pressed.
     for key in "---":
         page.keyboard.press(key)
-    lab.lesson.get_by_role("button", name="Write x = 1 without S1").click()
+    lab.lesson.get_by_role("button", name="Write x = 1").click()
     expect(lab.lesson.locator(".act.goes")).to_be_visible()
     page.keyboard.press("Home")
     following = lab.lesson.locator(".act.next")
     expect(following).to_have_text("Go on: see what follows")
     page.keyboard.press("0")
     lab.lesson.get_by_role("button", name="Go on", exact=True).click()
-    expect(lab.lesson.get_by_role("button", name="Done: Write x = 1 without S1")).to_be_visible()
+    expect(lab.lesson.get_by_role("button", name="Done: Write x = 1")).to_be_visible()
     expect(following).to_contain_text("Restart S1")
 
 

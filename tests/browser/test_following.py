@@ -66,7 +66,7 @@ def test_a_write_and_a_read_can_be_followed_in_the_picture_alone(page, server):
         lab.enter(server.url, WRITTEN + f"{faults}\nclient c1 get x read=index\nrun 900ms\n")
         expect(leader).to_contain_text(re.compile(count.replace(" confirm", "( confirm)?")))
         expect(leader.locator(".meter")).to_have_attribute("data-kind", "read")
-        expect(lab.stage.locator(".loss")).to_have_text([re.compile(r"\d+ lost")] if faults else [])
+        expect(lab.stage.locator(".loss")).to_have_text([re.compile(r"\d+ .*lost")] if faults else [])
 
 
 def test_servers_that_disagree_about_the_membership_get_an_outline_each(page, server):

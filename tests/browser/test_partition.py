@@ -26,7 +26,7 @@ def test_a_drag_shows_its_effect_first_and_escape_cancels_it(stage: Stage) -> No
     stage.page.mouse.move(home[0] + 150, home[1])
     expect(stage.hint).to_have_text("Release to cut S2 off")
     expect(stage.side("S2")).to_have_text("No majority1 of 5 voters")
-    expect(stage.side("S1", "S3", "S4", "S5")).to_have_text("Majority4 of 5 voters")
+    expect(stage.side("S1", "S3", "S4", "S5")).to_have_text("Majority side4 of 5 voters")
     stage.page.keyboard.press("Escape")
     stage.lift()
     expect(stage.side("S2")).to_have_count(0)
@@ -44,7 +44,7 @@ def test_a_side_is_a_majority_only_if_one_of_its_servers_reaches_enough_voters(p
     expect(stage.side("S6", "S7")).to_have_text("No majority2 of 7 voters")
     expect(stage.root.locator(".region.majority")).to_have_count(0)
     stage.lab.enter(server.url, chain + "heal S1-S3\n")
-    expect(stage.side("S1", "S2", "S3", "S4", "S5")).to_have_text("Majority5 of 7 voters")
+    expect(stage.side("S1", "S2", "S3", "S4", "S5")).to_have_text("Majority side5 of 7 voters")
 
 
 def test_a_scripted_partition_moves_the_servers_and_its_sides_can_be_merged(page: Page, server: Server) -> None:

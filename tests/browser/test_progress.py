@@ -52,6 +52,7 @@ def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, wat
         lab.ready()
         expect(lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()
         expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
+        page.goto("about:blank")
         # The request for the old room may return 404.
         assert all("404" in error for error in watch.errors)
         watch.errors.clear()

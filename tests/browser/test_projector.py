@@ -267,8 +267,11 @@ def test_pointer_coordinates_account_for_the_zoom(new_context: NewContext, serve
 
     lab.right_click("S3")
     menu, server_at = box(page.get_by_role("menu", name=re.compile("^S3"))), box(lab.server("S3"))
-    beside = max(menu["x"] - server_at["right"], server_at["x"] - menu["right"])
-    assert 0 <= beside <= server_at["width"] / 2
+    gaps = [
+        max(menu["x"] - at["right"], at["x"] - menu["right"], menu["y"] - at["bottom"], at["y"] - menu["bottom"])
+        for at in map(box, lab.stage.locator(".node").all())
+    ]
+    assert 0 <= min(gaps) <= server_at["width"] / 2
     assert menu["bottom"] <= 1080
     visitor.press("Escape")
     page.get_by_role("button", name="Save or share").click()

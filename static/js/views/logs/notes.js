@@ -1,4 +1,4 @@
-// The notes about the logs. A note stands after its log if it fits there and no other log has it. Otherwise it is said once, under the logs.
+// The notes about the logs. A note appears after its log if it fits there and no other log has it. Otherwise it appears once, under the logs.
 
 /** @import { RowProps } from "./row.js" */
 
@@ -65,7 +65,7 @@ export function notesOf(props) {
 }
 
 /**
- * Divide notes into those that stand in their rows, and sentences for the others.
+ * Divide notes into those that appear in their rows, and sentences for the others.
  * @param {Note[]} notes @param {(note: Note) => boolean} fits
  */
 export function placeNotes(notes, fits) {

@@ -16,7 +16,7 @@ import { hidesCounts } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { hull } from "./geometry.js";
 
-/** There are two colours, and more outlines could not be told apart. */
+/** The maximum number of outlines. There are only two line styles. */
 const MAX_OUTLINES = 2;
 
 /**

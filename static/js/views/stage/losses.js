@@ -112,7 +112,9 @@ export class Losses {
     const way = wayBetween(ring, loss.message.from, loss.message.to);
     if (!way) return null;
     const [part, size] = [lostPart(loss, way, ring, outlines), ring.fonts.label];
-    for (const text of [t("{n:message|messages} lost", { n: group.length }), t("{n} lost", { n: group.length }), ""]) {
+    for (
+      const text of [t("{n:message|messages} just lost", { n: group.length }), t("{n} lost", { n: group.length }), ""]
+    ) {
       const half = (text ? textWidth(text, size, 600) + 1.7 * size : 1.3 * size) / 2;
       const box = SHIFTS.map((by) =>
         boxAround(along(way, clamp(part + by / (way.length || 1), 0, 1)), half, 0.7 * size)

@@ -18,17 +18,20 @@ import { longestFitting } from "./measure.js";
 import { BASELINE, captionLines, captionWidth, LEADING } from "./sizes.js";
 import { describeCounts } from "./tags.js";
 
-/** @typedef {{key: string, look: string, isMain: boolean, outline: Box, caption: Box, lines: string[], ring: Ring}} Region */
+/** @typedef {{key: string, look: string, isMain: boolean, outline: Box, caption: Box, lines: string[][], ring: Ring}} Region */
 
 /** @param {string[]} side @param {boolean} isMain @param {ViewModel} vm @param {State} state */
 function describeSide(side, isMain, vm, state) {
-  const neutral = { look: "minority", lines: isMain ? [] : [tc("region", "Cut off")] };
+  const neutral = { look: "minority", lines: isMain ? [] : [[tc("region", "Cut off")]] };
   if (hidesCounts(vm) || side.some((id) => isUnknown(state.servers[id], "quorum"))) return neutral;
   const { counts, isEnough } = countVoters(state, side);
   // Servers do not forward messages, so a side with cuts inside may have enough voters and still no server that reaches them.
   if (isEnough && !side.some((id) => countVoters(state, reachOf(state, id)).isEnough)) return neutral;
   const count = counts.length > 1 ? describeCounts(counts) : t("{count} voters", { count: describeCounts(counts) });
-  return { look: isEnough ? "majority" : "minority", lines: [isEnough ? t("Majority") : t("No majority"), count] };
+  return {
+    look: isEnough ? "majority" : "minority",
+    lines: [isEnough ? [t("Majority side"), t("Majority")] : [t("No majority")], [count]],
+  };
 }
 
 /**
@@ -71,8 +74,8 @@ function draw(node, { key, look, isMain, outline, caption, lines, ring }) {
   const text = `${lines} ${size} ${ring.tagWidth}`;
   if (node.dataset.text === text) return;
   node.dataset.text = text;
-  label.replaceChildren(...lines.map((line, i) => {
-    const whole = longestFitting([line], captionWidth(ring) + ring.body / 2, size, i === 0 ? 680 : 560);
+  label.replaceChildren(...lines.map((wordings, i) => {
+    const whole = longestFitting(wordings, captionWidth(ring) + ring.body / 2, size, i === 0 ? 680 : 560);
     return svg(
       "text",
       { class: i === 0 ? "verdict" : "count", y: ((BASELINE + i * LEADING) * size).toFixed(1) },

@@ -107,7 +107,7 @@ function ringLine(id, { servers }) {
   const { up, term, timer } = servers[id];
   const isFirst = term === 0 && Object.values(servers).every(({ term, role }) => term <= 1 && role !== "leader");
   if (!up || !isFirst || !timer?.fires_at_us || id !== Object.keys(servers).at(-1)) return [];
-  return line("note", t("ring: time until {id} asks for votes", { id }), t("ring: time left until an election"));
+  return line("note", t("ring: time left until an election"));
 }
 
 /** Describe how few voters a leader reaches or hears, if they are not enough. @param {string} id @param {State} state */

@@ -112,9 +112,10 @@ export class Losses {
     const way = wayBetween(ring, loss.message.from, loss.message.to);
     if (!way) return null;
     const [part, size] = [lostPart(loss, way, ring, outlines), ring.fonts.label];
-    for (
-      const text of [t("{n:message|messages} just lost", { n: group.length }), t("{n} lost", { n: group.length }), ""]
-    ) {
+    const n = group.length;
+    // On a link, the long wording would take the room of the messages.
+    const isAtEdge = outlines.get(loss.message.from) !== outlines.get(loss.message.to);
+    for (const text of [...isAtEdge ? [t("{n:message|messages} just lost", { n })] : [], t("{n} lost", { n }), ""]) {
       const half = (text ? textWidth(text, size, 600) + 1.7 * size : 1.3 * size) / 2;
       const box = SHIFTS.map((by) =>
         boxAround(along(way, clamp(part + by / (way.length || 1), 0, 1)), half, 0.7 * size)

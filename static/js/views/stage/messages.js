@@ -172,7 +172,7 @@ export class Messages {
     /** An ordinary disk write is over before its words could be read. @param {Message} message */
     const heldWordings = ({ from }) => {
       const { fsync_us, disk } = state.servers[from];
-      return rests || fsync_us || disk === "hangs" ? [t("Waits for the disk"), ""] : [];
+      return (rests || fsync_us || disk === "hangs") && !hidesCounts(vm) ? [t("Waits for the disk"), ""] : [];
     };
     const texts = new Map(placed.map((one) => [one, (one.message.id < 0 ? heldWordings : wordings)(one.message)]));
     const isBatched = (/** @type {Placed} */ one) =>

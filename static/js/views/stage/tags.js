@@ -160,6 +160,7 @@ function memberLines(id, vm, state, value) {
   // In the sandbox, a vote is news only until the election is decided.
   const vote = describeVote(id, server, vm);
   const showsVote = !isUnknown(server, "vote") && meter.length === 0 && !isLeading &&
+    (vote !== null || membershipStatus(state, id) !== "learner") &&
     (vm.full || (vm.lesson !== null && server.term > 0) || (server.up && !server.leader_id && vote !== null));
   const [progress, ...shorter] = describeProgress(server);
   return [

@@ -17,8 +17,9 @@ export function newestKey({ servers, clients }) {
 /** Return the wordings of a server's value, the most complete one first. @param {Server} server @param {string|undefined} key */
 export function valueTexts({ up, kv, unknown }, key) {
   const pair = (/** @type {string} */ name) => `${name} = ${kv[name]}`;
-  if (!up || unknown || Object.keys(kv).length === 0) return [];
-  const keys = Object.keys(kv);
+  // Entries that were given only by their terms have made-up commands, such as e3=t2.
+  const keys = Object.keys(kv).filter((name) => !/^e\d+$/.test(name) || !/^t\d+$/.test(kv[name]));
+  if (!up || unknown || keys.length === 0) return [];
   return [
     ...keys.length <= 2 ? [keys.map(pair).join(", ")] : [],
     ...key !== undefined && key in kv ? [pair(key), `${key}=${kv[key]}`] : [`${key} = –`],

@@ -13,7 +13,7 @@ vote: {says: "Each server has one vote per term, and gives it to a candidate.", 
 split vote: {says: "An election without a winner, because no candidate got a majority.", forms: [split votes], source: "§5.2"}
 election timer: {says: "How long a server waits to hear from the leader before it starts an election.", forms: [election timers, election timeout], source: "§5.2"}
 heartbeat: {says: "An empty message by which the leader tells a follower that it is still there.", forms: [heartbeats], source: "§5.2"}
-committed: {says: "Safe for good: copied to a majority by the leader that created it, or followed by such an entry. Servers learn it later.", forms: [commit, commits], source: "§5.3"}
+committed: {says: "Safe for good: copied to a majority by the leader that created it, or followed by such an entry. Servers learn later.", forms: [commit, commits], source: "§5.3"}
 consensus: {says: "An agreement that all servers can rely on, even if some of them fail.", source: "§1"}
 runbook: {says: "Written instructions for the person on call: if this happens, do that."}
 catalog: {says: "The data that the servers share: keys with values, such as x = 5. The paper calls it the state machine.", forms: [catalogs]}

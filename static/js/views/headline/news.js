@@ -208,6 +208,9 @@ function describeStaleLeaders(event, state) {
 const isStandingAgain = ({ server, term }, { servers }) =>
   servers[server]?.role === "candidate" && servers[server].term > term;
 
+/** @param {State} state */
+const lostWrite = (state) => outcomesOf(state, Infinity).find(({ kind }) => kind === "gone");
+
 /** Create a function that returns the news at a run's playhead. */
 export function createNewsFinder() {
   /** @type {State|null} */
@@ -219,11 +222,13 @@ export function createNewsFinder() {
   /** @param {Item[]} items the newest first @param {Run} run */
   function search(items, run) {
     const { setUpEnd = 0 } = run;
+    // A count must not replace the news that a confirmed write is lost.
+    const mayCount = !hidesCounts(run) && run.state && !run.state.settings.variant.includes(MANUAL_FAILOVER) &&
+      !(run.state.violations.length > 0 && lostWrite(run.state));
     for (const item of items) {
       const { step, event } = item;
       if (event && step.position <= setUpEnd && setUpEnd <= run.position) break;
-      const counts = event && !hidesCounts(run) && !run.state?.settings.variant.includes(MANUAL_FAILOVER);
-      const count = counts && run.state && describeCount(event, run.state);
+      const count = event && mayCount && run.state && describeCount(event, run.state);
       if (count) return { item, says: count, isCount: true };
       // A violation would give away the answer to the step's question.
       const says = event ? describe(item, event, run) : run.awaitsAnswer ? null : describeViolation(step, run);
@@ -262,7 +267,7 @@ export function createNewsFinder() {
     if (!item) return { says: describeStart(run.state), position: 0, alarming: false };
     if (isCount) return { says, position: item.step.position, alarming: false, isCount };
     const mayLose = !run.awaitsAnswer && (!item.event || item.event.kind === "EntriesTruncated");
-    const lost = mayLose && outcomesOf(run.state, Infinity).find(({ kind }) => kind === "gone");
+    const lost = mayLose && lostWrite(run.state);
     if (lost) {
       const says = t("Safety broken: the client was told that {write} had succeeded, and now it is lost.", {
         write: lost.what,

@@ -199,6 +199,7 @@ def homework(site: Site, path: Path) -> None:
         student.get_by_role("button", name="timer run out").click()
         student.get_by_role("button", name=re.compile("^S4.*candidate")).wait_for()
         if option == RIGHT and hands_in:
+            student.get_by_role("button", name="Go on", exact=True).click()
             student.get_by_role("button", name="Next", exact=True).click()
             student.get_by_role("button", name="Crash S1, S2 and S3").click()
             student.get_by_role("radio", name="nobody wins").wait_for()

@@ -1,6 +1,6 @@
 """Raft, a deterministic simulator for it, and tools to explain, check and replay a run. Standard library only.
 
-`docs/library.md` describes the names that this module exports. From the bottom up, the package has:
+`docs/reference/library.md` describes the names that this module exports. From the bottom up, the package has:
 
 - the data of Raft: `log`, `messages`, `configuration`, `node` and their neighbours, and each `event` with its
   `descriptions`;

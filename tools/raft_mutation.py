@@ -1,7 +1,7 @@
 """Mutation testing of `orbital-raft test`: put one slip into a correct Raft, and judge the verdict.
 
-The mutants have a fixed random order, so disjoint ranges of it are independent samples. docs/your-own-raft.md defines
-the outcomes.
+The mutants have a fixed random order, so disjoint ranges of it are independent samples. docs/students/your-own-raft.md
+defines the outcomes.
 """
 
 from __future__ import annotations

@@ -22,7 +22,7 @@ from tools.bench.server import server
 from tools.bench.static_host import static_host
 from tools.environment import ROOT
 
-FOLDER: Final = ROOT / "docs"
+FOLDER: Final = ROOT / "docs" / "pictures"
 TIMEOUT_MS: Final = 120_000
 ANIMATION_MS: Final = 1_500
 

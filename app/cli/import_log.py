@@ -28,7 +28,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         help="read the log of another implementation",
         description=(
             "Checks the log of another Raft for election safety, log matching and other properties. Reads JSON lines "
-            "(docs/importing.md), and the logs of etcd, Consul, Vault, Nomad and TiKV, for which it also says "
+            "(docs/students/importing.md), and the logs of etcd, Consul, Vault, Nomad and TiKV, for which it also says "
             "who led and why elections failed. Test output may be mixed "
             "in; each test is a run with its own verdict. Nothing is executed. Exit code 0: every property "
             "holds, 1: one is broken, 2: bad input."
@@ -109,7 +109,10 @@ def _suggest(log: str, pattern: Sequence[str]) -> None:
     """Print a suggested pattern for a log in an unknown format."""
     if not pattern:
         return
-    print("\nA pattern can read it. Save these lines as raft.pattern, and add what they miss (docs/importing.md):\n")
+    print(
+        "\nA pattern can read it. Save these lines as raft.pattern, "
+        "and add what they miss (docs/students/importing.md):\n"
+    )
     for line in pattern:
         tell(f"    {line}")
     tell("")

@@ -1,4 +1,4 @@
-# Publishes the static site on GitHub Pages. Copy this file to .github/workflows/pages.yml; see docs/site.md.
+# Publishes the static site on GitHub Pages. Copy this file to .github/workflows/pages.yml; see docs/operators/site.md.
 name: Publish the site
 
 on:

@@ -11,7 +11,7 @@ from raft_core.ids import ServerId
 
 @dataclass(slots=True)
 class ClusterMetrics:
-    """The metrics of the whole cluster over one window. docs/metrics.md defines them."""
+    """The metrics of the whole cluster over one window. docs/reference/metrics.md defines them."""
 
     led_percent: int
     new_leaders: int

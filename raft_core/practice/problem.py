@@ -175,9 +175,10 @@ class Level:
 class ProblemType:
     """A type of problem with three levels.
 
-    `outcomes` are those of docs/outcomes.md. `scenario` is the ID of the lesson scenario that teaches the topic. Types
-    are listed by `order`, which follows the course. `generate` takes the level, and must draw all randomness from the
-    generator that it is given. It returns None to discard a situation that it cannot prove, and is called again.
+    `outcomes` are those of docs/instructors/outcomes.md. `scenario` is the ID of the lesson scenario that teaches the
+    topic. Types are listed by `order`, which follows the course. `generate` takes the level, and must draw all
+    randomness from the generator that it is given. It returns None to discard a situation that it cannot prove, and is
+    called again.
 
     If the problems have changed since a release, `generate_until` maps the last version (`catalogue.VERSION`) before
     each change to its generator. `generate_previous` is the same for version 1. These problems must look exactly as

@@ -1,4 +1,6 @@
-"""Servers that are run by a student's program, which answers each JSON line with another (docs/your-own-raft.md).
+"""Servers that are run by a student's program, which answers each JSON line with another.
+
+See docs/students/your-own-raft.md.
 
 This package does no I/O. `app/checking/own_raft` manages the processes and passes their output in.
 """

@@ -1,4 +1,4 @@
-"""Export of a program's run as a log for `orbital-raft import`, with one line per answer (docs/importing.md)."""
+"""Export of a program's run as a log for `orbital-raft import`, with one line per answer."""
 
 import json
 from itertools import chain

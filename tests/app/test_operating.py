@@ -16,7 +16,7 @@ from tests.app.browser import Browser
 
 DOCS = Path(__file__).parents[2] / "docs"
 EXAMPLES = DOCS / "operating"
-MANUALS = (DOCS / "operating.md", DOCS / "hosting.md")
+MANUALS = (DOCS / "reference/server.md", DOCS / "operators/hosting.md")
 
 
 def test_example_settings_file_is_valid() -> None:

@@ -1,4 +1,4 @@
-"""The lecture of docs/first-lecture.md, from creating the class to grades and homework."""
+"""The lecture of docs/instructors/first-lecture.md, from creating the class to grades and homework."""
 
 from __future__ import annotations
 
@@ -200,7 +200,7 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
 
 def test_the_guide_names_the_buttons_used_in_the_lecture() -> None:
     guide, courses = (
-        (Path(__file__).parents[2] / "docs" / name).read_text(encoding="utf-8")
+        (Path(__file__).parents[2] / "docs/instructors" / name).read_text(encoding="utf-8")
         for name in ("first-lecture.md", "teaching.md")
     )
     assert "**Start a lecture now**" in courses

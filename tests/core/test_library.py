@@ -13,7 +13,7 @@ import pytest
 import raft_core
 from tools.environment import ROOT
 
-GUIDE = ROOT / "docs" / "library.md"
+GUIDE = ROOT / "docs/reference/library.md"
 
 
 def test_the_documented_examples_run():

@@ -27,7 +27,7 @@ TAKE_LONGER: Final = {
     "waits_after_refusing": "the patience that it loses has to run out again and again, while nobody else stands",
     "votes_under_lease": "an election has to fall into the last milliseconds of a lease",
 }
-"""The variants that need thousands of schedules for some seeds, with the reason. See docs/exploring.md."""
+"""The variants that need thousands of schedules for some seeds, with the reason. See docs/students/exploring.md."""
 
 NEVER: Final = {
     "refuses_repeated_request": "a wasted vote costs one election, and the next one succeeds",

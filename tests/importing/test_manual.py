@@ -1,4 +1,4 @@
-"""Tests that the examples in docs/importing.md work as written."""
+"""Tests that the examples in docs/students/importing.md work as written."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from raft_core.observe.pattern import pattern_from
 from raft_core.observe.read import read_log, read_runs
 from raft_core.observe.verdict import judged
 
-MANUAL = (Path(__file__).parents[2] / "docs" / "importing.md").read_text(encoding="utf-8")
+MANUAL = (Path(__file__).parents[2] / "docs/students/importing.md").read_text(encoding="utf-8")
 
 
 def examples(language: str) -> list[str]:

@@ -1,4 +1,4 @@
-// Checks the layers of static/js that docs/browser.md describes. Imports of types in JSDoc are not counted.
+// Checks the layers of static/js that docs/contributors/browser.md describes. Imports of types in JSDoc are not counted.
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
@@ -60,7 +60,7 @@ function findPart(path) {
   const parts = LAYERS.flatMap((names, layer) =>
     names.filter((name) => path.startsWith(name)).map((name) => ({ name, layer }))
   );
-  assert.ok(parts.length > 0, `${path} belongs to no layer; add it to LAYERS and to docs/browser.md`);
+  assert.ok(parts.length > 0, `${path} belongs to no layer; add it to LAYERS and to docs/contributors/browser.md`);
   return parts.sort((a, b) => b.name.length - a.name.length)[0];
 }
 

@@ -22,7 +22,7 @@ RELEASED = {
     "capstone": "6f2846bf49b6",
 }
 """The revisions of release 24dce098, which had no core path."""
-OUTCOMES_PAGE = (Path(__file__).parents[2] / "docs/outcomes.md").read_text(encoding="utf-8")
+OUTCOMES_PAGE = (Path(__file__).parents[2] / "docs/instructors/outcomes.md").read_text(encoding="utf-8")
 CLAUSES = re.findall(r"^\| (\d) \| [^|]+ \| (\S+) \| “(.+)” \| (\S+) `(\S+)` \|$", OUTCOMES_PAGE, re.MULTILINE)
 
 

@@ -51,7 +51,7 @@ def test_every_wrong_answer_gets_feedback_and_does_not_block_progress(scenario: 
 
 
 def test_each_outcome_has_three_scenarios_and_matches_the_docs() -> None:
-    text = (ROOT / "docs/outcomes.md").read_text(encoding="utf-8")
+    text = (ROOT / "docs/instructors/outcomes.md").read_text(encoding="utf-8")
     table = {int(number): named.split(", ") for number, named in ROW.findall(text)}
     served = {
         outcome: [

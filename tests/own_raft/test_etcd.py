@@ -1,4 +1,4 @@
-"""Tests that etcd's raft library differs from Figure 2 only where docs/etcd.md says it does."""
+"""Tests that etcd's raft library differs from Figure 2 only where docs/students/etcd.md says it does."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tools.environment import ROOT
 pytestmark = pytest.mark.slow
 
 LIBRARY: Final = Path("/usr/share/gocode/src/go.etcd.io/etcd/raft")
-MISSING: Final = "ETCD'S LIBRARY IS NOT TESTED: it needs golang-go and golang-etcd-server-dev (docs/etcd.md)"
+MISSING: Final = "ETCD'S LIBRARY IS NOT TESTED: it needs golang-go and golang-etcd-server-dev (docs/students/etcd.md)"
 
 
 @pytest.fixture(scope="module")

@@ -20,7 +20,7 @@ from app.cli import main
 from app.cli.new import languages
 from tools.environment import ROOT
 
-MANUAL: Final = (ROOT / "docs" / "your-own-raft.md").read_text(encoding="utf-8")
+MANUAL: Final = (ROOT / "docs/students/your-own-raft.md").read_text(encoding="utf-8")
 WHOLE: Final = Path(__file__).parent / "programs"
 
 

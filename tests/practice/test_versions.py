@@ -28,7 +28,7 @@ def test_released_keys_give_the_same_problems(name):
             key = ProblemKey(name, *map(int, place.split()[1:]), version)
             # A level may have gained misconceptions, which come last.
             assert fingerprint(key).startswith(expected[place]), (
-                f"{key} changed; see 'Changing a problem' in docs/compatibility.md"
+                f"{key} changed; see 'Changing a problem' in docs/contributors/compatibility.md"
             )
 
 

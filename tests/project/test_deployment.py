@@ -32,7 +32,7 @@ UNIT = dict(re.findall(r"^(\w+)=(.*)$", (EXAMPLES / "orbital-raft.service").read
 
 def sizing_table():
     """Return the numeric cells of each row by column, and the rows by their first cell."""
-    section = (ROOT / "docs/hosting.md").read_text(encoding="utf-8").split("## Sizing\n")[1].split("\n## ")[0]
+    section = (ROOT / "docs/operators/hosting.md").read_text(encoding="utf-8").split("## Sizing\n")[1].split("\n## ")[0]
     head, _, *rows = [line.strip("| ").split(" | ") for line in section.splitlines() if line.startswith("|")]
     return {
         row[0]: {name.strip("`"): int(cell.removesuffix(" GB")) for name, cell in zip(head[1:], row[1:], strict=True)}
@@ -68,7 +68,7 @@ def test_the_sizing_table_matches_the_compose_file():
 
 
 def test_the_sizing_table_follows_from_the_measured_memory():
-    measured = (ROOT / "docs/performance.md").read_text(encoding="utf-8")
+    measured = (ROOT / "docs/reference/performance.md").read_text(encoding="utf-8")
     steps, room_mb = re.search(r"memory of a room after ([\d,]+) steps \| \| (\d+) MB", measured).groups()
     server_mb = re.search(r"The server itself needs (\d+) MB", measured)[1]
     for name, row in sizing_table().items():

@@ -13,7 +13,9 @@ from raft_core.variant import VARIANTS
 from tools.__main__ import COMMANDS
 from tools.environment import ROOT
 
-DOCUMENTS: Final = [path.relative_to(ROOT).as_posix() for path in sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/*.md")])]
+DOCUMENTS: Final = [
+    path.relative_to(ROOT).as_posix() for path in sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")])
+]
 PROJECT: Final[dict[str, Any]] = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 
 
@@ -48,7 +50,7 @@ def test_linked_sections_exist(document: str) -> None:
 
 
 def test_every_variant_is_in_the_catalogue() -> None:
-    rows = re.findall(r"^\| `(\w+)` \| (.+?) \|", text("docs/variants.md"), re.MULTILINE)
+    rows = re.findall(r"^\| `(\w+)` \| (.+?) \|", text("docs/reference/variants.md"), re.MULTILINE)
     assert dict(rows) == {name: ", ".join(variant.ids) for name, variant in VARIANTS.items()}
 
 
@@ -58,8 +60,8 @@ def test_every_variant_is_in_the_catalogue() -> None:
 )
 def test_every_dependency_is_documented(requirement: str) -> None:
     name = re.split(r"[^\w-]", requirement)[0]
-    reason = re.search(rf"^\| `{name}` \| \S", text("docs/dependencies.md"), re.MULTILINE)
-    assert reason is not None, f"docs/dependencies.md does not say why {name}"
+    reason = re.search(rf"^\| `{name}` \| \S", text("docs/contributors/dependencies.md"), re.MULTILINE)
+    assert reason is not None, f"docs/contributors/dependencies.md does not say why {name}"
 
 
 def test_changelog_lists_the_current_version() -> None:
@@ -79,6 +81,8 @@ def test_ci_uses_the_developer_commands() -> None:
 
 
 def test_the_paths_in_the_guide_to_extending_exist() -> None:
-    paths = re.findall(r"`((?:app|docs|lessons|raft_core|static|tests|tools)/[\w./-]*)`", text("docs/extending.md"))
+    paths = re.findall(
+        r"`((?:app|docs|lessons|raft_core|static|tests|tools)/[\w./-]*)`", text("docs/contributors/extending.md")
+    )
     assert len(paths) > 50
     assert [path for path in paths if "NAME" not in path and not (ROOT / path).exists()] == []

@@ -18,7 +18,7 @@ from raft_core.trace.verify import verify
 from raft_core.variant import VARIANTS
 from tests.trace.runs import golden
 
-HOW = "a corrected rule, variant or checker needs an edition: docs/compatibility.md, 'Correcting the protocol'"
+HOW = "a correction needs an edition: docs/contributors/compatibility.md, 'Correcting the protocol'"
 
 
 SAVED_RUNS = [(number, name) for number in range(1, EDITION + 1) for name in golden(number)]

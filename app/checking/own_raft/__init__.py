@@ -1,1 +1,1 @@
-"""Testing of students' own Raft programs: processes, stages and failure reports. See docs/your-own-raft.md."""
+"""Testing of students' own Raft programs: processes, stages and failure reports. See docs/students/your-own-raft.md."""

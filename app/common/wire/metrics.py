@@ -1,4 +1,4 @@
-"""Models of the metrics over a recent time window. docs/metrics.md defines each value."""
+"""Models of the metrics over a recent time window. docs/reference/metrics.md defines each value."""
 
 from __future__ import annotations
 

@@ -51,7 +51,7 @@ class PathTexts(Texts):
 
 
 class Outcomes(Texts):
-    """The six outcomes of docs/outcomes.md, addressed to the student."""
+    """The six outcomes of docs/instructors/outcomes.md, addressed to the student."""
 
     title_1 = Text("Explain why consensus is needed")
     summary_1 = Text("Why linearizable operations and automatic elections need it, and what no algorithm can promise.")

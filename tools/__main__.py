@@ -28,6 +28,7 @@ COMMANDS: Final = {
     "bench-lab": "measure the lab in a real browser, and print a table",
     "bench-load": "measure the server with hundreds of viewers, and print a table",
     "frame-types": "generate the browser's frame types from app/common/wire",
+    "manual": "generate the tables of variants and settings in the docs",
     "translations": "update the PO catalogues, and list missing and outdated translations",
     "screenshot": "take the screenshots in the docs again",
     "lock": "write the lock files after a change of pyproject.toml",
@@ -40,6 +41,7 @@ PASSED_ON: Final = {"run": ("serve",), "site": ("site", SITE), "bench": ("bench"
 MODULES: Final = {
     "bench-load": "bench.load",
     "frame-types": "frame_types",
+    "manual": "manual",
     "mutate-rafts": "raft_mutation",
     "translations": "translations",
 }

@@ -28,6 +28,7 @@ CHECKS: Final[Mapping[str, tuple[str, ...]]] = {
     "types": ("mypy",),
     "layers": ("lint-imports",),
     "frame types": ("python", "-m", "tools.frame_types", "--check"),
+    "manual": ("python", "-m", "tools.manual", "--check"),
     "javascript lint": ("deno", "lint", *JAVASCRIPT),
     "javascript format": ("deno", "fmt", "--check"),
     "javascript types": ("deno", "check", *OFFLINE, *JAVASCRIPT),

@@ -31,13 +31,14 @@ def test_predictions_are_locked_and_then_judged(page: Page, server: Server) -> N
     following.click()
     expect(lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()
 
-    for key in ("1", "c", "2", "c", "3", "c"):
-        page.keyboard.press(key)
+    for number in "123":
+        expect(lab.lesson.get_by_text(f"Click S{number}, then Crash.")).to_be_visible()
+        page.keyboard.press(number)
+        page.keyboard.press("c")
     expect(lab.server("S3")).to_have_accessible_name(re.compile(", down, "))
     lab.faster()
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_visible()
     lab.lesson.get_by_role("radio", name=re.compile("^It wins, once")).check()
     lab.lesson.get_by_role("button", name="Lock in answer").click()
-    expect(lab.lesson.get_by_text("Your prediction is locked")).to_be_visible()
-    lab.play.click()
+    # The question interrupted the step's action, which now continues by itself.
     expect(lab.lesson.get_by_text("It went differently")).to_be_visible()

@@ -15,12 +15,32 @@ from tools.bench.load.visitor import delays
 from tools.bench.server import server
 
 ROUNDS: Final = 3
+METHOD: Final = """\
+loads:
+  session    all viewers watch one room, and one of them stops reading
+  sandboxes  each viewer has a room with five servers
+  class      a class follows the presenter while everyone answers a question
+  both       session and sandboxes at once
+  arrival    students open the lab for the first time, all at once
+  launches   students follow a link from a learning platform
+  rooms      the server's processor time per sandbox and second. Measure near a
+             full core: a few rooms cost more each, because their ticks are not
+             batched. Repeated runs differ by up to a fifth
+  visitor    one client keeps the queue of public jobs full, and waits only for
+             Retry-After. The result is the longest delay that this adds for a
+             presenter, a quiz problem and a homework report
+
+The times include the journal: an action is confirmed only when it is on disk.
+"""
 
 
 def main() -> None:
     options = Options()
     parser = argparse.ArgumentParser(
-        "python3 -m tools bench-load", description="Measures a server under the load of many viewers, on the loopback."
+        "python3 -m tools bench-load",
+        description="Measures a server under the load of many viewers, on the loopback.",
+        epilog=METHOD,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("--viewers", type=int, default=options.viewers, help=f"per room or class ({options.viewers})")
     parser.add_argument("--sandboxes", type=int, default=options.sandboxes, help=f"rooms ({options.sandboxes})")
@@ -28,6 +48,7 @@ def main() -> None:
     parser.add_argument("--seconds", type=float, default=options.seconds, help=f"for each ({options.seconds:.0f})")
     every = f"seconds between a room's actions ({SANDBOX_EVERY_S:g} in sandboxes, otherwise {SESSION_EVERY_S:g})"
     parser.add_argument("--every", type=float, help=every)
+    parser.add_argument("--auto", action="store_true", help="play at Auto, as the lab does by default, instead of 1x")
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the sandboxes with a git revision")
     parser.add_argument("--rounds", type=int, default=ROUNDS, help=f"of `rooms` and of the comparison ({ROUNDS})")
     chosen = parse_arguments(parser, [*MEASURES, "rooms", "visitor"])
@@ -35,7 +56,7 @@ def main() -> None:
         parser.error("it takes at least one viewer, one sandbox, one student and one second")
     if chosen.every is not None and not 0 < chosen.every <= chosen.seconds:
         parser.error("--every must be more than 0 and at most --seconds")
-    options = Options(chosen.viewers, chosen.sandboxes, chosen.students, chosen.seconds, chosen.every)
+    options = Options(chosen.viewers, chosen.sandboxes, chosen.students, chosen.seconds, chosen.every, chosen.auto)
 
     def measure(name: str) -> Iterable[Row]:
         if name == "rooms":

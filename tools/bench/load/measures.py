@@ -45,6 +45,8 @@ class Options:
     seconds: float = 20.0
     every_s: float | None = None
     """The mean time between two actions in a room, if it is not the load's default."""
+    auto: bool = False
+    """Whether the rooms play at the speed Auto instead of 1x."""
 
     @property
     def limits(self) -> tuple[str, ...]:
@@ -57,11 +59,12 @@ class Options:
 class Presenter:
     """The viewer who controls a room, starts playback and sends interventions."""
 
-    def __init__(self, viewer: Viewer) -> None:
+    def __init__(self, viewer: Viewer, *, auto: bool = False) -> None:
         self.viewer = viewer
         self.sent: dict[int, float] = {}
         self._numbers = itertools.count(1)
-        viewer.line.send(type="play", speed=1.0)
+        # The oldest releases, which `--against` can start, do not know the field.
+        viewer.line.send(type="play", speed=1.0, **({"auto": True} if auto else {}))
 
     def act(self) -> None:
         """Send the next intervention."""
@@ -96,7 +99,7 @@ class Session:
         self._seconds = options.seconds
         self._every_s = options.every_s or SESSION_EVERY_S
         seat = server.open_room(CLUSTER.format(seed=7))
-        self._presenter = Presenter(crowd.join(server.port, seat, "control"))
+        self._presenter = Presenter(crowd.join(server.port, seat, "control"), auto=options.auto)
         followers = [crowd.join(server.port, seat) for _ in range(options.viewers - 1)]
         self._viewers = [self._presenter.viewer, *followers]
         crowd.run(monotonic() + 1)
@@ -117,10 +120,10 @@ class Session:
 
 
 class Sandboxes:
-    """A load in which each viewer has a room that plays at 1x, with occasional interventions."""
+    """A load in which each viewer has a room that plays, with occasional interventions."""
 
     def __init__(self, server: Server, crowd: Crowd, options: Options) -> None:
-        self._name = f"{options.sandboxes} sandboxes at 1x"
+        self._name = f"{options.sandboxes} sandboxes at {'Auto' if options.auto else '1x'}"
         self._crowd = crowd
         self._seconds = options.seconds
         self._every_s = options.every_s or SANDBOX_EVERY_S
@@ -129,7 +132,7 @@ class Sandboxes:
         # Start playback only now, because no socket is read while rooms are being opened.
         self._presenters: list[Presenter] = []
         for viewer in viewers:
-            self._presenters.append(Presenter(viewer))
+            self._presenters.append(Presenter(viewer, auto=options.auto))
             crowd.run(monotonic() + START_S / len(viewers))
 
     def acts(self, began: float) -> Iterator[Act]:
@@ -165,7 +168,7 @@ class Following:
         self._seconds = options.seconds
         self._every_s = options.every_s or SESSION_EVERY_S
         self._lecture = Lecture(server, crowd, options.viewers)
-        self._presenter = Presenter(self._lecture.presenter)
+        self._presenter = Presenter(self._lecture.presenter, auto=options.auto)
         self._pool = ThreadPoolExecutor(ANSWERING)
         self._answered: list[float] = []
 

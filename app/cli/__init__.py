@@ -62,14 +62,19 @@ OUR_MISTAKE: Final = 70
 INTERRUPTED: Final = 130
 
 
-def main(arguments: Sequence[str] | None = None) -> int:
-    """Run a command and return its exit code."""
+def create_parser() -> argparse.ArgumentParser:
+    """Create the parser for all commands."""
     parser = argparse.ArgumentParser("orbital-raft", description="A Raft cluster to watch, break and check.")
     parser.add_argument("--version", action="version", version=f"orbital-raft {ENGINE_VERSION}")
     commands = parser.add_subparsers(title="commands", metavar="COMMAND", required=True)
     for command in COMMANDS:
         command.register(commands)
-    args = parser.parse_args(arguments)
+    return parser
+
+
+def main(arguments: Sequence[str] | None = None) -> int:
+    """Run a command and return its exit code."""
+    args = create_parser().parse_args(arguments)
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):
             # Escape characters such as ≥ instead of failing if the terminal cannot encode them.

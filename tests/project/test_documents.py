@@ -10,12 +10,12 @@ import pytest
 
 from raft_core import ENGINE_VERSION
 from raft_core.variant import VARIANTS
+from tests.project import markdown
 from tools.__main__ import COMMANDS
 from tools.environment import ROOT
 
-DOCUMENTS: Final = [
-    path.relative_to(ROOT).as_posix() for path in sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")])
-]
+PATTERNS: Final = ("*.md", "docs/**/*.md", "lessons/**/README.md")
+DOCUMENTS: Final = sorted(path.relative_to(ROOT).as_posix() for pattern in PATTERNS for path in ROOT.glob(pattern))
 PROJECT: Final[dict[str, Any]] = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 
 
@@ -34,19 +34,33 @@ def test_documented_commands_exist(document: str) -> None:
     assert set(re.findall(r"(?:^|`)make ([a-z][a-z-]*)", text(document), re.MULTILINE)) <= set(COMMANDS)
 
 
-@pytest.mark.parametrize("document", DOCUMENTS)
-def test_documented_files_exist(document: str) -> None:
-    for target in re.findall(r"\]\(([^)#]+)[^)]*\)", text(document)):
-        assert "://" in target or (ROOT / document).parent.joinpath(target).exists(), f"{document} refers to {target}"
+def assert_target_exists(page, anchor, source):
+    assert page.exists(), f"{source} refers to {page}"
+    assert not anchor or anchor in markdown.anchors(page), f"{source} refers to {page}#{anchor}"
 
 
 @pytest.mark.parametrize("document", DOCUMENTS)
-def test_linked_sections_exist(document: str) -> None:
-    for target, anchor in re.findall(r"\]\(([^):#]+\.md)?#([^)]+)\)", text(document)):
-        page = (ROOT / document).parent / target if target else ROOT / document
-        headings = re.findall(r"^#+ (.*)$", page.read_text(encoding="utf-8"), re.MULTILINE)
-        anchors = {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
-        assert anchor in anchors, f"{document} refers to {target}#{anchor}"
+def test_links_lead_to_files_and_sections(document):
+    page = ROOT / document
+    for link in markdown.links(page):
+        if "://" not in link:
+            path, _, anchor = link.partition("#")
+            assert_target_exists(page.parent / path if path else page, anchor, document)
+
+
+@pytest.mark.parametrize(
+    "folder", ["app", "raft_core", "static", "templates", "lessons", "own_raft", "tools", "docs", ""]
+)
+def test_pages_that_the_product_mentions_exist(folder):
+    for source in ROOT.glob(f"{folder}/**/*" if folder else "*"):
+        # Stored revisions keep the texts of earlier releases.
+        if source.is_file() and not {"__pycache__", "vendor", "revisions"} & {*source.relative_to(ROOT).parts}:
+            for path, anchor in re.findall(rb"(docs/[\w./-]+\.md)(?:#([\w-]+))?", source.read_bytes()):
+                assert_target_exists(ROOT / path.decode(), anchor.decode(), source)
+
+
+def test_the_readme_links_to_every_page():
+    assert {each for each in DOCUMENTS if each.startswith("docs/")} <= set(markdown.links(ROOT / "README.md"))
 
 
 def test_every_variant_is_in_the_catalogue() -> None:

@@ -99,6 +99,7 @@ class Reference:
         self.disks = DiskAudit()
         self._explains = explains
         self._reads_disks = reads_disks
+        self._listener = Listener()
         self.latest: Comparison | None = None
         # The matchIndex of each follower, by leader and term.
         self._match: dict[tuple[ServerId, int], dict[ServerId, int]] = {}
@@ -132,7 +133,8 @@ class Reference:
         exchange = Exchange(world.time_us, world.position, was, node, moment, cause, _sent(world.events))
         key = was.id, was.current_term
         match = self._match.setdefault(key, {})
-        comparison = None if id(cause) in self._misleading else compare(world, before, node, moment, cause, match)
+        is_misled = id(cause) in self._misleading
+        comparison = None if is_misled else compare(world, before, node, moment, cause, match, self._listener)
         self.latest = comparison
         if isinstance(cause, AppendEntriesReply) and cause.success:
             if cause.term == was.current_term:
@@ -240,11 +242,18 @@ class Reference:
 
 
 def compare(
-    world: World, before: Node, after: Node, moment: Moment, cause: object, match: Mapping[ServerId, int]
+    world: World,
+    before: Node,
+    after: Node,
+    moment: Moment,
+    cause: object,
+    match: Mapping[ServerId, int],
+    listener: Listener | None = None,
 ) -> Comparison | None:
     """Compare the program's and the reference's handling of one input. Return None if they are not comparable.
 
-    `before` is the earlier node, and is modified. `match` has a leader's matchIndex values.
+    `before` is the earlier node, and is modified. `match` has a leader's matchIndex values. Pass the same
+    `listener` for a whole run, because setting one up costs as much as the comparison.
     """
     player = world.server(after.id).external
     if not isinstance(player, Player) or "term" not in player.tells:
@@ -257,15 +266,15 @@ def compare(
         rows = [Compared("currentTerm", str(after.current_term), str(max(before.current_term, cause.term)))]
         rows += _timer(before, moment, cause, exchange.sent) if player.reveals("election") else []
     else:
-        rows, verdicts = _run_reference(world, player, before, exchange, match)
+        rows, verdicts = _run_reference(world, player, before, exchange, match, listener or Listener())
     rows += compare_requirements(exchange, player)
     return Comparison(exchange.about, rows, verdicts) if rows else None
 
 
 def _run_reference(
-    world: World, player: Player, before: Node, exchange: Exchange, match: Mapping[ServerId, int]
+    world: World, player: Player, before: Node, exchange: Exchange, match: Mapping[ServerId, int], listener: Listener
 ) -> tuple[list[Compared], list[Verdict]]:
-    """Let the reference handle an input of Figure 2 on the node `before`, and compare the results."""
+    """Run the reference on the node `before` with the same input, and compare the results."""
     after, moment, cause = exchange.after, exchange.moment, exchange.cause
     uncheckable = _uncomparable(player, before, cause)
     # A literal step 5 of AppendEntries agrees with such a program, so say which part of Figure 2 does not.
@@ -273,7 +282,7 @@ def _run_reference(
     timer = _timer(before, moment, cause, _sent(world.events)) if player.reveals("election") else []
     # Whether the program saves its log is a matter of `durability`, not of how it counts.
     before.durable_index = before.log.last_index
-    listener = Listener()
+    listener.begin()
     reaction = Reaction(before, RAFT, world.options, world.time_us, world.position, [], [], listener)
     if isinstance(cause, RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply):
         if isinstance(cause, AppendEntriesReply) and isinstance(before.role, Leader):

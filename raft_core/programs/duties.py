@@ -1,4 +1,4 @@
-"""What a server has to do sooner or later: reply, send, apply, and keep its timers running.
+"""Checks that a server eventually replies, sends and applies entries, and keeps its timers running.
 
 Designs differ in when they do these things. So an omission counts only if no later answer has made up for it.
 """

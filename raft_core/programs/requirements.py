@@ -1,4 +1,4 @@
-"""What the paper requires of an answer where running the reference cannot say it, because designs differ.
+"""Requirements of the paper that a comparison with the reference cannot check, because designs differ.
 
 A leader may send any part of its log, for example, but whatever it sends must be that part of its log.
 """

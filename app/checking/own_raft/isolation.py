@@ -96,7 +96,7 @@ def user_of(process: int) -> int:
 
 
 def give_folder(folder: str, user: int) -> None:
-    """Let only one user into a folder. Root keeps its parent, so that they cannot open it to other servers."""
+    """Restrict a folder to one user. Root owns its parent, so the user cannot give other servers access."""
     os.chown(os.path.dirname(folder), 0, user)
     os.chmod(os.path.dirname(folder), 0o710)  # noqa: S103 - the group has only this user
     for parent, _, names in os.walk(folder):

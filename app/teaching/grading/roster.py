@@ -396,7 +396,7 @@ def _leaving_status(cells: Mapping[str, str]) -> str:
 
 
 def _apply_choices(rows: Sequence[RosterRow], enrol: set[int], omit: set[int]) -> None:
-    """Let staff overrule which rows are skipped, and then take the people out of those rows."""
+    """Apply the staff's choice of rows to skip, and remove the people from the skipped rows."""
     for row in rows:
         if row.line in omit:
             row.skipped = row.skipped or RosterTexts.unticked()

@@ -22,7 +22,7 @@ function recentSteps(steps, position) {
   return recent.slice(change + 1);
 }
 
-/** Say why a candidate stands again, or return null if this is a first attempt. @param {string} id @param {State} state @param {Event[]} events @param {boolean} isByHand whether the user has timed a server out */
+/** Explain why a candidate starts another election, or return null if this is a first attempt. @param {string} id @param {State} state @param {Event[]} events @param {boolean} isByHand whether the user has timed a server out */
 function whyStanding(id, state, events, isByHand) {
   const starts = events.filter((event) => event.kind === "ElectionStarted" || event.kind === "PreVoteStarted");
   const own = starts.filter(({ server }) => server === id);

@@ -23,7 +23,7 @@ const describeJoint = (id, goal, [old, next]) =>
     nextNeeded: next.needed,
   });
 
-/** Describe the election that a server stands in, by the candidates that are ahead. Return null until a reply has arrived. @param {State} state @param {string} asker */
+/** Describe a candidate's election, by the candidates that are ahead. Return null until a reply has arrived. @param {State} state @param {string} asker */
 function countVotes(state, asker) {
   const { role, term } = state.servers[asker];
   const servers = Object.entries(state.servers).filter(([, server]) => server.up && server.term === term);

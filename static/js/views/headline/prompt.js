@@ -1,4 +1,4 @@
-// What to do in a sandbox in which nothing can happen without the learner.
+// The instruction for a sandbox in which nothing can happen without the learner.
 
 /** @import { State } from "../../types/state.js" */
 

@@ -1,7 +1,23 @@
 """Mutation testing of `orbital-raft test`: put one slip into a correct Raft, and judge the verdict.
 
-The mutants have a fixed random order, so disjoint ranges of it are independent samples. docs/students/your-own-raft.md
-defines the outcomes.
+A slip is a flipped comparison, an index off by one, or a dropped condition, statement or saved value. The three correct
+Rafts send everything, a batch or one entry in a request. The mutants have a fixed random order, so disjoint ranges of
+it are independent samples. Those below 300 have shaped the tests, so use `--first 300` for a new figure.
+
+outcomes:
+  caught       fails up to the stage that teaches its line, with each script once and 30 schedules
+  late         fails only in further tests
+  harmless     passes every test; read the change to confirm that it does no harm
+
+the step that a failure shows:
+  right step   the first that the correct Raft answers differently, or the slip changes that very answer
+  later step   the correct Raft answers differently, but only because of an earlier step
+  false cause  it is blamed, although the correct Raft gives the same answer
+  no step      no step is blamed
+
+Two gaps are known. A leader with a no-op and large batches may count entries of older terms unnoticed, because only a
+backlog longer than a batch shows it. A newer term that restarts a follower's timer fails only in `liveness`.
+docs/reference/performance.md has the measured figures.
 """
 
 from __future__ import annotations
@@ -159,7 +175,9 @@ def _answers(source: str, inputs: Sequence[bytes]) -> list[object]:
 
 def main(arguments: list[str]) -> int:
     """Test a sample, print each mutant without the ideal verdict, and return 1 if one got a false cause."""
-    parser = argparse.ArgumentParser("python3 -m tools mutate-rafts", description=__doc__)
+    parser = argparse.ArgumentParser(
+        "python3 -m tools mutate-rafts", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--first", type=int, default=0, help="the number of the first mutant (0)")
     parser.add_argument("--count", type=int, default=200, help="the size of the sample (200)")
     parser.add_argument("--schedules", type=int, default=40, help="further schedules to judge a survivor by (40)")

@@ -1,6 +1,6 @@
 """Servers that are run by a student's program, which answers each JSON line with another.
 
-See docs/students/your-own-raft.md.
+See docs/reference/program-protocol.md.
 
 This package does no I/O. `app/checking/own_raft` manages the processes and passes their output in.
 """

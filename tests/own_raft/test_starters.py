@@ -96,8 +96,7 @@ def test_python_example_elects_a_leader(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_rust_example_elects_a_leader(tmp_path: Path) -> None:
     project = new("rust", tmp_path / "mine")
-    [written] = re.findall(r"```rust\n(.*?)```", MANUAL, re.DOTALL)
-    (project / "src" / "raft.rs").write_text(written, encoding="utf-8")
+    shutil.copy(ROOT / "docs/students/election.rs", project / "src" / "raft.rs")
     elects(build("rust", project))
 
 

@@ -1,4 +1,10 @@
-"""The choice of the step that caused a failure, among a program's departures from Figure 2."""
+"""The choice of the step that caused a failure, among a program's departures from Figure 2.
+
+The departures come from `raft_core.programs`, which compares answers with the built-in Raft, messages and disks with
+the reported state, and omissions with the rest of the run. The cause is the first one that can explain the failure.
+Pre-votes, ignoring candidates while a leader is alive, and committing a little later are never blamed. Neither are
+delays or refusals when a safety property breaks.
+"""
 
 from __future__ import annotations
 

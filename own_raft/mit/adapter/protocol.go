@@ -1,6 +1,6 @@
 package adapter
 
-// The lines of docs/students/your-own-raft.md. Times are in microseconds.
+// The lines of docs/reference/program-protocol.md. Times are in microseconds.
 
 type object = map[string]any
 

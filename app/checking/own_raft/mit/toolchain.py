@@ -1,4 +1,9 @@
-"""Finding a recent Go, and the changes to its runtime that make goroutines deterministic."""
+"""Finding a recent Go, and the changes to its runtime that make goroutines deterministic.
+
+The changes turn off preemption, seed `math/rand`, `select` and the order of maps, and let time pass while a goroutine
+waits for a mutex. They are applied with `go build -overlay`, so the installation stays as it is. A Go in which the
+replaced lines differ is refused.
+"""
 
 from __future__ import annotations
 

@@ -42,9 +42,9 @@ class SpaceTime:
         return self.drawing.get_attribute("aria-valuetext") or ""
 
 
-def opened(page: Page, server: Server) -> SpaceTime:
-    """Create a room from `STORY` and open the space-time view at its start."""
-    room = page.request.post(f"{server.url}/api/rooms", data={"script": STORY}, headers={"Origin": server.url}).json()
+def opened(page: Page, server: Server, script: str = STORY) -> SpaceTime:
+    """Create a room from a script and open the space-time view at its start."""
+    room = page.request.post(f"{server.url}/api/rooms", data={"script": script}, headers={"Origin": server.url}).json()
     lab = Lab(page)
     page.goto(f"{server.url}/lab#room={room['room']}&key={room['control']}")
     lab.ready()
@@ -248,3 +248,19 @@ def test_two_branches_are_compared_side_by_side(page: Page, server: Server) -> N
         page.mouse.wheel(400, 0)
     # The other branch's steps were fetched after the reload. S5 restarts there.
     expect(view.marks(".sign.restart")).to_have_count(1)
+
+
+def test_a_run_in_which_no_time_passes_is_drawn_by_order(page: Page, server: Server) -> None:
+    script = "cluster S1 S2 S3 S4 S5 network=manual timers=manual fsync=0us\ntimeout S1; settle"
+    view = opened(page, server, script)
+    places = "discs => new Set(discs.map((disc) => Math.round(disc.getBoundingClientRect().x))).size"
+    expect(view.marks(".disc")).to_have_count(5)
+    assert view.marks(".disc").evaluate_all(places) == 5
+    view.drawing.get_by_text("event 10").click(force=True)
+    view.drawing.press("ArrowRight")
+    assert view.selected().endswith("Event 10, 0.000 s")
+    with page.expect_download() as saved:
+        view.stage.get_by_role("button", name="Save as SVG").click()
+    assert ">event 10<" in Path(saved.value.path()).read_text(encoding="utf-8")
+    view.stage.get_by_role("button", name="Draw by time").click()
+    expect(view.drawing.get_by_text("event 5")).to_have_count(0)

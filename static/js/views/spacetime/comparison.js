@@ -36,7 +36,7 @@ export class Comparison {
     const shared = sharedSteps(vm.steps, compare.steps);
     const order = vm.branches.map(({ id }) => id);
     const current = order.indexOf(vm.branch) < order.indexOf(compare.branch) ? 0 : 1;
-    const key = `${vm.branch} ${compare.branch} ${vm.steps.length} ${compare.steps.length}`;
+    const key = `${vm.branch} ${compare.branch} ${vm.steps.length} ${compare.steps.length} ${history.to_us}`;
     if (key !== this.#known) this.#differs = firstDifference(vm.steps, compare.steps, shared);
     this.#known = key;
     /** @template T @param {T} mine @param {T} theirs @returns {T[]} */

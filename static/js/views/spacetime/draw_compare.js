@@ -5,7 +5,6 @@
 /** @import { TimeScale } from "./time_scale.js" */
 
 import { createJoin } from "../keyed.js";
-import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { termClass } from "../../page/term_hues.js";
@@ -74,9 +73,9 @@ export class CompareMarks {
     this.#joinTitles(titles);
     const [line, says] = this.#fork.children;
     setAttribute(line, "d", `M${from},${frame.shared.top - 14}V${frame.shared.bottom}`);
-    setText(says, t("Fork at {seconds} s", { seconds: seconds(compared.fork_us, 1) }));
+    setText(says, scale.forkLabel(compared.fork_us));
     // If the fork is near the start, keep its label inside the drawing.
-    const half = textWidth(t("Fork at {seconds} s", { seconds: seconds(compared.fork_us, 1) }), FORK_SIZE, 650) / 2;
+    const half = textWidth(scale.forkLabel(compared.fork_us), FORK_SIZE, 650) / 2;
     setAttribute(says, "x", Math.max(from, Math.min(from + half, frame.begins + half)).toFixed(1));
     setAttribute(says, "y", (frame.shared.top - 20).toFixed(1));
     this.#drawDifference(compared, frame, scale, endOf(titles[1]));

@@ -52,6 +52,7 @@ import { classOf } from "../stage/shapes.js";
  * @property {Happening[]} happenings one for each step
  * @property {Mark[]} interesting
  * @property {{elections: number[], faults: number[], commits: number[], messages: number[]}} tally event times, for summarizing a fold
+ * @property {{timed: number, untimed: number}} deliveries the counts of delivered messages. An untimed one was held, or took no time
  * @property {number} from_us the start time
  * @property {number} to_us the time of the last step
  * @property {number} commit the highest index known to be committed
@@ -78,6 +79,7 @@ export function emptyHistory(origin) {
     happenings: [],
     interesting: [],
     tally: { elections: [], faults: [], commits: [], messages: [] },
+    deliveries: { timed: 0, untimed: 0 },
     from_us: origin?.time_us ?? 0,
     to_us: origin?.time_us ?? 0,
     commit: 0,
@@ -232,6 +234,7 @@ function markDelivered(history, step, at) {
     const flight = history.byId.get(event.message.id);
     if (flight) {
       flight.received = at;
+      history.deliveries[flight.due_us === null || flight.sent.time_us === at.time_us ? "untimed" : "timed"]++;
       updateLongestFlight(history, flight, at.time_us);
     }
     return flight ?? null;

@@ -8,7 +8,6 @@
 import { createJoin } from "../keyed.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { textWidth } from "../stage/measure.js";
-import { rulerText } from "../timeline/axis.js";
 import { BEFORE, CompareFrame } from "./compare_frame.js";
 import { CompareMarks } from "./draw_compare.js";
 import { Marks } from "./draw_marks.js";
@@ -153,7 +152,9 @@ export class Picture {
     this.#setRect(this.#window, frame.begins, frame.ends, 0, frame.breadth, origin);
     this.#setRect(this.#clip, -20, scale.at(options.until_us), 0, frame.breadth);
     const { times, step_us } = scale.ticks(frame.from, frame.to);
-    this.#joins.ticks(times.map((time) => ({ key: String(time), time, text: rulerText(time, step_us) })));
+    this.#joins.ticks(
+      times.map((time) => ({ key: String(time), time, text: scale.tickLabel(time, step_us, frame.turned) })),
+    );
     this.#joins.folds(this.foldsInView(frame, scale).map((fold) => ({ key: `${fold.from_us} ${fold.to_us}`, fold })));
     if (frame instanceof CompareFrame) {
       this.#compare.draw(options.compared ?? null, frame, scale, options.branches ?? new Map());

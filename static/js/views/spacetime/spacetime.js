@@ -22,10 +22,11 @@ import { Comparison, sceneOfBoth } from "./comparison.js";
 import { coneOf } from "./cone.js";
 import { Frame } from "./frame.js";
 import { emptyHistory, happeningAt, takeStep } from "./history.js";
+import { createRetimer, isTimeless, OrderScale, STEP_US } from "./order.js";
 import { Picture } from "./picture.js";
 import { download, standAlone } from "./save.js";
 import { MAX_SVG_NODES, sceneOf, sizeOf } from "./scene.js";
-import { createTable } from "./table.js";
+import { createTable, happeningsIn } from "./table.js";
 import { hiddenBy, TimeScale } from "./time_scale.js";
 import { createTools } from "./tools.js";
 import { SpaceTimeTouch } from "./touch.js";
@@ -55,15 +56,20 @@ function short(says, maxLength) {
 }
 
 export class SpaceTime {
-  /** @type {ViewModel|null} */
+  /** The run with its real times. @type {{vm: ViewModel|null, history: History}} */
+  #timed = { vm: null, history: emptyHistory(null) };
+  /** The run as it is drawn. @type {ViewModel|null} */
   #vm = null;
+  #retime = createRetimer();
+  isByOrder = false;
   /** @type {Settings} */
-  settings = { follow: "causes", fold: true, heartbeats: false, table: false };
+  settings = { follow: "causes", order: null, fold: true, heartbeats: false, table: false };
   /** @type {Set<number>} the start times of the expanded folds */
   opened = new Set();
   zoom = 1;
   #turned = matchMedia(PHONE);
-  #fold = createFold(() => emptyHistory(this.#vm?.origin ?? null), takeStep);
+  #timedFold = createFold(() => emptyHistory(this.#timed.vm?.origin ?? null), takeStep);
+  #orderFold = createFold(() => emptyHistory(this.#vm?.origin ?? null), takeStep);
   /** @type {History} */
   history = emptyHistory(null);
   /** @type {TimeScale} */
@@ -135,17 +141,23 @@ export class SpaceTime {
 
   /** @param {ViewModel} vm */
   update(vm) {
-    this.#vm = vm;
+    this.#vm = this.#timed.vm = vm;
     if (!vm.state || this.#box.width === 0) return;
     const origin = vm.steps.length > 0 ? vm.steps[0].position : 0;
-    this.history = this.#fold.sync(`${vm.branch} ${origin} ${vm.origin?.position}`, vm.steps);
-    this.#layOut(vm);
-    this.#reveal(vm);
+    const key = `${vm.branch} ${origin} ${vm.origin?.position}`;
+    this.history = this.#timed.history = this.#timedFold.sync(key, vm.steps);
+    this.isByOrder = this.settings.order ?? isTimeless(this.history, vm);
+    if (this.isByOrder) {
+      this.#vm = this.#retime(vm);
+      this.history = this.#orderFold.sync(key, this.#vm.steps);
+    }
+    this.#layOut(this.#vm);
+    this.#reveal(this.#vm);
     this.draw();
   }
 
   redraw() {
-    if (this.#vm) this.update(this.#vm);
+    if (this.#timed.vm) this.update(this.#timed.vm);
   }
 
   /** @param {{width: number, height: number}} box */
@@ -180,19 +192,23 @@ export class SpaceTime {
 
   /** @param {ViewModel} vm */
   #measure(vm) {
-    const { history, compared, frame } = this;
+    const { history, compared, frame, settings: { heartbeats } } = this;
     const options = this.#scaleOptions(vm);
     if (!compared || !(frame instanceof CompareFrame)) {
-      this.scale = new TimeScale(history, this.until_us, options);
+      this.scale = this.isByOrder
+        ? new OrderScale([history], this.until_us, options, heartbeats)
+        : new TimeScale(history, this.until_us, options);
       return;
     }
     const { histories, fork_us } = compared;
     const gap = { at_us: fork_us, length: GAP };
     const to_us = Math.max(this.until_us, ...histories.map((each) => each.to_us));
-    this.scale = new TimeScale({ interesting: interestingIn(histories, fork_us), from_us: history.from_us }, to_us, {
-      ...options,
-      gap,
-    });
+    this.scale = this.isByOrder
+      ? new OrderScale(histories, to_us, { ...options, gap }, heartbeats)
+      : new TimeScale({ interesting: interestingIn(histories, fork_us), from_us: history.from_us }, to_us, {
+        ...options,
+        gap,
+      });
     frame.gap = this.scale.gap ?? frame.gap;
   }
 
@@ -269,12 +285,10 @@ export class SpaceTime {
     });
     this.#canvas.draw(body ? null : scene, frame, this.picture.foldsInView(frame, scale), scale.at(edge_us), vm.theme);
     this.#buttons.draw(history, frame, this.picture.foldsInView(frame, scale), this.settings.table);
-    this.#tools.update(vm, scene.quiet, this.position !== null);
+    this.#tools.update(vm, scene.quiet, this.position !== null, this.isByOrder);
     this.#table.node.hidden = !this.settings.table;
     this.scroller.inert = this.settings.table;
-    if (this.settings.table) {
-      this.#table.update(history, vm.steps, this.#visibleRange(), this.settings.heartbeats, this.position);
-    }
+    if (this.settings.table) this.#drawTable(vm);
     this.#empty.hidden = history.happenings.length > 0;
     this.#updateAria(vm);
   }
@@ -287,10 +301,19 @@ export class SpaceTime {
       to,
       until_us: this.until_us,
       heartbeats: this.settings.heartbeats,
-      latency_us: latencyOf(vm),
+      latency_us: this.isByOrder ? 2 * STEP_US : latencyOf(vm),
       cone: this.#cone(),
       selected: null,
     };
+  }
+
+  /** List the visible events, with their real times. @param {ViewModel} vm */
+  #drawTable(vm) {
+    const visible = this.#visibleRange();
+    const found = happeningsIn(this.history, visible, this.settings.heartbeats)
+      .flatMap(({ position }) => happeningAt(this.#timed.history, position) ?? []);
+    const range = this.isByOrder ? { from_us: found[0]?.time_us ?? 0, to_us: found.at(-1)?.time_us ?? 0 } : visible;
+    this.#table.update(found, vm.steps, range, this.position);
   }
 
   /** Return the visible time range. */
@@ -351,7 +374,7 @@ export class SpaceTime {
     setAttribute(pane, "aria-orientation", this.frame.turned ? "vertical" : "horizontal");
     setAttribute(pane, "aria-valuemax", String(vm.edge.position));
     setAttribute(pane, "aria-valuenow", String(position ?? 0));
-    const step = position === null ? null : stepAt(vm.steps, position);
+    const step = happeningAt(this.#timed.history, position);
     setAttribute(
       pane,
       "aria-valuetext",

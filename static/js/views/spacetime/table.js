@@ -56,14 +56,12 @@ export function createTable(send) {
   return {
     node,
     /**
-     * @param {History} history
+     * @param {Happening[]} found
      * @param {Step[]} steps
      * @param {{from_us: number, to_us: number}} range
-     * @param {boolean} heartbeats
      * @param {number|null} selected
      */
-    update(history, steps, range, heartbeats, selected) {
-      const found = happeningsIn(history, range, heartbeats);
+    update(found, steps, range, selected) {
       const head = [t("Time"), t("Server"), tc("rows what", "What happened"), t("Message")].map((text) =>
         html`<th scope="col">${text}</th>`
       );

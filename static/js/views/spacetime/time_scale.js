@@ -3,8 +3,10 @@
 
 /** @import { History, Mark } from "./history.js" */
 
+import { seconds } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
-import { rulerStep } from "../timeline/axis.js";
+import { rulerStep, rulerText } from "../timeline/axis.js";
 
 export const MIN_EVENT_SPACING = 40;
 const FOLD_PX = [24, 36];
@@ -31,6 +33,7 @@ const TICK_PX = 56;
  * @property {Set<number>} opened the start times of the expanded folds
  * @property {number[]} shown times that no fold may hide
  * @property {{at_us: number, length: number}} [gap] space for the curves where two branches fork
+ * @property {number} [spacing] a fixed distance between interesting events, whatever their times
  */
 
 /** @typedef {{from_us: number, to_us: number}} TimeRange */
@@ -89,7 +92,9 @@ export class TimeScale {
       const last = i === stops.length - 1;
       const inner = i > 1 && !last;
       const folded = foldedPart(from_us, end_us, last, options);
-      if (!folded) {
+      if (options.spacing) {
+        this.#add(from_us, end_us, options.spacing, false);
+      } else if (!folded) {
         this.#add(from_us, end_us, Math.max((end_us - from_us) * this.pace, inner ? MIN_EVENT_SPACING : 0), false);
       } else {
         this.#add(from_us, folded.from_us, (folded.from_us - from_us) * this.pace, false);
@@ -164,6 +169,16 @@ export class TimeScale {
       }
     }
     return { times, step_us };
+  }
+
+  /** @param {number} time_us @param {number} step_us @param {boolean} _isNarrow whether the ruler is a phone's */
+  tickLabel(time_us, step_us, _isNarrow) {
+    return rulerText(time_us, step_us);
+  }
+
+  /** @param {number} time_us */
+  forkLabel(time_us) {
+    return t("Fork at {seconds} s", { seconds: seconds(time_us, 1) });
   }
 }
 

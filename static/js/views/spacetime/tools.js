@@ -1,4 +1,4 @@
-// The controls of the space-time view: causal highlighting, folding, heartbeats, export and the table.
+// The controls of the space-time view: causal highlighting, the axis, folding, heartbeats, export and the table.
 
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
@@ -12,6 +12,7 @@ import { HALF } from "./scene.js";
 /**
  * @typedef {object} Settings
  * @property {"causes"|"effects"|"neither"} follow
+ * @property {boolean|null} order whether to draw by order instead of by time. With null, the run decides
  * @property {boolean} fold
  * @property {boolean} heartbeats
  * @property {boolean} table
@@ -100,15 +101,18 @@ export function createTools(settings, changed, save, send) {
   return {
     head,
     foot,
-    /** @param {ViewModel} vm @param {number} hidden the number of hidden heartbeats @param {boolean} selected whether an event is selected */
-    update(vm, hidden, selected) {
+    /**
+     * @param {ViewModel} vm @param {number} hidden the number of hidden heartbeats
+     * @param {boolean} selected whether an event is selected @param {boolean} isByOrder
+     */
+    update(vm, hidden, selected, isByOrder) {
       const back = () => send({ type: "view", view: "ring" });
       const toggleTable = () => set({ table: !settings.table });
       const above = html`
         <div class="seg sm" role="group" aria-label="${t("Follow")}" title="${!selected && t("Select an event first")}">
           ${FOLLOWS.map(followButton)}
         </div>
-        ${checkbox("fold")}
+        ${!isByOrder && checkbox("fold")}
         ${checkbox("heartbeats", settings.heartbeats || hidden === 0 ? "" : t("({n} hidden)", { n: count(hidden) }))}
         ${button(t("Back to the cluster"), back, { look: "sm", icon: "ring" })}
       `;
@@ -116,6 +120,9 @@ export function createTools(settings, changed, save, send) {
         ${guard([], legend)}
         <span class="spacer"></span>
         ${compareMenu(vm, send)}
+        ${button(isByOrder ? t("Draw by time") : t("Draw by order"), () => set({ order: !isByOrder }), {
+          look: "sm ghost",
+        })}
         ${button(settings.table ? t("Show as drawing") : t("Show as table"), toggleTable, { look: "sm ghost" })}
         ${button(t("Save as SVG"), save, { look: "sm ghost", icon: "download" })}
       `;

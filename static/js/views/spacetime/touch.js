@@ -6,6 +6,7 @@
 /** @import { SpaceTime } from "./spacetime.js" */
 
 import { scale } from "../../page/projector.js";
+import { STEP_US } from "./order.js";
 import { eventSelection, moveOn, pick, selectionOf } from "./pick.js";
 
 const MAX_CLICK_MOVE = 4;
@@ -125,7 +126,9 @@ export class SpaceTimeTouch {
   /** @param {number} time_us */
   #seek(time_us) {
     const edge = this.view.vm?.edge.time_us ?? 0;
-    this.view.send({ type: "seek_time", time_us: Math.round(Math.max(0, Math.min(edge, time_us))) });
+    const to_us = Math.round(Math.max(0, Math.min(edge, time_us)));
+    if (this.view.isByOrder) this.view.send({ type: "seek", position: Math.round(to_us / STEP_US) });
+    else this.view.send({ type: "seek_time", time_us: to_us });
   }
 
   /** @param {MouseEvent} event */

@@ -144,9 +144,9 @@ class Liveness:
         return twin
 
     def works(self, server: Server, settings: Settings) -> bool:
-        """Return whether a server's clock is accurate and its disk is no slower than the cluster's setting."""
+        """Return whether a server's clock is accurate, and its disk and election timeout follow the settings."""
         is_slow = server.fsync is not None and server.fsync[1] > settings.fsync[1]
-        return server.clock_percent == 100 and not server.disk and not is_slow
+        return server.clock_percent == 100 and not server.disk and not is_slow and server.election_timeout is None
 
     def begin(self, world: World) -> None:
         """Initialize the checker from the world at position 0."""

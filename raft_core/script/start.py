@@ -10,12 +10,12 @@ from raft_core.script.settings import differing, settings_of
 from raft_core.script.texts import Expected, Problems, WordKinds
 from raft_core.script.words import Statement, Word
 from raft_core.sim.settings import EDITION, SETTING_KINDS, ClientStart, Scenario, ServerStart
-from raft_core.units import format_duration
+from raft_core.units import format_duration, format_range
 
 MAX_TERM: Final = 1_000_000_000
 MAX_INDEX: Final = 1_000_000
 MAX_SNAPSHOT: Final = 10_000
-SERVER_KEYS: Final = ("term", "voted_for", "snapshot", "log", "commit")
+SERVER_KEYS: Final = ("term", "voted_for", "snapshot", "log", "commit", "election_timeout")
 CLIENT_KEYS: Final = ("retry", "timeout")
 SERVERS: Final[str] = Expected.servers()
 
@@ -108,7 +108,9 @@ class ScenarioReader:
             place, raw = options["commit"].place, options["commit"].raw
             problem = Problems.log_end(last) if commit > last else Problems.snapshot_end(first)
             raise ScriptError(place, shown(raw), Expected.between(first=first, last=last), problem)
-        self._starts[server] = ServerStart(server, term, voted_for, log, commit, not down, snapshot)
+        own = options.get("election_timeout")
+        timeout = settings_of({"election_timeout": own}).election_timeout if own is not None else None
+        self._starts[server] = ServerStart(server, term, voted_for, log, commit, not down, snapshot, timeout)
 
     def _client(self, words: Arguments) -> None:
         name = read.client(words.take(read.CLIENT))
@@ -152,7 +154,7 @@ def _server_options(words: Arguments) -> tuple[dict[str, Word], bool]:
             if down:
                 raise ScriptError(word.place, shown(word.raw), Expected.once("down"))
             down = True
-        elif word.key in ("election_timeout", "timeout", "priority"):
+        elif word.key in ("timeout", "priority"):
             legal = ", ".join([f"{key}=" for key in SERVER_KEYS])
             raise ScriptError(word.place, shown(f"{word.key}="), legal, Problems.own_timeout(pairs.words[1].text))
         elif not word.key:
@@ -199,6 +201,7 @@ def _server_line(start: ServerStart) -> str:
     words += [f"snapshot={start.snapshot[0]}@{start.snapshot[1]}"] if start.snapshot[0] else []
     words += ["log=" + ",".join(str(term) for term in start.log)] if start.log else []
     words += [f"commit={start.commit}"] if start.commit != start.snapshot[0] else []
+    words += [f"election_timeout={format_range(start.election_timeout)}"] if start.election_timeout else []
     words += [] if start.up else ["down"]
     return " ".join(words)
 

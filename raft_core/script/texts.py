@@ -97,8 +97,8 @@ class Problems(Texts):
     not_a_variant = Text("it is not a variant")
     no_time = Text("it leaves {setting} no time")
     own_timeout = Text(
-        "all servers share one election timeout. To let {server} time out sooner, write `clock {server} rate=2` after "
-        "the set-up. That is no guarantee: a server whose log is behind still loses"
+        "to let {server} stand first, give it a shorter timeout: `server {server} election_timeout=100ms`. "
+        "That is no guarantee: a server whose log is behind still loses"
     )
     fixed_seed = Text("the seed of a run does not change")
     second_cluster = Text("the cluster line comes once")

@@ -197,6 +197,8 @@ class ServerStart:
     commit: int = 0
     up: bool = True
     snapshot: tuple[int, int] = (0, 0)
+    election_timeout: Range | None = None
+    """The server's own range of election timeouts, or None for the cluster's."""
 
 
 @dataclass(slots=True, frozen=True)

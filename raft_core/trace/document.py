@@ -107,6 +107,8 @@ def server_fields(server: Server, world: World) -> Document:
         "clock_rate_percent": server.clock_percent,
         "disk": server.disk or "works",
         "fsync_us": list(server.fsync) if server.fsync is not None else None,
+        # Omitted by default, so that the digests of saved runs stay valid.
+        **({"election_timeout_us": list(server.election_timeout)} if server.election_timeout else {}),
         "writes": writes_document(node),
         "waiting": waiting_document(node),
     }

@@ -2,7 +2,14 @@
 
 import assert from "node:assert/strict";
 import { BadLink, fragmentOf, sharedIn } from "../../static/js/room/share.js";
-import { clusterLine, sandbox, stability, TIMINGS } from "../../static/js/views/side/cluster.js";
+import {
+  clusterLine,
+  ownTimeout,
+  sandbox,
+  stability,
+  TIMINGS,
+  withOwnTimeout,
+} from "../../static/js/views/side/cluster.js";
 
 Deno.test("a script and position survive a round trip through a link", async () => {
   const script = `cluster S1 S2 S3 seed=7\n${"client c1 put x Ümläut\nrun 200ms\n".repeat(40)}`;
@@ -91,4 +98,14 @@ Deno.test("timing is steady when broadcast time is under a tenth of the timeout,
   assert.deepEqual([verdict, broadcast_us, Math.round(ratio)], ["steady", 7_000, 21]);
   assert.equal(stability({ ...TIMINGS.lan, latency: [50_000, 90_000] }).verdict, "slow");
   assert.equal(stability({ ...TIMINGS.lan, heartbeat: 200_000 }).verdict, "deaf");
+});
+
+Deno.test("a server's own timeout is added to its line of script, changed and removed", () => {
+  for (const script of ["cluster S1 S2\nrun 1s", "cluster S1 S2\nserver S1 down; server S2 log=1,1 # old\n"]) {
+    const fixed = withOwnTimeout(script, "S2", "170");
+    assert.deepEqual([ownTimeout(fixed, "S1"), ownTimeout(fixed, "S2")], ["", "170ms"]);
+    assert.equal(fixed.match(/server S2/g)?.length, 1);
+    assert.equal(withOwnTimeout(fixed, "S2", "150 - 2 s"), fixed.replace("170ms", "150ms..2s"));
+    assert.equal(withOwnTimeout(fixed, "S2", ""), script);
+  }
 });

@@ -216,6 +216,12 @@ def test_parse_predicate_rejects_trailing_input(text: str) -> None:
         parse_predicate(text)
 
 
-def test_timeout_for_one_server_points_to_a_fast_clock() -> None:
-    with pytest.raises(ScriptError, match="To let S2 time out sooner, write `clock S2 rate=2`"):
-        parse("cluster S1 S2 S3\nserver S2 election_timeout=100ms..120ms\n")
+def test_a_priority_points_to_an_election_timeout() -> None:
+    with pytest.raises(ScriptError, match="`server S2 election_timeout=100ms`"):
+        parse("cluster S1 S2 S3\nserver S2 priority=1\n")
+
+
+@pytest.mark.parametrize("value", ["0ms", "2s..1s", "soon"])
+def test_a_servers_election_timeout_is_validated_like_the_clusters(value):
+    with pytest.raises(ScriptError, match=value):
+        parse(f"cluster S1 S2 S3\nserver S2 election_timeout={value}\n")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from raft_core.script import Outcome, parse, run, with_seed
+from raft_core.script.start import format_scenario
 
 BY_HAND = "cluster S1 S2 S3 network=manual timers=manual fsync=0us\n"
 ELECTED = BY_HAND + "timeout S1; deliver S1>S2 RequestVote; deliver S2>S1 RequestVoteReply\n"
@@ -265,3 +266,25 @@ def test_a_refused_vote_comes_with_its_reason() -> None:
     told = " ".join(outcome.transcript)
     assert "S1 refuses S2 its vote in term 2: its last entry is (term 0, index 0), older than S1's" in told
     assert "(5.4.1)" in told
+
+
+@pytest.mark.parametrize(("timeout", "winner"), [("145ms", "S3"), ("165ms", "none"), ("185ms..190ms", "S2")])
+def test_the_servers_own_timeouts_decide_an_election(timeout, winner):
+    script = f"""cluster S1 S2 S3 S4 S5 fsync=0us election_timeout=1s
+server S1 down; server S2 election_timeout=170ms; server S3 election_timeout={timeout}
+link S2-S3 latency=50ms; link S2-S4 latency=15ms; link S2-S5 latency=20ms
+link S3-S4 latency=35ms; link S3-S5 latency=10ms; link S4-S5 latency=5ms
+run 300ms; expect leader = {winner} and S4.term = 1
+"""
+    passed(script)
+    scenario = parse(script).scenario
+    assert parse(format_scenario(scenario)).scenario == scenario
+
+
+def test_a_servers_own_timeout_survives_a_restart_and_is_no_liveness_violation():
+    passed("""cluster S1 latency=1ms
+server S1 election_timeout=100s
+crash S1; restart S1
+run 99s; expect S1.term = 0 and violations = 0
+run 2s; expect leader = S1
+""")

@@ -243,6 +243,7 @@ class Server(Document):
     clock_rate_percent: int
     disk: Literal["works", "hangs", "full"]
     fsync_us: Range | None
+    election_timeout_us: Range = OPTIONAL
     writes: list[DiskWrite]
     waiting: list[WaitingReply]
     receiving: Receiving | None

@@ -102,6 +102,7 @@ class ServerChange(Document):
     clock_rate_percent: int = OPTIONAL
     disk: Literal["works", "hangs", "full"] = OPTIONAL
     fsync_us: Range | None = OPTIONAL
+    election_timeout_us: Range = OPTIONAL
     writes: list[DiskWrite] = OPTIONAL
     waiting: list[WaitingReply] = OPTIONAL
     receiving: Receiving | None = OPTIONAL

@@ -43,7 +43,7 @@ function isTimely({ settings, servers, links }, ids) {
   const [shortest, longest] = settings.election_timeout;
   return settings.network === "auto" && settings.timers === "auto" &&
     inside.every((link) => (link.loss ?? settings.loss) === 0) &&
-    ids.every((id) => servers[id].clock_rate_percent === 100) &&
+    ids.every((id) => servers[id].clock_rate_percent === 100 && !servers[id].election_timeout_us) &&
     Math.max(2 * (latency + fsync), settings.heartbeat + latency) <= shortest && longest - shortest >= latency;
 }
 

@@ -218,6 +218,7 @@
  * @property {number} clock_rate_percent
  * @property {"works"|"hangs"|"full"} [disk]
  * @property {[number, number]|null} fsync_us
+ * @property {[number, number]} [election_timeout_us]
  * @property {DiskWrite[]} writes
  * @property {WaitingReply[]} waiting
  * @property {Receiving|null} receiving
@@ -501,6 +502,7 @@
  * @property {number} [clock_rate_percent]
  * @property {"works"|"hangs"|"full"} [disk]
  * @property {[number, number]|null} [fsync_us]
+ * @property {[number, number]} [election_timeout_us]
  * @property {DiskWrite[]} [writes]
  * @property {WaitingReply[]} [waiting]
  * @property {Receiving|null} [receiving]

@@ -86,6 +86,27 @@ export function clusterLine(cluster) {
   return words.join(" ");
 }
 
+/** Return a pattern for a server's line of script, with the text before its election timeout, and the value. @param {string} id */
+const serverLine = (id) =>
+  new RegExp(`((?:^|;) *server ${id}\\b[^;#\\n]*?)(?: election_timeout=([^\\s;#]*)|(?= *(?:[;#]|$)))`, "m");
+
+/** Return a server's own election timeout in a script, or "". @param {string} script @param {string} id */
+export const ownTimeout = (script, id) => script.match(serverLine(id))?.[2] ?? "";
+
+/**
+ * Return a script in which a server has its own election timeout. A number alone is in milliseconds, and "" removes the timeout.
+ * @param {string} script @param {string} id @param {string} typed
+ */
+export function withOwnTimeout(script, id, typed) {
+  const value = typed.replaceAll(/[\s;#]/g, "").replace(/[-–]/, "..").replaceAll(/\d(?=\.\.|$)/g, "$&ms");
+  const withLine = serverLine(id).test(script) ? script : script.replace(/^cluster.*/m, `$&\nserver ${id}`);
+  const changed = withLine.replace(
+    serverLine(id),
+    (_, before) => value ? `${before} election_timeout=${value}` : before,
+  );
+  return changed.replace(new RegExp(`\\nserver ${id}$`, "m"), "");
+}
+
 /** @typedef {"steady"|"fair"|"slow"|"deaf"} Stability */
 
 /**

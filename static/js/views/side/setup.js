@@ -7,7 +7,7 @@ import { lasting } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { html, live, render } from "../../page/html.js";
-import { clusterLine, OPTIONS, sandbox, stability, TIMINGS } from "./cluster.js";
+import { clusterLine, OPTIONS, ownTimeout, sandbox, stability, TIMINGS, withOwnTimeout } from "./cluster.js";
 
 /** @type {Record<string, [string, string]>} */
 const OPTION_TEXTS = {
@@ -104,6 +104,25 @@ function timingFields({ timing, election_timeout: [least, longest], heartbeat, l
   ];
 }
 
+/** @param {number} servers @param {string} script @param {(script: string) => void} setScript */
+function ownTimeoutFields(servers, script, setScript) {
+  const fields = STOPS.servers.slice(0, servers).map((number) => {
+    const id = `S${number}`;
+    const set = withValue((text) => setScript(withOwnTimeout(script, id, text)));
+    return html`
+      <label>${id}<input class="input mono" aria-label="${t("Election timeout of {id}", { id })}"
+        .value="${live(ownTimeout(script, id))}" @change="${set}"></label>
+    `;
+  });
+  return html`
+    <details class="own-timeouts">
+      <summary>${t("Give a server its own timeout")}</summary>
+      <p class="faint">${t("For example 170ms, or 2s..3s.")}</p>
+      ${fields}
+    </details>
+  `;
+}
+
 /** @param {Cluster} cluster */
 function stabilityNote(cluster) {
   const { broadcast_us, ratio, verdict } = stability(cluster);
@@ -169,6 +188,13 @@ export function createSetup(root, send) {
     const [first, ...rest] = script.split("\n");
     // Replace the `cluster` line, even if the user edited it, and keep any lines they added.
     script = [clusterLine(cluster), ...(first.startsWith("cluster") ? rest : [])].join("\n");
+    for (const removed of STOPS.servers.slice(cluster.servers)) script = withOwnTimeout(script, `S${removed}`, "");
+    draw();
+  }
+
+  /** @param {string} text */
+  function setScript(text) {
+    script = text;
     draw();
   }
 
@@ -193,13 +219,14 @@ export function createSetup(root, send) {
             ${dial(t("Servers"), STOPS.servers, cluster.servers, String, (servers) => change({ servers }))}
             ${timingFields(cluster, change)}
             ${stabilityNote(cluster)}
+            ${ownTimeoutFields(cluster.servers, script, setScript)}
             <h2 class="lh">${t("Options")}</h2>
             ${optionFields(cluster, change)}
             <h2 class="lh">${t("As Raft script")}</h2>
             <textarea class="input mono" rows="6" spellcheck="false" aria-label="${t("As Raft script")}" .value="${live(
               script,
             )}"
-        @input="${withValue((text) => script = text)}"></textarea>
+        @input="${withValue(setScript)}"></textarea>
             <p class="faint">${tip}</p>
             <div class="sideacts">
               ${button(t("Copy script"), () => send({ type: "copy", text: script }))}

@@ -67,6 +67,10 @@ function activityOf({ transfer, lease_until_us, receiving }, time_us) {
   return t("lease {duration}", { duration: lasting(Math.max(1, Math.round((lease_until_us - time_us) / 1e4)) * 1e4) });
 }
 
+/** Describe a server's own election timeout, if it has one. @param {Server} server */
+const describeTimeout = ({ election_timeout_us: range }) =>
+  range ? t("timeout {duration}", { duration: [...new Set(range)].map(lasting).join("–") }) : null;
+
 /** Describe clock drift, and a slow, hanging, full or lost disk. @param {Server} server @param {Settings} settings */
 function hardwareFaults(server, settings) {
   const faults = [];
@@ -156,6 +160,7 @@ function memberLines(id, vm, state, value) {
     ...line("note", describeMembership(id, vm, state)),
     ...line("note", server.up && activityOf(server, vm.time_us)),
     ...hardwareFaults(server, state.settings).flatMap((fault) => line("fault", fault)),
+    ...line("note", !isLeading && describeTimeout(server)),
   ];
   // In the sandbox, a vote is news only until the election is decided.
   const vote = describeVote(id, server, vm);

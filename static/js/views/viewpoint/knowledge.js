@@ -39,6 +39,7 @@ function imagine(self, id) {
     progress: {},
     votes: { granted: [], refused: [] },
     timer: null,
+    election_timeout_us: undefined,
     writes: [],
     waiting: [],
     receiving: null,

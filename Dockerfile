@@ -1,4 +1,4 @@
-# Orbital Raft with the compiled engine and the editor. See docs/operators/hosting.md#containers.
+# Orbital Raft with the compiled engine and the editor. See docs/operators/several-servers.md#containers.
 ARG PYTHON=3.11
 
 FROM python:${PYTHON}-slim AS build

@@ -1,4 +1,4 @@
-# Two servers on PostgreSQL behind nginx. See docs/operators/hosting.md#containers.
+# Two servers on PostgreSQL behind nginx. See docs/operators/several-servers.md#containers.
 name: orbital-raft
 
 x-server: &server

@@ -11,6 +11,7 @@ import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final
 
+from app.common.settings import Settings
 from raft_core.variant import VARIANTS
 from tools.environment import ROOT
 
@@ -46,7 +47,17 @@ def format_variants() -> str:
     return "\n\n".join(f"## {topic}\n\n{format_table(headings, rows)}" for topic, rows in topics.items())
 
 
+def format_settings() -> str:
+    """Return the table of the server's settings. A default that is unset or depends on the machine is left empty."""
+    rows = []
+    for name, field in sorted(Settings.model_fields.items()):
+        is_empty = field.default_factory is not None or field.default in (None, "", ())
+        rows.append((f"`{name}`", "" if is_empty else str(field.default).lower(), field.description or ""))
+    return format_table(("setting", "default", "meaning"), rows)
+
+
 REGIONS: Final[Mapping[str, Mapping[str, Callable[[], str]]]] = {
+    "docs/reference/settings.md": {"settings": format_settings},
     "docs/reference/variants.md": {"variants": format_variants},
 }
 """The function that generates each region, by page and name."""

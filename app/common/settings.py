@@ -49,7 +49,7 @@ class Settings(BaseModel):
     port: int = Field(8000, ge=0, le=65_535, description="port to listen on; 0 picks a free one")
     data_dir: Path = Field(default_factory=default_data_dir, description="folder for the signing key and the journal")
     lessons_dir: Path | None = Field(
-        None, description=f"folder of additional lessons; several with {os.pathsep} between them"
+        None, description="folder of additional lessons; several with : between them (; on Windows)"
     )
     only_lessons_dir: bool = Field(False, description="offer the lessons of lessons_dir without the built-in ones")
     editor: bool = Field(

@@ -1,4 +1,4 @@
-# The format is described in docs/instructors/teaching.md. Days count from 1, without weekends. The points add up to 100.
+# The format is described in docs/reference/course-plans.md. Days count from 1, without weekends. The points add up to 100.
 title: The module in three weeks
 assignments:
   - kind: lecture

@@ -1,4 +1,8 @@
-"""The downloads of the site's build. pip and deno make them, with the user's configuration, and verify their hashes."""
+"""The downloads of the site's build. pip and deno make them, with the user's configuration, and verify their hashes.
+
+Pyodide, its Python and the wheel of pydantic-core must match. To upgrade Pyodide, change browser/deno.json, run
+`deno install` in that folder, and adjust `PYODIDE`. `make lock` writes the other two lock files.
+"""
 
 from __future__ import annotations
 

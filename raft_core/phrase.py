@@ -155,7 +155,7 @@ def _taken_apart(template: str) -> tuple[str, list[tuple[str, list[str], str]]]:
 def listed(names: Sequence[str]) -> str:
     """Join names into a phrase, such as "S1, S2 and S3"."""
     if len(names) < 2:
-        return "".join(names)
+        return names[0] if names else ""
     others = names[0]
     for name in names[1:-1]:
         others = Phrases.and_more(others=others, next=name)

@@ -22,6 +22,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     )
     parser.add_argument("--program", metavar="COMMAND", help="instead, schedules of faults on your own Raft")
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the engine with an earlier commit")
+    parser.add_argument("--given-logs", action="store_true", help="instead, search for runs that lead to given logs")
     parser.add_argument("--practice", action="store_true", help="instead, generate practice problems of every type")
     parser.add_argument("--course", action="store_true", help="instead, open the pages of a course of 2,000 students")
     parser.add_argument(
@@ -32,6 +33,10 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def execute(args: argparse.Namespace) -> int:
     """Run the selected benchmark and return the exit code."""
+    if args.given_logs:
+        from app.cli.benchmarks.given_logs import main as search
+
+        return search()
     if args.practice:
         from app.cli.benchmarks.practice import main as generate
 

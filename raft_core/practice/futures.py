@@ -9,6 +9,7 @@ the first for its answer, and the second for the entry after it.
 """
 
 from collections import deque
+from math import inf
 
 from raft_core.ids import ServerId
 from raft_core.practice.histories import Leadership, Logs, Terms, common_length, electable, log_end
@@ -59,11 +60,11 @@ def next_leaders_prefix(logs: Logs) -> Terms:
     return first[: min((common_length(first, other) for other in others), default=len(first))]
 
 
-def find_loss(logs: Logs, prefix: Terms) -> list[Leadership] | None:
+def find_loss(logs: Logs, prefix: Terms, max_states: float = inf) -> list[Leadership] | None:
     """Return terms after which a server without the prefix leads, or None. The last term is that server's.
 
     The search is breadth-first over repairs that stop after the first conflicting entry, because only those can make a
-    log less up to date.
+    log less up to date. It visits about `max_states` states at most.
     """
     queue: deque[tuple[Logs, list[Leadership]]] = deque([(logs, [])])
     seen = {logs}
@@ -72,6 +73,8 @@ def find_loss(logs: Logs, prefix: Terms) -> list[Leadership] | None:
         leaders = electable(state)
         if lacking := [server for server in leaders if not has_prefix(state[server - 1], prefix)]:
             return [*terms, Leadership(max(lacking, key=lambda server: log_end(state[server - 1])), 0, {})]
+        if len(seen) >= max_states:
+            continue
         for leader in leaders:
             for follower, log in enumerate(state, 1):
                 conflict = common_length(log, state[leader - 1]) + 1

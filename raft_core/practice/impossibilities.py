@@ -46,6 +46,10 @@ class ProofTexts(Texts):
         "But {entries} are from earlier terms, and more up to date than that. No log can hold two of them, so "
         "{count} different servers had them then, and each would have refused its vote."
     )
+    refuser = Text(
+        "But {entry} is from an earlier term, and more up to date than that. Some server had it then, and would have "
+        "refused its vote."
+    )
     too_few = Text("That leaves at most {votes} of the {size} votes, which is no majority (§5.4.1).")
 
 
@@ -103,7 +107,7 @@ def _disagreements(logs: Logs) -> Iterator[Proof]:
             shared = [index for index, terms in pairs if terms == (term, term)]
             differing = [index for index, terms in pairs if terms[0] != terms[1] and index <= max(starts)]
             entries = {(server, index) for server in (one, other) for index in differing}
-            entries |= {place for place in _entries_of(logs, term) if place[0] in (one, other)}
+            entries |= {place for place in entries_of(logs, term) if place[0] in (one, other)}
             if shared:
                 says = ProofTexts.log_matching(
                     term=term, index=shared[0], differing=differing[0], one=name, other=other_name
@@ -131,7 +135,7 @@ def _unelectable_leaders(logs: Logs) -> Iterator[Proof]:
         tips = [log for log in ahead if not any(common_length(log, other) == len(log) < len(other) for other in ahead)]
         if len(logs) - len(tips) >= majority(len(logs)):
             continue
-        written = _entries_of(logs, term)
+        written = entries_of(logs, term)
         entries = {*written, *((server, len(own)) for server, _ in written if own)}
         for server, log in earlier.items():
             entries |= {(server, index) for index, each in enumerate(log, 1) if (each, index) > log_end(own)}
@@ -140,10 +144,11 @@ def _unelectable_leaders(logs: Logs) -> Iterator[Proof]:
             elected = ProofTexts.elected_with(term=term, first=len(own) + 1, index=len(own), last_term=own[-1])
         places = sorted((ahead[log], len(log)) for log in tips)
         named = listed([ProofTexts.entry(index=index, server=server_name(server)) for server, index in places])
-        refusers = ProofTexts.refusers(entries=named, count=len(tips))
+        refusers = ProofTexts.refusers(entries=named, count=len(tips)) if len(tips) > 1 else ProofTexts.refuser(named)
         too_few = ProofTexts.too_few(votes=len(logs) - len(tips), size=len(logs))
         yield Proof(Rule.ELECTION_RESTRICTION, written[0], frozenset(entries), (elected, refusers, too_few))
 
 
-def _entries_of(logs: Logs, term: int) -> list[Place]:
+def entries_of(logs: Logs, term: int) -> list[Place]:
+    """Return the places of all entries of a term."""
     return [(server, index) for server, log in enumerate(logs, 1) for index, each in enumerate(log, 1) if each == term]

@@ -1,6 +1,6 @@
 """Reasons why Raft cannot reach a starting state: its logs, terms, votes and commit indices.
 
-Each reason is a proof. A state without one is not necessarily reachable.
+Each reason is a proof. A state without one is not necessarily reachable: `given_logs` searches for a run.
 """
 
 from collections.abc import Iterator, Sequence
@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from raft_core.ids import NOBODY, ServerId, server_name
 from raft_core.phrase import Text, Texts
 from raft_core.practice.histories import common_length, log_end
-from raft_core.practice.impossibilities import Place, Rule, find_proofs
+from raft_core.practice.impossibilities import Place, Proof, Rule, find_proofs
 from raft_core.quorum import majority
 from raft_core.sim.settings import ServerStart
 
@@ -56,23 +56,46 @@ class StartTexts(Texts):
 class Contradiction:
     """The sentences of a reason, and the entries and the fields of servers that it is about.
 
-    `is_malformed` means that Raft script cannot describe the state either.
+    `is_malformed` means that Raft script cannot describe the state either. `breaks_logs` means that the logs disagree
+    on what a leader wrote, or that their terms decrease.
     """
 
     sentences: tuple[str, ...]
     entries: frozenset[Place] = frozenset()
     fields: frozenset[tuple[ServerId, str]] = frozenset()
     is_malformed: bool = False
+    breaks_logs: bool = False
 
 
-def find_contradictions(starts: Sequence[ServerStart]) -> list[Contradiction]:
-    """Return why the states of S1, S2 and so on are unreachable, the simplest reason first. They have no snapshots."""
-    found = list(_malformed_servers(starts))
-    for proof in find_proofs(tuple(start.log for start in starts)):
-        found.append(Contradiction(proof.sentences, proof.entries, is_malformed=proof.rule is Rule.TERMS_INCREASE))
-    # The other arguments need logs that Raft can produce.
-    found = found or [*_impossible_votes(starts), *_terms_without_leader(starts), *_impossible_commits(starts)]
-    return sorted(found, key=lambda each: not each.is_malformed)
+def find_contradictions(starts: Sequence[ServerStart], size: int = 0) -> list[Contradiction]:
+    """Return why the states of S1, S2 and so on are unreachable: a reason for each faulty server, or else the simplest.
+
+    The servers have no snapshots. If the cluster's `size` is larger, its other servers may be in any state.
+    """
+    cluster = with_empty_servers(starts, size)
+    proofs = find_proofs(tuple(start.log for start in cluster))
+    if found := [*_malformed_servers(starts), *_impossible_logs(proofs)]:
+        return found
+    # The other arguments need logs that agree.
+    found = [Contradiction(proof.sentences, proof.entries) for proof in proofs]
+    found += [*_impossible_votes(cluster), *_terms_without_leader(cluster), *_impossible_commits(starts, len(cluster))]
+    return found[:1]
+
+
+def with_empty_servers(starts: Sequence[ServerStart], size: int) -> tuple[ServerStart, ...]:
+    """Fill a cluster up to `size` with servers that have empty logs and are in the highest term."""
+    term = max(start.term for start in starts)
+    return (*starts, *(ServerStart(server, term) for server in range(len(starts) + 1, size + 1)))
+
+
+def _impossible_logs(proofs: Sequence[Proof]) -> Iterator[Contradiction]:
+    """Yield one reason for each log that contradicts itself or an earlier log that is not at fault."""
+    faulty: set[ServerId] = set()
+    for proof in proofs:
+        if proof.rule is not Rule.ELECTION_RESTRICTION and faulty.isdisjoint(server for server, _ in proof.entries):
+            faulty.add(proof.main[0])
+            is_malformed = proof.rule is Rule.TERMS_INCREASE
+            yield Contradiction(proof.sentences, proof.entries, is_malformed=is_malformed, breaks_logs=True)
 
 
 def _malformed_servers(starts: Sequence[ServerStart]) -> Iterator[Contradiction]:
@@ -119,14 +142,14 @@ def _terms_without_leader(starts: Sequence[ServerStart]) -> Iterator[Contradicti
             yield Contradiction((says,), fields=frozenset((each.server, "voted_for") for each in voted))
 
 
-def _impossible_commits(starts: Sequence[ServerStart]) -> Iterator[Contradiction]:
-    needed, ends = majority(len(starts)), [log_end(start.log) for start in starts]
+def _impossible_commits(starts: Sequence[ServerStart], size: int) -> Iterator[Contradiction]:
+    needed, ends = majority(size), [log_end(start.log) for start in starts]
     for start in starts:
         name, index = server_name(start.server), start.commit
         lacking = [other.log for other in starts if common_length(other.log, start.log) < index]
-        if len(starts) - len(lacking) < needed:
-            count = len(starts) - len(lacking)
-            says = StartTexts.commit_on_minority(server=name, index=index, count=count, size=len(starts))
+        if size - len(lacking) < needed:
+            count = size - len(lacking)
+            says = StartTexts.commit_on_minority(server=name, index=index, count=count, size=size)
         elif any(sum(end <= log_end(log) for end in ends) >= needed for log in lacking):
             says = StartTexts.commit_not_safe(server=name, index=index)
         else:

@@ -1,8 +1,12 @@
 """The check of a starting state: it names the rule that forbids one, and accuses none that Raft reaches."""
 
+import re
+
 import pytest
 
 from raft_core.explore.seeded_random import SeededRandom
+from raft_core.practice.given_logs.origin import find_origin
+from raft_core.practice.given_logs.search import Goal, Refutation, find_plan
 from raft_core.practice.starting_states import find_contradictions
 from raft_core.script import parse, run
 from raft_core.sim.settings import ServerStart
@@ -59,23 +63,62 @@ def test_an_unreachable_state_names_its_rule(client, servers, says, place, has_s
         {"servers": [server([1] * 41, 1)]},
         {"servers": [server([], 1, voted_for="S2")]},
         {"servers": [server([], 1)], "variant": ["none of them"]},
+        {"servers": [server([], 1)] * 3, "cluster_size": 2},
+        {"servers": [server([], 1)], "cluster_size": 10},
     ],
 )
 def test_a_bad_body_is_refused(client, body):
     assert client.post("/api/starting-states", json=body).status_code == 422
 
 
+@pytest.mark.slow
+def test_the_questions_are_answered_on_request(client):
+    servers = [server(log, 4) for log in ([1, 2, 4], [1, 2], [1, 2], [1], [1, 3])]
+    questions = {"find_run": True, "find_electable": True, "find_safe": True}
+    assert set(check(client, *servers).json()) == {"script", "contradiction"}
+
+    answer = check(client, *servers, **questions, variant=["E-06"]).json()
+    assert (answer["verdict"], answer["contradiction"]) == ("possible", None)
+    assert "variant" not in answer["run"]
+    assert run(parse(answer["run"] + "expect S5.last_term = 3")).passed
+    assert [caption["term"] for caption in answer["story"]] == [1, 2, 3, 4]
+    assert answer["electable"]["candidates"][4]["voters"] == ["S2", "S3", "S4", "S5"]
+    assert answer["safety"]["index"] == 1
+    assert ["S2", 2] in answer["safety"]["losses"][0]["places"]
+
+    answer = check(client, server([1, 1, 2], 4), server([1, 1, 2], 4), server([1, 1, 4, 4], 4), find_run=True).json()
+    assert (answer["verdict"], answer["run"]) == ("impossible", None)
+    assert answer["contradiction"]["places"] == [["S3", 3], ["S3", 4]]
+    assert answer["hints"][0]["term"] == 5
+
+    answer = check(client, server([1, 3], 3), server([2, 3], 3), **questions).json()
+    assert (answer["run"], answer["electable"], answer["safety"]) == (None, None, None)
+
+    body, headers = {"servers": servers, **questions}, {"accept-language": "zh-CN"}
+    answer = client.post("/api/starting-states", json=body, headers=headers).json()
+    assert not any(re.search("[a-z]", each["says"]) for each in (answer, answer["safety"], *answer["story"]))
+
+
+def test_servers_without_a_row_may_have_voted_and_stored_entries(client):
+    servers = server([1, 1], 2, voted_for="S5"), server([2], 2, commit=1)
+    answer = check(client, *servers, cluster_size=5).json()
+    assert answer["contradiction"] is None
+    assert run(parse(answer["script"] + "expect S5.last_index = 0 and S5.term = 2")).passed
+
+
 @pytest.mark.parametrize("seed", range(6))
 def test_no_state_of_a_correct_run_is_called_unreachable(seed):
     random, names = SeededRandom(seed), ["S1", "S2", "S3", "S4", "S5"][: 3 + seed % 3]
-    lines = [f"cluster {' '.join(names)} seed={seed} fsync=0us loss=20% max_append_entries=1"]
-    for number in range(40):
+    settings = f"fsync={seed % 2 * 15}ms noop={'on' if seed < 3 else 'off'} loss=20% max_append_entries=1"
+    lines = [f"cluster {' '.join(names)} seed={seed} {settings}"]
+    for number in range(60):
         name = random.pick(names)
         action = random.pick(
             [f"timeout {name}", f"isolate {name}", "heal", "heal", f"client c{number + 1} put x 1 to={name}"]
         )
-        lines += [action, "run 150ms"]
+        lines += [action, "run 20ms", *([f"crash {name}", f"restart {name}"] * random.happens(15)), "run 130ms"]
     outcome = run(parse("\n".join(lines)))
+    states = set()
     for position in range(0, outcome.branch.last_position, 3):
         world = outcome.session.timeline.world(outcome.branch, position)
         starts = []
@@ -84,4 +127,8 @@ def test_no_state_of_a_correct_run_is_called_unreachable(seed):
             log = tuple(node.log.term_at(index) for index in range(1, node.log.last_index + 1))
             starts.append(ServerStart(number, node.current_term, node.voted_for, log, node.commit_index))
         assert find_contradictions(starts) == []
-    assert any(start.commit for start in starts)
+        states.add(tuple(starts))
+    assert any(start.commit for starts in states for start in starts)
+    for goal in {Goal(tuple(each.log for each in starts), tuple(each.term for each in starts)) for starts in states}:
+        assert not isinstance(find_plan(goal), Refutation)
+    assert find_origin(starts, len(starts)).verdict == "possible"

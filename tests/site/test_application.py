@@ -77,6 +77,12 @@ def test_an_id_without_an_opening_creates_no_room(room):
     assert asyncio.run(download(start(MemoryJournal()), room, "script"))[0] == 404
 
 
+def test_the_search_for_a_run_needs_no_worker_process():
+    body = json.dumps({"servers": [{"log": [1, 2], "term": 2}], "cluster_size": 3, "find_run": True})
+    response = asyncio.run(bridge.request(start(MemoryJournal()), "/api/starting-states", "en", "POST", body))
+    assert 'expect S1.log = "1,2"' in json.loads(response.body)["run"]
+
+
 def steps_in(frames):
     return [step for frame in frames if frame["type"] == "steps" for step in frame["steps"]]
 

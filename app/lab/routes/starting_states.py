@@ -1,8 +1,9 @@
-"""The route of the editor for starting logs. It turns a state into Raft script, and checks that Raft can reach it."""
+"""The route of the editor for starting logs. It turns a state into Raft script, and answers questions about it."""
 
 from __future__ import annotations
 
-from typing import Annotated, Final, Self
+from collections.abc import Callable, Iterable, Sequence
+from typing import Annotated, Final, Self, TypeVar
 
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_validator
@@ -10,15 +11,21 @@ from starlette.responses import JSONResponse
 
 from app.common.errors import RequestError
 from app.common.http.own_pages import check_type
+from app.common.http.rate_limits import JobLimit
 from app.common.http.request_body import read_body
 from app.common.languages import Words
 from app.common.wire.validation import invalid_field
 from app.lab.context import LabContext
-from raft_core.ids import MAX_SERVERS, NOBODY, SERVER_NAMES, server_number
-from raft_core.practice.starting_states import Contradiction, find_contradictions
+from raft_core.ids import MAX_SERVERS, NOBODY, SERVER_NAMES, ServerId, server_number
+from raft_core.practice.given_logs.origin import Origin, find_origin
+from raft_core.practice.given_logs.outlook import Election, Safety, find_electable, find_safe
+from raft_core.practice.given_logs.runs import Run
+from raft_core.practice.starting_states import Contradiction, find_contradictions, with_empty_servers
 from raft_core.script.start import format_scenario
 from raft_core.sim.settings import Scenario, ServerStart, Settings, changed
 from raft_core.variant import find
+
+T = TypeVar("T")
 
 MAX_ENTRIES: Final = 40
 MAX_TERM: Final = 999
@@ -38,25 +45,36 @@ class ServerState(BaseModel):
 
 
 class StartingState(BaseModel):
-    """The states of S1, S2 and so on, and the settings that the editor offers or keeps."""
+    """The states of S1, S2 and so on, the settings that the editor offers or keeps, and the questions to answer."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
     servers: list[ServerState] = Field(min_length=1, max_length=MAX_SERVERS)
     noop: bool = False
     variant: list[str] = []
+    cluster_size: int | None = Field(None, ge=1, le=MAX_SERVERS)
+    find_run: bool = False
+    find_electable: bool = False
+    find_safe: bool = False
+
+    @property
+    def size(self) -> int:
+        """The number of servers in the cluster, including those without a given state."""
+        return self.cluster_size or len(self.servers)
 
     @model_validator(mode="after")
     def _check_names(self) -> Self:
-        names = SERVER_NAMES[1 : len(self.servers) + 1]
+        if self.size < len(self.servers):
+            raise ValueError("cluster_size must be at least the number of servers")
+        names = SERVER_NAMES[1 : self.size + 1]
         if any(server.voted_for not in (None, *names) for server in self.servers):
             raise ValueError(f"voted_for must be null or one of {', '.join(names)}")
         self.variant = [find(name).name for name in self.variant]
         return self
 
-    def scenario(self) -> Scenario:
-        """Return the scenario. Its timers wait, so that the learner chooses who stands for election."""
-        starts = tuple(
+    def starts(self) -> tuple[ServerStart, ...]:
+        """Return the given states."""
+        return tuple(
             ServerStart(
                 number,
                 each.term,
@@ -67,6 +85,10 @@ class StartingState(BaseModel):
             )
             for number, each in enumerate(self.servers, 1)
         )
+
+    def scenario(self) -> Scenario:
+        """Return the scenario. Its timers wait, so that the learner chooses who stands for election."""
+        starts = with_empty_servers(self.starts(), self.size)
         options = {"timing": "classroom", "timers": "manual", "noop": "on" if self.noop else "off"}
         options |= {"variant": ",".join(self.variant)} if self.variant else {}
         settings = changed(Settings(), tuple(options.items()))
@@ -75,22 +97,95 @@ class StartingState(BaseModel):
 
 def starting_states_router(context: LabContext) -> APIRouter:
     """Create the route that checks a starting state."""
-    router = APIRouter()
+    router, jobs = APIRouter(), JobLimit(context.settings.max_jobs)
 
     @router.post("/api/starting-states")
     async def check(request: Request) -> JSONResponse:
-        """Return a state's script, or null if it has none, and the simplest reason why Raft cannot reach it."""
-        scenario, words = (await _parse_body(request)).scenario(), context.words(request)
-        found = find_contradictions(scenario.starts)
-        script = None if any(each.is_malformed for each in found) else format_scenario(scenario)
-        return JSONResponse({"script": script, "contradiction": _document(found[0], words) if found else None})
+        """Return a state's script, the reasons why Raft cannot reach it, and the answers that were requested."""
+        state, words = await _parse_body(request), context.words(request)
+        starts, size = state.starts(), state.size
+        found: Sequence[Contradiction] = find_contradictions(starts, size)
+        has_script = not any(each.is_malformed for each in found)
+        has_future = has_script and not any(each.breaks_logs for each in found)
+
+        async def search(job: Callable[[Sequence[ServerStart], int], T]) -> T:
+            with jobs.admit(request) as address:
+                return await context.workers.for_visitor(address).submit(job, starts, size)
+
+        answer: dict[str, object] = {"script": format_scenario(state.scenario()) if has_script else None}
+        if state.find_run:
+            origin = await search(find_origin)
+            found = origin.contradictions
+            answer |= _origin_document(origin, words)
+        if state.find_electable:
+            answer["electable"] = _election_document(find_electable(starts, size), words) if has_future else None
+        if state.find_safe:
+            answer["safety"] = _safety_document(await search(find_safe), words) if has_future else None
+        reasons = [_reason_document([each], words) for each in found]
+        answer["contradiction"] = _reason_document(found, words) | {"reasons": reasons} if found else None
+        return JSONResponse(answer)
 
     return router
 
 
-def _document(contradiction: Contradiction, words: Words) -> dict[str, object]:
-    places = [[SERVER_NAMES[server], part] for server, part in (*contradiction.entries, *contradiction.fields)]
-    return {"says": " ".join(map(words, contradiction.sentences)), "places": places}
+def _reason_document(found: Sequence[Contradiction], words: Words) -> dict[str, object]:
+    entries = {place for each in found for place in each.entries}
+    fields = {place for each in found for place in each.fields}
+    says = " ".join(words(sentence) for each in found for sentence in each.sentences)
+    return {"says": says, "places": _places(entries) + _places(fields)}
+
+
+def _origin_document(origin: Origin, words: Words) -> dict[str, object]:
+    return {
+        "verdict": origin.verdict,
+        **_summary_document(origin, words),
+        **(_run_document(origin.run, words) if origin.run else {"run": None, "story": []}),
+        "hints": [
+            {"says": words(hint.says), hint.setting: hint.value} for hint in origin.hints if hint.value <= MAX_TERM
+        ],
+        "followers": [
+            {"server": SERVER_NAMES[each.server], "verdict": each.verdict, "says": words(each.says)}
+            for each in origin.followers
+        ],
+    }
+
+
+def _election_document(election: Election, words: Words) -> dict[str, object]:
+    candidates = [
+        {
+            "server": SERVER_NAMES[each.server],
+            "can_win": each.can_win,
+            "voters": [SERVER_NAMES[voter] for voter in each.voters],
+            "says": words(each.says),
+        }
+        for each in election.candidates
+    ]
+    return {**_summary_document(election, words), "candidates": candidates}
+
+
+def _safety_document(safety: Safety, words: Words) -> dict[str, object]:
+    return {
+        **_summary_document(safety, words),
+        "index": safety.index,
+        "places": _places(safety.entries),
+        "losses": [
+            {"says": words(loss.says), "places": _places(loss.entries), **_run_document(loss.run, words)}
+            for loss in safety.losses
+        ],
+        "undecided": _places(safety.undecided),
+    }
+
+
+def _summary_document(answer: Origin | Election | Safety, words: Words) -> dict[str, object]:
+    return {"says": words(answer.says), "assumptions": [words(each) for each in answer.assumptions]}
+
+
+def _run_document(run: Run, words: Words) -> dict[str, object]:
+    return {"run": run.script, "story": [vars(caption) | {"says": words(caption.says)} for caption in run.story]}
+
+
+def _places(places: Iterable[tuple[ServerId, int | str]]) -> list[tuple[str, int | str]]:
+    return [(SERVER_NAMES[server], part) for server, part in sorted(places)]
 
 
 async def _parse_body(request: Request) -> StartingState:

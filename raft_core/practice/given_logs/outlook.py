@@ -1,0 +1,149 @@
+"""The answers to "Who can be elected?" and "Which entries are safe?", for logs that satisfy Log Matching."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from raft_core.ids import ServerId, server_name
+from raft_core.phrase import Text, Texts, span
+from raft_core.practice.futures import find_guards, find_loss, next_leaders_prefix, safe_prefix
+from raft_core.practice.given_logs.runs import Run, list_servers, run_onwards
+from raft_core.practice.histories import Leadership, Logs, Terms, common_length, electable, log_end
+from raft_core.practice.impossibilities import Place
+from raft_core.practice.starting_states import with_empty_servers
+from raft_core.quorum import majority
+from raft_core.sim.settings import ServerStart
+
+MAX_LOSS_STATES: Final = 5_000
+
+
+class OutlookTexts(Texts):
+    """The sentences about future leaders and the entries that they keep."""
+
+    assumes_new_term = Text(
+        "The next election is in a new term, and no log changes before it. Stopped servers can restart, and all "
+        "servers follow Raft's rules."
+    )
+    assumes_empty_logs = Text("The servers without a row have empty logs.")
+    winners = Text(
+        "{servers} can be elected. A server votes only for a log at least as up to date as its own (§5.4.1)."
+    )
+    can_win = Text("{server} can win with {count:vote|votes} of {size}: {voters}.")
+    cannot_win = Text("{server} needs {needed} votes, but only {voters} would vote for it.")
+    none_safe = Text("No entry is known to be safe.")
+    safe = Text(
+        "The log of {server} is safe at {indices}. Every majority includes one of {guards}, and none of them will "
+        "ever vote for a candidate that lacks a safe entry (§5.4)."
+    )
+    lost = Text("Entry {index} of term {term} can still be lost: {leader} can be elected without it, and overwrite it.")
+    lost_later = Text(
+        "Entry {index} of term {term} can still be lost, although the next leader has it. A repair that stops early "
+        "makes a log less up to date, and {leader} can then be elected without the entry."
+    )
+
+
+@dataclass(frozen=True)
+class Candidacy:
+    """A server, and all servers that would vote for it."""
+
+    server: ServerId
+    can_win: bool
+    voters: tuple[ServerId, ...]
+    says: str
+
+
+@dataclass(frozen=True)
+class Election:
+    """The chances of every server in the next election."""
+
+    says: str
+    assumptions: tuple[str, ...]
+    candidates: tuple[Candidacy, ...]
+
+
+@dataclass(frozen=True)
+class Loss:
+    """A run from the given logs, and the entries that no server has at its end."""
+
+    says: str
+    entries: frozenset[Place]
+    run: Run
+
+
+@dataclass(frozen=True)
+class Safety:
+    """The entries that every future leader has, which end at `index`, and runs that lose the others."""
+
+    says: str
+    assumptions: tuple[str, ...]
+    index: int
+    entries: frozenset[Place]
+    losses: tuple[Loss, ...]
+    undecided: frozenset[Place]
+
+
+def find_electable(starts: Sequence[ServerStart], size: int) -> Election:
+    """Return who would vote for each server of a cluster of `size`."""
+    logs = tuple(start.log for start in with_empty_servers(starts, size))
+    winners, candidates = electable(logs), []
+    for server, own in enumerate(logs, 1):
+        voters = tuple(voter for voter, log in enumerate(logs, 1) if log_end(log) <= log_end(own))
+        name, names = server_name(server), list_servers(voters)
+        if server in winners:
+            says = OutlookTexts.can_win(server=name, count=len(voters), size=size, voters=names)
+        else:
+            says = OutlookTexts.cannot_win(server=name, needed=majority(size), voters=names)
+        candidates.append(Candidacy(server, server in winners, voters, says))
+    return Election(OutlookTexts.winners(list_servers(winners)), tuple(_assumptions(starts, size)), tuple(candidates))
+
+
+def find_safe(starts: Sequence[ServerStart], size: int) -> Safety:
+    """Divide the entries into those that are proved safe, those that a run loses, and the rest."""
+    cluster = with_empty_servers(starts, size)
+    logs = tuple(start.log for start in cluster)
+    safe = safe_prefix(logs)
+    undecided, losses = _entries_outside(logs, safe), []
+    # Losing an entry loses all that follow it, so one run for each first unsafe entry is enough. If the search for that
+    # run gives up, the entries that a next leader can lack still get theirs.
+    for kept in dict.fromkeys((safe, next_leaders_prefix(logs))):
+        at_risk = {log[: common_length(log, kept) + 1]: server for server, log in enumerate(logs, 1)}
+        for prefix, server in at_risk.items():
+            if (server, len(prefix)) in undecided and (loss := _lose(cluster, prefix)):
+                losses.append(loss)
+                undecided -= loss.entries
+    says = OutlookTexts.none_safe()
+    if safe:
+        guards = find_guards(logs, safe)
+        says = OutlookTexts.safe(server=server_name(guards[0]), indices=span(1, len(safe)), guards=list_servers(guards))
+    entries = _entries_outside(logs, ()) - _entries_outside(logs, safe)
+    return Safety(says, tuple(_assumptions(starts, size)), len(safe), entries, tuple(losses), undecided)
+
+
+def _lose(starts: Sequence[ServerStart], prefix: Terms) -> Loss | None:
+    """Return a run after which no server has the last entry of a prefix, or None if none is found."""
+    logs = repaired = tuple(start.log for start in starts)
+    terms = find_loss(logs, prefix, MAX_LOSS_STATES)
+    if terms is None:
+        return None
+    *repairs, last = terms
+    for repair in repairs:
+        repaired = repair.apply(repaired, 0)
+    # A new entry conflicts with whatever a follower has beyond the leader's log.
+    followers = [start.server for start in starts if start.server != last.leader]
+    overwrite = Leadership(last.leader, 1, dict.fromkeys(followers, len(repaired[last.leader - 1]) + 1))
+    run = run_onwards(starts, [*repairs, overwrite])
+    text = OutlookTexts.lost_later if repairs else OutlookTexts.lost
+    says = text(index=len(prefix), term=prefix[-1], leader=server_name(last.leader))
+    return Loss(says, _entries_outside(logs, run.logs[0]), run)
+
+
+def _entries_outside(logs: Logs, kept: Terms) -> frozenset[Place]:
+    return frozenset(
+        (server, index + 1) for server, log in enumerate(logs, 1) for index in range(common_length(log, kept), len(log))
+    )
+
+
+def _assumptions(starts: Sequence[ServerStart], size: int) -> Iterator[str]:
+    yield OutlookTexts.assumes_new_term()
+    if size > len(starts):
+        yield OutlookTexts.assumes_empty_logs()

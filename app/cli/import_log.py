@@ -11,9 +11,9 @@ from app.cli.files import FileError, check_writable, print_error, read_text, tel
 from app.cli.progress import ProgressBar
 
 if TYPE_CHECKING:
-    from raft_core.observe.observation import LogFile
-    from raft_core.observe.observed import Observed
     from raft_core.observe.pattern import Pattern
+    from raft_core.observe.read import LogFile
+    from raft_core.observe.verdict import Verdict
 
 FOUND: Final = 1
 BAD_INPUT: Final = 2
@@ -28,10 +28,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         help="read the log of another implementation",
         description=(
             "Checks the log of another Raft for election safety, log matching and other properties. Reads JSON lines "
-            "(docs/students/importing.md), and the logs of etcd, Consul, Vault, Nomad and TiKV, for which it also says "
-            "who led and why elections failed. Test output may be mixed "
-            "in; each test is a run with its own verdict. Nothing is executed. Exit code 0: every property "
-            "holds, 1: one is broken, 2: bad input."
+            "(docs/students/importing.md). Test output may be mixed in; each test is a run with its own verdict. For "
+            "the logs of etcd, Consul, Vault, Nomad and TiKV, it lists and explains each server's lines. Nothing is "
+            "executed. Exit code 0: no broken property was found, 1: one is broken, 2: bad input."
         ),
     )
     parser.add_argument("log", metavar="LOG", nargs="+", help="the file, or one for each server; - is stdin")
@@ -48,6 +47,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--run", metavar="NUMBER", type=int, help="which run to check and show, if there are several")
     parser.add_argument("--one-run", action="store_true", help="treat restarted servers as part of the same run")
     parser.add_argument("--check", action="store_true", help="print the findings (as without --out)")
+    parser.add_argument("--all-lines", action="store_true", help="print every line of a service's log, not a summary")
     parser.set_defaults(execute=execute)
 
 
@@ -55,9 +55,9 @@ def execute(args: argparse.Namespace) -> int:
     """Import the log and return the exit code."""
     from raft_core.observe.files import join_files
     from raft_core.observe.knowledge import reported_in
-    from raft_core.observe.observation import MAX_BYTES, LogError
+    from raft_core.observe.observation import MAX_BYTES, LogError, ObservedLog
     from raft_core.observe.read import read_runs
-    from raft_core.observe.verdict import judged
+    from raft_core.observe.verdict import check_run
 
     names = " ".join(args.log)
     try:
@@ -66,8 +66,9 @@ def execute(args: argparse.Namespace) -> int:
         file = read_runs(text, _pattern(args), is_one_run=args.one_run, members=args.members.replace(",", " ").split())
         if args.run is not None and not 1 <= args.run <= len(file.runs):
             raise FileError(f"{names}: there is no run {args.run}; the log has {_runs(len(file.runs))}")
-        runs = {number: judged(log) for number, log in enumerate(file.runs, 1) if args.run in (None, number)}
-        if args.check or args.out is None:
+        logs = {number: log for number, log in enumerate(file.runs, 1) if args.run in (None, number)}
+        runs = {number: check_run(log, with_all_lines=args.all_lines) for number, log in logs.items()}
+        if args.check or args.all_lines or args.out is None:
             _print(file, runs)
         if args.out is not None:
             _write(args, file, runs)
@@ -78,9 +79,9 @@ def execute(args: argparse.Namespace) -> int:
         print_error(f"{error.file or names}: {error}")
         _suggest(names, error.pattern)
         return BAD_INPUT
-    lines = [line for run in runs.values() for line in run.lines]
+    lines = [line for log in logs.values() if isinstance(log, ObservedLog) for line in log.lines]
     is_read = any(reported_in(line) or line.sent or line.received or line.applied or line.note for line in lines)
-    if not is_read and not any(log.statements for log in file.runs):
+    if not is_read and isinstance(file.runs[0], ObservedLog):
         print_error(f"{names}: only the names of servers were read, and no term, role, vote or entry")
         return BAD_INPUT
     return FOUND if any(run.findings for run in runs.values()) else 0
@@ -111,7 +112,7 @@ def _suggest(log: str, pattern: Sequence[str]) -> None:
         return
     print(
         "\nA pattern can read it. Save these lines as raft.pattern, "
-        "and add what they miss (docs/students/importing.md):\n"
+        "and add what they miss (docs/reference/log-formats.md):\n"
     )
     for line in pattern:
         tell(f"    {line}")
@@ -123,16 +124,16 @@ def _runs(count: int) -> str:
     return "1 run" if count == 1 else f"{count:,} runs"
 
 
-def _write(args: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -> None:
+def _write(args: argparse.Namespace, file: LogFile, runs: dict[int, Verdict]) -> None:
     """Write the page for the first run with a violation, or else for the first run. Raises FileError."""
-    from app.lab.offline.imported_log import page_of_run
+    from app.lab.offline.imported_log import page_of_import
     from raft_core.observe.verdict import reading_notes
 
     number = next((number for number, run in runs.items() if run.findings), min(runs))
     name = ", ".join("stdin" if each == STDIN else Path(each).name for each in args.log)
     notes = reading_notes(file)
     with ProgressBar("events") as bar:
-        page, _ = page_of_run(file.runs[number - 1], name, bar.update, notes=notes)
+        page = page_of_import(file.runs[number - 1], name, bar.update, notes=notes)
     write_text(args.out, page)
     for note in notes if not args.check else ():
         print_error(note)
@@ -140,13 +141,12 @@ def _write(args: argparse.Namespace, file: LogFile, runs: dict[int, Observed]) -
         print_error(f"{args.out} shows run {number} of {len(runs)}; --run NUMBER shows another one")
 
 
-def _print(file: LogFile, runs: dict[int, Observed]) -> None:
+def _print(file: LogFile, runs: dict[int, Verdict]) -> None:
     """Print the findings in log order, with their line numbers."""
-    from raft_core.observe.verdict import build_verdict, reading_notes
+    from raft_core.observe.verdict import reading_notes
 
     several = len(file.runs) > 1
-    for number, run in runs.items():
-        verdict = build_verdict(run)
+    for number, verdict in runs.items():
         if several:
             tell(f"run {number} of {len(file.runs)}: {verdict.heading}")
         for line in verdict.lines:

@@ -71,7 +71,7 @@ class Knowledge:
         stands = line.role == "candidate" or (line.role == "leader" and before not in ("candidate", "leader"))
         if line.term is not None:
             unknown.discard("term")
-        elif line.hides_term or (stands and line.role != before and node not in self._dated):
+        elif stands and line.role != before and node not in self._dated:
             unknown.add("term")
         if line.role is not None:
             unknown.discard("role")

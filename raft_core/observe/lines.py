@@ -104,11 +104,11 @@ def _is_more_of(one: Part, other: Part) -> bool:
     return len(clusters) == 2 and clusters[0] == clusters[1] is not None and one.nodes.isdisjoint(other.nodes)
 
 
-def lines_of(text: str) -> Iterator[tuple[int, str]]:
-    """Yield each line with its number, skipping blank lines and # comments."""
+def lines_of(text: str, *, with_comments: bool = False) -> Iterator[tuple[int, str]]:
+    """Yield each line with its number, skipping blank lines and, by default, # comments."""
     for number, line in enumerate(text.split("\n"), 1):
         stripped = _printed(line).strip()
-        if stripped and not stripped.startswith("#"):
+        if stripped and (with_comments or not stripped.startswith("#")):
             yield number, stripped
 
 

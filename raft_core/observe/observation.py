@@ -6,7 +6,6 @@ from typing import Final
 
 from raft_core.ids import SERVER_NAMES
 from raft_core.observe.files import Files
-from raft_core.observe.statement import Statement
 
 ROLES: Final = ("follower", "pre_candidate", "candidate", "leader")
 
@@ -64,8 +63,7 @@ class Observation:
     """The state and messages that one log line reports for its node.
 
     Unreported fields are None, and an empty `vote` means no vote. `cut` lists the nodes to which the link is cut in
-    both directions. `note` is arbitrary data to display. `leader` is the node that this one follows, and `hides_term`
-    means that its term may have changed without being printed.
+    both directions. `note` is arbitrary data to display.
     """
 
     line: int
@@ -85,8 +83,6 @@ class Observation:
     starts: bool = False
     cut: tuple[str, ...] | None = None
     note: object = None
-    leader: str | None = None
-    hides_term: bool = False
 
 
 @dataclass(slots=True)
@@ -98,9 +94,7 @@ class ObservedLog:
     of the run was inferred rather than marked. `failed` describes the failure if a failed test of a program wrote the
     log, and `mistake` is then the number of the line that most likely shows its cause.
 
-    `is_partial` means that the log was not written for us, and may leave out any change. `notes` say how it was read.
-    `causes` are the troubles that the log states. If it `is_from_service`, it also has `statements`, and a sentence on
-    its `leaders` if it names any.
+    `is_partial` means that the log was not written for us, and may leave out any change. `causes` describe its panics.
     """
 
     form: str
@@ -116,25 +110,4 @@ class ObservedLog:
     mistake: int = 0
     is_partial: bool = False
     files: Files = field(default_factory=Files)
-    notes: list[str] = field(default_factory=list)
-    statements: list[Statement] = field(default_factory=list)
     causes: list[str] = field(default_factory=list)
-    leaders: str = ""
-    is_from_service: bool = False
-
-    @property
-    def line_numbers(self) -> set[int]:
-        """The numbers of all lines that were read."""
-        return {line.line for line in self.lines} | {statement.line for statement in self.statements}
-
-
-@dataclass(slots=True, frozen=True)
-class LogFile:
-    """A parsed log file: at least one run, and the number of unrelated lines that were skipped.
-
-    `cut_off` has the numbers of broken last lines, which were not read either.
-    """
-
-    runs: list[ObservedLog]
-    passed_over: int = 0
-    cut_off: tuple[int, ...] = ()

@@ -83,9 +83,6 @@ class Observed:
         self.files = log.files
         self.is_partial = log.is_partial
         self.causes = log.causes
-        self.leaders = log.leaders
-        self.is_from_service = log.is_from_service
-        self.line_count = len(log.line_numbers) if log.statements else len(log.lines)
         self._log = log
         self.knowledge = Knowledge(log)
         self.servers = _numbers(log)
@@ -223,8 +220,6 @@ class Observed:
         reaction.term()
         for logged in line.received:
             self._note(reaction, logged)
-        if line.leader is not None:
-            reaction.node.leader_id = self.servers.get(line.leader, NOBODY)
         resigns = reaction.resigns
         if not resigns:
             reaction.role()

@@ -17,7 +17,16 @@ _FATAL: Final = re.compile(
     r"(?:^|[\]:\d] +)(?:panic|fatal error|fatal): |' (?:\(\d+\) )?panicked at |^\S+ \S+ C \| "
     r'|level"?[=:] ?"?(?:d?panic|fatal)\b|(?:^|[\[\s])(?:PANIC|FATAL|CRITICAL|CRIT)[\]:\s]|\t(?:panic|fatal)\t'
 )
-_LOST_ENTRIES: Final = re.compile(r"tocommit\((\d+)\) is out of range \[lastIndex\((\d+)\)\]")
+LOST_ENTRIES: Final = r"tocommit\((?P<commit>\d+)\) is out of range \[lastIndex\((?P<last>\d+)\)\]"
+LOST_ENTRIES_MEANING: Final = (
+    "Was told to commit index {commit}, but its log ends at index {last}. This happens when a member has lost entries "
+    "that it had acknowledged. Such a member must be removed, and added again as a new one (diss. 3.8)."
+)
+
+
+def is_fatal(printed: str) -> bool:
+    """Return whether a line without its prefix reports a panic or a fatal error."""
+    return any(keyword in printed for keyword in _KEYWORDS) and _FATAL.search(printed) is not None
 
 
 def find_panics(text: str, files: Files, read: Container[int] = ()) -> list[tuple[int, str]]:
@@ -40,7 +49,7 @@ def find_panics(text: str, files: Files, read: Container[int] = ()) -> list[tupl
 
 def add_panics(runs: Sequence[ObservedLog], text: str, files: Files) -> int:
     """Put each fatal line first among the causes of the run that printed last before it. Return their number."""
-    run_of = {number: run for run in runs for number in run.line_numbers}
+    run_of = {line.line: run for run in runs for line in run.lines}
     panics = find_panics(text, files, run_of)
     for number, says in reversed(panics):
         run = run_of[max([each for each in run_of if each < number], default=min(run_of))]
@@ -53,11 +62,6 @@ def _describe(lines: list[tuple[int, str]], files: Files) -> str:
     others = f" and {len(lines) - 1:,} more" if len(lines) > 1 else ""
     source = split_prefix(line)[0]
     says = f"{files.place(number)}{others}: a panic or fatal error{f' of {source}' if source else ''}: {quote(line)}."
-    if found := _LOST_ENTRIES.search(line):
-        # A leader never tells a follower to commit beyond what that follower has acknowledged.
-        says += (
-            f" The leader counts index {found[1]} as stored on this member, whose log ends at index {found[2]}. So the "
-            "member has lost entries that it had acknowledged. Remove it from the cluster, and add it again as a new "
-            "member (diss. 3.8)."
-        )
+    if found := re.search(LOST_ENTRIES, line):
+        says += f" {LOST_ENTRIES_MEANING.format_map(found.groupdict())}"
     return says

@@ -2,18 +2,19 @@
 
 import re
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
 from raft_core.observe.etcd import is_etcd, read_etcd
 from raft_core.observe.files import HEADER, Files
 from raft_core.observe.json_lines import is_json_line, nodes_of, read_by_pattern, read_json_lines
 from raft_core.observe.lines import Fields, Part, RawLine, json_object, lines_of, parts_of
-from raft_core.observe.observation import MAX_BYTES, LogError, LogFile, ObservedLog
+from raft_core.observe.observation import MAX_BYTES, LogError, ObservedLog
 from raft_core.observe.order import in_order
 from raft_core.observe.panics import add_panics, find_panics
 from raft_core.observe.pattern import Pattern
 from raft_core.observe.run_boundaries import runs_in
+from raft_core.observe.services.cluster import ServiceLog
 from raft_core.observe.services.read import read_services
 from raft_core.observe.suggest import first_matching_line, shortened, suggested
 
@@ -23,9 +24,24 @@ _GROUP_ID: Final = re.compile(r"\b(?:region_id|group_id|raft_group|gid)[=:] ?(\w
 Reader: TypeAlias = Callable[[list[RawLine]], ObservedLog]
 
 
+@dataclass(slots=True, frozen=True)
+class LogFile:
+    """A parsed log file: at least one run, and the number of lines that were skipped.
+
+    `cut_off` has the numbers of broken last lines, which were not read either.
+    """
+
+    runs: Sequence[ObservedLog | ServiceLog]
+    passed_over: int = 0
+    cut_off: tuple[int, ...] = ()
+
+
 def read_log(text: str) -> ObservedLog:
-    """Parse a log and return its first run. Raises LogError."""
-    return read_runs(text).runs[0]
+    """Parse a log and return its first run, for replay. Raises LogError."""
+    log = read_runs(text).runs[0]
+    if isinstance(log, ServiceLog):
+        raise LogError(1, f"this is {log.form}, which cannot be replayed; read it with orbital-raft import")
+    return log
 
 
 def read_runs(
@@ -38,17 +54,23 @@ def read_runs(
     """
     if len(text) > MAX_BYTES:
         raise LogError(1, f"the log has more than {MAX_BYTES:,} bytes")
-    files = Files.of(text)
+    files, forms = Files.of(text), _Forms()
     try:
-        file = _read(text, files, pattern, is_one_run=is_one_run)
-        for run in file.runs:
+        parts, passed_over, cut_off = parts_of(text, forms.read if pattern is None else pattern.read)
+        read = forms.reader if pattern is None else read_by_pattern
+        runs = [run for part in parts for group in _groups(part) for run in _runs(group, read, is_one_run=is_one_run)]
+        if not runs:
+            raise _nothing_in(text, files, pattern, passed_over)
+        for run in runs:
             run.files = files
             if members and not run.voters:
                 run.voters = tuple(members)
                 run.nodes = nodes_of(run.lines, run.voters)
     except LogError as error:
+        if pattern is None and not forms.is_known and (file := LogFile(*read_services(text, files, members))).runs:
+            return file
         raise in_its_file(error, files) from None
-    return replace(file, passed_over=max(0, file.passed_over - add_panics(file.runs, text, files)))
+    return LogFile(runs, max(0, passed_over - add_panics(runs, text, files)), tuple(cut_off))
 
 
 def in_its_file(error: LogError, files: Files) -> LogError:
@@ -57,21 +79,6 @@ def in_its_file(error: LogError, files: Files) -> LogError:
     located = LogError(line, error.says, error.pattern, wants_pattern=error.wants_pattern)
     located.file = name
     return located
-
-
-def _read(text: str, files: Files, pattern: Pattern | None, *, is_one_run: bool) -> LogFile:
-    forms = _Forms()
-    try:
-        parts, passed_over, cut_off = parts_of(text, forms.read if pattern is None else pattern.read)
-        if not parts:
-            raise _nothing_in(text, files, pattern, passed_over)
-    except LogError:
-        if pattern is None and not forms.is_known and (file := read_services(text, files)) is not None:
-            return file
-        raise
-    read = forms.reader if pattern is None else read_by_pattern
-    runs = [run for part in parts for group in _groups(part) for run in _runs(group, read, is_one_run=is_one_run)]
-    return LogFile(runs, passed_over, tuple(cut_off))
 
 
 def _groups(part: Part) -> list[Part]:
@@ -107,11 +114,8 @@ class _Forms:
 
     def __init__(self) -> None:
         self._fits: Callable[[Fields], bool] | None = None
-
-    @property
-    def is_known(self) -> bool:
-        """Whether a line had one of the formats."""
-        return self._fits is not None
+        self.is_known = False
+        """Whether a line had one of the formats. A field such as `term` alone may also come from a service."""
 
     @property
     def reader(self) -> Reader:
@@ -125,7 +129,10 @@ class _Forms:
             return None
         if self._fits is None:
             self._fits = next((fits for fits in (is_etcd, is_json_line) if fits(fields)), None)
-        return fields if self._fits is not None and self._fits(fields) else None
+        if self._fits is None or not self._fits(fields):
+            return None
+        self.is_known |= self._fits is is_etcd or "node" in fields
+        return fields
 
 
 def _runs(part: Part, read: Reader, *, is_one_run: bool) -> list[ObservedLog]:

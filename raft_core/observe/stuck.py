@@ -44,8 +44,6 @@ class _End:
         self.speakers = sorted([run.servers[name] for name in knowledge.speakers])
         self.has_votes = "vote" in knowledge.reported
         self.is_partial = run.is_partial
-        self.is_from_service = run.is_from_service
-        self.has_causes = bool(run.causes)
         self.tell_log = {run.servers[line.node] for line in run.lines if line.log is not None or line.snapshot}
         self.tell_commit = {run.servers[line.node] for line in run.lines if line.commit is not None}
         # Unless the log lists the members, the cluster may have more servers than appear in it.
@@ -77,26 +75,14 @@ def _election(end: _End, leader: Node | None) -> str:
     """Explain why the newest term has no leader."""
     standing = [node for node in end.with_role("candidate") if node.current_term == end.term]
     standing = [node for node in standing if node.id in end.dated]
-    if any(line.leader is not None and line.term == end.term for line in end.lines):
-        return ""
     if len(end.speakers) == 1 and end.least and len(end.nodes) == 1:
-        return "" if end.is_from_service and (end.has_causes or not standing) else _alone(end, standing, leader)
-    if standing and (end.is_from_service or (not end.has_votes and end.is_partial)):
+        return _alone(end, standing, leader)
+    if standing and not end.has_votes and end.is_partial:
         stand = f"{end.named(node.id for node in standing)} {'stands' if len(standing) == 1 else 'stand'}"
-        if end.is_from_service:
-            return (
-                ""
-                if end.has_causes
-                else f"In the last lines, {stand} for election in term {end.term}.{_refusals(end, standing)}"
-            )
         return f"{stand} for election in term {end.term}. The log shows no votes, so it cannot tell why nobody has won."
     if not standing:
         # In a partial log, the leader may be a server whose lines are missing.
-        if (
-            leader is not None
-            or end.is_from_service
-            or (end.is_partial and (end.least or len(end.dated) < len(end.nodes)))
-        ):
+        if leader is not None or (end.is_partial and (end.least or len(end.dated) < len(end.nodes))):
             return ""
         nobody = f"Nobody leads term {end.term} and nobody" if end.term else "Nobody"
         rule = "A server does when its election timeout ends without a word from a leader (5.2)"
@@ -128,14 +114,6 @@ def _alone(end: _End, standing: list[Node], leader: Node | None) -> str:
         return "" if leader is not None else f"{only}, so it cannot tell whether the cluster has a leader."
     advice = "add the logs of the other servers, or name all of them with --members"
     return f"{only}, which waits for votes in term {end.term}. The size of the cluster is not known: {advice}."
-
-
-def _refusals(end: _End, standing: list[Node]) -> str:
-    """Return a sentence for each candidate that a voter's own lines refuse."""
-    refusers = {each.id: [node.id for node in end.nodes if _refused(end, node, each)] for each in standing}
-    return "".join(
-        [f" {end.named(ids)} refused to vote for {end.names[each]}." for each, ids in refusers.items() if ids]
-    )
 
 
 def _votes_for(end: _End, candidate: Node) -> list[ServerId]:

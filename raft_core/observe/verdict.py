@@ -2,9 +2,11 @@
 
 from dataclasses import dataclass, field
 
-from raft_core.observe.observation import LogError, LogFile, ObservedLog
+from raft_core.observe.observation import MAX_LINES, LogError, ObservedLog
 from raft_core.observe.observed import JUDGED, Observed
-from raft_core.observe.read import in_its_file
+from raft_core.observe.read import LogFile, in_its_file
+from raft_core.observe.services.cluster import ServiceLog
+from raft_core.observe.services.summary import Summary, all_lines, format_sections
 from raft_core.observe.stuck import why_stuck
 
 
@@ -12,8 +14,7 @@ from raft_core.observe.stuck import why_stuck
 class Verdict:
     """The report on a checked run: its location in the file, its findings with line numbers, and a summary.
 
-    `waits` explains why the run makes no progress at its end. `stated` has the causes and the leaders that the log of
-    a service states.
+    `waits` explains why the run makes no progress at its end. `stated` has quotations of the log.
     """
 
     heading: str
@@ -26,6 +27,15 @@ class Verdict:
     def lines(self) -> list[str]:
         """The findings, what the log states, the summary and the explanations, without the heading."""
         return [*self.findings, *self.stated, self.sums_up, *self.waits]
+
+
+def check_run(log: ObservedLog | ServiceLog, *, with_all_lines: bool = False) -> Verdict:
+    """Check a run and return its report. `with_all_lines` applies to the log of a service. Raises LogError."""
+    if isinstance(log, ObservedLog):
+        return build_verdict(judged(log))
+    summary = Summary(log)
+    stated = [*format_sections(log, all_lines(log) if with_all_lines else summary.sections), *summary.notes]
+    return Verdict(heading(log), summary.findings, summary.result, [], stated)
 
 
 def judged(log: ObservedLog) -> Observed:
@@ -55,15 +65,14 @@ def build_verdict(observed: Observed) -> Verdict:
         holds = "nothing could be checked, because no terms and no entries were read"
     elif count < len(JUDGED):
         holds += f", and the log does not tell enough for {len(JUDGED) - count} more"
-    lines = "1 line" if observed.line_count == 1 else f"{observed.line_count:,} lines"
+    lines = "1 line" if len(observed.lines) == 1 else f"{len(observed.lines):,} lines"
     sums_up = f"{observed.form}, {lines} of {nodes}: {holds}"
-    stated = [*observed.causes, observed.leaders] if observed.leaders else observed.causes
-    return Verdict(heading(observed), findings, sums_up, why_stuck(observed), stated)
+    return Verdict(heading(observed), findings, sums_up, why_stuck(observed), observed.causes)
 
 
-def heading(run: Observed | ObservedLog) -> str:
+def heading(run: Observed | ObservedLog | ServiceLog) -> str:
     """Return a run's test name and line range."""
-    numbers = [line.line for line in run.lines]
+    numbers = [line.number for line in run.lines] if isinstance(run, ServiceLog) else [line.line for line in run.lines]
     names = dict.fromkeys([run.files.locate(number)[0] for number in sorted(numbers)])
     place = ", ".join(names) if run.files.names else f"lines {min(numbers):,} to {max(numbers):,}"
     return f"{run.title}, {place}" if run.title else place
@@ -73,7 +82,8 @@ def reading_notes(file: LogFile) -> list[str]:
     """Return notes about missing servers, inferred run boundaries and skipped lines."""
     notes = []
     for run in file.runs:
-        notes += run.notes
+        if isinstance(run, ServiceLog):
+            continue
         speakers = {line.node for line in run.lines}
         if run.is_partial and (silent := [node for node in run.nodes if node not in speakers]):
             notes.append(
@@ -85,9 +95,8 @@ def reading_notes(file: LogFile) -> list[str]:
             notes.append(f"{says}; if it is one run, use --one-run")
     for number in file.cut_off:
         notes.append(f"{file.runs[0].files.place(number)}: the last line is broken or cut off, and was not read")
-    if file.passed_over and file.runs[0].is_from_service:
-        lines = "line was" if file.passed_over == 1 else "lines were"
-        notes.append(f"{file.passed_over:,} other {lines} skipped")
+    if file.passed_over and isinstance(file.runs[0], ServiceLog):
+        notes.append(f"only {MAX_LINES:,} lines were kept; cut the log to see the other {file.passed_over:,}")
     elif file.passed_over:
         lines = "line is" if file.passed_over == 1 else "lines are"
         notes.append(f"{file.passed_over:,} other {lines} not of the log, and passed over")

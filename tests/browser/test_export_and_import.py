@@ -96,7 +96,7 @@ def test_a_dropped_log_is_shown_with_its_findings(lab: Lab) -> None:
     assert page.url == before
 
 
-def test_one_file_for_each_server_opens_as_one_run_with_unknown_state(lab: Lab) -> None:
+def test_one_file_for_each_server_opens_with_a_column_for_each(lab: Lab) -> None:
     page = lab.page
     page.evaluate(
         """(files) => {
@@ -107,14 +107,32 @@ def test_one_file_for_each_server_opens_as_one_run_with_unknown_state(lab: Lab) 
         ETCD_FILES,
     )
     page.wait_for_url(re.compile("/imports/"))
+    expect(page.get_by_text("no line is known to come from c")).to_be_visible()
+    lines = page.get_by_role("region", name="All lines")
+    expect(lines.get_by_role("listitem")).to_have_count(9)
+    page.get_by_role("link", name="a.log, line 5, 2024/03/01 10:00:04").first.click()
+    expect(page.locator(":target")).to_contain_text("Became leader in term 2.")
+    assert lines.get_by_text("Became leader in").bounding_box()["x"] < lines.get_by_text("Voted for").bounding_box()["x"]
+    assert violations_in_both_themes(page) == []
+
+
+def test_a_log_in_which_nothing_was_checked_has_no_tick_and_no_quorum(page: Page, tmp_path: Path) -> None:
+    source, out = tmp_path / "out.txt", tmp_path / "out.html"
+    source.write_text("a is leader\n", encoding="utf-8")
+    assert main(["import", str(source), "--pattern", r"(?<node>\w) is (?<role>\w+)", "--out", str(out)]) == 0
+    page.goto(f"{out.as_uri()}#event=1")
     Lab(page).ready()
-    page.get_by_role("region", name="Timeline").get_by_role("button", name="End", exact=True).click()
-    expect(page.get_by_role("button", name=re.compile("^S1 a, leader, term 2, voted S1$"))).to_be_visible()
-    expect(page.get_by_role("button", name="S3 c, not in the log")).to_be_visible()
-    expect(page.locator('#stage [data-server="S1"] .count')).to_contain_text("2 of")
+    expect(page.locator(".rec-ok")).to_have_text("nothing checked")
+    expect(page.locator(".rec-ok .ico, .tabok")).to_have_count(0)
     expect(page.get_by_text("The imported log does not show entries")).to_be_visible()
-    expect(page.get_by_text("; add those of c")).to_be_visible()
     expect(page.get_by_text("commit 0")).to_have_count(0)
+    inspector = page.get_by_role("complementary", name="Inspector")
+    page.get_by_role("tab", name="Safety").click()
+    expect(inspector.get_by_text("Nothing could be checked")).to_be_visible()
+    page.get_by_role("tab", name="State").click()
+    page.locator("#stage").get_by_role("button", name=re.compile("^S1 a")).first.click()
+    expect(inspector).to_contain_text(re.compile(r"voters\s*not in the log"))
+    expect(inspector.get_by_text("1 of 1")).to_have_count(0)
 
 
 def test_an_invalid_log_reports_the_bad_line(lab: Lab, watch: Watch) -> None:

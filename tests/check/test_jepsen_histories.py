@@ -186,3 +186,13 @@ def test_read_of_a_value_that_only_a_failed_write_wrote_is_explained(check, caps
     assert "Only an operation marked :fail wrote 9 (event 2)." in capsys.readouterr().out
     assert check(as_maps([*[event.replace("9", "1") for event in failed], *STALE])) == 1
     assert ":fail" not in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(("error", "is_refusal"), [("[:temporarily-unavailable nil]", True), (":timeout", False)])
+@pytest.mark.parametrize(("form", "separator"), [("maps", ", :error "), ("log", "\t")])
+def test_definite_refusal_that_took_effect_is_called_a_bug(check, capsys, form, separator, error, is_refusal):
+    failed = ["2 :invoke :write 9", f"2 :fail :write 9{separator}{error}"]
+    assert check(FORMS[form]([*failed, "1 :invoke :read nil", "1 :ok :read 9"])) == 1
+    said = capsys.readouterr().out
+    assert "is a bug" in said
+    assert (":info" in said) != is_refusal

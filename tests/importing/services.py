@@ -2,20 +2,39 @@
 
 import json
 
+from raft_core.observe.read import read_runs
+from raft_core.observe.verdict import check_run, reading_notes
 
-def _etcd(*messages):
-    return "".join(f"raft2024/03/01 10:00:00 INFO: {message}\n" for message in messages)
+PREFIXES = [
+    "Mar 04 10:34:49 host etcd[700]: ",
+    "Mar  4 10:34:49 host etcd: ",
+    "2025-03-04T10:34:49+0000 host etcd[700]: ",
+    "Tue 2025-03-04 10:34:49 UTC host etcd[700]: ",
+    "[  812.400112] host etcd[700]: ",
+    "\x1b[36metcd-1  | \x1b[0m2025-03-04T10:34:49.000000001Z ",
+    "[pod/etcd-0/etcd] ",
+    "2025-03-04T10:34:49.000000001Z stderr F ",
+]
+
+
+def report(text):
+    file = read_runs(text)
+    return [*check_run(file.runs[0]).lines, *reading_notes(file)]
+
+
+def etcd(*messages):
+    return "".join(f"raft2024/03/01 10:00:{second:02} INFO: {text}\n" for second, text in enumerate(messages))
 
 
 ETCD_FILES = {
-    "a.log": _etcd(
+    "a.log": etcd(
         "a switched to configuration voters=(10 11 12)",
         "a became candidate at term 2",
         "a [logterm: 1, index: 3] sent MsgVote request to b at term 2",
         "a received MsgVoteResp from b at term 2",
         "a became leader at term 2",
     ),
-    "b.log": _etcd(
+    "b.log": etcd(
         "b switched to configuration voters=(10 11 12)",
         "b became follower at term 2",
         "b [logterm: 1, index: 3, vote: 0] cast MsgVote for a [logterm: 1, index: 3] at term 2",

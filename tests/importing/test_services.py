@@ -15,7 +15,7 @@ from raft_core.observe.observation import LogError
 from raft_core.observe.observed import Observed
 from raft_core.observe.pattern import pattern_from
 from raft_core.observe.read import read_runs
-from raft_core.observe.verdict import build_verdict, judged, reading_notes
+from raft_core.observe.verdict import check_run, judged, reading_notes
 from tests.app.waiting import wait_until
 from tests.importing.services import ETCD_FILES, consul
 from tests.servers import free_port, require
@@ -26,29 +26,23 @@ CASES = Path(__file__).parents[3] / "shared" / "findings" / "cases" / "logs-and-
 def result(text, *pattern, **options):
     """Return everything that the command prints for a log."""
     file = read_runs(text, pattern_from("\n".join(pattern)) if pattern else None, **options)
-    return "\n".join([*(line for run in file.runs for line in build_verdict(judged(run)).lines), *reading_notes(file)])
+    return "\n".join([*(line for run in file.runs for line in check_run(run).lines), *reading_notes(file)])
 
 
 def leaders(text):
     (run,) = read_runs(text).runs
-    events = [(seen.line.node, event) for seen in Observed(run).play() for event in seen.step.events]
-    return [(node, event.term, len(event.votes)) for node, event in events if type(event).__name__ == "BecameLeader"]
+    return [(line.server, int(line.values["term"])) for line in run.lines if line.claims_to_lead and "term" in line.values]
 
 
-def unknown_at_the_end(text):
-    run = judged(read_runs(text).runs[0])
-    return {name: run.unknown_state(run.end)[number] for name, number in run.servers.items()}
-
-
-def test_votes_come_before_the_election_that_they_decide():
+def test_result_says_what_was_compared():
     text = join_files(list(ETCD_FILES.items()))
-    assert leaders(text) == [("a", 2, 2)]
-    assert "4 properties hold" in result(text)
-    assert unknown_at_the_end(text) == {
-        "a": ["commit", "log"],
-        "b": ["commit", "log"],
-        "c": ["commit", "log", "role", "term", "vote"],
-    }
+    assert leaders(text) == [("a", 2)]
+    assert "3 lines about the leader or a vote of a term were compared, and agree. Nothing else was" in result(text)
+
+
+def test_second_vote_in_a_term_is_found():
+    text = ETCD_FILES["b.log"] + ETCD_FILES["b.log"].replace("for a", "for c")
+    assert "line 7: one_vote_per_term: b voted for a and c in term 2. See also line 3" in result(text)
 
 
 def test_second_leader_of_a_term_is_found_with_its_file_and_line():
@@ -61,26 +55,15 @@ def test_second_leader_of_a_term_is_found_with_its_file_and_line():
 def test_one_followers_file_does_not_show_a_cluster_without_a_leader():
     said = result(ETCD_FILES["b.log"])
     assert "Nobody" not in said
-    assert "the lines that were read are from b; add those of a, c" in said
-
-
-def test_leader_whose_voters_files_are_missing_has_no_tally():
-    assert leaders(ETCD_FILES["a.log"]) == [("a", 2, 0)]
-    assert "quorum" in unknown_at_the_end(ETCD_FILES["a.log"])["a"]
-
-
-def test_log_that_ends_while_a_member_replays_its_configurations_keeps_the_voters():
-    again = "raft2024/03/01 11:00:00 INFO: newRaft b [peers: [], term: 2, commit: 1]\n"
-    again += "raft2024/03/01 11:00:00 INFO: b switched to configuration voters=(10)\n"
-    assert read_runs("".join([*ETCD_FILES.values(), again])).runs[0].voters == ("a", "b", "c")
+    assert "no line is known to come from a, c" in said
 
 
 def test_member_with_replaced_data_is_not_accused():
     again = "raft2024/03/01 11:00:00 INFO: a became follower at term 0\n"
     again += "raft2024/03/01 11:00:00 INFO: newRaft a [peers: [], term: 0, commit: 0]\n"
-    said = result(ETCD_FILES["a.log"] + again)
-    assert "broken" not in said
-    assert "a restarted in an earlier term" in said
+    said = result(ETCD_FILES["a.log"] + again + "raft2024/03/01 11:00:01 INFO: c became leader at term 2")
+    assert "election_safety" not in said
+    assert "a prints term 0 after term 2" in said
 
 
 WRAPPERS = {
@@ -100,14 +83,9 @@ def test_hashicorp_log_is_read_in_every_wrapping(wrapper, as_json):
         files = [(name, "\n".join(WRAPPERS[wrapper](name, line) for line in lines)) for name, lines in logs.items()]
         return join_files(files) if wrapper in ("plain", "docker") else "\n".join(text for _, text in files)
 
-    assert [term for _, term, _ in leaders(text(3))] == [2, 3]
-    assert "3 properties hold" in result(text(3))
+    assert [term for _, term in leaders(text(3))] == [2, 3]
+    assert "were compared, and agree" in result(text(3))
     assert "election_safety" in result(text(2))
-
-
-def test_hashicorp_followers_term_and_all_votes_stay_unknown():
-    unknown = unknown_at_the_end("\n".join(consul("10.0.0.1", 2)))["10.0.0.1:8300"]
-    assert {"term", "vote", "quorum"} <= set(unknown)
 
 
 def test_groups_in_one_log_are_kept_apart():
@@ -116,7 +94,7 @@ def test_groups_in_one_log_are_kept_apart():
     tikv = [f'[INFO] ["became leader at term 6"] [term=6] [raft_id={region}1] [region_id={region}]' for region in "12"]
     own = [json.dumps({"group": node, "node": node, "term": 1, "role": "leader"}) for node in "ab"]
     for lines in ([*consul("10.0.0.1", 2), *nomad], [*consul("10.0.0.1", 2), *other_cluster], tikv, own):
-        assert [judged(run).findings for run in read_runs("\n".join(lines)).runs] == [[], []]
+        assert [check_run(run).findings for run in read_runs("\n".join(lines)).runs] == [[], []]
 
 
 def test_long_host_names_get_distinct_labels():
@@ -130,7 +108,7 @@ def test_time_zones_are_compared_correctly():
     lines = consul("10.0.0.1", 2) + [
         line.replace("T10:", "T05:").replace("Z ", "-0500 ") for line in consul("10.0.0.2", 3)
     ]
-    assert [term for _, term, _ in leaders("\n".join(lines))] == [2, 3]
+    assert [term for _, term in leaders("\n".join(lines))] == [2, 3]
 
 
 NODE, ROLE, TERM = r"^S(?<node>\d)", "is (?<role>leader|candidate|follower)", r"\b[Tt]erm[ :=]*(?<term>\d+)"
@@ -197,7 +175,7 @@ def test_reported_logs_of_healthy_clusters_break_nothing(capsys):
             assert main(["import", str(log), "--pattern-file", str(log.with_suffix(".pattern"))]) == 0, log.name
     assert "Nobody" not in capsys.readouterr().out
     text = join_files([(log.name, log.read_text()) for log in sorted(CASES.glob("75*.log"))])
-    assert [(term, votes >= 2) for _, term, votes in leaders(text)] == [(2, True), (3, True)]
+    assert [term for _, term in leaders(text)] == [2, 3]
 
 
 @pytest.mark.slow
@@ -238,5 +216,4 @@ def test_real_etcd_cluster_with_a_killed_leader(tmp_path):
     text = join_files(list(logs().items()))
     elected = leaders(text)
     assert len(elected) == sum(log.count("became leader") for log in logs().values())
-    assert all(votes >= 2 for _, _, votes in elected)
-    assert len(read_runs(text).runs[0].voters) == 3
+    assert len(read_runs(text).runs[0].by_server) == 3

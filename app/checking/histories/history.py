@@ -22,14 +22,14 @@ class History:
     """The operations of a file, and the initial value of their keys.
 
     `unit` is the unit of the operations' times. `notes` describe how the file was interpreted. `failed` has the
-    commands that the file says had no effect, with the times of their invocations.
+    commands that the file says had no effect, with the times of their invocations and their errors.
     """
 
     calls: list[Call]
     initial: str | None = None
     unit: str = "us"
     notes: list[str] = field(default_factory=list)
-    failed: list[tuple[Command, int]] = field(default_factory=list)
+    failed: list[tuple[Command, int, str]] = field(default_factory=list)
 
     @property
     def values(self) -> dict[str, str]:

@@ -53,7 +53,8 @@ def interpret(parsed: Events, initial: str | None) -> History:
         else:
             # A failed operation does not count, so it need not be of a known kind.
             with suppress(ValueError):
-                failed.append((_to_command(invocation, has_pairs=has_pairs, missing=missing), invocation.position))
+                command = _to_command(invocation, has_pairs=has_pairs, missing=missing)
+                failed.append((command, invocation.position, completion.error))
     history = History(
         calls, missing if initial is None else initial, parsed.unit, _describe(parsed, operations), failed
     )

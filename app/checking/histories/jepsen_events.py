@@ -21,7 +21,7 @@ EXAMPLE: Final = "{:process 0, :type :invoke, :f :write, :value 1}"
 JSON_EXAMPLE: Final = '{"process":0,"type":"invoke","f":"write","value":1}'
 LOG_LINE: Final = re.compile(r"(?:^|\s)(\d+|:[\w-]+)\s+:(invoke|ok|fail|info)\s+:(\S+)[ \t]*([^\t]*)")
 TAG: Final = re.compile(r"#([A-Za-z][\w./$-]*)")
-NAMES: Final = ("process", "type", "f", "value", "key")
+NAMES: Final = ("process", "type", "f", "value", "key", "error")
 FIELDS: Final = tuple(Keyword(name) for name in NAMES)
 NOT_SPACE: Final = re.compile(r"\S")
 
@@ -36,6 +36,7 @@ class Event:
     function: str
     value: Any
     key: Any = None
+    error: str = ""
 
 
 @dataclass(slots=True, frozen=True)
@@ -60,7 +61,7 @@ def parse_log(text: str) -> Events:
         else:
             # In place of its value, an operation that did not succeed may have an error in any form.
             value = _parse_value(found[4], number) if found[2] in ("invoke", "ok") else None
-            events.append(Event(number, int(found[1]), found[2], found[3], value))
+            events.append(Event(number, int(found[1]), found[2], found[3], value, error=line[found.end(3) :]))
     return Events(events, "line", nemesis, skipped)
 
 
@@ -76,11 +77,11 @@ def parse_edn(text: str) -> Events:
         forms = list(forms[0])
     events, nemesis = [], 0
     for index, form in enumerate(forms):
-        process, kind, function, value, key = map(form.get, FIELDS) if isinstance(form, Mapping) else [None] * 5
+        process, kind, function, value, key, error = map(form.get, FIELDS) if isinstance(form, Mapping) else [None] * 6
         if isinstance(process, Keyword):
             nemesis += 1
         elif isinstance(process, int) and isinstance(kind, Keyword) and isinstance(function, Keyword):
-            events.append(Event(index, process, kind.name, function.name, value, key))
+            events.append(Event(index, process, kind.name, function.name, value, key, str(error or "")))
         else:
             raise BadLineError(f"event {index}: expected a map with :process, :type and :f, such as {EXAMPLE}")
     return Events(events, "event", nemesis)
@@ -93,11 +94,13 @@ def parse_json(text: str) -> Events:
         forms = forms[0]
     events, nemesis = [], 0
     for index, form in enumerate(forms):
-        process, kind, function, value, key = map(form.get, NAMES) if isinstance(form, dict) else [None] * 5
+        process, kind, function, value, key, error = map(form.get, NAMES) if isinstance(form, dict) else [None] * 6
         if process in ("nemesis", ":nemesis"):
             nemesis += 1
         elif isinstance(process, int) and isinstance(kind, str) and isinstance(function, str):
-            events.append(Event(index, process, kind.removeprefix(":"), function.removeprefix(":"), value, key))
+            events.append(
+                Event(index, process, kind.removeprefix(":"), function.removeprefix(":"), value, key, str(error or ""))
+            )
         else:
             raise BadLineError(f"event {index}: expected an object with process, type and f, such as {JSON_EXAMPLE}")
     return Events(events, "event", nemesis)

@@ -15,6 +15,8 @@ from raft_core.machine import Command
 MAX_ROWS: Final = 40
 MAX_WIDTH: Final = 40
 """The maximum width that a column is padded to. Results of many appends are much longer."""
+REFUSALS: Final = ("temporarily-unavailable", "precondition-failed", "key-does-not-exist", "txn-conflict")
+"""Errors by which a system promises, in Maelstrom's protocol, that an operation has no effect."""
 
 
 def format_counterexample(counterexample: Counterexample, history: History) -> Iterator[str]:
@@ -75,11 +77,14 @@ def _failed_write_hint(counterexample: Counterexample, history: History) -> str:
 
     # A value made by appends has several writers, so what counts is whether each part has one that did not fail.
     written = {other.command.value for other in history.calls if writes(other.command)}
-    for command, invoked in history.failed:
+    for command, invoked, error in history.failed:
         if invoked < call.completed and writes(command) and written.isdisjoint({command.value, value}):
+            wrote = f"Only an operation marked :fail wrote {format_value(command.value)} ({history.unit} {invoked})."
+            if refusal := next((name for name in REFUSALS if name in error), None):
+                return f"{wrote} The system refused it with {refusal}, and it took effect all the same. That is a bug."
             return (
-                f"Only an operation marked :fail wrote {format_value(command.value)} ({history.unit} {invoked}). "
-                ":fail means that it certainly had no effect. After a timeout that is not known, so record it as :info."
+                f"{wrote} If the system refused it, it must have no effect, and this is a bug in the system. "
+                "Only if the client got no definite response, as after a timeout, should it record :info instead."
             )
     return ""
 

@@ -19,6 +19,7 @@ from app.lab.offline.drawn import Drawn
 from app.lab.offline.page import Imported, Origin, offline_page, recording_lines
 from app.lab.offline.recording import Difference
 from app.lab.offline.render import Progress
+from app.lab.offline.service_log import page_of_service
 from app.learning.explain.sentences import headline
 from raft_core import ENGINE_VERSION
 from raft_core.check import Checks
@@ -28,7 +29,8 @@ from raft_core.observe.files import Files
 from raft_core.observe.lines import json_object
 from raft_core.observe.observation import ObservedLog
 from raft_core.observe.observed import Observed, Seen
-from raft_core.observe.read import read_log
+from raft_core.observe.read import read_log, read_runs
+from raft_core.observe.services.cluster import ServiceLog
 from raft_core.observe.stuck import why_stuck
 from raft_core.sim.step import START
 from raft_core.sim.timeline import MAIN
@@ -83,8 +85,21 @@ def page_of_played(text: str, name: str) -> str:
 
 def page_of_recording(path: Path, program: str) -> str:
     """Return the page for a lesson's recording of another implementation. Raises LogError."""
-    log = read_log(path.read_text(encoding="utf-8"))
-    return page_of_run(log, f"{program}: {path.stem.replace('-', ' ')}", program=program)[0]
+    log = read_runs(path.read_text(encoding="utf-8")).runs[0]
+    return page_of_import(log, f"{program}: {path.stem.replace('-', ' ')}", program=program)
+
+
+def page_of_import(
+    log: ObservedLog | ServiceLog,
+    name: str,
+    progress: Progress | None = None,
+    program: str = "",
+    notes: Sequence[str] = (),
+) -> str:
+    """Return the page for a run in any format. Raises LogError."""
+    if isinstance(log, ServiceLog):
+        return page_of_service(log, name, notes)
+    return page_of_run(log, name, progress, program, notes)[0]
 
 
 def page_of_run(
@@ -123,7 +138,6 @@ def _origin(log: ObservedLog, observed: Observed, name: str, program: str = "", 
         mistake,
         notes,
         log.causes,
-        log.leaders,
     )
     return Origin(name, 0, int(time()), imported)
 

@@ -10,12 +10,12 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import Final
 
-from app.lab.offline.imported_log import page_of_run
+from app.lab.offline.imported_log import page_of_import
 from raft_core.observe.lines import lines_of
 from raft_core.observe.observation import LogError
 from raft_core.observe.pattern import Pattern, PatternError, pattern_from
 from raft_core.observe.read import read_runs
-from raft_core.observe.verdict import Verdict, build_verdict, judged, reading_notes
+from raft_core.observe.verdict import Verdict, check_run, reading_notes
 from raft_core.text import TextError, text_of
 
 MAX_PATTERN_LENGTH: Final = 20_000
@@ -62,7 +62,7 @@ def page_of(answer: ParsedLog, name: str, number: int) -> str:
     """Return the page for one run of a previously parsed log."""
     # The log has been parsed within the time limit before.
     runs = read_runs(zlib.decompress(answer.packed).decode(), _pattern(answer.pattern)).runs
-    return page_of_run(runs[number - 1], name, notes=answer.notes)[0]
+    return page_of_import(runs[number - 1], name, notes=answer.notes)
 
 
 def _read(text: str, packed: bytes, pattern: str) -> ParsedLog:
@@ -71,7 +71,7 @@ def _read(text: str, packed: bytes, pattern: str) -> ParsedLog:
     try:
         with _time_limit(timeout_s):
             file = read_runs(text, _pattern(pattern))
-        verdicts = [build_verdict(judged(run)) for run in file.runs]
+        verdicts = [check_run(run) for run in file.runs]
     except LogError as error:
         lines = pattern or "\n".join(error.pattern)
         says = f"{error.says} (in {error.file})" if error.file else error.says

@@ -64,8 +64,8 @@ class Imported:
 
     `servers` is the total count; servers missing from `nodes` are checked but not drawn. `waits` explains why the run
     makes no more progress. `program` is the lesson's name for the implementation. `failed` is the test's failure
-    message, and `mistake` the position at which the page then opens. `notes` say what was not read. `causes` and
-    `leaders` are what the log of a service states.
+    message, and `mistake` the position at which the page then opens. `notes` say what was not read. `causes`
+    describe the panics in the log.
     """
 
     form: str
@@ -79,7 +79,6 @@ class Imported:
     mistake: int = 0
     notes: Sequence[str] = ()
     causes: Sequence[str] = ()
-    leaders: str = ""
 
 
 @dataclass(slots=True, frozen=True)
@@ -107,26 +106,31 @@ def offline_page(session: RenderedSession, origin: Origin, files: Sequence[Saved
     static = data_folder("static")
     modules = _packed([INDENTATION.sub("", offline_script(static / "js", session.words)).encode()])
     recording = _packed(recording_lines(session, origin, files))
-    # Derive the nonce from the content, so that the output is reproducible.
-    nonce = b64encode(sha256(recording.encode()).digest()[:18]).decode()
+    return standalone_page(
+        "offline.html", session.words, recording, title=session.title, modules=modules, recording=recording
+    )
+
+
+def standalone_page(template: str, words: Words, content: str, **values: object) -> str:
+    """Render a page that embeds its scripts and styles. Its nonce is derived from `content`, to be reproducible."""
+    static = data_folder("static")
+    nonce = b64encode(sha256(content.encode()).digest()[:18]).decode()
     languages = Languages(data_folder("templates") / "words")
 
     def style(name: str) -> str:
         return _without_layout(_text(static / "css" / f"{name}.css"))
 
     return Templates(data_folder("templates"), languages).text(
-        "offline.html",
-        session.words,
+        template,
+        words,
         offline=True,
-        title=session.title,
         policy=POLICY.format(nonce=nonce),
         nonce=nonce,
         icon=b64encode((static / "icon.svg").read_bytes()).decode(),
         script=lambda name: _text(static / "js" / f"{name}.js"),
         style=style,
         packed_styles=lambda names: _packed([orjson.dumps({name: style(name) for name in names})]),
-        modules=modules,
-        recording=recording,
+        **values,
     )
 
 

@@ -8,8 +8,8 @@ from typing import Final
 
 from app.learning.lessons.model import Scenario
 from raft_core.observe.observation import LogError
-from raft_core.observe.observed import Observed
-from raft_core.observe.read import read_log
+from raft_core.observe.read import read_runs
+from raft_core.observe.verdict import check_run
 
 _LINK: Final = re.compile(r'href="([^":]+)\.jsonl"')
 
@@ -22,8 +22,7 @@ def wrong_recordings(scenario: Scenario) -> Iterator[str]:
             yield f"the recording {name}.jsonl is not there; there are {', '.join(known) or 'none'}"
             continue
         try:
-            for _ in Observed(read_log(known[name].read_text(encoding="utf-8"))).play():
-                pass
+            check_run(read_runs(known[name].read_text(encoding="utf-8")).runs[0])
         except (LogError, UnicodeDecodeError) as error:
             yield f"{name}.jsonl: {error}"
     if known.keys() & linked and not scenario.program:

@@ -1,1 +1,5 @@
-"""Readers for the ordinary logs of services that embed a Raft library. They report elections, but no entries."""
+"""The ordinary logs of services that embed a Raft library.
+
+Such a log is often an excerpt, and no list of its messages is complete. So it is not replayed, and no role or term is
+carried from one line to the next. Each line is explained from its own text, or else shown as it is.
+"""

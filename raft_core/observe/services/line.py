@@ -1,87 +1,110 @@
-"""One line of a service's log: its time, the file or container that it came from, and its text."""
+"""One line of a service's log: where and when it was printed, and what it says."""
 
 import json
 import re
-from dataclasses import dataclass, replace
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
 from typing import Final
 
 from raft_core.observe.lines import json_object
-from raft_core.observe.observation import Observation
+from raft_core.observe.panics import is_fatal
 from raft_core.observe.prefixes import split_prefix
-from raft_core.observe.statement import Kind, Refusal, Statement
-from raft_core.observe.values import time_of
+from raft_core.observe.services.etcd import ETCD, TIKV
+from raft_core.observe.services.hashicorp import HASHICORP
+from raft_core.observe.services.message import Message, Values
 
-_JOURNAL_TIME: Final = re.compile(r"([A-Z][a-z]{2}) ([ \d]\d) (\d\d:\d\d:\d\d(?:\.\d+)?) ")
-_MONTHS: Final = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
-_TIME: Final = re.compile(r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?")
+LIBRARIES: Final = (TIKV, ETCD, HASHICORP)
+MAX_LENGTH: Final = 2_000
+_TIME: Final = re.compile(
+    r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?"
+    r"|(?:[A-Z][a-z]{2} [ \d]?\d )?\b\d\d:\d\d:\d\d(?:\.\d+)?"
+)
+_LEADING_TIME: Final = re.compile(rf'(?:raft ?|\[|time=")?({_TIME.pattern})[\]":]?\s*')
+_NOTABLE: Final = re.compile(
+    r"leader|(?<!s)elect|campaign|quorum|vot(?:e[ds]?|ing)\b|err(?:or|o?\b)|warn|fail|panic|fatal|refus|reject"
+    r"|unable|cannot|could not|timed out|corrupt|mismatch|\b[wec] \| |^[wef]\d{4}"
+)
 
 
-@dataclass(slots=True, frozen=True)
+@dataclass(slots=True)
 class ServiceLine:
-    """A log line. `message` is its text without a container's prefix, and with a JSON line's fields as `key=value`."""
+    """A log line. `text` is without its time and known prefixes, and has a JSON line's fields as `key=value`.
+
+    `source` is its container or file. `message`, `library` and `values` are set if the line is recognised. `server` is
+    the name under which it is shown, or "" if the log does not tell who printed it.
+    """
 
     number: int
-    text: str
     source: str
-    message: str
-    time_us: int | None
+    time: str
+    text: str
+    is_fatal: bool
+    message: Message | None = None
+    library: str = ""
+    values: Values = field(default_factory=dict)
+    server: str = ""
 
     @classmethod
-    def parse(cls, number: int, text: str, file: str) -> "ServiceLine":
+    def parse(cls, number: int, raw: str, file: str) -> "ServiceLine":
         """Parse a line of a file."""
-        source, message = split_prefix(text)
-        seconds: object = None
-        try:
-            fields = json_object(message) or {}
-        except ValueError:
-            fields = {}
-        if "msg" in fields or "@message" in fields:
-            seconds = fields.get("ts")
-            message = " ".join([f"{name}={_plain(value)}" for name, value in fields.items()])
-        return cls(number, text, source or file, message, _time_us(seconds, message) or _time_us(None, text))
+        source, printed = split_prefix(raw)
+        time, text = _split_time(printed)
+        if not time and (found := _TIME.search(raw[:MAX_LENGTH])):
+            time = found[0]
+        text = text if len(text) <= MAX_LENGTH else f"{text[:MAX_LENGTH]}..."
+        line = cls(number, (source or file)[:MAX_LENGTH], time[:MAX_LENGTH], text, is_fatal(printed))
+        for library in LIBRARIES:
+            if known := library.recognise(text):
+                line.library, (line.message, line.values) = library.name, known
+                break
+        return line
 
-    def about(self, node: str) -> Observation:
-        """Return an observation of a node that reports nothing yet."""
-        return Observation(self.number, node, self.text, self.time_us)
+    @property
+    def kind(self) -> str:
+        """The kind of the message, or "" if the line is not recognised."""
+        return self.message.kind if self.message else ""
 
-    def states(
-        self,
-        node: str,
-        kind: Kind,
-        peer: str = "",
-        *,
-        refusal: Refusal | None = None,
-        detail: str = "",
-        term: str | None = None,
-    ) -> Statement:
-        """Return a statement of a node."""
-        ballot = "pre-vote" if "MsgPreVote" in self.message or "pre-vote" in self.message else "vote"
-        own_term = None if term is None else int(term)
-        return Statement(self.number, self.text, self.time_us, node, kind, peer, ballot, refusal, detail, own_term)
+    @property
+    def explanation(self) -> str:
+        """The meaning of the line, or "" if it is not recognised."""
+        return self.message.explain(self.values) if self.message else ""
+
+    @property
+    def is_notable(self) -> bool:
+        """Whether the line belongs in a summary."""
+        return self.is_fatal or (self.kind != "routine" if self.message else bool(_NOTABLE.search(self.text.lower())))
+
+    @property
+    def claims_to_lead(self) -> bool:
+        """Whether the line says that its own server was elected."""
+        return self.values.get("role") == "leader" or "won" in self.values
+
+    @property
+    def leader(self) -> str:
+        """The leader that the line names, or ""."""
+        return self.server if self.claims_to_lead else self.values.get("leader", "")
 
 
-def with_journal_times(lines: list[ServiceLine]) -> list[ServiceLine]:
-    """Return the lines with the times of their journal prefixes, if they have none of their own."""
-    stamps = [found for line in lines if line.time_us is None and (found := _JOURNAL_TIME.match(line.text))]
-    months = {found[1] for found in stamps}
-    if len(stamps) < len(lines) or not months <= set(_MONTHS):
-        return lines
-    timed = []
-    for line, found in zip(lines, stamps, strict=True):
-        month = _MONTHS.index(found[1]) + 1
-        # The journal prints no year. 2000 has a 29 February, and a December next to a January is the year before.
-        year = 1999 if month > 6 and {"Dec", "Jan"} <= months else 2000
-        timed.append(replace(line, time_us=_time_us(None, f"{year}-{month:02}-{int(found[2]):02} {found[3]}")))
-    return timed
+def _split_time(printed: str) -> tuple[str, str]:
+    """Return the time that the service itself printed, or "", and the rest of the line."""
+    try:
+        fields = json_object(printed) or {}
+    except ValueError:
+        fields = {}
+    key = next((key for key in ("msg", "@message", "message", "MESSAGE") if key in fields), None)
+    if key is None:
+        found = _LEADING_TIME.match(printed)
+        return (found[1], printed[found.end() :]) if found else ("", printed)
+    time = next((fields.pop(name) for name in ("ts", "@timestamp", "time") if name in fields), "")
+    if isinstance(time, float):
+        with suppress(OverflowError, ValueError):
+            time = f"{(datetime.fromisoformat('1970-01-01') + timedelta(seconds=time)).isoformat()}Z"
+    message = printed[: printed.find('{"')] + _plain(fields.pop(key))
+    text = " ".join([message, *[f"{_plain(name)}={_plain(value)}" for name, value in fields.items()]])
+    return _plain(time), text
 
 
 def _plain(value: object) -> str:
-    return value if isinstance(value, str) else json.dumps(value)
-
-
-def _time_us(seconds: object, message: str) -> int | None:
-    found = _TIME.search(message)
-    try:
-        return round(time_of(seconds if isinstance(seconds, float) or found is None else found[0]) * 1_000_000)
-    except (ValueError, OverflowError):
-        return None
+    # JSON can have half of a surrogate pair, which cannot be written as UTF-8.
+    return value.encode(errors="replace").decode() if isinstance(value, str) else json.dumps(value)

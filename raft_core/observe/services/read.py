@@ -1,41 +1,73 @@
-"""Detection of the service that wrote a log."""
+"""Detection of a service's log, and the order of its lines."""
 
+import re
 from collections import deque
+from collections.abc import Sequence
+from contextlib import suppress
 from heapq import merge
+from typing import Final
 
-from raft_core.observe.files import Files
+from raft_core.observe.files import HEADER, Files
 from raft_core.observe.lines import lines_of
-from raft_core.observe.observation import MAX_LINES, LogError, LogFile
-from raft_core.observe.services import etcd, hashicorp
-from raft_core.observe.services.causes import stated_causes
-from raft_core.observe.services.changes import stated_changes
-from raft_core.observe.services.chronicle import Chronicle
-from raft_core.observe.services.line import ServiceLine, with_journal_times
+from raft_core.observe.observation import MAX_LINES
+from raft_core.observe.services.cluster import ServiceLog, split_groups
+from raft_core.observe.services.line import LIBRARIES, ServiceLine
+from raft_core.observe.values import time_of
+
+_OF_A_LIBRARY: Final = re.compile(
+    r'raft ?\d{4}/|raft(?:\.node)?(?:: |["\t/])|raft_id|\[region |[0-9a-f]{14} |Msg\w*Vote|logterm|Node at |Voter '
+    r"|(?:tally|peer|server-id)="
+)
+"""Signs that a generic message comes from a known library. A student's log is better read with a pattern."""
+_MONTHS: Final = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 
-def read_services(text: str, files: Files) -> LogFile | None:
-    """Return the runs of all known services in a log, or None if there are none. Raises LogError."""
-    states: list[tuple[int, str]] = []
-    # A server that cannot reach a peer says so several times a second. The newest of those lines are enough.
-    troubles: deque[tuple[int, str]] = deque(maxlen=MAX_LINES)
-    count = dropped = 0
-    for number, line in lines_of(text):
-        count += number not in files.headers
-        if etcd.KEYWORDS.search(line) or hashicorp.KEYWORDS.search(line):
-            if len(states) == MAX_LINES:
-                raise LogError(number, f"the log has more than {MAX_LINES:,} lines about Raft; cut it")
-            states.append((number, line))
-        elif etcd.CAUSE_KEYWORDS.search(line) or hashicorp.CAUSE_KEYWORDS.search(line):
-            dropped += len(troubles) == MAX_LINES
-            troubles.append((number, line))
-    lines = [ServiceLine.parse(number, line, files.locate(number)[0]) for number, line in merge(states, troubles)]
-    lines = with_journal_times(lines)
-    runs = [*etcd.read_etcd_log(lines), *etcd.read_tikv_log(lines), *hashicorp.read_hashicorp_log(lines)]
-    if not runs:
-        return None
-    for run in runs:
-        chronicle = Chronicle(run, files)
-        run.causes, run.leaders = [*stated_causes(chronicle), *stated_changes(chronicle)], chronicle.leaders()
-    if dropped:
-        runs[0].notes.append(f"the first {dropped:,} lines about failed requests and refused votes were not read")
-    return LogFile(runs, count - dropped - sum([len(run.line_numbers) for run in runs]))
+def read_services(text: str, files: Files, members: Sequence[str] = ()) -> tuple[list[ServiceLog], int]:
+    """Return the Raft groups in a service's log, or none for another log, and the number of lines over the limit."""
+    ranks: list[deque[ServiceLine]] = [deque(), deque(), deque()]
+    library, count = "", 0
+    for number, raw in lines_of(text, with_comments=True):
+        if HEADER.fullmatch(raw):
+            continue
+        line = ServiceLine.parse(number, raw, files.locate(number)[0])
+        library = library or _library_of(line, raw)
+        ranks[2 if line.is_fatal or line.kind in ("role", "vote") else int(line.is_notable)].append(line)
+        count += 1
+        if count > MAX_LINES:
+            next(filter(None, ranks)).popleft()
+    if not library:
+        return [], 0
+    logs = []
+    for title, lines in split_groups(list(merge(*ranks, key=lambda line: line.number))):
+        name = next((line.library for line in lines if line.library), library)
+        logs.append(ServiceLog(f"{name}'s log", title, _in_order(lines, files), files, members))
+    return logs, max(0, count - MAX_LINES)
+
+
+def _library_of(line: ServiceLine, raw: str) -> str:
+    """Return the library that a line shows the log to be from, or ""."""
+    # etcd prints its member's ID before every generic message.
+    has_signs = line.message and _OF_A_LIBRARY.search(raw) and (line.library != "etcd" or "server" in line.values)
+    if line.message and (has_signs or not line.message.is_generic):
+        return line.library
+    return next((library.name for library in LIBRARIES if library.loggers.search(line.text)), "")
+
+
+def _in_order(lines: list[ServiceLine], files: Files) -> list[ServiceLine]:
+    """Merge the servers' lines by time. Each server keeps its order, and a line without a time follows the last one."""
+    has_years = any(line.time[:4].isdigit() for line in lines)
+    has_january = any(line.time.startswith("Jan") for line in lines)
+    latest: dict[str, float] = {}
+    streams: dict[tuple[str, str], list[tuple[float, int, ServiceLine]]] = {}
+    for line in lines:
+        file, time = files.locate(line.number)[0], line.time
+        with suppress(ValueError, OverflowError):
+            if time[:3] in _MONTHS and not has_years:
+                # The journal prints no year. 2000 has a 29 February.
+                month, day, clock = time.split()
+                year = 1999 if month == "Dec" and has_january else 2000
+                latest[file] = time_of(f"{year}-{_MONTHS.index(month) + 1:02}-{int(day):02} {clock}")
+            elif time[:4].isdigit() == has_years:
+                latest[file] = time_of(time)
+        streams.setdefault((file, line.server), []).append((latest.get(file, 0), line.number, line))
+    return [line for _, _, line in merge(*streams.values())]

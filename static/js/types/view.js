@@ -63,9 +63,9 @@
 /**
  * An imported log from another implementation: its format, its server names, the properties checked and the number of violations.
  * If it has more than nine servers, only those in `nodes` are drawn. `waits` explains why the run makes no progress at its end.
- * `causes` and `leaders` are what the log of a service states.
+ * `causes` describe the panics in the log.
  * `program` is the lesson's name for the program that wrote the log, or "" outside a lesson.
- * @typedef {{program: string, form: string, nodes: Record<string, string>, judged: string[], findings: number, servers: number, waits: string[], failed?: string, mistake?: number, notes?: string[], causes?: string[], leaders?: string}} Imported
+ * @typedef {{program: string, form: string, nodes: Record<string, string>, judged: string[], findings: number, servers: number, waits: string[], failed?: string, mistake?: number, notes?: string[], causes?: string[]}} Imported
  */
 
 /**

@@ -51,6 +51,7 @@ function drawCrumb({ title, href }, isCurrent) {
 /** @param {Recorded} recorded */
 function recordingStatus({ difference, imported }) {
   if (imported?.failed && !imported.findings) return t("failed a test");
+  if (imported?.judged.length === 0) return t("nothing checked");
   if (imported) {
     return imported.findings ? t("{findings:finding|findings}", { findings: imported.findings }) : t("no findings");
   }
@@ -66,7 +67,7 @@ function drawRecording(recorded, length_us) {
     <b>${imported && !imported.program ? t("Log") : t("Recording")}</b>
     <span class="rec-of">${source}</span>
     <span class="rec-ok">
-      ${icon(isFlawed(recorded) ? "alert" : "check")}
+      ${isFlawed(recorded) ? icon("alert") : imported?.judged.length !== 0 && icon("check")}
       <span>${recordingStatus(recorded)}</span>
     </span>
     <span class="rec-at faint">${when}</span>

@@ -24,6 +24,7 @@ const TABS = /** @type {const} */ (["compare", "state", "why", "safety", "metric
 
 /** Return the mark of the Safety tab: whether all properties hold, or null for no mark. @param {ViewModel} vm */
 function safetyOf({ violations, state, held, recorded }) {
+  if (recorded?.imported?.judged.length === 0) return null;
   const isSafe = violations.length === 0 && state?.linearizable !== "no";
   // In the log of a failed test, a tick would suggest that the program is right.
   // Beside an open question, either mark could give the answer away.

@@ -137,6 +137,10 @@ export class SafetyTab {
   update(vm) {
     const { state } = vm;
     if (!state) return;
+    if (vm.recorded?.imported?.judged.length === 0) {
+      render(html`<p class="saf-h">${t("Nothing could be checked: the log shows no terms and no entries.")}</p>`, this.node);
+      return;
+    }
     this.#origin = vm.origin ?? null;
     const list = this.#fold.sync(vm.branch, vm.steps);
     const amounts = list[Math.max(0, countUpTo(list, vm.position, (each) => each.position) - 1)];

@@ -316,6 +316,8 @@ function quorumText({ quorums }) {
  * @param {Server|null} previous
  */
 export function configurationBox(server, previous) {
+  const unknown = unknownRow(server, "members", "voters");
+  if (unknown) return box(t("Configuration"), "", unknown);
   const { voters, outgoing_voters, learners } = server.configuration;
   const at = server.log.entries.findLast((entry) => entry.kind === "configuration")?.index ?? null;
   const names = (/** @type {string[]} */ ids) => ids.join(" ") || t("none");

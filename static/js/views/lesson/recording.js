@@ -57,7 +57,6 @@ function factsOf({ recorded, edge }) {
   const of = imported
     ? [
       ...(imported.causes ?? []).map(cause),
-      [t("Who led"), imported.leaders ?? ""],
       [t("Why nothing more happens"), imported.waits.join(" ")],
       [t("Form"), imported.form],
       [t("Checked"), describeFindings(imported)],

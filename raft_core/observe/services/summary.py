@@ -1,0 +1,132 @@
+"""The summary of a service's log: lines that contradict each other, and a selection of the others."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from raft_core.observe.services.cluster import ServiceLog, voters_in
+from raft_core.observe.services.line import ServiceLine
+
+MAX_LEADERS: Final = 8
+MAX_EXCERPT: Final = 30
+"""The length up to which all lines of a log count as notable, because somebody has already selected them."""
+MAX_KINDS: Final = 40
+"""The maximum number of kinds of line in a section. Recognised lines and the others count separately."""
+UNKNOWN_SERVER: Final = "Server not named"
+_NUMBER: Final = re.compile(r"\b((?=\d*[a-f])[0-9a-f]{15,16}|\d+\.\d+\.\d+\.\d+)\b|\b[^\W\d]*\d[\w.]*")
+"""A word with a digit. The group has it if it is a server's ID or address."""
+
+
+@dataclass(slots=True, frozen=True)
+class Section:
+    """Some lines under a title. Each has a remark, which may be empty."""
+
+    title: str
+    entries: list[tuple[ServiceLine, str]]
+
+
+class Summary:
+    """The `findings` in a log, a `result` in one line, `notes` on how it was read, and `sections` of its lines."""
+
+    def __init__(self, log: ServiceLog) -> None:
+        self._log = log
+        self.findings: list[str] = []
+        self.notes: list[str] = []
+        compared = self._compare()
+        checked = f"{compared:,} lines about the leader or a vote of a term were compared, and "
+        checked += "some contradict each other" if self.findings else "agree"
+        checked = f"{checked}. Nothing else was checked" if compared > 1 else "no property could be checked"
+        count, known = len(log.lines), sum(line.message is not None for line in log.lines)
+        self.result = f"{log.form}, {count:,} {'line' if count == 1 else 'lines'}, {known:,} recognised: {checked}"
+        servers = log.by_server
+        voters = set(log.members).union(*map(voters_in, log.lines))
+        if (missing := voters - servers.keys()) and (log.members or missing != voters):
+            self.notes.append(f"no line is known to come from {', '.join(sorted(missing))}")
+        selected = {line.number for line in log.lines if not line.is_fatal and (count <= MAX_EXCERPT or line.is_notable)}
+        sections = [
+            _fold("Panics and fatal errors", [line for line in log.lines if line.is_fatal]),
+            *([_leaders(log.lines)] if len(servers) > 1 else []),
+            *[
+                _fold(_title(name, lines), [line for line in lines if line.number in selected])
+                for name, lines in servers.items()
+            ],
+        ]
+        self.sections = [section for section in sections if section.entries]
+
+    def _compare(self) -> int:
+        """Find two leaders of a term and two votes of a server in it. Return the number of lines that were compared."""
+        first: dict[tuple[str, str], dict[str, ServiceLine]] = {}
+        roles: dict[str, ServiceLine] = {}
+        count = 0
+        for line in self._log.lines:
+            if not (line.server and (term := line.values.get("term"))):
+                continue
+            place = self._log.files.place(line.number)
+            if line.kind == "role":
+                before, roles[line.server] = roles.get(line.server, line), line
+                if int(term) < int(before.values["term"]):
+                    # A cluster that is set up again uses its terms a second time.
+                    earlier = f"term {before.values['term']} ({self._log.cite(before)})"
+                    self.notes.append(f"{place}: {line.server} prints term {term} after {earlier}. Checking ends here")
+                    break
+            voter, chosen = (line.server, line.values["peer"]) if line.kind == "vote" else ("", line.leader)
+            if chosen:
+                count += 1
+                choices = first.setdefault((voter, term), {})
+                if choices.setdefault(chosen, line) is line and len(choices) == 2:
+                    other, stated = next(iter(choices.items()))
+                    says = f"election_safety: {other} and {chosen} both lead"
+                    says = f"one_vote_per_term: {voter} voted for {other} and {chosen} in" if voter else says
+                    self.findings.append(f"{place}: {says} term {term}. See also {self._log.cite(stated)}.")
+        return count
+
+
+def format_sections(log: ServiceLog, sections: Sequence[Section]) -> Iterator[str]:
+    """Yield sections as text. Each line is quoted below its place, its time and its explanation."""
+    for section in sections:
+        yield f"{section.title}:"
+        for line, remark in section.entries:
+            yield f"  {log.cite(line)}{f' ({remark})' if remark else ''}: {line.explanation}".rstrip()
+            yield f"    > {' '.join(line.text.split())}"
+    if omitted := len(log.lines) - len({line.number for section in sections for line, _ in section.entries}):
+        lines = "1 line is" if omitted == 1 else f"{omitted:,} lines are"
+        yield f"{lines} not in this summary; the page and --all-lines show every line"
+
+
+def all_lines(log: ServiceLog) -> list[Section]:
+    """Return a section with every line for each server."""
+    return [Section(_title(name, lines), [(line, "") for line in lines]) for name, lines in log.by_server.items()]
+
+
+def _title(server: str, lines: Sequence[ServiceLine]) -> str:
+    """Return a server's name. If some lines are listed under it only because of their source, say so."""
+    is_assumed = any("server" not in line.values and line.source != server for line in lines)
+    return f"{server}, and the other lines of the same log" if server and is_assumed else server or UNKNOWN_SERVER
+
+
+def _leaders(lines: Sequence[ServiceLine]) -> Section:
+    """Return the last lines in which a server says that it became the leader."""
+    found = [(line, line.server) for line in lines if line.values.get("role") == "leader"]
+    title = "Leaders" if len(found) <= MAX_LEADERS else f"Leaders (the last {MAX_LEADERS} of {len(found):,} lines)"
+    return Section(title, found[-MAX_LEADERS:])
+
+
+def _fold(title: str, lines: Sequence[ServiceLine]) -> Section:
+    """Return the first and the last line of each kind, in order. Lines of a kind differ only in their numbers."""
+    kinds: dict[tuple[str | None, ...], list[ServiceLine]] = {}
+    for line in lines:
+        shape = _NUMBER.sub(r"\1", line.text)
+        key = line.server, line.values.get("peer"), line.leader, line.message.template if line.message else "", shape
+        kinds.setdefault(key, []).append(line)
+    remarks: dict[int, str] = {}
+    omitted = len(lines)
+    for is_known in (True, False):
+        same = [kind for kind in kinds.values() if bool(kind[0].message) == is_known]
+        del same[MAX_KINDS // 2 : -MAX_KINDS // 2]
+        for kind in same:
+            omitted -= len(kind)
+            for line, which in ((kind[0], "first"), (kind[-1], "last")):
+                remarks[line.number] = f"{which} of {len(kind):,}" if len(kind) > 2 else ""
+    title += f" (without {omitted:,} lines of further kinds)" if omitted else ""
+    return Section(title, [(line, remarks[line.number]) for line in lines if line.number in remarks])

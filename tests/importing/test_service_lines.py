@@ -1,0 +1,216 @@
+"""Tests that each line of a service's log is explained from its own text, and that none is lost."""
+
+import json
+import random
+import re
+from html import unescape
+from pathlib import Path
+
+import pytest
+
+from app.cli import main
+from app.lab.offline.imported_log import page_of_import, page_of_recording
+from raft_core.observe.files import join_files
+from raft_core.observe.observation import LogError
+from raft_core.observe.read import read_runs
+from raft_core.observe.services import read
+from raft_core.observe.services.line import LIBRARIES
+from raft_core.observe.verdict import check_run
+from tests.importing.services import PREFIXES, etcd, report
+
+CASES = Path(__file__).parents[3] / "shared" / "findings" / "cases"
+A, B = "5a11c0de00000001", "6b22c0de00000002"
+OWN, THEIRS = "[logterm: 3, index: 9, vote: 0]", f"{B} [logterm: 3, index: 7] at term 4"
+ETCD = {
+    f"{A} became candidate at term 0": "only after an overflow",
+    f"{A} became pre-candidate at term 4": "Became pre-candidate in term 4.",
+    f"{A} became leader at term 4": "Became leader in term 4.",
+    f"newRaft {A} [peers: [], term: 4, commit: 1]": "Started in term 4.",
+    f"{A} switched to configuration voters=(10 11)&&(10 12)": "the voters a, b, c.",
+    f"{A} is starting a new election at term 4": "Started an election",
+    f"{A} [logterm: 4, index: 9] sent MsgPreVote request to {B} at term 4": f"Asked {B} for its pre-vote.",
+    f"{A} [logterm: 4, index: 9] sent vote request to {B} at term 4": f"Asked {B} for its vote.",
+    f"{A} {OWN} cast MsgPreVote for {THEIRS}": f"Gave its pre-vote to {B}",
+    f"{A} {OWN} cast MsgVote for {THEIRS}": f"Voted for {B} in term 4.",
+    f"{A} {OWN} rejected MsgVote from {THEIRS}": f"Refused its vote to {B}.",
+    f"{A} {OWN} ignored MsgVote from {THEIRS}: lease is not expired": f"Ignored the vote request of {B}",
+    f"{A} received MsgVoteResp rejection from {B} at term 4": f"Was refused a vote by {B}.",
+    f"{A} received vote from {B} at term 4": f"Received the vote of {B}.",
+    f"{A} has received 2 MsgVoteResp votes and 0 vote rejections": "Counted its votes.",
+    f"raft.node: {A} changed leader from {A} to {B} at term 5": f"Named {B} as the leader of term 5.",
+    f"raft.node: {A} lost leader {B} at term 5": f"No longer regarded {B}",
+    f"{A} [term: 4] received a MsgApp message with higher term from {B} [term: 6]": f"higher term, 6, from {B}",
+    f"{A} [term: 4] ignored a MsgApp message with lower term from {B} [term: 3]": "in an earlier term",
+    f"{A} stepped down to follower since quorum is not active": "not heard from a majority",
+    f"{A} is unpromotable and can not campaign": "a learner",
+    f"{A} cannot campaign at term 4 since there are still 1 pending configuration changes": "change of the members",
+    f"{A} [term 4] starts to transfer leadership to {B}": f"hand over to {B}",
+    f"{A} [term 4] received MsgTimeoutNow from {B}": f"Was told by {B}",
+    "tocommit(8) is out of range [lastIndex(0)]": "index 8, but its log ends at index 0",
+}
+HASHICORP = {
+    'entering candidate state: node="Node at n:1 [Candidate]" term=0': "only after an overflow",
+    "Node at n:1 [Candidate] entering Candidate state in term 5": "Became candidate for term 5.",
+    'entering leader state: leader="Node at n:1 [Leader]"': "Became leader.",
+    'entering follower state: follower="Node at n:1 [Follower]" leader-address= leader-id=': "Became follower.",
+    'Node at n:1 [Follower] entering Follower state (Leader: "y:1")': "and named y:1 as the leader.",
+    "election won: term=5 tally=2": "Won the election of term 5.",
+    'initial configuration: index=1 servers="[{Suffrage:Voter ID:n Address:n:1}]"': "Started with the voters n:1.",
+    "updating configuration: command=AddVoter server-id=x": "change of the members",
+    'Heartbeat timeout from "y:1" reached, starting election': "no heartbeat arrived",
+    "Election timeout reached, restarting election": "Did not win",
+    "rejecting vote request since we have a leader: from=x:1 leader=y:1": "to x:1, because it had a leader, y:1 (",
+    "rejecting pre-vote request since our last term is greater: candidate=x:1": "pre-vote to x:1, because its own log",
+    "Rejecting vote request from x:1 since our last index is greater (9, 7)": "its vote to x:1, because its own log",
+    "rejecting vote request since node is not in configuration: from=x:1": "no voter",
+    "failed to contact quorum of nodes, stepping down": "not heard from a majority",
+    "failed to contact: server-id=id2 time=2.5s": "response from id2",
+    'failed to make requestVote RPC: target="{Voter id2 x:1}" error=EOF term=5': "request to x:1 failed.",
+    'failed to heartbeat to: peer=x:1 error="no route"': "heartbeat to x:1 failed.",
+    "Failed to AppendEntries to {Voter id2 x:1}: EOF": "request to x:1 failed.",
+    "peer {Voter id y:1} has newer term, stopping replication": "higher term from y:1",
+    "lost leadership because received a requestVote with a newer term": "in every role",
+    "no known peers, aborting election": "knew no peers",
+    "not part of stable configuration, aborting election": "no voter",
+}
+KNOWN = ETCD | HASHICORP | {'["became leader at term 6"] [raft_id=11] [region_id=10]': "Became leader in term 6."}
+NOTABLE = ["core: leadership lost", "the election won't end", "[ERR] disk is slow", "W | overloaded", "panic: <b>"]
+OTHERS = ["updating configuration of the proxy", "# a remark", '{"level":"info","ts', '{"start":"now","term":"x"}']
+NEW_PREFIXES = ["", "May 07 21:40:06  etcd: ", "#7 0.31 ", "host.log:12:", "<14>1 from=relay term=9 - ", "节点一\t"]
+
+
+def lines_in(text):
+    return sorted([line for run in read_runs(text).runs for line in run.lines], key=lambda line: line.number)
+
+
+def meaning(line):
+    return line.explanation, line.values.get("server")
+
+
+def test_every_message_has_an_example_and_is_explained():
+    lines = lines_in("\n".join(KNOWN))
+    assert {line.message for line in lines} == {message for library in LIBRARIES for message in library.messages}
+    for line, says in zip(lines, KNOWN.values(), strict=True):
+        assert says in line.explanation
+
+
+@pytest.mark.parametrize("prefix", [*PREFIXES, *NEW_PREFIXES])
+def test_no_prefix_changes_the_meaning_of_a_line(prefix):
+    for plain in lines_in("\n".join(KNOWN)):
+        for form in (plain.text, json.dumps({"msg": plain.text}), f"level=info msg={json.dumps(plain.text)}"):
+            assert meaning(*lines_in(prefix + form)) == meaning(plain)
+
+
+@pytest.mark.parametrize("seed", range(10))
+def test_any_mix_of_lines_is_shown_completely_and_each_role_cites_its_line(seed):
+    alone = {line.text: line.explanation for line in lines_in("\n".join(KNOWN))}
+    texts = random.Random(seed).choices([*KNOWN, *NOTABLE, *OTHERS], k=60)
+    log = "\n".join(f"2024-03-01T10:00:{second:02}Z {text}" for second, text in enumerate(texts))
+    assert [(line.text, line.explanation) for line in lines_in(log)] == [(text, alone.get(text, "")) for text in texts]
+    runs = read_runs(log).runs
+    printed = [line for run in runs for line in check_run(run, with_all_lines=True).stated]
+    assert sorted(line.removeprefix("    > ") for line in printed if line.startswith("    > ")) == sorted(texts)
+    rows = re.findall(r'id="line-(\d+)".*?<code>(.*?)</code>', "".join(page_of_import(run, "") for run in runs))
+    assert {int(number): unescape(text) for number, text in rows} == dict(enumerate(texts, 1))
+    assert not any("<" in text for _, text in rows)
+    sentences = [line for run in runs for line in check_run(run).stated if not line.startswith("    > ")]
+    roles = [(role, line) for line in sentences for role in re.findall(r"\b(?:leader|candidate|follower)\b", line)]
+    assert roles
+    for role, sentence in roles:
+        number, second = map(int, re.match(r"  line (\d+), 2024-03-01T10:00:(\d\d)Z", sentence).groups())
+        assert second == number - 1
+        assert re.search(rf"\b{role}\b", texts[second], re.IGNORECASE)
+
+
+def test_summary_keeps_unknown_lines_about_leaders_elections_and_errors():
+    said = "\n".join(report(etcd("a became leader at term 2", *["tick"] * 30, *NOTABLE)))
+    assert all(text in said for text in NOTABLE)
+    assert "tick" not in said
+    assert "30 lines are not in this summary" in said
+
+
+def test_summary_of_a_short_excerpt_keeps_everything():
+    assert "    > INFO: tick" in report(etcd("a became leader at term 2", "tick"))
+
+
+def test_repeated_lines_are_folded_for_each_peer():
+    asks = [f"1 [logterm: 1, index: 1] sent vote request to {peer} at term {term}" for term in "567" for peer in "23"]
+    assert report(etcd(*asks))[1:9:2] == [
+        "  line 1, 2024/03/01 10:00:00 (first of 3): Asked 2 for its vote.",
+        "  line 2, 2024/03/01 10:00:01 (first of 3): Asked 3 for its vote.",
+        "  line 5, 2024/03/01 10:00:04 (last of 3): Asked 2 for its vote.",
+        "  line 6, 2024/03/01 10:00:05 (last of 3): Asked 3 for its vote.",
+    ]
+
+
+def test_summary_counts_the_kinds_that_it_has_no_room_for():
+    said = report(etcd("a became leader at term 2", *[f"error {'x' * length}" for length in range(50)]))
+    assert "without 10 lines of further kinds" in said[0]
+
+
+def test_log_over_the_limit_loses_ordinary_lines_first_and_says_so(monkeypatch):
+    monkeypatch.setattr(read, "MAX_LINES", 3)
+    log = etcd("a became leader at term 2", "error", "tick", "tick", "tick")
+    assert [line.number for line in lines_in(log)] == [1, 2, 5]
+    assert report(log)[-1].endswith("cut the log to see the other 2")
+
+
+def test_line_has_no_server_if_its_file_has_several():
+    one, two = (f"Node at {name}:1 [Follower] entering Follower state" for name in "xy")
+    refusal = "Rejecting vote request from x:1 since we have a leader: z:1"
+    assert lines_in(f"{two}\n{refusal}")[-1].server == "y:1"
+    assert lines_in(f"{one}\n{refusal}")[-1].server == ""
+    assert lines_in(f"{one}\n{two}\nelection won: tally=2")[-1].server == ""
+
+
+def test_journals_are_merged_over_the_new_year():
+    files = [("a", f"Jan  1 00:00:01 h etcd: {A} became leader at term 3"), ("b", "Dec 31 23:59:59 i etcd: bye")]
+    assert [line.time[:3] for line in read_runs(join_files(files)).runs[0].lines] == ["Dec", "Jan"]
+
+
+@pytest.mark.parametrize("line", ["W | rafthttp: slow", "[WARN]  storage.raft: slow", "[ERR] raft: Failed to read"])
+def test_log_of_a_known_service_needs_no_known_message(line):
+    assert report(line)[-1].endswith("1 line, 0 recognised: no property could be checked")
+
+
+@pytest.mark.parametrize("line", ["node 1 became leader at term 2", "raft/raft.go:7: S1 became leader at term 2"])
+def test_students_log_with_similar_words_still_asks_for_a_pattern(line):
+    with pytest.raises(LogError) as error:
+        read_runs(line)
+    assert error.value.wants_pattern
+
+
+def test_command_and_lessons_write_a_page_without_a_verdict(tmp_path, capsys):
+    log, page = tmp_path / "log", tmp_path / "page.html"
+    log.write_text(etcd("a became leader at term 2", *["tick"] * 30) + '{"msg":"\\ud800","ts":1e300}')
+    assert main(["import", str(log), "--all-lines", "--members", "a,b", "--one-run", "--out", str(page)]) == 0
+    said = capsys.readouterr().out
+    assert said.count("tick") == 30
+    assert "no line is known to come from b" in said
+    for text in (said, page.read_text(encoding="utf-8"), page_of_recording(log, "etcd")):
+        assert "no property could be checked" in text
+        assert not re.search(r"\bholds?\b|no findings|quorum", text)
+
+
+@pytest.mark.skipif(not CASES.is_dir(), reason="the reported logs are not in ../shared/findings")
+@pytest.mark.parametrize(
+    ("name", "says"),
+    [
+        ("84", f"(last of 3): Asked {B} for its pre-vote"),
+        ("86", "had a leader, 192.0.2.15"),
+        ("87", "only after an overflow"),
+        ("109", f"higher term, 65, from {B}"),
+        ("109c", f"higher term, 65, from {B}"),
+        ("110", "lost entries that it had acknowledged"),
+        ("115", "Started to hand over"),
+        ("136", "higher term from node-c"),
+        ("137", "its own log was more up to date"),
+        ("137b", "in every role"),
+        ("139", "(last of 4): Asked d5a8317f60c2e94b"),
+    ],
+)
+def test_reported_logs_are_explained(name, says, capsys):
+    assert main(["import", *map(str, sorted(CASES.glob(f"*/{name}-*.log")))]) == 0
+    said = capsys.readouterr().out
+    assert says in said
+    assert ("Became leader" in said) == (name == "115")

@@ -58,6 +58,13 @@ CLASS_LIST: Final = "Name,ID\n" + "".join(f"{name},{number}\n" for number, name 
 PROJECT_SCORES: Final = "Name,SID,Total Score,Max Points\n" + "".join(
     f"{STUDENTS[index]},{1001 + index},{points},50\n" for index, points in enumerate((40, 35, 50, 42.5))
 )
+ETCD_LINES: Final = (
+    "I | raft: 6b22 became candidate at term 5",
+    "I | raft: 5a11 [term: 4] received a MsgVote message with higher term from 6b22 [term: 5]",
+    "I | raft: 5a11 became follower at term 5",
+    "I | raft: 6b22 received MsgVoteResp from 5a11 at term 5",
+    "I | raft: 6b22 became leader at term 5",
+)
 DAY_S: Final = 86_400
 # The options of the scenario's first question.
 RIGHT: Final = "Start an election"
@@ -131,6 +138,15 @@ def space_time(site: Site, path: Path) -> None:
     page.keyboard.press("End")
     page.wait_for_timeout(ANIMATION_MS)
     page.locator("#stage").screenshot(path=path)
+
+
+def service_log(site: Site, path: Path) -> None:
+    """Show an election in the lines of two etcd members."""
+    page = site.new_user(width=1200)
+    log = "".join(f"2024-03-01 10:00:00.{10 * at:03} {line}\n" for at, line in enumerate(ETCD_LINES))
+    headers = {"Origin": site.url, "Content-Type": "application/x-ndjson"}
+    page.goto(page.request.post("/api/imports", data=log, headers=headers).json()["page"])
+    page.get_by_role("region", name="All lines").screenshot(path=path)
 
 
 def practice(site: Site, path: Path) -> None:
@@ -318,6 +334,7 @@ SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
     "viewpoint": viewpoint,
     "repair": repair,
     "space-time": space_time,
+    "service-log": service_log,
     "practice": practice,
     "own-raft": own_raft,
     "dashboard": dashboard,

@@ -129,7 +129,9 @@ class Pages(Texts):
     log_summary = Text("Summary")
     log_all_lines = Text("All lines")
     log_part = Text("{count:line|lines}, from {place}")
-    log_is_quoted = Text("Each explanation rests on its own line. What happened between the lines is not known.")
+    log_is_quoted = Text(
+        "Each explanation rests on its own line. The order across servers is only as exact as their times."
+    )
     log_has_runs = Text("This log has {count:run|runs}. Each was checked separately.")
     words = Text("Words")
     words_in_short = Text("Terms that the lessons use, each explained in one line.")

@@ -1,4 +1,4 @@
-"""A reader for the JSON Lines log format, which any Raft implementation can print (docs/students/importing.md)."""
+"""A reader for the JSON Lines log format, which any Raft implementation can print (docs/reference/log-formats.md)."""
 
 import json
 from collections.abc import Iterator, Mapping

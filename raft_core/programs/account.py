@@ -25,7 +25,7 @@ class Account:
 
     @property
     def document(self) -> dict[str, Any]:
-        """The account as the `note` of a log line (docs/students/importing.md)."""
+        """The account as the `note` of a log line (docs/reference/log-formats.md)."""
         comparison = self.comparison
         return {
             "told": self.moment.line.decode().strip(),

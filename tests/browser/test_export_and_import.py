@@ -112,7 +112,9 @@ def test_one_file_for_each_server_opens_with_a_column_for_each(lab: Lab) -> None
     expect(lines.get_by_role("listitem")).to_have_count(9)
     page.get_by_role("link", name="a.log, line 5, 2024/03/01 10:00:04").first.click()
     expect(page.locator(":target")).to_contain_text("Became leader in term 2.")
-    assert lines.get_by_text("Became leader in").bounding_box()["x"] < lines.get_by_text("Voted for").bounding_box()["x"]
+    assert (
+        lines.get_by_text("Became leader in").bounding_box()["x"] < lines.get_by_text("Voted for").bounding_box()["x"]
+    )
     assert violations_in_both_themes(page) == []
 
 

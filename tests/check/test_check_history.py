@@ -162,7 +162,7 @@ def test_overlapping_operations_of_one_client_are_rejected() -> None:
 
 def test_examples_are_linearizable_and_match_the_docs() -> None:
     assert linearizable(read_history("\n".join(EXAMPLES.values()))) == "yes"
-    manual = (Path(__file__).parents[2] / "docs/students/histories.md").read_text(encoding="utf-8")
+    manual = (Path(__file__).parents[2] / "docs/reference/log-formats.md").read_text(encoding="utf-8")
     assert "\n".join(EXAMPLES.values()) in manual
 
 

@@ -58,7 +58,7 @@ def test_every_form_gives_the_same_verdicts(check, form):
 
 
 def test_output_matches_the_docs(check, capsys):
-    check(as_maps(STALE))
+    check(STALE)
     assert capsys.readouterr().out in (Path(__file__).parents[2] / "docs/students/histories.md").read_text(
         encoding="utf-8"
     )

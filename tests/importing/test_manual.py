@@ -1,4 +1,4 @@
-"""Tests that the examples in docs/students/importing.md work as written."""
+"""Tests that the examples of logs and patterns in the docs work as written."""
 
 from __future__ import annotations
 
@@ -14,11 +14,14 @@ from raft_core.observe.pattern import pattern_from
 from raft_core.observe.read import read_log, read_runs
 from raft_core.observe.verdict import judged
 
-MANUAL = (Path(__file__).parents[2] / "docs/students/importing.md").read_text(encoding="utf-8")
+DOCS = Path(__file__).parents[2] / "docs"
+MANUAL = "".join(
+    (DOCS / page).read_text(encoding="utf-8") for page in ("students/importing.md", "reference/log-formats.md")
+)
 
 
 def examples(language: str) -> list[str]:
-    return re.findall(rf"```{language}\n(.*?)```", MANUAL, re.DOTALL)
+    return re.findall(rf"```{language}[^\n]*\n(.*?)```", MANUAL, re.DOTALL)
 
 
 def test_python_example_prints_a_correct_log(tmp_path: Path) -> None:
@@ -33,17 +36,15 @@ def test_python_example_prints_a_correct_log(tmp_path: Path) -> None:
     assert not seen[-1].world.flights()
 
 
-def test_json_example_is_readable() -> None:
-    (lines,) = examples("json")
-    run = Observed(read_log(lines))
-    assert sum(1 for _ in run.play()) == 5
-    assert run.findings == []
+def test_json_example_has_a_second_vote() -> None:
+    run = judged(read_log(examples("json")[0]))
+    assert [finding.property for finding in run.findings] == ["one_vote_per_term"]
 
 
 def test_example_patterns_read_their_logs() -> None:
     (log,), (pattern, mapping) = examples("text"), examples("pattern")
     run = judged(read_runs(log, pattern_from(pattern)).runs[0])
-    assert (len(run.lines), run.findings) == (5, [])
+    assert (len(run.lines), run.findings) == (3, [])
     leaders = [line.node for line in run.lines if line.role == "leader"]
     assert leaders == ["1"]
     line = '{"me":1,"state":{"currentTerm":3,"role":2}}'
@@ -63,5 +64,5 @@ def test_every_field_message_type_and_property_is_documented() -> None:
 
 def test_go_example_uses_only_known_fields() -> None:
     (code,) = examples("go")
-    tags = set(re.findall(r'`json:"(\w+)', code))
-    assert tags <= {*FIELDS, *MESSAGE_FIELDS, "command"}
+    tags = set(re.findall(r'"(\w+)":', code))
+    assert {"node"} < tags <= {*FIELDS, *MESSAGE_FIELDS, "command"}

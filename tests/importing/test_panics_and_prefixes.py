@@ -1,12 +1,9 @@
 """Tests that panics are quoted and prefixes are ignored in every format."""
 
 import json
-import re
-from pathlib import Path
 
 import pytest
 
-from app.cli import main
 from raft_core.observe.observation import LogError
 from raft_core.observe.pattern import pattern_from
 from raft_core.observe.read import read_runs
@@ -41,7 +38,8 @@ def test_process_ids_are_not_suggested_as_servers():
 )
 def test_fatal_line_is_quoted_first_although_it_is_not_understood(line):
     title, place, *_ = report(etcd("a became leader at term 4") + line)
-    assert (title, place[:8]) == ("Panics and fatal errors:", "  line 2")
+    assert title.startswith("Panics and fatal errors (")
+    assert place.startswith("  line 2")
     first = report('{"node":"a","term":1}\n' + line)[0]
     assert first.startswith("line 2: a panic or fatal error")
     assert first.rstrip('".')[-8:] in line
@@ -55,5 +53,3 @@ def test_lines_that_only_mention_panics_are_not_shown():
 def test_a_log_that_cannot_be_read_still_shows_its_panic():
     with pytest.raises(LogError, match=r'line 2: a panic or fatal error: "panic: oh"'):
         read_runs("starting\npanic: oh")
-
-

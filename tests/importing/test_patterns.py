@@ -12,8 +12,8 @@ from raft_core.observe.observation import LogError
 from raft_core.observe.observed import Observed
 from raft_core.observe.pattern import PatternError, pattern_from
 from raft_core.observe.read import read_runs
-from raft_core.observe.stuck import why_stuck
 from raft_core.observe.verdict import build_verdict, judged
+from tests.importing.services import report
 
 LAB = r"""
 Test (3A): election after network failure ...
@@ -119,8 +119,9 @@ def test_suggested_pattern_reads_plain_text_log() -> None:
 
 def test_etcd_text_log_shows_who_denied_the_vote() -> None:
     """Diagnose a log like the one in etcd issue 13346, whose author asks why no leader is elected."""
-    (sentence,) = why_stuck(judged(read_runs(ETCD).runs[0]))
-    assert sentence == "In the last lines, a1 stands for election in term 59. c3 refused to vote for a1."
+    said = "\n".join(report(ETCD))
+    assert "Became candidate in term 59." in said
+    assert "c3:\n  line 4, 2022-01-01 10:00:01.000005: Refused its vote to a1." in said
 
 
 def test_field_mapping_is_suggested_for_unknown_json() -> None:

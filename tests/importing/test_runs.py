@@ -6,8 +6,7 @@ import json
 
 import pytest
 
-from raft_core.observe.observation import LogFile
-from raft_core.observe.read import read_runs
+from raft_core.observe.read import LogFile, read_runs
 from raft_core.observe.verdict import Verdict, build_verdict, judged, reading_notes
 from tests.importing.logs import CLUSTER, GOOD, Line, text_of
 

@@ -104,7 +104,7 @@ def test_no_prefix_changes_the_meaning_of_a_line(prefix):
 @pytest.mark.parametrize("seed", range(10))
 def test_any_mix_of_lines_is_shown_completely_and_each_role_cites_its_line(seed):
     alone = {line.text: line.explanation for line in lines_in("\n".join(KNOWN))}
-    texts = random.Random(seed).choices([*KNOWN, *NOTABLE, *OTHERS], k=60)
+    texts = random.Random(seed).choices([*KNOWN, *NOTABLE, *OTHERS], k=60)  # noqa: S311 - test data
     log = "\n".join(f"2024-03-01T10:00:{second:02}Z {text}" for second, text in enumerate(texts))
     assert [(line.text, line.explanation) for line in lines_in(log)] == [(text, alone.get(text, "")) for text in texts]
     runs = read_runs(log).runs

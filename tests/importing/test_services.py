@@ -31,7 +31,9 @@ def result(text, *pattern, **options):
 
 def leaders(text):
     (run,) = read_runs(text).runs
-    return [(line.server, int(line.values["term"])) for line in run.lines if line.claims_to_lead and "term" in line.values]
+    return [
+        (line.server, int(line.values["term"])) for line in run.lines if line.claims_to_lead and "term" in line.values
+    ]
 
 
 def test_result_says_what_was_compared():
@@ -94,7 +96,9 @@ def test_groups_in_one_log_are_kept_apart():
     tikv = [f'[INFO] ["became leader at term 6"] [term=6] [raft_id={region}1] [region_id={region}]' for region in "12"]
     own = [json.dumps({"group": node, "node": node, "term": 1, "role": "leader"}) for node in "ab"]
     for lines in ([*consul("10.0.0.1", 2), *nomad], [*consul("10.0.0.1", 2), *other_cluster], tikv, own):
-        assert [check_run(run).findings for run in read_runs("\n".join(lines)).runs] == [[], []]
+        runs = read_runs("\n".join(lines)).runs
+        assert [check_run(run).findings for run in runs if run.title != "other lines"] == [[], []]
+        assert sum(len(run.lines) for run in runs) == len(lines)
 
 
 def test_long_host_names_get_distinct_labels():

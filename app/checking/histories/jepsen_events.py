@@ -77,11 +77,13 @@ def parse_edn(text: str) -> Events:
         forms = list(forms[0])
     events, nemesis = [], 0
     for index, form in enumerate(forms):
-        process, kind, function, value, key, error = map(form.get, FIELDS) if isinstance(form, Mapping) else [None] * 6
+        process, kind, function, value, key, failure = (
+            map(form.get, FIELDS) if isinstance(form, Mapping) else [None] * 6
+        )
         if isinstance(process, Keyword):
             nemesis += 1
         elif isinstance(process, int) and isinstance(kind, Keyword) and isinstance(function, Keyword):
-            events.append(Event(index, process, kind.name, function.name, value, key, str(error or "")))
+            events.append(Event(index, process, kind.name, function.name, value, key, str(failure or "")))
         else:
             raise BadLineError(f"event {index}: expected a map with :process, :type and :f, such as {EXAMPLE}")
     return Events(events, "event", nemesis)
@@ -94,12 +96,14 @@ def parse_json(text: str) -> Events:
         forms = forms[0]
     events, nemesis = [], 0
     for index, form in enumerate(forms):
-        process, kind, function, value, key, error = map(form.get, NAMES) if isinstance(form, dict) else [None] * 6
+        process, kind, function, value, key, failure = map(form.get, NAMES) if isinstance(form, dict) else [None] * 6
         if process in ("nemesis", ":nemesis"):
             nemesis += 1
         elif isinstance(process, int) and isinstance(kind, str) and isinstance(function, str):
             events.append(
-                Event(index, process, kind.removeprefix(":"), function.removeprefix(":"), value, key, str(error or ""))
+                Event(
+                    index, process, kind.removeprefix(":"), function.removeprefix(":"), value, key, str(failure or "")
+                )
             )
         else:
             raise BadLineError(f"event {index}: expected an object with process, type and f, such as {JSON_EXAMPLE}")

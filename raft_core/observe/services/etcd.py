@@ -36,8 +36,9 @@ _MESSAGES: Final = (
     Message(rf"cast Msg(?:Request)?PreVote for {_PEER}", "Gave its pre-vote to {peer} (diss. 9.6).", "routine"),
     Message(rf"(?:cast {_VOTE}|voted) for {_PEER} \[log[^\]]*\] {_TERM}", "Voted for {peer} in term {term}.", "vote"),
     Message(
-        rf"rejected {_VOTE} from {_PEER} \[log",
-        "Refused its {ballot} to {peer}. The brackets show the last entry of each, and its own vote (5.2, 5.4.1).",
+        rf"rejected {_VOTE} from {_PEER} (?:\[log|at term)",
+        "Refused its {ballot} to {peer}. In such a line, logterm and index describe a last entry (5.4.1).",
+        is_generic=True,
     ),
     Message(
         rf"ignored {_VOTE} from {_PEER} \[log.{{0,100}}lease is not expired",

@@ -25,7 +25,11 @@ _MESSAGES: Final = (
     ),
     Message(r"lection (?P<won>won)\b.{0,200}[tT]ally", "Won the election[ of term {term}].", is_generic=True),
     Message(r"nitial configuration.{0,200}index=", "Started[ with the voters {voters}].", is_generic=True),
-    Message(r"pdating configuration(?: with |.{0,200}command=)(?:Add|Remove|Demote)", "Began a change of the members (diss. 4.1).", is_generic=True),
+    Message(
+        r"pdating configuration(?: with |.{0,200}command=)(?:Add|Remove|Demote)",
+        "Began a change of the members (diss. 4.1).",
+        is_generic=True,
+    ),
     Message(
         r"eartbeat timeout (?:from \S+ )?reached, starting election",
         "Started an election, because no heartbeat arrived in time (5.2).",
@@ -77,6 +81,8 @@ def _values(found: re.Match[str]) -> Values:
     }
 
 
-_LOGGERS: Final = re.compile(r"(?:\] +|@module=)(?:agent\.server|storage\.raft|nomad|consul)[\w.]*(?:[: ]|$)"
- r"|\[ERR(?:OR)?\] +raft: [Ff]ailed to")
+_LOGGERS: Final = re.compile(
+    r"(?:\] +|@module=)(?:agent\.server|storage\.raft|nomad|consul)[\w.]*(?:[: ]|$)"
+    r"|\[ERR(?:OR)?\] +raft: [Ff]ailed to"
+)
 HASHICORP: Final = Library("hashicorp/raft", _LOGGERS, _MESSAGES, _values)

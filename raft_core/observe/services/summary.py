@@ -43,9 +43,14 @@ class Summary:
         voters = set(log.members).union(*map(voters_in, log.lines))
         if (missing := voters - servers.keys()) and (log.members or missing != voters):
             self.notes.append(f"no line is known to come from {', '.join(sorted(missing))}")
-        selected = {line.number for line in log.lines if not line.is_fatal and (count <= MAX_EXCERPT or line.is_notable)}
+        selected = {
+            line.number for line in log.lines if not line.is_fatal and (count <= MAX_EXCERPT or line.is_notable)
+        }
         sections = [
-            _fold("Panics and fatal errors", [line for line in log.lines if line.is_fatal]),
+            *[
+                _fold(f"Panics and fatal errors ({name or UNKNOWN_SERVER})", [line for line in lines if line.is_fatal])
+                for name, lines in servers.items()
+            ],
             *([_leaders(log.lines)] if len(servers) > 1 else []),
             *[
                 _fold(_title(name, lines), [line for line in lines if line.number in selected])
@@ -117,7 +122,7 @@ def _fold(title: str, lines: Sequence[ServiceLine]) -> Section:
     kinds: dict[tuple[str | None, ...], list[ServiceLine]] = {}
     for line in lines:
         shape = _NUMBER.sub(r"\1", line.text)
-        key = line.server, line.values.get("peer"), line.leader, line.message.template if line.message else "", shape
+        key = line.values.get("peer"), line.leader, line.message.template if line.message else "", shape
         kinds.setdefault(key, []).append(line)
     remarks: dict[int, str] = {}
     omitted = len(lines)

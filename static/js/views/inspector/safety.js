@@ -138,7 +138,10 @@ export class SafetyTab {
     const { state } = vm;
     if (!state) return;
     if (vm.recorded?.imported?.judged.length === 0) {
-      render(html`<p class="saf-h">${t("Nothing could be checked: the log shows no terms and no entries.")}</p>`, this.node);
+      render(
+        html`<p class="saf-h">${t("Nothing could be checked: the log shows no terms and no entries.")}</p>`,
+        this.node,
+      );
       return;
     }
     this.#origin = vm.origin ?? null;

@@ -6,7 +6,7 @@ import pytest
 
 from app.cli.benchmarks import given_logs as benchmark
 from raft_core.explore.seeded_random import SeededRandom
-from raft_core.practice.given_logs import outlook
+from raft_core.practice.given_logs import outlook, runs, search
 from raft_core.practice.given_logs.origin import find_origin
 from raft_core.practice.given_logs.outlook import find_electable, find_safe
 from raft_core.practice.given_logs.runs import run_to_goal
@@ -101,6 +101,23 @@ def test_a_search_that_reaches_its_limit_claims_nothing():
     assert "12 steps" in origin.says
 
 
+def test_no_reachable_state_is_refuted_when_the_search_for_its_run_fails(monkeypatch):
+    monkeypatch.setattr(search, "MAX_SPARE_TERMS", 0)
+    assert find_origin(servers("112 112 1144", 5), 3).verdict == "undecided"
+    for logs in islice(benchmark.reachable_logs(SeededRandom(3), 5, 8, 10), 200):
+        assert search._Search(Goal(logs, (8,) * 5), search.Model.UPPER_BOUND, search.MAX_STEPS).find_moves() is not None
+
+
+def test_a_run_that_is_too_long_for_a_script_is_not_offered(monkeypatch):
+    monkeypatch.setattr(runs, "MAX_DIRECTIVES", 100)
+    assert find_origin(servers(FIGURE_7), 7).verdict == "undecided"
+
+
+def test_the_cluster_keeps_working_after_a_run():
+    script = find_origin(servers(FIGURE_8[2]), 5).run.script
+    assert logs_after(script + "set timers=auto; run until converged", 5) == [(1, 2, 4)] * 5
+
+
 def test_a_plan_that_the_simulator_does_not_confirm_is_not_offered():
     with pytest.raises(ScriptFailedError):
         run_to_goal(Goal(((1,), ()), (1, 1)), find_plan(Goal(((1,), (1,)), (1, 1))))
@@ -120,6 +137,7 @@ def test_the_search_decides_every_small_state_as_brute_force_does(terms, entries
     assert terms != (4, 4, 4) or len(found) == 6_101
 
 
+@pytest.mark.slow
 def test_servers_without_a_row_are_treated_as_brute_force_does():
     possible = {state[:at] + state[at + 1 :] for state in reachable((4, 4, 4), 3) for at in range(3)}
     for state in well_formed((4, 4), 3):

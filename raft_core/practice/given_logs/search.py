@@ -8,13 +8,14 @@ The search goes backwards from the last term. Its state has a set for each serve
 still reach its given log. It therefore chooses only leaders and voters, and never what each follower receives. It
 succeeds if every set contains the empty log before term 1.
 
-A *lost* entry is in none of the given logs. Lost entries matter, because they win elections and overwrite other
-entries, and a run can have any number of them. To keep the sets finite, a log with lost entries is represented by the
-entries before them and its last term. `Model` has the ways to treat what that leaves out.
+A *lost* entry is in none of the given logs. Runs are searched without lost entries, which keeps them short. A proof
+must allow for them, because they can win elections and overwrite other entries. To keep the sets finite, it represents
+a log with lost entries by the entries before them and its last term. Logs that only such a run reaches stay undecided.
 """
 
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from enum import Enum, auto
 from itertools import combinations, pairwise
@@ -23,7 +24,8 @@ from typing import Final, NamedTuple, TypeAlias
 from raft_core.practice.histories import Leadership, Logs, Terms, common_length, log_end
 from raft_core.quorum import majority
 
-MAX_STEPS: Final = 1_000_000
+MAX_STEPS: Final = 400_000
+"""The search counts steps instead of time, so that every machine gives the same answer."""
 MAX_LOGS: Final = 5_000
 MAX_SPARE_TERMS: Final = 4
 """The number of consecutive terms without a given entry that a run may use. A refutation considers all of them."""
@@ -44,9 +46,7 @@ class Model(Enum):
     """The runs that a search considers."""
 
     NO_LOST_ENTRIES = auto()
-    """Real runs in which every entry survives on some server. They are the easiest to find and to follow."""
-    LOST_ENTRIES = auto()
-    """Real runs in which each leader may write one lost entry."""
+    """Real runs in which every entry survives on some server."""
     UPPER_BOUND = auto()
     """All real runs and some others. Only a failure of this search proves that logs are impossible.
 
@@ -75,17 +75,13 @@ class Refutation:
 
 def find_plan(goal: Goal, max_steps: int = MAX_STEPS) -> Plan | Refutation:
     """Return terms that lead to the goal, or a refutation. Raises SearchLimitError if it finds neither."""
-    for model in (Model.NO_LOST_ENTRIES, Model.UPPER_BOUND, Model.LOST_ENTRIES):
-        try:
-            search = _Search(goal, model, max_steps // len(Model))
-            moves = search.find_moves()
-        except SearchLimitError:
-            continue
-        if model is Model.UPPER_BOUND:
-            if moves is None:
-                return Refutation(search.blocking_term())
-        elif moves is not None:
+    with suppress(SearchLimitError):
+        search = _Search(goal, Model.NO_LOST_ENTRIES, max_steps // 2)
+        if (moves := search.find_moves()) is not None:
             return search.build_plan(moves)
+    search = _Search(goal, Model.UPPER_BOUND, max_steps // 2)
+    if search.find_moves() is None:
+        return Refutation(search.blocking_term())
     raise SearchLimitError
 
 
@@ -98,7 +94,7 @@ class _LogTree:
         """The longest given log that ends in each term."""
         self.lost: dict[Terms, list[Terms]] = {log: [] for log in self.given}
         """The logs with lost entries directly after each given log."""
-        if model is not Model.NO_LOST_ENTRIES:
+        if model is Model.UPPER_BOUND:
             spare = [term for term in terms if term not in self.longest]
             if len(spare) * len(self.given) > MAX_LOGS:
                 raise SearchLimitError
@@ -119,12 +115,8 @@ class _LogTree:
             self.extensions[log[:-1]] |= self.extensions[log]
         # Of two logs with lost entries after the same given log, the earlier may or may not be a prefix of the later.
         for lost in self.lost.values():
-            if model is Model.UPPER_BOUND:
-                for earlier, later in pairwise(lost):
-                    self.prefixes[later] |= self.prefixes[earlier]
-            else:
-                for later, earlier in pairwise(reversed(lost)):
-                    self.extensions[earlier] |= self.extensions[later]
+            for earlier, later in pairwise(lost):
+                self.prefixes[later] |= self.prefixes[earlier]
 
     def count_before(self, term: int) -> int:
         """Return the number of logs that can exist before a term."""
@@ -203,18 +195,14 @@ class _Search:
     def build_plan(self, moves: Sequence[_Move]) -> Plan:
         """Choose what each follower receives in each term."""
         logs: list[Terms] = [()] * len(self._goal.terms)
-        lengths = {log: len(log) for log in self._tree.given}
         plan = {}
         for move in moves:
-            elected = lengths[logs[move.leader]]
-            if move.leader_log not in lengths:
-                lengths[move.leader_log] = max(elected + 1, len(move.leader_log))
             logs[move.leader] = move.leader_log
             replicated = {}
             for server in self._active[move.term]:
                 if (log := self._choose_log(move, server, logs[server])) != logs[server]:
-                    logs[server], replicated[server + 1] = log, lengths[log]
-            plan[move.term] = Leadership(move.leader + 1, lengths[move.leader_log] - elected, replicated)
+                    logs[server], replicated[server + 1] = log, len(log)
+            plan[move.term] = Leadership(move.leader + 1, move.leader_log.count(move.term), replicated)
         return plan
 
     def _choose_log(self, move: _Move, server: int, log: Terms) -> Terms:

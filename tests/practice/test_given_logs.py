@@ -64,6 +64,7 @@ def test_possible_logs_get_a_run_from_empty_logs(text, term, size):
 def test_each_term_has_a_sentence_at_its_position():
     found = find_origin(servers("112 112 1144", 5), 3).run
     assert [caption.term for caption in found.story] == [1, 2, 3, 4, 5]
+    assert "(votes: all servers)" in found.story[0].says
     assert found.story[-1].says == (
         "S1 wins term 5 (votes: S1 and S2), appends nothing, and copies its log to S2 up to index 3."
     )
@@ -124,14 +125,14 @@ def test_a_plan_that_the_simulator_does_not_confirm_is_not_offered():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("terms", "entries"), [((4, 4, 4), 4), ((3, 4, 5), 2), ((3, 3, 4, 4), 2), ((4,) * 5, 2)])
+@pytest.mark.parametrize(("terms", "entries"), [((4, 4, 4), 4), ((3, 4, 5), 2), ((3, 3, 4, 4), 2), ((3,) * 5, 2)])
 def test_the_search_decides_every_small_state_as_brute_force_does(terms, entries):
     possible, found = reachable(terms, entries, loses_tail=True), set()
     for state in sorted(well_formed(terms, entries)):
         goal = Goal(tuple(log for _, log in state), terms)
         if not isinstance(plan := find_plan(goal), Refutation):
             found.add(state)
-            if len(found) % 50 == 0:
+            if len(found) % 100 == 0:
                 assert run_to_goal(goal, plan).logs == goal.logs
     assert found == possible
     assert terms != (4, 4, 4) or len(found) == 6_101

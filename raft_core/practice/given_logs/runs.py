@@ -24,6 +24,7 @@ class StoryTexts(Texts):
     copies = Text("copies its log {copies}")
     copies_nothing = Text("copies its log to nobody")
     copy = Text("to {servers} up to index {index}")
+    all_servers = Text("all servers")
     overwrites = Text("{copies}, which overwrites entries of {servers}")
 
 
@@ -123,7 +124,7 @@ class _Player:
         says = StoryTexts.leads(
             server=server_name(leader),
             term=term,
-            voters=list_servers([server for server in servers if run.node(server).voted_for == leader]),
+            voters=_name_servers([each for each in servers if run.node(each).voted_for == leader], len(before)),
             appends=appends if count else StoryTexts.appends_nothing(),
             copies=_describe_copies(leadership, before, self._logs()),
         )
@@ -168,13 +169,20 @@ def _format_log(log: Terms) -> str:
     return ",".join(map(str, log))
 
 
+def _name_servers(servers: Sequence[ServerId], maximum: int) -> str:
+    return StoryTexts.all_servers() if len(servers) == maximum > 2 else list_servers(servers)
+
+
 def _describe_copies(leadership: Leadership, before: Logs, after: Logs) -> str:
     followers: dict[int, list[ServerId]] = {}
     for server, index in leadership.replicated.items():
         followers.setdefault(index, []).append(server)
     if not followers:
         return StoryTexts.copies_nothing()
-    copies = [StoryTexts.copy(servers=list_servers(servers), index=index) for index, servers in followers.items()]
+    copies = [
+        StoryTexts.copy(servers=_name_servers(servers, len(before) - 1), index=index)
+        for index, servers in followers.items()
+    ]
     says = StoryTexts.copies(listed(copies))
     overwritten = [server for server in leadership.replicated if not has_prefix(after[server - 1], before[server - 1])]
     return StoryTexts.overwrites(copies=says, servers=list_servers(overwritten)) if overwritten else says

@@ -138,12 +138,17 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
     presenter = present(page)
     wall = Person(screen := page.context.new_page(), Lab(screen))
     wall.page.goto(server.url + (page.get_by_role("link", name="Open on projector").get_attribute("href") or ""))
+    screen.get_by_role("button", name=f"Show the code {dashboard.code} large").click()
+    expect(screen.get_by_role("dialog")).to_contain_text(link.removeprefix("http://"))
+    expect(screen.get_by_role("img", name="QR code of the link")).to_be_in_viewport(ratio=1)
+    screen.get_by_role("dialog").get_by_role("button", name="Close").click()
     amara, ben, chidi, dana = (
         join(new_context, link, name, on_a_phone=name.startswith("Ben"))
         for name in ("Amara Diallo", "Ben Kowalski", "Chidi Eze", "Dana Haddad")
     )
 
     # The class votes. Dana closes her browser meanwhile.
+    expect(ben.page.locator('.opt [data-letter="B"]')).to_contain_text(STANDS)
     answer(amara, STANDS)
     answer(ben, ASKS)
     dana.page.goto("about:blank")

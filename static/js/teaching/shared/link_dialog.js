@@ -49,7 +49,7 @@ export function showLink(draws, title, body, link, say) {
     html`
       <h2>${title}</h2>
       ${body}${rows && qrCode(rows)}
-      ${LOCAL.test(location.hostname) && html`<p class="strip err"><span>${onlyHere}</span></p>`}
+      ${LOCAL.test(location.hostname) && html`<p class="warning">${onlyHere}</p>`}
       <p class="faint">${copied}</p>
       <div class="ways">
         ${button(t("Copy the link"), copy)}${button(t("Close"), close, { look: "primary", autofocus: true })}

@@ -25,12 +25,12 @@ export const choiceInput = ({ type = "radio", name, value, checked, disabled, sp
  * Return the input with its label. `mark` follows the label once the answer is judged.
  * @param {Choice} choice
  * @param {string|null} label
- * @param {{look: string|null, mark?: unknown, outcome?: string|null, title?: string|false}} appearance
+ * @param {{look: string|null, mark?: unknown, outcome?: string|null, title?: string|false, letter?: string|null}} appearance
  */
-export const option = (choice, label, { look, mark, outcome, title }) =>
+export const option = (choice, label, { look, mark, outcome, title, letter }) =>
   html`
     <label class="${look}" data-outcome="${outcome}" title="${title}">
-      ${choiceInput(choice)}${label && html`<span>${label}</span>`}${mark}
+      ${choiceInput(choice)}${label && html`<span data-letter="${letter}">${label}</span>`}${mark}
     </label>
   `;
 

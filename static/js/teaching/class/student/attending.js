@@ -70,6 +70,8 @@ export class Attending {
   #ballots = null;
   /** @type {ReturnType<typeof createBadge>|null} */
   #badge = null;
+  /** @type {boolean|undefined} */
+  #wasProjected;
   /** @type {ReturnType<typeof createBar>|null} */
   #bar = null;
   /** @type {ReturnType<typeof createCustomQuestion>|null} */
@@ -280,6 +282,8 @@ export class Attending {
     this.#revealQuestion(vm);
     if (this.#polls) this.#clicker?.update(vm);
     const isWall = Boolean(vm.projector && vm.inClass?.hasSlide);
+    if (vm.projector !== this.#wasProjected) this.#badge?.update(this.known);
+    this.#wasProjected = vm.projector;
     document.body.toggleAttribute("data-wall", isWall);
     document.body.toggleAttribute("data-slide", isWall && Boolean(vm.lesson) && !head.demonstration);
     if (isWall) this.#slide.update(vm, this.known, this.#lab?.uiState.needs?.step);
@@ -423,7 +427,7 @@ export class Attending {
  * @throws {NoRoom} if the class does not exist or the user is not a member
  */
 export async function attendClass(id, fields) {
-  await Promise.all([fetchSheet("class_lab"), fetchSheet("class_slide")]);
+  await Promise.all([fetchSheet("class_lab"), fetchSheet("class_slide"), fetchSheet("link_dialog")]);
   if (fields.get("mode") === "projector" && mayProject()) project(true);
   try {
     const known = await ask("GET", ofClass(id));

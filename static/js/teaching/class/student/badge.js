@@ -3,18 +3,21 @@
 
 /** @import { ClassDocument } from "../frames.js" */
 
+import { at } from "../../../page/base.js";
 import { button } from "../../../page/buttons.js";
 import { presents } from "../document.js";
 import { html, icon, render } from "../../../page/html.js";
+import { isProjecting } from "../../../page/projector.js";
 import { count as formatCount } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { dashboardOf } from "../../shared/addresses.js";
+import { showCode } from "../../shared/link_dialog.js";
 import { initials } from "../initials.js";
 
 const OTHERS = 2;
 
-/** @param {ClassDocument} known @param {string} id of the class */
-function badge(known, id) {
+/** @param {ClassDocument} known @param {string} id of the class @param {boolean} isProjected */
+function badge(known, id, isProjected) {
   const { head, presence: { presenter, others, count } } = known;
   const here = t("{n:person|people} here", { n: count });
   const people = html`
@@ -30,16 +33,20 @@ function badge(known, id) {
   const answered = open?.of
     ? t("{n} of {of} answered", { n: formatCount(open.answered), of: formatCount(open.of) })
     : null;
-  const label = [t("Dashboard"), head.code, here, answered].filter(Boolean).join(", ");
-  return html`
-    <a class="codeb" href="${dashboardOf(id)}" title="${t("Dashboard")}" aria-label="${label}">
-      ${icon("users")}
-      ${answered && html`<span class="polled num">${answered}</span>`}
-      <span class="faint joinlbl">${t("Join")}</span>
-      <span class="code">${head.code}</span>
-      ${people}
-    </a>
+  const purpose = isProjected ? [t("Show the code {code} large", { code: head.code })] : [t("Dashboard"), head.code];
+  const label = [...purpose, here, answered].filter(Boolean).join(", ");
+  const content = html`
+    ${icon("users")}
+    ${answered && html`<span class="polled num">${answered}</span>`}
+    <span class="faint joinlbl">${t("Join")}</span>
+    <span class="code">${head.code}</span>
+    ${people}
   `;
+  const enlarge = () => showCode(id, head.code, `${location.origin}${at("/join")}#${head.code}`, () => {});
+  // The dashboard has the presenter's notes and everyone's answers, so the projector must not link to it.
+  return isProjected
+    ? html`<button class="codeb" type="button" aria-label="${label}" @click="${enlarge}">${content}</button>`
+    : html`<a class="codeb" href="${dashboardOf(id)}" title="${t("Dashboard")}" aria-label="${label}">${content}</a>`;
 }
 
 /** @param {HTMLElement} top the bar @param {string} id of the class @param {() => void} chooseProblem */
@@ -49,9 +56,10 @@ export function createBadge(top, id, chooseProblem) {
   return {
     /** @param {ClassDocument} known */
     update(known) {
+      const presence = badge(known, id, isProjecting());
       const content = html`
         ${presents(known) && pose}
-        <div class="session klass" role="group" aria-label="${tc("inLab presence", "Class")}">${badge(known, id)}</div>
+        <div class="session klass" role="group" aria-label="${tc("inLab presence", "Class")}">${presence}</div>
       `;
       render(known.head.ended ? null : content, top, { renderBefore });
     },

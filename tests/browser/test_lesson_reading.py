@@ -120,7 +120,7 @@ def test_the_log_repair_caption_and_the_controls_fit_a_small_laptop(new_context,
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
     lab.lesson.get_by_role("button", name="Skip").click()
-    for name in ("Let S1 ask for votes", "Deliver two of its requests", "Deliver the other four"):
+    for name in ("Let S1 ask for votes", "Deliver the first requests", "Deliver the rest"):
         expect(lab.next_action).to_contain_text(name)
         lab.next_action.click()
     expect(lab.lesson.locator(".reveal")).to_be_visible()

@@ -70,6 +70,17 @@ def test_text_that_states_an_index_term_or_duration_has_a_claim(scenario: Scenar
     assert unverified == []
 
 
+@pytest.mark.parametrize("scenario", SCENARIOS.values(), ids=SCENARIOS)
+def test_text_does_not_state_what_its_first_action_has_yet_to_do(scenario: Scenario) -> None:
+    results = {"lead": "is the leader|leads", "isolate": "is cut off", "crash": "is down", "restart": "is back"}
+    for step in scenario.steps:
+        for line in step.acts[0].lines if step.acts else ():
+            verb, _, server = line.partition(" ")
+            if verb in results:
+                stated = rf"{re.escape(server)}(, which)? ({results[verb]})"
+                assert not re.search(stated, " ".join(step.text.split())), step.id
+
+
 def test_saved_work_keeps_its_scenarios_and_their_order() -> None:
     history = LessonHistory(built_in_lessons)
     released = history.find("the-raft-algorithm", "28d0b9cc8da7")

@@ -89,7 +89,7 @@ class Details(Texts):
 
     voters = Text("The votes came from {votes}.")
     count = Text("That is {votes} of the {needed} needed.")
-    may_still_happen = Text("The write may still take effect.")
+    may_still_happen = Text("It does not know the write's outcome.")
     stale = Text("The value is stale: {key} had a newer value before the read began.")
 
 

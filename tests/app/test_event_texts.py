@@ -132,7 +132,7 @@ def test_the_browser_words_each_event_as_why_does():
                 assert isinstance(event, minor), narration
     assert len(kinds) >= 35
     assert not [text for text in everything if re.search(r"undefined|null|NaN|[{\[]", text)]
-    for detail in ("The votes came from S1 and S2.", "That is 2 of the 3 needed.", "is stale", "may still take effect"):
+    for detail in ("The votes came from S1 and S2.", "That is 2 of the 3 needed.", "is stale", "write's outcome"):
         assert any(detail in text for text in everything)
 
 

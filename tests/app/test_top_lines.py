@@ -44,6 +44,23 @@ def test_a_refusal_replaces_the_count_only_where_the_run_has_stopped():
     assert lines(script) == ["S3 asks for votes in term 5.", "S3 has 1 of the 2 votes that it needs."]
     refusal = "S1 refused to vote for S3 in term 5. S3's last entry is term 1, S1's is term 4."
     assert refusal in lines(script, playing=False)
+    assert "last entry" not in " ".join(lines(script, playing=False, awaitsAnswer=True))
+
+
+def test_a_follower_is_not_said_to_refuse_once_it_has_accepted():
+    [texts] = told([broadcast_of(TYPED + "timeout S1; settle")[1]])
+    repaired = [each["second"] for each in texts if each["first"].startswith("S2 discarded")]
+    assert repaired
+    assert "S2 refuses" not in " ".join(repaired)
+
+
+def test_an_earlier_lost_write_does_not_hide_two_leaders():
+    script = f"""{FIVE} timers=manual variant=operator_failover
+    timeout S5; settle; isolate S4; client c1 put x 1 to=S5; settle; crash S5; heal; timeout S4; settle
+    crash S4; timeout S1; timeout S2; settle"""
+    alarms = [text for text in lines(script) if text.startswith("Safety broken")]
+    assert any("now it is lost" in text for text in alarms)
+    assert any("both lead term 3" in text for text in alarms)
 
 
 @pytest.mark.parametrize("view", [{"held": True}, {"awaitsAnswer": True}, {"verbs": ["crash"]}])

@@ -80,6 +80,13 @@ def test_an_open_question_hides_the_size_of_the_majority(page, server):
     for _ in range(2):
         lab.next_action.click()
     expect(lab.lesson.get_by_text("When will the client get its answer?")).to_be_visible()
+    expect(page.locator("#stage .meter")).to_have_count(0)
+
+    lab.open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=you-are-the-network")
+    expect(lab.lesson.locator("[data-caption]")).to_have_count(0)
+    lab.next_action.click()
+    expect(lab.lesson.get_by_text("Will S1 become the leader?")).to_be_visible()
+    expect(lab.lesson.locator(".narr").first).to_have_attribute("data-caption", "At the start of this step:")
     expect(page.locator("#stage .meter")).to_be_visible()
     expect(page.locator("#stage .tag .count")).not_to_contain_text("needs")
     expect(page.locator("#stage .meter-mark")).to_have_count(0)

@@ -228,3 +228,9 @@ Deno.test("of two simultaneous requests, the first client's counts as older", ()
   }
   assert.deepEqual(outcomesOf(state, 9).map(({ client }) => client), ["c2", "c1"]);
 });
+
+Deno.test("a snapshot in flight is not named before the step's question is answered", () => {
+  const named = (/** @type {boolean} */ awaitsAnswer) =>
+    wordingsOf({ ...message(1, "S1", "S2", 0, 1), type: "InstallSnapshot" }, initialState(), { awaitsAnswer });
+  assert.deepEqual([named(false), named(true)], [["Snapshot"], []]);
+});

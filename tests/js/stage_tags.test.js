@@ -65,6 +65,7 @@ Deno.test("an entry of an older term passes the mark and says why it does not co
   const state = led([2, 2, 1, 1], { log: logOf(1, 2), blocked_entries: 1 });
   assert.equal(countAt(state), "old term: not counted yet");
   assert.equal(countAt(state, { awaitsAnswer: true }), "3 of 5 copies");
+  assert.equal(countAt(state, { awaitsAnswer: true, held: true }), "");
 });
 
 Deno.test("the meter fills from the left, and does not know who is down", () => {

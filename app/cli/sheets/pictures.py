@@ -99,8 +99,8 @@ class Photographer:
     def _take(self, step: int, kinds: list[str]) -> None:
         page = self._page
         page.locator("#time").evaluate(SETTLED)
-        # A removed entry covers its replacement for a second.
-        page.wait_for_function("() => !document.querySelector('#logs .struck')", polling=POLL_MS)
+        # A removed entry covers its replacement for a second, and a chart may still be loading.
+        page.wait_for_function("() => !document.querySelector('#logs .struck, [aria-busy] > .times')", polling=POLL_MS)
         name = f"{step:02}-{'-'.join(kinds)}.png"
         page.evaluate(PAINT, True)
         image = self._devtools.send("Page.captureScreenshot", {"optimizeForSpeed": True})["data"]

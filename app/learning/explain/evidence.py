@@ -82,7 +82,7 @@ class Evidence(Texts):
     """Texts of the evidence under a verdict."""
 
     refused = Text("“{directive}” was refused: {reason}")
-    changed_rule = Text("{finding} The changed rule decided at event {position}: {headline}")
+    changed_rule = Text("{finding} The changed rule decided earlier: {headline}")
     quiet = Text("{headline} No other message is in flight.")
     measured = Text("Decided by the metrics at {seconds} s.")
 
@@ -164,7 +164,7 @@ class _Run:
         # The step's headline may be about something before the decision, such as stepping down.
         event = main_event(cause.events[verdict.events_before :])
         told = event_sentence(cause, event) if event is not None else headline(cause)
-        return Evidence.changed_rule(finding=finding.says, position=cause.position, headline=told), verdict
+        return Evidence.changed_rule(finding=finding.says, headline=told), verdict
 
     def _changed_decision(self, position: int) -> tuple[Step, Verdict] | None:
         """Return the latest decision that a left-out clause would have refused, or else the latest of a replaced rule.

@@ -6,7 +6,7 @@
 import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { availabilityOf, isWorking } from "./availability.js";
-import { isRemoved, leadersOf, rivalConfigurations } from "./members.js";
+import { isRemoved, leadersOf, MANUAL_FAILOVER, rivalConfigurations } from "./members.js";
 import { isEnough, reachOf, shortReach } from "./partitions.js";
 import { quorumsOf } from "./quorum.js";
 import { describeQuorums } from "./quorum_sentences.js";
@@ -63,6 +63,7 @@ function describeStuck(state, quorums) {
 function describeFacts(state, { informed: id, group, rivals }) {
   const { role, up, quorums, transfer } = state.servers[id];
   if (!up || role !== "leader") {
+    if (state.settings.variant.includes(MANUAL_FAILOVER)) return t("There is no leader until a person names one.");
     const running = Object.keys(state.servers).filter((one) => state.servers[one].up);
     return t("There is no leader. Servers up: {share}. Votes needed: {needed}.", {
       share: share(quorums, running),

@@ -13,6 +13,9 @@ const logs = new WeakMap();
 /** Return what is committed in a state, or null if its source does not say. @param {State} state */
 export const committedIn = (state) => logs.get(state) ?? null;
 
+/** Return the last committed index, or 0 if the state's source does not say. @param {State} state */
+export const committedIndex = (state) => logs.get(state)?.index ?? 0;
+
 /** @param {CommittedLog} log @param {number} index @returns {Entry|undefined} */
 export const committedEntry = (log, index) => index <= log.index ? log.entries[index - log.base - 1] : undefined;
 

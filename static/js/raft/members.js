@@ -1,7 +1,8 @@
 // Cluster membership according to the leader's configuration, or to each server's own if there is no leader.
 
-/** @import { Configuration, Server, State } from "../types/state.js" */
+/** @import { Configuration, Entry, Server, State } from "../types/state.js" */
 
+import { committedEntry, committedIn } from "./committed.js";
 import { groupsOf } from "./links.js";
 
 /** @typedef {"voter"|"joining"|"leaving"|"learner"|"outside"} Membership */
@@ -91,6 +92,12 @@ export function membershipStatus(state, id) {
   return learners.includes(id) ? "learner" : "outside";
 }
 
+/** Return whether an entry is committed, which a new leader may not know yet. @param {State} state @param {Entry} [entry] */
+function isCommittedInFact(state, entry) {
+  const committed = committedIn(state);
+  return Boolean(entry && committed && committedEntry(committed, entry.index)?.term === entry.term);
+}
+
 /**
  * Return whether a server was a member and is none now. It may not know this itself, so without a leader the answer comes from the
  * server that has committed most.
@@ -101,8 +108,8 @@ export function isRemoved(state, id) {
     Object.values(state.servers).reduce((best, one) => one.commit_index > best.commit_index ? one : best);
   const { voters, outgoing_voters, learners } = informed.configuration;
   const change = informed.log.entries.findLast(({ kind }) => kind === "configuration");
-  const isCommitted = (change?.index ?? informed.log.snapshot.index) <= informed.commit_index &&
-    informed.commit_index > 0;
+  const isCommitted = ((change?.index ?? informed.log.snapshot.index) <= informed.commit_index &&
+    informed.commit_index > 0) || isCommittedInFact(state, change);
   // Another leader, on the other side of a partition, may be adding it.
   const own = state.servers[state.servers[id].leader_id ?? ""];
   if (own?.up && own.role === "leader" && own.configuration.voters.includes(id)) return false;

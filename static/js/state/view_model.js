@@ -111,6 +111,9 @@ export const mayAnswer = ({ role, inClass }) =>
 /** Return whether counts and causes could answer an open question or a puzzle. @param {Partial<ViewModel>} vm */
 export const hidesCounts = ({ held, awaitsAnswer, verbs }) => Boolean(held || awaitsAnswer || verbs);
 
+/** Return whether the question of the step on screen is open. @param {Partial<ViewModel>} vm */
+export const isAsking = ({ held, awaitsAnswer }) => Boolean(held && awaitsAnswer);
+
 /** Return whether the user controls the cluster, with no lesson or puzzle that says what to do. @param {Partial<ViewModel>} vm */
 export const isFreePlay = ({ role, lesson, verbs, standing }) => role === "control" && !lesson && !verbs && !standing;
 

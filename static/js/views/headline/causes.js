@@ -66,8 +66,11 @@ export function describeCause(state, steps) {
   const isByHand = recent.some(({ cause }) => cause.directive?.startsWith("timeout "));
   const standing = candidates.map(([id]) => whyStanding(id, state, events, isByHand)).find(Boolean);
   if (standing || !leader) return standing ?? null;
+  // The leader keeps probing until the reply arrives, but a follower that has accepted entries refuses no more.
+  const lastAccepted = (/** @type {string} */ id) =>
+    events.findLastIndex((event) => event.kind === "EntriesAppended" && event.server === id);
   const refusals = events.filter((event) => event.kind === "EntriesRejected").filter((event) =>
-    event.leader === leader
+    event.leader === leader && events.indexOf(event) > lastAccepted(event.server)
   );
   const [id] =
     probed.find(([one]) =>

@@ -3,6 +3,7 @@
 /** @import { Circle } from "../../raft/quorum.js" */
 /** @import { Event, State } from "../../types/state.js" */
 
+import { committedIndex } from "../../raft/committed.js";
 import { describeChange } from "../../raft/membership_sentences.js";
 import { confirming, election, holding, votersWho } from "../../raft/quorum.js";
 import { list } from "../../words/punctuation.js";
@@ -48,7 +49,8 @@ function countVotes(state, asker) {
 function countCopies(state, id) {
   const { log, commit_index, blocked_entries, progress } = state.servers[id];
   const open = log.entries.filter(({ index, kind }) => index > commit_index && kind !== "noop");
-  const entry = open.find(({ index }) => index > commit_index + blocked_entries) ?? open[0];
+  const entry = open.find(({ index }) => index > commit_index + blocked_entries) ??
+    open.find(({ index }) => index > committedIndex(state)) ?? open[0];
   // An imported log does not say what its leader knows.
   if (!entry || Object.keys(progress).length === 0) return null;
   const { circles, blocked } = holding(state, id, entry.index);

@@ -4,6 +4,7 @@
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Item } from "./news_index.js" */
 
+import { committedIndex } from "../../raft/committed.js";
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { describeEvent, describeTraffic, narrate, sentenceOf } from "../../raft/narrate.js";
 import { list } from "../../words/punctuation.js";
@@ -31,6 +32,7 @@ import { describePrompt } from "./prompt.js";
 
 /** The number of items to try, because some turn out to be routine once their state is known. */
 const MAX_TRIES = 120;
+const ELECTION_PROPERTIES = ["election_safety", "one_vote_per_term"];
 
 /** Return the entries with a client's command in a range of a log. @param {State|null} state @param {string} id @param {number} first @param {number} last */
 function commandsIn(state, id, first, last) {
@@ -63,6 +65,8 @@ function hasNoEffect({ data }, server) {
  * @param {Item} item @param {Event} event @param {Run} run @returns {string|null}
  */
 function describe({ step, drag, followsFailure }, event, run) {
+  // Without its count, a read would leave the reply to an earlier request on screen.
+  if (event.kind === "ReadRegistered" && run.awaitsAnswer) return t("{id} received a read.", { id: event.server });
   // These only move a count. A refusal would hide it, and is told only if the run has stopped there.
   if (["VoteCounted", "MatchAdvanced", "ReadRegistered"].includes(event.kind)) return null;
   if (event.kind === "VoteRefused" && (run.playing || run.position !== step.position)) return null;
@@ -83,7 +87,9 @@ function describe({ step, drag, followsFailure }, event, run) {
     case "ElectionStarted":
       if (isAppointed) return null;
       if (!hasTerms) return t("{id} asks for votes.", { id });
-      if (followsFailure) return `${t("Nobody has won term {old}.", { old: event.term - 1 })} ${sentenceOf(event)}`;
+      if (followsFailure && !run.awaitsAnswer) {
+        return `${t("Nobody has won term {old}.", { old: event.term - 1 })} ${sentenceOf(event)}`;
+      }
       if (step.cause.kind === "timer") return `${t("{id} hears no leader.", { id })} ${sentenceOf(event)}`;
       break;
     case "EntriesRejected":
@@ -98,10 +104,16 @@ function describe({ step, drag, followsFailure }, event, run) {
       return hasTerms && !isAppointed ? describeTraffic(event, step, state, previous) : null;
     case "VoteRefused":
       if (!hasTerms || isAppointed) return null;
+      // The reason could answer the step's question.
+      if (run.awaitsAnswer) return sentenceOf(event);
       break;
     case "SteppedDown":
       if (event.said?.key === "because.not_in_configuration") {
         return t("{id} committed its own removal, and stepped down.", { id });
+      }
+      // Two leaders of one term can depose each other.
+      if (event.said?.key === "because.other_leader" && run.state && leadersOf(run.state).length === 0) {
+        return t("{id} is no longer the leader.", { id });
       }
       // The term that it saw may be over, and then it appears nowhere in the picture.
       if (!hasTerms || (state?.servers[id]?.term ?? Infinity) < (run.state?.servers[id]?.term ?? 0)) {
@@ -122,7 +134,9 @@ function describe({ step, drag, followsFailure }, event, run) {
       return entry ? sentenceOf(event, { indices: fullText(entry) }) : null;
     }
     case "CommitAdvanced": {
-      const entries = commandsIn(state, id, event.old + 1, event.new);
+      // A restarted leader also passes the entries that were committed before its crash.
+      const known = previous ? committedIndex(previous) : 0;
+      const entries = commandsIn(state, id, Math.max(event.old, known < event.new ? known : 0) + 1, event.new);
       const change = previous?.servers[id]?.log.entries.findLast(({ kind, index }) =>
         kind === "configuration" && index > Math.max(1, event.old) && index <= event.new
       );
@@ -211,6 +225,16 @@ const isStandingAgain = ({ server, term }, { servers }) =>
 /** @param {State} state */
 const lostWrite = (state) => outcomesOf(state, Infinity).find(({ kind }) => kind === "gone");
 
+/** Return the lost write that an item is about, if any. An earlier loss must not hide other news. @param {Item} item @param {State} state */
+function lossIn({ event, step }, state) {
+  if (event && event.kind !== "EntriesTruncated") return undefined;
+  const lost = lostWrite(state);
+  const isAboutIt = event
+    ? event.first_index <= (lost?.operation.index ?? Infinity)
+    : !step.delta.violations?.some(({ property }) => ELECTION_PROPERTIES.includes(property));
+  return isAboutIt ? lost : undefined;
+}
+
 /** Create a function that returns the news at a run's playhead. */
 export function createNewsFinder() {
   /** @type {State|null} */
@@ -266,8 +290,7 @@ export function createNewsFinder() {
     }
     if (!item) return { says: describeStart(run.state), position: 0, alarming: false };
     if (isCount) return { says, position: item.step.position, alarming: false, isCount };
-    const mayLose = !run.awaitsAnswer && (!item.event || item.event.kind === "EntriesTruncated");
-    const lost = mayLose && lostWrite(run.state);
+    const lost = !run.awaitsAnswer && lossIn(item, run.state);
     if (lost) {
       const says = t("Safety broken: the client was told that {write} had succeeded, and now it is lost.", {
         write: lost.what,

@@ -21,7 +21,7 @@ import { bringIntoView, hiddenBelow, keepLinesWhole, scrollTowards, toTop } from
 import { Recall } from "./recall.js";
 import { areMet, goalsOf, hasRequired, questionOf, scenarioOf } from "./scenario.js";
 import { LessonSpeech } from "./speech.js";
-import { blockingReason, offersRestart, statusOf } from "./status.js";
+import { blockingReason, isTextPast, offersRestart, statusOf } from "./status.js";
 import { StepText } from "./step_text.js";
 import { markEnglish, untranslatedNotice } from "./untranslated.js";
 import { showTooltips } from "./words.js";
@@ -139,6 +139,7 @@ export function createLessonPanel(root, draw, send, region) {
       </button>
     `;
     render(content, body);
+    setData(text.narrative, "caption", isTextPast(status) ? t("At the start of this step:") : null);
     text.conclusion.toggleAttribute("hidden", !status.showsConclusion);
     if (Boolean(body.ariaBusy) !== Boolean(vm.pending)) body.ariaBusy = vm.pending ? "true" : null;
     setData(/** @type {HTMLElement} */ (root.closest(".lab")), "asks", questionBox.asks);

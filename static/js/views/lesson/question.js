@@ -247,9 +247,11 @@ export class QuestionBox {
       ? drawButtons(asking, isRetry, () => isRetry ? this.#retry(question, false) : this.#answer(question, null))
       : drawFeedback(asking, Boolean(this.#shown?.isStepDone), () => this.#retry(question, true));
     const left = isRetry ? null : ifLeft(verdictMoment(question, asking.vm), asking.vm);
+    // A prompt describes the moment at which it was asked, and the picture shows the verdict's.
+    const caption = isJudged(question) && !isRetry ? t("Asked earlier:") : null;
     const content = html`
       ${!isVerdict && heading}
-      <p id="question">${question.prompt}</p>
+      <p id="question" data-caption="${caption}">${question.prompt}</p>
       ${KINDS[question.kind](asking)}
       ${split && drawSplit(split)}
       ${isVerdict && heading}

@@ -49,6 +49,7 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
     isFinished: areMet(goals) && !awaitsVerdict,
     /** Initial conditions do not count as progress. A step without actions has no clear start, so it counts as begun. */
     hasBegun: !acts.some || acts.begun,
+    hasActed: acts.begun,
     /** The goals would give away the answer. If actions guide the learner, they are hidden even before the question opens. */
     hidesGoals: !vm.recorded &&
       (question ? question.state === "open" || isVoting : Boolean(step.question && acts.some && !step.solution)),
@@ -70,6 +71,17 @@ function isUndecided(step, question, goals) {
   if (question?.state === "open" || question?.disturbed) return true;
   if (!step.question || hasRequired(goals)) return false;
   return question === null || (question.state === "locked" && question.chosen !== null);
+}
+
+/**
+ * Return whether a question or a conclusion describes a later moment than the step's text. Actions alone do not count, because a
+ * caption would move their buttons under the pointer.
+ * @param {StepStatus} status
+ */
+export function isTextPast({ vm, step, question, goals, showsConclusion, leftConclusion, hasActed }) {
+  if (vm.recorded) return false;
+  const isConcluded = (showsConclusion || leftConclusion !== null) && (hasRequired(goals) || Boolean(step.question));
+  return isConcluded || verdictMoment(question, vm) !== null || (hasActed && question !== null);
 }
 
 /**

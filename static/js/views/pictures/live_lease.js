@@ -2,6 +2,7 @@
 
 import { html, render } from "../../page/html.js";
 import { leadersOf } from "../../raft/members.js";
+import { isAsking } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { leaseBars } from "./lease_bars.js";
 
@@ -66,8 +67,13 @@ export function createLiveLease(root) {
   /** @type {Map<string, number>} */
   const promised = new Map();
   return {
-    update({ state }) {
-      render(html`<div class="lease-figure">${figure(state && leaseClocks(state, promised))}</div>`, root);
+    update(vm) {
+      const found = vm.state && leaseClocks(vm.state, promised);
+      // The bars reach into the future, so they would show the outcome that a question asks for.
+      const content = isAsking(vm)
+        ? html`<p class="lease-key">${t("The bars appear once the question is answered.")}</p>`
+        : figure(found);
+      render(html`<div class="lease-figure">${content}</div>`, root);
     },
   };
 }

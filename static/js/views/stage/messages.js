@@ -94,7 +94,11 @@ export class Messages {
 
   /** @param {ViewModel} vm @param {State} state @param {Ring} ring @param {Box[]} labels to keep clear */
   update(vm, state, ring, labels) {
-    const context = { isAsked: hidesCounts(vm), hidesTerms: vm.shown?.has("terms") === false };
+    const context = {
+      isAsked: hidesCounts(vm),
+      awaitsAnswer: vm.awaitsAnswer,
+      hidesTerms: vm.shown?.has("terms") === false,
+    };
     const wordings = (/** @type {Message} */ message) => wordingsOf(message, state, context);
     // A question may ask when the acknowledgement is sent, so one that waits for the disk is hidden meanwhile.
     const held = heldMessages(state, ring).filter(({ message }) => !vm.held || message.type !== "AppendEntriesReply");

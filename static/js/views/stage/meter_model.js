@@ -4,10 +4,12 @@
 /** @import { Server, State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 
+import { committedIndex } from "../../raft/committed.js";
 import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { reachOf } from "../../raft/partitions.js";
 import { confirming, election, holding } from "../../raft/quorum.js";
 import { isUnknown } from "../../raft/unknown.js";
+import { isAsking } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
 import { captionOf } from "../logs/captions.js";
@@ -60,17 +62,26 @@ function decidedTally(id, followers, vm, state) {
   return isPointedAt || (isNews && copies.term === leader.term) ? copies : null;
 }
 
+/** Return whether a server shows only local reads, to which the tally of an abandoned read would seem to belong. @param {string} id @param {ViewModel} vm @param {State} state */
+function isAfterLocalRead(id, vm, state) {
+  const clients = clientsOnShow(vm, state).filter(({ server }) => server === id);
+  return clients.length > 0 && clients.every((client) => state.clients[client.id].operation?.read === "local");
+}
+
 /** @param {string} id @param {ViewModel} vm @param {State} state */
 function leaderTally(id, vm, state) {
   const leader = state.servers[id];
   const followers = reachOf(state, id).filter((other) => other in leader.progress && other !== id)
     .map((other) => state.servers[other]).filter(({ up, paused }) => up && !paused);
   const read = confirming(state, id);
-  if (read) return read;
-  if (hasJustWon(leader, followers)) return election(state, id);
+  if (!read && hasJustWon(leader, followers)) return election(state, id);
+  // Many questions ask what a leader waits for, or whom it counts.
+  if (isAsking(vm)) return null;
+  if (read) return isAfterLocalRead(id, vm, state) ? null : read;
   if (lastIndex(leader) <= leader.commit_index) return decidedTally(id, followers, vm, state);
   // An old entry on a majority looks committed, so it is the one that needs explaining (5.4.2).
-  const first = holding(state, id, leader.commit_index + 1);
+  const open = Math.max(leader.commit_index, committedIndex(state)) + 1;
+  const first = holding(state, id, Math.min(open, lastIndex(leader)));
   return first.blocked && isEnough(first) ? first : holding(state, id, lastIndex(leader));
 }
 

@@ -7,6 +7,7 @@
 
 import { setAttribute, svg } from "../../page/elements.js";
 import { groupsOf } from "../../raft/links.js";
+import { isRemoved } from "../../raft/members.js";
 import { countVoters, reachOf } from "../../raft/partitions.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesCounts } from "../../state/view_model.js";
@@ -24,13 +25,17 @@ import { describeCounts } from "./tags.js";
 function describeSide(side, isMain, vm, state) {
   const neutral = { look: "minority", lines: isMain ? [] : [[tc("region", "Cut off")]] };
   if (hidesCounts(vm) || side.some((id) => isUnknown(state.servers[id], "quorum"))) return neutral;
+  if (side.every((id) => isRemoved(state, id) && state.servers[id].role !== "leader")) return neutral;
   const { counts, isEnough } = countVoters(state, side);
   // Servers do not forward messages, so a side with cuts inside may have enough voters and still no server that reaches them.
   if (isEnough && !side.some((id) => countVoters(state, reachOf(state, id)).isEnough)) return neutral;
   const count = counts.length > 1 ? describeCounts(counts) : t("{count} voters", { count: describeCounts(counts) });
+  // A changed rule may be satisfied with less than a majority.
+  const isMajority = counts.every(({ present, voters }) => 2 * present > voters);
+  const enough = isMajority ? [t("Majority side"), t("Majority")] : [tc("region", "Enough")];
   return {
     look: isEnough ? "majority" : "minority",
-    lines: [isEnough ? [t("Majority side"), t("Majority")] : [t("No majority")], [count]],
+    lines: [isEnough ? enough : [t("No majority")], [count]],
   };
 }
 

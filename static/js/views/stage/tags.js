@@ -10,7 +10,7 @@ import { changeInProgress, isRemoved, MANUAL_FAILOVER, membershipStatus } from "
 import { shortReach } from "../../raft/partitions.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
-import { hidesCounts } from "../../state/view_model.js";
+import { hidesCounts, isAsking } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { lasting } from "../../words/numbers.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
@@ -64,7 +64,9 @@ function activityOf({ transfer, lease_until_us, receiving }, time_us) {
   if (receiving) return t("receives snapshot {index}", { index: receiving.index });
   if (lease_until_us === null || lease_until_us <= time_us) return null;
   // Round to tens of milliseconds, so that the text does not flicker.
-  return t("lease {duration}", { duration: lasting(Math.max(1, Math.round((lease_until_us - time_us) / 1e4)) * 1e4) });
+  return t("lease: {duration} left", {
+    duration: lasting(Math.max(1, Math.round((lease_until_us - time_us) / 1e4)) * 1e4),
+  });
 }
 
 /** Describe a server's own election timeout, if it has one. @param {Server} server */
@@ -106,8 +108,9 @@ function meterLines(id, vm, state) {
   return { meter, count, comesFirst: !tally.decided || vm.targets?.includes("majority") };
 }
 
-/** Name the ring at one server, until that server hears of the first election. @param {string} id @param {State} state */
-function ringLine(id, { servers }) {
+/** Name the ring at one server, until that server hears of the first election. @param {string} id @param {ViewModel} vm @param {State} state */
+function ringLine(id, vm, { servers, settings }) {
+  if (isAsking(vm) || settings.variant.includes(MANUAL_FAILOVER)) return [];
   const { up, term, timer } = servers[id];
   const isFirst = term === 0 && Object.values(servers).every(({ term, role }) => term <= 1 && role !== "leader");
   if (!up || !isFirst || !timer?.fires_at_us || id !== Object.keys(servers).at(-1)) return [];
@@ -152,7 +155,10 @@ function memberLines(id, vm, state, value) {
   const server = state.servers[id];
   const { meter, count, comesFirst } = meterLines(id, vm, state);
   if (isBeginner(vm)) {
-    return [...comesFirst ? [...meter, ...count, ...value] : [...value, ...meter, ...count], ...ringLine(id, state)];
+    return [
+      ...comesFirst ? [...meter, ...count, ...value] : [...value, ...meter, ...count],
+      ...ringLine(id, vm, state),
+    ];
   }
   const isLeading = server.up && server.role === "leader";
   const notes = [
@@ -176,7 +182,7 @@ function memberLines(id, vm, state, value) {
     ...line("name", vm.names[id]),
     ...line("note", showsVote && (vote ?? t("has not voted"))),
     ...line("note", vm.full && !isUnknown(server, server.up ? "commit" : "log") && progress, ...shorter),
-    ...ringLine(id, state),
+    ...ringLine(id, vm, state),
   ];
 }
 

@@ -86,10 +86,13 @@ function plainWordings(message, state, isAsked) {
 /**
  * Return the wordings of a message, the longest one first. A heartbeat has none, unless it is late or from an old term.
  * @param {Message} message @param {State} state
- * @param {{isAsked?: boolean, hidesTerms?: boolean}} [context] whether a question is open, and whether the lesson has yet to introduce terms
+ * @param {{isAsked?: boolean, awaitsAnswer?: boolean, hidesTerms?: boolean}} [context] whether a question or a puzzle is open, whether
+ *   a step's question is unanswered, and whether the lesson has yet to introduce terms
  */
-export function wordingsOf(message, state, { isAsked = false, hidesTerms = false } = {}) {
+export function wordingsOf(message, state, { isAsked = false, awaitsAnswer = false, hidesTerms = false } = {}) {
   const { term, type, to } = message;
+  // These name the way in which a server solves a problem, which is what the step asks.
+  if (awaitsAnswer && (type === "InstallSnapshot" || type === "ReadIndex")) return [];
   const plain = plainWordings(message, state, isAsked);
   // A pre-vote is about a term that has not begun.
   const isOld = !hidesTerms && !type.startsWith("PreVote") && term < state.servers[to]?.term;

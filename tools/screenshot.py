@@ -149,6 +149,17 @@ def service_log(site: Site, path: Path) -> None:
     page.get_by_role("region", name="All lines").screenshot(path=path)
 
 
+def starting_logs(site: Site, path: Path) -> None:
+    """Show how the logs of Figure 8 can arise."""
+    page = site.new_user(width=1180, height=660)
+    page.goto("/lab?edit=logs")
+    page.get_by_role("button", name="Figure 8").click()
+    page.get_by_role("button", name="How could this happen?").click()
+    page.get_by_role("button", name="Watch the run").wait_for()
+    page.wait_for_timeout(ANIMATION_MS)
+    page.get_by_role("dialog").screenshot(path=path)
+
+
 def practice(site: Site, path: Path) -> None:
     """Show the verdict on a student who compares the lengths of logs."""
     page = site.new_user(width=1000, height=1100)
@@ -335,6 +346,7 @@ SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
     "repair": repair,
     "space-time": space_time,
     "service-log": service_log,
+    "starting-logs": starting_logs,
     "practice": practice,
     "own-raft": own_raft,
     "dashboard": dashboard,

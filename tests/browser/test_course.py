@@ -61,6 +61,7 @@ def plan(page: Page, server: Server) -> StaffPage:
 
     owner.begin_assignment("Quiz", "Quiz 1")
     page.get_by_label("Type of problem", exact=True).select_option("who-can-win")
+    expect(page.get_by_text("from the lab's log editor")).to_contain_text("Who can win?")
     page.get_by_label("How many").fill("1")
     owner.unfold()
     page.get_by_label("Points in the gradebook").fill("20")

@@ -86,6 +86,7 @@ def test_a_course_links_a_scenario_and_receives_scores(course: Open, school: Sch
     teacher.get_by_role("link", name="Add").click()
     catalogue = teacher.frame_locator("iframe")
     catalogue.get_by_label("What they do").select_option("every-kind/pick-a-server")
+    expect(catalogue.get_by_text("from the lab's log editor")).to_contain_text("Who can win?")
     catalogue.get_by_label("Name of the link").fill("Who refuses?")
     catalogue.get_by_role("button", name="Add to the course").click()
     catalogue.get_by_role("link", name="Back to the course").click()

@@ -147,6 +147,16 @@ def test_a_problem_is_solved_and_shown_in_the_lab(page, host):
     Lab(page).ready()
 
 
+def test_given_logs_get_their_run(page, host):
+    page.goto(f"{host.url}/practice.html")
+    page.get_by_role("link", name="Check the logs of an exam question").click()
+    for name in ("Figure 8", "How could this happen?", "Watch the run", "S5 wins term 3"):
+        page.get_by_role("button", name=name).click()
+    expect(page.locator(".demonstration [aria-current]")).to_contain_text("S5 wins term 3")
+    page.get_by_role("link", name="Back to your logs").click()
+    expect(page.get_by_text("Raft can reach these logs.")).to_be_visible()
+
+
 def test_a_puzzle_is_solved(page, host):
     open_problems_as_files(page)
     puzzle = PuzzlePage(page, host.url, "two-leaders")

@@ -1,4 +1,4 @@
-"""A learner builds a cluster from given logs, and chooses who stands for election."""
+"""A learner builds a cluster from given logs, asks questions about them, and chooses who stands for election."""
 
 import re
 
@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
+from tests.browser.legibility import illegible_at_rest
 from tests.browser.test_page_around_the_stage import CONTROLS
 
 PASTE = """(field, text) => {
@@ -19,7 +20,7 @@ PASTE = """(field, text) => {
 def editor(page, server):
     Lab(page).open(f"{server.url}/lab")
     page.get_by_role("button", name="Edit the logs").click()
-    return page.get_by_role("group", name="Start from any logs")
+    return page.get_by_role("dialog", name="Start from any logs")
 
 
 def start(page, editor, label="Start from here"):
@@ -96,6 +97,55 @@ def test_an_unreachable_state_names_the_rule_and_marks_the_entries(page, editor)
     expect(verdict).to_contain_text("Log Matching")
     expect(editor.get_by_label("Term of entry 2 of S2")).to_have_attribute("aria-invalid", "true")
     expect_terms(start(page, editor, "Start anyway"), "S2", [2, 3])
+
+
+def ask(editor, question, rows=None):
+    if rows:
+        editor.get_by_label("Or paste one row").fill(rows)
+    editor.get_by_role("button", name=question).click()
+    expect(editor.get_by_role("status")).to_contain_text("Assumptions")
+    assert illegible_at_rest(editor.page) == []
+    return editor.get_by_role("status")
+
+
+def test_exam_questions_are_answered_and_the_logs_survive_watching_a_run(page, editor):
+    ask(editor, "How could", "1 1 3 3 3 5\n1 1 2 2 3\n1 1 2 2 4 5\n1 1 6 6 6 6 6\n1 1 3 3 2 2\n1 1 1 1 1 1")
+    expect(editor.get_by_role("group").filter(has_text="impossible").locator("b")).to_have_text(["S2", "S3", "S5"])
+    expect(ask(editor, "How could", "1 1 3 3 3 5\n1 1 6 6 6 6 6")).to_contain_text("Raft can reach")
+    editor.get_by_label("Cluster size").select_option("2")
+    ask(editor, "How could").get_by_role("button", name="Try that").click()
+    expect(editor.get_by_role("status")).to_contain_text("Raft can reach")
+    expect(editor.get_by_role("combobox", name="Cluster size")).to_have_value("3")
+
+    votes = ask(editor, "Who can", "1 1 2 2 2 2 4\n1 1 1 3\n1 1 2 2 2\n1\n1 1 2 2 2 2").locator(".wins")
+    expect(votes.get_by_role("rowheader")).to_have_text(["S1", "S2", "S5"])
+    expect(votes.last.get_by_role("cell")).to_have_text(["", "", *["vote granted"] * 3, "3"])
+    ask(editor, "Which entries").get_by_role("button", name="Watch the run: Entry 3 of term 2").click()
+    expect(page.locator(".demonstration [aria-current]")).to_contain_text("S2 wins term 5")
+    page.get_by_role("link", name="Back to your logs").click()
+    expect(editor.get_by_label("Term of entry 2 of S1")).to_have_attribute("title", "safe")
+    expect(editor.get_by_label("Term of entry 3 of S1")).to_have_attribute("title", "can still be lost")
+
+
+def test_an_edit_discards_the_answer_even_if_it_arrives_later(page, editor):
+    undecided = {"script": "", "contradiction": None, "verdict": "undecided", "says": "The limit is reached."}
+    # Responses are released by hand, and are handled completely before `respond` returns.
+    page.evaluate("""() => {
+      window.fetch = (_, { body }) => new Promise((resolve) => {
+        if (body.includes("find_run")) window.respond = (answer) => resolve({ ok: true, json: async () => answer });
+      });
+    }""")
+    respond = "async (answer) => { respond(answer); delete window.respond; await new Promise(requestAnimationFrame); }"
+    for is_late in (False, True):
+        editor.get_by_role("button", name="How could").click()
+        page.wait_for_function("() => 'respond' in window")
+        if not is_late:
+            page.evaluate(respond, undecided)
+            expect(editor.get_by_role("status")).to_contain_text("The limit is reached.")
+        editor.get_by_role("button", name="Add an entry to S1").click()
+        if is_late:
+            page.evaluate(respond, undecided)
+        expect(editor.get_by_role("status")).to_be_empty()
 
 
 def test_a_stray_escape_keeps_the_draft(page, editor):

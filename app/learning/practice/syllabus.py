@@ -35,6 +35,8 @@ MINUTES: Final = {
 }
 """An estimate of the minutes that one problem takes at each level. No students have been timed."""
 DEFAULT_MINUTES: Final = (2.5, 2.5, 3)
+LAB_ANSWERS: Final = frozenset({"who-votes", "who-can-win", "safe-to-apply", "could-this-happen"})
+"""The types whose answers a student can get from the log editor, at some or all levels."""
 CORE: Final = (
     ("who-votes", 1),
     ("who-can-win", 2),
@@ -92,6 +94,7 @@ def _type_document(problem_type: ProblemType) -> Document:
             }
             for level, minutes in zip(problem_type.levels, MINUTES.get(problem_type.name, DEFAULT_MINUTES), strict=True)
         ],
+        "lab_answers": problem_type.name in LAB_ANSWERS,
         "first_version": FIRST_VERSIONS.get(problem_type.name, 1),
     }
 

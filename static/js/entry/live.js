@@ -18,6 +18,7 @@ import {
   socketUrl,
   takeSeat,
 } from "../room/session.js";
+import { at } from "../page/base.js";
 import { listenToLanguage } from "../page/language.js";
 import { offerLanguage } from "../room/reopening.js";
 import { setRulesLoader } from "../raft/rulebook.js";
@@ -52,6 +53,17 @@ async function loadDemonstration(seat) {
   if (!/^\d{1,9}$/.test(start)) return null;
   seat.at = Number(start);
   return await (await import("../practice/show_me.js")).createDemonstration(landmark("lesson"), seat.room, seat.at);
+}
+
+/** @type {import("../views/start_logs/editor.js").Watch} */
+async function watchRun(title, { says, run, story }, failed) {
+  const { showInLab } = await import("../practice/show_me.js");
+  try {
+    await showInLab({ title, caption: says, script: run, start: 0, tab: null, terms: story }, at("/"));
+  } catch (error) {
+    if (!(error instanceof NoRoom)) throw error;
+    failed(error.message);
+  }
 }
 
 /** @param {Seat} seat @param {Attending|null} attending @returns {(lab: Lab, listeners: Listeners) => Source} */
@@ -102,7 +114,7 @@ async function start() {
     const demonstration = await loadDemonstration(seat);
     const startLogs = demonstration || attending
       ? null
-      : createStartLogs(landmark("logs"), (action) => lab.send(action));
+      : createStartLogs(landmark("logs"), (action) => lab.send(action), watchRun);
     const views = attending?.views ?? [demonstration, startLogs].filter((view) => view !== null);
     const lab = openLab(roomOf(seat, attending), null, views);
     startLogs?.mount();

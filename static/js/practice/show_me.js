@@ -4,11 +4,12 @@ import { at } from "../page/base.js";
 import { guard, html, mount, render } from "../page/html.js";
 import { button, linkButton } from "../page/buttons.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
+import { termChip } from "../page/symbols.js";
 import { narrate, sentenceOf } from "../raft/narrate.js";
 import { knownVariant } from "../raft/rulebook.js";
 import { NoRoom, openRoom } from "../room/session.js";
 import { t, tc } from "../words/translate.js";
-import { readFromTab, saveInTab } from "./tab_storage.js";
+import { readFromTab, saveInTab } from "../page/tab_storage.js";
 
 /** The play button and the status line in each state of the playback. */
 const STATES = {
@@ -34,6 +35,7 @@ const STATES = {
  * @import { Lab } from "../room/lab.js"
  * @import { Search } from "../types/frames.js"
  * @import { View, ViewModel } from "../types/view.js"
+ * @import { Caption } from "../views/start_logs/answers.js"
  */
 
 const MAX_SENTENCES = 6;
@@ -44,14 +46,26 @@ function describeAcknowledgement({ events }) {
   return told.map((event) => sentenceOf(event)).join(" ");
 }
 
+/** List a run's terms, each as a button that goes to its start. @param {Lab} lab @param {Caption[]} terms @param {Caption|null} current */
+const drawTerms = (lab, terms, current) =>
+  terms.map((each) =>
+    html`
+      <li aria-current="${each === current && "step"}">
+        <button type="button" @click="${() => lab.send({ type: "seek", position: each.position + 1 })}">
+          ${termChip(each.term)}<span>${each.says}</span>
+        </button>
+      </li>
+    `
+  );
+
 /**
  * Open a demonstration in a new room, and navigate to it. The current page must show the same verdict when its URL is opened again.
- * @param {import("./types.js").Demonstration & {search?: Search}} demonstration
+ * @param {import("./types.js").Demonstration & {search?: Search, terms?: Caption[]}} demonstration
  * @param {string} [home] where the lab's logo leads, if not to the catalogue
  */
-export async function showInLab({ title, caption, script, start, tab, search }, home) {
+export async function showInLab({ title, caption, script, start, tab, search, terms }, home) {
   const { room, key } = await openRoom({ script });
-  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, home, search });
+  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, home, search, terms });
   location.assign(at(`/lab?demonstration=${start}#${new URLSearchParams({ room, key })}`));
 }
 
@@ -89,17 +103,27 @@ export async function showHarm(lab, search) {
  */
 export async function createDemonstration(root, room, start, shared) {
   await fetchSheet("demonstration");
-  const { title = t("Demonstration"), caption = "", tab = null, back = at("/practice"), home = null, search = null } =
-    shared ??
-      readFromTab(`demonstration.${room}`) ?? {};
+  const {
+    title = t("Demonstration"),
+    caption = "",
+    tab = null,
+    back = at("/practice"),
+    home = null,
+    search = null,
+    terms = null,
+  } = shared ??
+    readFromTab(`demonstration.${room}`) ?? {};
   const panel = mount(html`<div class="demonstration"></div>`);
-  const backLabel = search ? t("Back to your cluster") : t("Back to the problem");
+  const topTitle = terms ? t("Your logs") : title;
+  const backLabel = terms ? t("Back to your logs") : search ? t("Back to your cluster") : t("Back to the problem");
   /** @type {Lab|null} */
   let lab = null;
   /** The last position of the demonstration. The student may continue the run beyond it. @type {{branch: string, position: number}|null} */
   let end = null;
   /** @type {"ready"|"playing"|"paused"|"ended"|null} */
   let state = null;
+  /** The term that was last scrolled into view. @type {Caption|null} */
+  let shownTerm = null;
 
   /** @param {{done?: number, harm?: string, story?: unknown}} progress */
   function view({ done = 0, harm, story }) {
@@ -121,7 +145,7 @@ export async function createDemonstration(root, room, start, shared) {
       ${!shared?.follows && html`<div class="demonstration-buttons">${play}${exits}</div>`}
       <div class="demonstration-bar" aria-hidden="true" .style="--done: ${done.toFixed(3)}"></div>
       <p class="demonstration-harm">${harm}</p>
-      <ol class="demonstration-story">${story}</ol>
+      <ol class="${terms ? "demonstration-terms" : "demonstration-story"}">${story}</ol>
       ${!shared?.follows && html`<p class="muted" role="status">${state && status}</p>`}
     `;
   }
@@ -159,10 +183,8 @@ export async function createDemonstration(root, room, start, shared) {
     lab.send({ type: "panel", panel: "lesson" });
     /** @type {HTMLElement|null} */ (panel.querySelector("[data-does=watch]"))?.focus();
     shared?.onReady(() => state === "ready" && toggle());
-    if (search) {
-      uiState.harm = { ...search, branch: playhead.branch };
-      queueMicrotask(toggle);
-    }
+    if (search) uiState.harm = { ...search, branch: playhead.branch };
+    if (search || terms) queueMicrotask(toggle);
     return { branch: playhead.branch, position: lab.joined };
   }
 
@@ -181,14 +203,21 @@ export async function createDemonstration(root, room, start, shared) {
     const part = isOver ? 1 : (playhead.time_us - from_us) / Math.max(1, playhead.edge.time_us - from_us);
     if (now !== state) panel.dataset.state = state = now;
     const harm = vm.violations.find(({ property }) => property === search?.property) ?? vm.violations.at(0);
-    const story = guard([vm.branch, vm.position], () => drawStory(lab, vm));
+    // The sentences about terms do not describe a branch that the student has made.
+    const term = terms && vm.branch === end?.branch
+      ? terms.findLast((/** @type {Caption} */ each) => each.position < vm.position) ?? terms[0]
+      : null;
+    const story = term ? drawTerms(lab, terms, term) : guard([vm.branch, vm.position], () => drawStory(lab, vm));
     render(view({ done: Math.max(0, part), harm: harm?.says, story }), panel);
+    if (term !== shownTerm) panel.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
+    shownTerm = term;
   }
 
   return {
     begin(opened) {
       lab = opened;
       lab.uiState.setUpEnd = start;
+      lab.uiState.prefersTerms = terms !== null;
       document.body.dataset.demonstration = "";
       if (home) document.querySelector("a.brand")?.setAttribute("href", home);
       root.setAttribute("aria-label", t("Show me"));
@@ -198,8 +227,8 @@ export async function createDemonstration(root, room, start, shared) {
     update(vm) {
       if (!lab || !vm.state) return;
       const { playhead, uiState } = lab;
-      if (uiState.title !== title) {
-        uiState.title = title;
+      if (uiState.title !== topTitle) {
+        uiState.title = topTitle;
         lab.changed();
       }
       if (!end && (lab.requestedPosition !== null || playhead.edge.position < lab.joined)) return;

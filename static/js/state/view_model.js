@@ -67,6 +67,7 @@ import { speedAfter } from "./pacing.js";
  * @property {import("../types/view.js").InClass|null} [inClass]
  * @property {ViewModel["verbs"]} [verbs]
  * @property {number} [setUpEnd]
+ * @property {boolean} [prefersTerms]
  */
 
 /**
@@ -218,6 +219,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     inClass: uiState.inClass,
     verbs: uiState.verbs,
     setUpEnd: uiState.setUpEnd,
+    prefersTerms: uiState.prefersTerms,
     behind: playhead.live || playhead.isHeldBack ? 0 : Math.max(0, edge.position - uiState.seen),
   };
 }

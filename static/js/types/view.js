@@ -147,6 +147,7 @@
  * @property {InClass|null} [inClass]
  * @property {readonly Move[]} [verbs] in a puzzle, the only actions that menus offer
  * @property {number} [setUpEnd] in a puzzle or a demonstration, the position up to which steps only set the scene
+ * @property {boolean} [prefersTerms] whether the logs leave out their commands instead of scrolling
  * @property {number} behind the number of received steps after `position` that have not been shown yet
  */
 

@@ -15,6 +15,7 @@ from app.common.http.own_pages import check_origin
 from app.common.security import POLICY_HEADER, policy_for
 from app.common.texts import Errors, Launches
 from app.learning.lessons.document import catalogue_document
+from app.learning.practice.syllabus import LAB_ANSWERS
 from app.teaching.context import Context
 from app.teaching.lti.content import Content, parse_content
 from app.teaching.lti.deep_linking import PICKER_PURPOSE, DeepLinkRequest, content_item, response_claims
@@ -44,6 +45,7 @@ def picker_page(context: Context, request: Request, target: DeepLinkRequest | Em
         "lti_picker.html",
         lessons=catalogue_document(catalogue),
         project="/".join(PROJECT) if has_project else "",
+        lab_answers=LAB_ANSWERS,
         problem_types=sorted(TYPES.values(), key=lambda each: each.order),
         state=sign_state(PICKER_PURPOSE, asdict(target), context.signer, time() + PICKER_TIMEOUT_S),
     )

@@ -10,7 +10,7 @@ import { mountProblem } from "../problem.js";
 import { isSameProblem, readPractice, savePractice, withDrawn, withHint, withResult } from "../progress.js";
 import { offerProof } from "../proof.js";
 import { showInLab } from "../show_me.js";
-import { readFromTab, saveInTab } from "../tab_storage.js";
+import { readFromTab, saveInTab } from "../../page/tab_storage.js";
 
 /**
  * @import { Drawn } from "../progress.js"

@@ -8,7 +8,7 @@ import { mountProblem } from "../problem.js";
 import { offerProof } from "../proof.js";
 import { showInLab } from "../show_me.js";
 import { describeChoice, drawResults, problemUrl, readSyllabus } from "../standings.js";
-import { readFromTab, saveInTab } from "../tab_storage.js";
+import { readFromTab, saveInTab } from "../../page/tab_storage.js";
 import { ruleUrl } from "../verdict.js";
 import { restoreResults, showFailure } from "./attempt.js";
 

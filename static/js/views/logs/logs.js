@@ -273,7 +273,7 @@ class LogMatrix {
       labels: this.#labels,
       size: this.#size,
       // The figures of the paper and other given logs are about terms, and must be seen whole.
-      prefersTerms: vm.lesson !== null
+      prefersTerms: vm.prefersTerms || vm.lesson !== null
         ? Object.keys(state.servers).length > FEW_SERVERS
         : Object.values(vm.origin?.servers ?? {}).some(({ log }) => log.entries.length > 0),
     });

@@ -1,13 +1,16 @@
-// The editor for starting logs. The server checks each change, and writes the script that Start opens.
+// The editor for starting logs. The server checks each change, answers questions about the logs, and writes the script that Start opens.
 
 /** @import { State } from "../../types/state.js" */
 /** @import { Send } from "../../types/view.js" */
+/** @import { Answer, AnswerActions, Question, Run } from "./answers.js" */
 /** @import { Row } from "./draft.js" */
 
-import { at } from "../../page/base.js";
-import { button } from "../../page/buttons.js";
-import { html, render } from "../../page/html.js";
+import { ask, onRejection } from "../../api/client.js";
+import { button, iconButton } from "../../page/buttons.js";
+import { html, live, render } from "../../page/html.js";
+import { readFromTab, saveInTab } from "../../page/tab_storage.js";
 import { t } from "../../words/translate.js";
+import { answerTemplate, QUESTIONS } from "./answers.js";
 import {
   createRow,
   figure7,
@@ -23,8 +26,20 @@ import {
 } from "./draft.js";
 import { tableTemplate } from "./table.js";
 
-/** @typedef {{script: string|null, contradiction: {says: string, places: [string, string|number][]}|null}} Checked */
+/**
+ * @typedef {object} Draft what the learner has entered. It is kept in the tab, so that it survives watching a run
+ * @property {string} origin the rows that the draft started from, as JSON
+ * @property {Row[]} rows
+ * @property {number} size the minimum size of the cluster
+ * @property {boolean} noop
+ * @property {Question|null} question
+ */
 
+/** @typedef {(title: string, run: Run, failed: (says: string) => void) => Promise<void>} Watch plays a run in the lab */
+
+const STORAGE_KEY = "starting-logs";
+/** An exam that shows two logs seldom means a cluster of two. */
+const DEFAULT_SIZE = 3;
 /** The pause in typing after which the state is checked. */
 const CHECK_DELAY_MS = 250;
 
@@ -36,15 +51,12 @@ function describeError({ kind, line, word }) {
 }
 
 export class StartEditor {
-  /** @type {Row[]} */
-  #rows = [];
-  /** The rows that the draft started from, as JSON. */
-  #origin = "";
-  #noop = false;
+  /** @type {Draft} */
+  #draft = readFromTab(STORAGE_KEY) ?? { origin: "", rows: [], size: DEFAULT_SIZE, noop: false, question: null };
   /** The variants of the current run, which the new one keeps. @type {string[]} */
   #variant = [];
-  /** @type {Checked|null} */
-  #checked = null;
+  /** The answer for the current draft, once it has arrived. @type {Answer|null} */
+  #answer = null;
   /** Why the typed rows or the last request failed. */
   #error = "";
   #isTextWrong = false;
@@ -52,19 +64,32 @@ export class StartEditor {
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   #timer;
 
-  /** @param {HTMLElement} root @param {Send} send @param {() => void} close */
-  constructor(root, send, close) {
+  /** @param {HTMLElement} root @param {Send} send @param {() => void} close @param {Watch} watch */
+  constructor(root, send, close, watch) {
     this.root = root;
     this.send = send;
     this.close = close;
+    this.watch = watch;
   }
 
-  /** Show the editor. It starts from the cluster's state, or from the draft that was closed at that state. @param {State} state */
-  open(state) {
+  get #rows() {
+    return this.#draft.rows;
+  }
+
+  get #size() {
+    return Math.max(this.#draft.size, this.#rows.length);
+  }
+
+  /**
+   * Show the editor. It starts from the cluster's state, or from the draft that was closed at that state.
+   * @param {State} state @param {boolean} resumes whether to show the last draft at any state
+   */
+  open(state, resumes) {
     this.#variant = state.settings.variant;
     const rows = rowsOf(state);
-    if (JSON.stringify(rows) !== this.#origin) this.#setRows(rows);
-    this.#origin = JSON.stringify(rows);
+    const origin = JSON.stringify(rows);
+    const keepsDraft = origin === this.#draft.origin || (resumes && this.#rows.length > 0);
+    this.#change(keepsDraft ? { ...this.#draft, origin } : { origin, rows, size: Math.min(DEFAULT_SIZE, rows.length) });
     this.#find("h2")?.focus();
   }
 
@@ -73,52 +98,66 @@ export class StartEditor {
     return /** @type {HTMLElement|null} */ (this.root.querySelector(selector));
   }
 
-  /** @param {Row[]} rows @param {boolean} [keepsText] whether the rows come from the text, which must not change under the caret */
-  #setRows(rows, keepsText = false) {
-    this.#rows = rows;
+  /** Replace the draft, and discard its answer, even one that is still on its way. @param {Partial<Draft>} changes */
+  #setDraft(changes) {
+    clearTimeout(this.#timer);
+    this.#draft = { ...this.#draft, question: null, ...changes };
+    this.#answer = null;
+    saveInTab(STORAGE_KEY, this.#draft);
+  }
+
+  /** @param {Partial<Draft>} changes @param {boolean} [keepsText] whether the rows come from the text, which must not change under the caret */
+  #change(changes, keepsText = false) {
+    this.#setDraft(changes);
     this.#error = "";
     this.#isTextWrong = false;
     this.#draw();
-    if (!keepsText) /** @type {HTMLTextAreaElement} */ (this.#find("textarea")).value = formatLogs(rows);
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#check(), CHECK_DELAY_MS);
+    if (!keepsText) /** @type {HTMLTextAreaElement} */ (this.#find("textarea")).value = formatLogs(this.#rows);
+    this.#timer = setTimeout(() => this.#check(), changes.question ? 0 : CHECK_DELAY_MS);
   }
 
   /** @param {string} says @param {boolean} [isInText] whether the text has a mistake, and so differs from the table */
   #fail(says, isInText = false) {
+    this.#setDraft({});
     this.#error = says;
     this.#isTextWrong = isInText;
     this.#isStarting = false;
     this.#draw();
   }
 
-  /** Check the current state. Returns null if the request fails, or if the state has changed meanwhile. */
+  /** Check the draft, and ask its question. */
   async #check() {
     clearTimeout(this.#timer);
-    const rows = this.#rows;
-    const highest = highestTerm(rows);
-    const servers = rows.map((row) => ({ ...row, term: row.term ?? highest }));
-    const response = await fetch(at("/api/starting-states"), {
-      method: "POST",
-      headers: { "content-type": "application/json" },
-      body: JSON.stringify({ servers, noop: this.#noop, variant: this.#variant }),
-    }).catch(() => null);
-    const body = await response?.json().catch(() => null);
-    if (rows !== this.#rows) return null;
-    this.#checked = response?.ok ? body : null;
-    if (this.#checked) this.#draw();
-    else this.#fail(body?.says ?? t("The server cannot be reached."));
-    return this.#checked;
+    const draft = this.#draft;
+    const { rows, noop, question } = draft;
+    const servers = rows.map((row) => ({ ...row, term: row.term ?? highestTerm(rows) }));
+    const body = {
+      servers,
+      cluster_size: this.#size,
+      noop,
+      variant: this.#variant,
+      ...(question && { [question]: true }),
+    };
+    await onRejection(async () => {
+      const answer = await ask("POST", "/starting-states", body);
+      if (draft !== this.#draft) return;
+      this.#answer = answer;
+      this.#error = "";
+      this.#draw();
+      // On a narrow screen, the answer is below the form.
+      if (question) this.#find(".start-questions")?.scrollIntoView();
+    }, (error) => draft === this.#draft && this.#fail(error.whole));
   }
 
   async #start() {
     // A learner who is quicker than the check must still see its result first.
-    const wasWarned = Boolean(this.#checked?.contradiction);
-    const checked = await this.#check();
-    if (!checked?.script || this.#isStarting || (checked.contradiction && !wasWarned)) return;
+    const wasWarned = Boolean(this.#answer?.contradiction);
+    if (!this.#answer) await this.#check();
+    const { script, contradiction } = this.#answer ?? {};
+    if (!script || this.#isStarting || (contradiction && !wasWarned)) return;
     this.#isStarting = true;
     this.#draw();
-    this.send({ type: "open", wanted: { script: checked.script }, failed: (says) => this.#fail(says) });
+    this.send({ type: "open", wanted: { script }, failed: (says) => this.#fail(says) });
   }
 
   /** Replace all logs with those of the text. @param {string} text */
@@ -126,14 +165,29 @@ export class StartEditor {
     const { logs, error } = parseLogs(text);
     if (error) return this.#fail(describeError(error), true);
     if (logs.length === 0) return;
-    // A server whose log is unchanged keeps its term and vote, as long as the cluster keeps its size.
-    const kept = logs.length === this.#rows.length ? this.#rows : [];
-    this.#setRows(logs.map((log, place) => `${kept[place]?.log}` === `${log}` ? kept[place] : createRow(log)), true);
+    // While one line is edited, the other servers keep their terms and votes. More than that is a new question.
+    const kept = logs.map((log, place) => `${this.#rows[place]?.log}` === `${log}` ? this.#rows[place] : null);
+    const isEdit = logs.length === this.#rows.length && kept.filter((row) => !row).length <= 1;
+    this.#change({ rows: logs.map((log, place) => (isEdit && kept[place]) || createRow(log)) }, true);
   }
+
+  /** @type {AnswerActions} */
+  #answerActions = {
+    watch: async (run) => {
+      if (this.#isStarting || !this.#draft.question) return;
+      this.#isStarting = true;
+      await this.watch(QUESTIONS[this.#draft.question], run, (says) => this.#fail(says));
+      this.#isStarting = false;
+    },
+    follow: ({ term, cluster_size: size = this.#draft.size }) => {
+      this.#change({ rows: this.#rows.map((row) => ({ ...row, term: term ?? row.term })), size, question: "find_run" });
+      this.#find(".start-questions button")?.focus();
+    },
+  };
 
   /** @type {import("./table.js").TableActions} */
   #actions = {
-    change: (place, change) => this.#setRows(this.#rows.with(place, { ...this.#rows[place], ...change })),
+    change: (place, change) => this.#change({ rows: this.#rows.with(place, { ...this.#rows[place], ...change }) }),
     setLog: (place, log, focus) => {
       this.#actions.change(place, { log });
       const row = `[data-place="${place}"]`;
@@ -147,58 +201,89 @@ export class StartEditor {
       if (place + logs.length > MAX_SERVERS) return this.#fail(describeError({ kind: "many", line: 0, word: "" }));
       const rows = logs.map((log) => createRow(log));
       // Several rows from the top are a whole cluster.
-      this.#setRows(place === 0 && rows.length > 1 ? rows : this.#rows.toSpliced(place, rows.length, ...rows));
+      this.#change({ rows: place === 0 && rows.length > 1 ? rows : this.#rows.toSpliced(place, rows.length, ...rows) });
     },
   };
 
-  #draw() {
+  #formTemplate() {
     const rows = this.#rows;
-    const contradiction = this.#checked?.contradiction;
-    const preset = (/** @type {string} */ label, /** @type {() => Row[]} */ create, disabled = false) =>
-      button(label, () => this.#setRows(create()), { look: "sm", disabled });
-    const start = button(
-      contradiction && this.#checked?.script ? t("Start anyway") : t("Start from here"),
-      () => this.#start(),
-      {
-        look: "primary",
-        icon: "play",
-        disabled: this.#isStarting || this.#isTextWrong || this.#checked?.script === null,
-      },
-    );
-    const template = html`
+    const edit = (/** @type {string} */ label, /** @type {Partial<Draft>} */ changes, disabled = false) =>
+      button(label, () => this.#change(changes), { look: "sm", disabled });
+    const sizes = Array.from({ length: MAX_SERVERS - rows.length + 1 }, (_, more) => rows.length + more)
+      .map((size) => html`<option .selected=${live(size === this.#size)}>${size}</option>`);
+    const setSize = (/** @type {{target: HTMLSelectElement}} */ { target }) =>
+      this.#change({ size: Number(target.value) });
+    const fewer = { rows: withoutLast(rows), size: Math.min(this.#draft.size, this.#size - 1) };
+    return html`
       <div class="start-bar">
+        ${edit(t("Figure 7"), { rows: figure7(), size: DEFAULT_SIZE })}
+        ${edit(t("Figure 8 (c)"), { rows: figure8(), size: DEFAULT_SIZE })}
+        ${edit(t("Empty logs"), { rows: rows.map(() => createRow([])) })}
+      </div>
+      ${tableTemplate(rows, this.#size, this.#answer, this.#actions)}
+      <div class="start-bar">
+        ${edit(t("Add a server"), { rows: [...rows, createRow([])] }, rows.length === MAX_SERVERS)}
+        ${edit(t("Remove the last server"), fewer, rows.length === 1)}
+        <label class="start-option">${t(
+          "Cluster size",
+        )}<select class="input" @change=${setSize}>${sizes}</select></label>
+      </div>
+        <label class="start-text">
+        <span>${t("Or paste one row of terms for each server, such as")}${" "}<code>1 1 2 3</code></span>
+        <textarea class="input mono" rows="3" spellcheck="false"
+          @focus=${(/** @type {Event} */ event) => /** @type {HTMLTextAreaElement} */ (event.target).select()}
+          @input=${(/** @type {Event} */ event) =>
+            this.#typeRows(/** @type {HTMLTextAreaElement} */ (event.target).value)}></textarea>
+      </label>
+    `;
+  }
+
+  #questionsTemplate() {
+    const asked = this.#draft.question;
+    const buttons = /** @type {Question[]} */ (Object.keys(QUESTIONS)).map((question) =>
+      button(QUESTIONS[question], () => this.#change({ question }), {
+        "aria-pressed": String(question === asked),
+        disabled: this.#isTextWrong,
+      })
+    );
+    const isIdle = !asked && !this.#error && !this.#answer?.contradiction;
+    return html`
+      <div class="start-questions">${buttons}</div>
+      <div class="start-verdict" role="status">
+        ${this.#error !== "" && html`<p class="start-no"><b>${this.#error}</b></p>`}
+        ${this.#answer
+          ? answerTemplate(this.#answer, this.#answerActions)
+          : asked && html`<p class="muted">${t("Searching…")}</p>`}
+      </div>
+      ${isIdle &&
+        html`<p class="muted">${
+          t("Enter the logs of an exam question, or choose a figure of the paper. Then ask one of these questions.")
+        }</p>`}
+    `;
+  }
+
+  #draw() {
+    const { contradiction, script } = this.#answer ?? {};
+    const { noop } = this.#draft;
+    const start = button(contradiction && script ? t("Start anyway") : t("Start from here"), () => this.#start(), {
+      icon: "play",
+      disabled: this.#isStarting || this.#isTextWrong || script === null,
+    });
+    const template = html`
+      <div class="start-bar start-top">
         <h2 tabindex="-1">${t("Start from any logs")}</h2>
-        ${preset(t("Figure 7"), figure7)}${preset(t("Figure 8 (c)"), figure8)}
-        ${preset(t("Empty logs"), () => rows.map(() => createRow([])))}
+        ${iconButton("cross", t("Close"), this.close)}
       </div>
       <div class="start-body">
-        ${tableTemplate(rows, contradiction?.places ?? [], this.#actions)}
-        <div class="start-bar">
-          ${preset(t("Add a server"), () => [...rows, createRow([])], rows.length === MAX_SERVERS)}
-          ${preset(t("Remove the last server"), () => withoutLast(rows), rows.length === 1)}
-          <label class="start-option">
-            <input type="checkbox" @change=${() => this.#noop = !this.#noop}>${t("A new leader appends a no-op")}
-          </label>
-        </div>
-        <p class="faint">${t(
-          "Each box is an entry, with its term. Space adds the next one, and Backspace removes one.",
-        )}</p>
-        <label class="start-text">
-          <span>${t("Or paste one row of terms for each server, such as")}${" "}<code>1 1 2 3</code></span>
-          <textarea class="input mono" rows="3" spellcheck="false"
-            @focus=${(/** @type {Event} */ event) => /** @type {HTMLTextAreaElement} */ (event.target).select()}
-            @input=${(/** @type {Event} */ event) =>
-              this.#typeRows(/** @type {HTMLTextAreaElement} */ (event.target).value)}></textarea>
+        <div class="start-form">${this.#formTemplate()}</div>
+        <div class="start-answers">${this.#questionsTemplate()}</div>
+      </div>
+      <div class="start-bar start-foot">
+        ${start}
+        <label class="start-option">
+          <input type="checkbox" .checked=${live(noop)} @change=${() => this.#change({ noop: !noop })}>
+          ${t("A new leader appends a no-op")}
         </label>
-      </div>
-      <div class="start-verdict" role="status">
-        ${this.#error ? html`<p><b>${this.#error}</b></p>` : contradiction && html`
-          <p><b>${t("Raft cannot reach this state.")}</b></p>
-          <p>${contradiction.says}</p>
-        `}
-      </div>
-      <div class="start-bar">
-        ${start}${button(t("Cancel"), this.close)}
         <span class="faint">${t("Your current run is kept. Use Back to return to it.")}</span>
       </div>
     `;

@@ -39,49 +39,47 @@ function createTimerMenu(send, current) {
   return mount(html`<p class="log-timers" hidden>${opener}<span class="faint">${t("The timers wait.")}</span></p>`);
 }
 
-/** @param {HTMLElement} logs the panel of the logs @param {Send} send @returns {View & {mount: () => void}} */
-export function createStartLogs(logs, send) {
+/** Record in the URL whether the editor is open, so that a link, a reload and Back lead to it. @param {boolean} isOpen */
+function setUrl(isOpen) {
+  const url = new URL(location.href);
+  if (isOpen) url.searchParams.set("edit", "logs");
+  else url.searchParams.delete("edit");
+  history.replaceState(history.state, "", url);
+}
+
+/**
+ * @param {HTMLElement} logs the panel of the logs @param {Send} send @param {import("./editor.js").Watch} watch
+ * @returns {View & {mount: () => void}}
+ */
+export function createStartLogs(logs, send, watch) {
+  let isRequested = new URLSearchParams(location.search).get("edit") === "logs";
   /** @type {ViewModel|null} */
   let vm = null;
   /** @type {import("./editor.js").StartEditor|null} */
   let editor = null;
   const label = t("Start from any logs");
-  const panel = mount(html`<div class="start-logs" role="group" aria-label="${label}" hidden></div>`);
-  const edit = mount(button(t("Edit the logs"), open, { look: "ghost sm log-edit", hidden: true }));
+  const panel =
+    /** @type {HTMLDialogElement} */ (mount(html`<dialog class="start-logs" aria-label="${label}"></dialog>`));
+  const edit = mount(button(t("Edit the logs"), () => open(false), { look: "ghost sm log-edit", hidden: true }));
   /** @type {HTMLElement|null} */
   let legend = null;
   const timers = createTimerMenu(send, () => vm);
 
-  /** @param {boolean} isOpen */
-  function show(isOpen) {
-    panel.hidden = !isOpen;
-    document.body.toggleAttribute("data-editing-logs", isOpen);
-    // The stage still shows the current run, which is not the one being edited.
-    for (const part of document.querySelectorAll("#stage > :not(.overlay, .toasts)")) {
-      part.toggleAttribute("inert", isOpen);
-    }
-  }
-
-  function close() {
-    show(false);
-    edit.focus();
-  }
-
-  async function open() {
+  /** @param {boolean} resumes */
+  async function open(resumes) {
     const loaded = await Promise.all([import("./editor.js"), fetchSheet("start_logs")]).catch(() => null);
     if (!loaded) return send({ type: "toast", says: t("The server cannot be reached.") });
     if (!vm?.state) return;
     if (vm.playing) send({ type: "pause" });
-    show(true);
-    editor ??= new loaded[0].StartEditor(panel, send, close);
-    editor.open(vm.state);
+    panel.showModal();
+    setUrl(true);
+    editor ??= new loaded[0].StartEditor(panel, send, () => panel.close(), watch);
+    editor.open(vm.state, resumes);
   }
 
   // The lab's shortcuts would act on the run behind the editor.
-  panel.addEventListener("keydown", (event) => {
-    event.stopPropagation();
-    if (event.key === "Escape") close();
-  });
+  panel.addEventListener("keydown", (event) => event.stopPropagation());
+  panel.addEventListener("close", () => setUrl(panel.open));
 
   return {
     /** Add the controls to the panel, once the lab has drawn it. */
@@ -89,7 +87,7 @@ export function createStartLogs(logs, send) {
       legend = logs.querySelector(".logkey");
       logs.querySelector(".log-h")?.append(edit);
       logs.querySelector(".log-f")?.before(timers);
-      logs.append(panel);
+      document.body.append(panel);
     },
     update(now) {
       vm = now;
@@ -100,7 +98,9 @@ export function createStartLogs(logs, send) {
       );
       legend?.toggleAttribute("hidden", isSandbox(vm) && isEmpty);
       timers.toggleAttribute("hidden", !isSandbox(vm) || vm.state?.settings.timers !== "manual");
-      if (!panel.hidden && !isSandbox(vm)) show(false);
+      if (!isSandbox(vm)) return panel.close();
+      if (isRequested) open(true);
+      isRequested = false;
     },
   };
 }

@@ -1,11 +1,13 @@
 // The editor's table: a row for each server, with a field for each entry's term and for the server's own state.
 
+/** @import { Answer } from "./answers.js" */
 /** @import { Row } from "./draft.js" */
 
 import { button } from "../../page/buttons.js";
 import { html, live } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
 import { t } from "../../words/translate.js";
+import { marksOf } from "./answers.js";
 import { highestTerm, MAX_ENTRIES, nameOf } from "./draft.js";
 
 /**
@@ -14,6 +16,10 @@ import { highestTerm, MAX_ENTRIES, nameOf } from "./draft.js";
  * @property {(place: number, log: number[], focus: number) => void} setLog also moves the focus to an index of the log
  * @property {(place: number, text: string) => void} paste
  */
+
+/** @typedef {ReturnType<typeof marksOf>} Marks */
+
+const SAFETY_LABELS = { safe: t("safe"), unsafe: t("can still be lost") };
 
 /** @param {Event} event */
 const inputOf = (event) => /** @type {HTMLInputElement} */ (event.target);
@@ -27,8 +33,8 @@ function numberIn(event) {
 /** Select a field's text, so that typing replaces it. @param {Event} event */
 const selectAll = (event) => inputOf(event).select();
 
-/** @param {Row} row @param {number} place @param {TableActions} act @param {(part: string|number) => string|null} invalid */
-function logFields({ log }, place, act, invalid) {
+/** @param {Row} row @param {number} place @param {TableActions} act @param {Marks} marks */
+function logFields({ log }, place, act, marks) {
   const id = nameOf(place);
   /** Insert an entry with the term of the one before it. @param {number} at */
   const insert = (at) => log.length < MAX_ENTRIES && act.setLog(place, log.toSpliced(at, 0, log[at - 1] ?? 1), at + 1);
@@ -50,24 +56,28 @@ function logFields({ log }, place, act, invalid) {
     act.paste(place, text);
   }
 
-  const entries = log.map((term, at) =>
-    html`
+  const entries = log.map((term, at) => {
+    const safety = marks.safe.includes(at + 1) ? "safe" : marks.unsafe.includes(at + 1) && "unsafe";
+    return html`
       <input class="start-entry ${termClass(term)}" inputmode="numeric" maxlength="3" data-index=${at + 1}
-        aria-label=${t("Term of entry {index} of {id}", { index: at + 1, id })} aria-invalid=${invalid(at + 1)}
+        aria-label=${t("Term of entry {index} of {id}", { index: at + 1, id })}
+        aria-invalid=${marks.invalid.includes(at + 1) && "true"} data-safety=${safety} title=${safety &&
+          SAFETY_LABELS[safety]}
         .value=${live(String(term))} @focus=${selectAll} @click=${selectAll}
         @input=${(/** @type {Event} */ event) => typed(event, at)}>
-    `
-  );
+    `;
+  });
   const add = button("+", () => insert(log.length), {
     look: "ghost start-add",
     "aria-label": t("Add an entry to {id}", { id }),
     disabled: log.length >= MAX_ENTRIES,
   });
-  return html`<div class="start-log" @paste=${pasted}>${entries}${add}</div>`;
+  return html`<div class="start-log" @paste=${pasted}>${entries}${add}${marks.label}</div>`;
 }
 
-/** @param {Row[]} rows @param {number} place @param {TableActions} act @param {(part: string|number) => string|null} invalid */
-function serverFields(rows, place, act, invalid) {
+/** @param {Row[]} rows @param {number} place @param {TableActions} act @param {Marks} marks */
+function serverFields(rows, place, act, marks) {
+  const invalid = (/** @type {string} */ field) => marks.invalid.includes(field) && "true";
   const [row, id] = [rows[place], nameOf(place)];
   const candidates = rows.map((_, other) => nameOf(other));
   return html`
@@ -92,26 +102,36 @@ function serverFields(rows, place, act, invalid) {
   `;
 }
 
-/** @param {Row[]} rows @param {[string, string|number][]} marked the servers' entries and fields that Raft forbids @param {TableActions} act */
-export function tableTemplate(rows, marked, act) {
+/** @param {Row[]} rows @param {number} size of the cluster @param {Answer|null} answer @param {TableActions} act */
+export function tableTemplate(rows, size, answer, act) {
   const longest = Math.max(1, ...rows.map((row) => row.log.length));
   const lines = rows.map((row, place) => {
     const id = nameOf(place);
-    const invalid = (/** @type {string|number} */ part) =>
-      marked.some(([server, each]) => server === id && each === part) ? "true" : null;
+    const marks = marksOf(answer, id);
     return html`
       <div class="start-row" role="group" aria-label=${id} data-place=${place}>
-        <b>${id}</b>${serverFields(rows, place, act, invalid)}${logFields(row, place, act, invalid)}
+        <b>${id}</b>${serverFields(rows, place, act, marks)}${logFields(row, place, act, marks)}
       </div>
     `;
   });
+  const others = Array.from(
+    { length: size - rows.length },
+    (_, more) =>
+      html`<div class="start-row start-other"><b>${nameOf(rows.length + more)}</b><span>${
+        t("log not given")
+      }</span></div>`,
+  );
+  const key = answer?.safety
+    ? Object.entries(SAFETY_LABELS).map(([safety, label]) => html`<span><i data-safety=${safety}></i>${label}</span>`)
+    : t("Each box is an entry, with its term. Space adds the next one, and Backspace removes one.");
   return html`
     <div class="start-table">
       <div class="start-row start-head" aria-hidden="true">
         <b></b><span>${t("term")}</span><span>${t("vote")}</span><span>${t("commit")}</span><span>${t("down")}</span>
         <div class="start-log">${Array.from({ length: longest }, (_, at) => html`<span>${at + 1}</span>`)}</div>
       </div>
-      ${lines}
+      ${lines}${others}
     </div>
+    <p class="start-key faint">${key}</p>
   `;
 }

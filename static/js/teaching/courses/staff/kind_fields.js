@@ -20,7 +20,7 @@ import { editedDate } from "./date_fields.js";
  * What the server offers for assignments.
  * @typedef {object} Choices
  * @property {OfferedLesson[]} lessons
- * @property {{name: string, title: string, levels: {summary: string}[]}[]} types
+ * @property {{name: string, title: string, lab_answers: boolean, levels: {summary: string}[]}[]} types
  * @property {string[]} stages
  * @property {Record<string, Record<string, number>>} weights the defaults of each kind
  */
@@ -159,6 +159,11 @@ function homeworkOptions(options) {
   };
 }
 
+function labAnswersHint() {
+  const types = choices.types.filter((type) => type.lab_answers).map(({ title }) => title).join(" · ");
+  return hint(t("Students can get answers to these types from the lab's log editor: {types}", { types }));
+}
+
 /** @param {Options} options @param {boolean} hasCount @returns {Fields} */
 function exerciseOptions({ exercises = [{ type: choices.types[0].name, level: 1 }] }, hasCount) {
   const rows = exercises.map((each) => ({ count: 2, ...each }));
@@ -178,7 +183,7 @@ function exerciseOptions({ exercises = [{ type: choices.types[0].name, level: 1 
   }
   const editing = { add: t("Add a type of problem"), remove: t("Remove this type of problem"), create, row };
   return {
-    view: (draw) => fieldset(t("Problems"), editableList(rows, editing, draw)),
+    view: (draw) => fieldset(t("Problems"), [editableList(rows, editing, draw), labAnswersHint()]),
     values() {
       if (rows.length === 0) throw new FieldError(ADD_BUTTON, t("Choose at least one."));
       return {
@@ -303,6 +308,7 @@ export function weightFields(kind, weights) {
       fieldRow(names.map(weightField)),
       kind === "lecture" && checkbox(t("Count only the questions that were asked"), state, "asked_only"),
       hint(WEIGHT_HINTS[kind]),
+      kind === "homework" && labAnswersHint(),
     ],
     values: () => ({
       ...Object.fromEntries(names.map((name) => [name, numberIn(state[name])])),

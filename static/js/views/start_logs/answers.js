@@ -1,0 +1,160 @@
+// The editor's three questions, and the server's answers to them (docs/reference/starting-states.md).
+
+import { button } from "../../page/buttons.js";
+import { classes, html, icon } from "../../page/html.js";
+import { termChip } from "../../page/symbols.js";
+import { t } from "../../words/translate.js";
+
+/**
+ * @typedef {keyof typeof QUESTIONS} Question
+ * @typedef {[string, string|number][]} Places servers, each with the index of an entry or the name of a field
+ * @typedef {{term: number, position: number, says: string}} Caption describes the steps after `position`
+ * @typedef {"possible"|"impossible"|"undecided"} Verdict
+ * @typedef {{says: string, assumptions: string[]}} Summary
+ * @typedef {{says: string, run: string, story: Caption[]}} Run
+ * @typedef {{says: string, term?: number, cluster_size?: number}} Hint
+ * @typedef {Summary & {candidates: {server: string, can_win: boolean, voters: string[], says: string}[]}} Election
+ * @typedef {Summary & {index: number, places: Places, losses: (Run & {places: Places})[], undecided: Places}} Safety
+ *
+ * @typedef {object} Answer
+ * @property {string|null} script
+ * @property {{places: Places, reasons: {says: string}[]}|null} contradiction
+ * @property {Verdict} [verdict]
+ * @property {string} [says]
+ * @property {string[]} [assumptions]
+ * @property {string|null} [run]
+ * @property {Caption[]} [story]
+ * @property {Hint[]} [hints]
+ * @property {{server: string, verdict: Verdict}[]} [followers]
+ * @property {Election|null} [electable]
+ * @property {Safety|null} [safety]
+ *
+ * @typedef {{watch: (run: Run) => void, follow: (hint: Hint) => void}} AnswerActions
+ */
+
+/** The questions, by the field of the request that asks them. */
+export const QUESTIONS = {
+  find_run: t("How could this happen?"),
+  find_electable: t("Who can be elected?"),
+  find_safe: t("Which entries are safe?"),
+};
+
+const FOLLOWER_LABELS = {
+  possible: html`<span class="chip ok">${t("possible beside S1")}</span>`,
+  impossible: html`<span class="chip bad">${t("impossible beside S1")}</span>`,
+  undecided: html`<span class="chip">${t("not decided")}</span>`,
+};
+
+/** Return what an answer says about a server's row of the table. @param {Answer|null} answer @param {string} id */
+export function marksOf(answer, id) {
+  const { contradiction, safety, electable, followers } = answer ?? {};
+  const own = (/** @type {Places} */ places = []) => places.filter(([server]) => server === id).map(([, part]) => part);
+  // If the logs are only impossible together, calling each one possible would mislead.
+  const follower = followers?.some(({ verdict }) => verdict !== "possible") && followers.find(({ server }) => server === id);
+  const canWin = electable?.candidates.some(({ server, can_win }) => server === id && can_win);
+  return {
+    invalid: own(contradiction?.places),
+    safe: own(safety?.places),
+    unsafe: own(safety?.losses.flatMap(({ places }) => places)),
+    label: follower ? FOLLOWER_LABELS[follower.verdict] : canWin && html`<span class="chip ok">${t("can win")}</span>`,
+  };
+}
+
+/** @param {Answer} answer @param {AnswerActions} act */
+function contradictionTemplate({ contradiction, hints = [] }, act) {
+  const offers = hints.map((hint) =>
+    html`
+      <li><span>${hint.says}</span>${button(t("Try that"), () => act.follow(hint), {
+        look: "sm",
+        subject: hint.says,
+      })}</li>
+    `
+  );
+  return contradiction && html`
+    <h3 class="start-no">${icon("cross")}${t("Raft cannot reach this state.")}</h3>
+    ${contradiction.reasons.map(({ says }) => html`<p>${says}</p>`)}
+    ${offers.length > 0 && html`<ul class="start-offers">${offers}</ul>`}
+  `;
+}
+
+/** @param {Answer} answer @param {AnswerActions} act */
+function originTemplate({ verdict, says = "", run, story = [] }, act) {
+  if (verdict === "undecided") {
+    return html`
+      <h3>${icon("help")}${t("The lab cannot tell.")}</h3>
+      <p>${says}</p>
+    `;
+  }
+  if (!run) return null;
+  const watch = () => act.watch({ says: t("This run starts with empty logs, and ends with yours."), run, story });
+  const terms = story.map(({ term, says }) => html`<li>${termChip(term)}<span>${says}</span></li>`);
+  return html`
+    <div class="start-bar">
+      <h3 class="start-yes">${icon("check")}${t("Raft can reach these logs.")}</h3>
+      ${story.length > 0 && button(t("Watch the run"), watch, { look: "primary", icon: "play" })}
+    </div>
+    ${story.length > 0
+      ? html`<ol class="start-story">${terms}</ol>`
+      : html`<p>${t("Every cluster starts with empty logs.")}</p>`}
+  `;
+}
+
+/** @param {Election} election */
+function electionTemplate({ says, candidates }) {
+  const ids = candidates.map(({ server }) => server);
+  const vote = html`${icon("check")}<span class="vh">${t("vote granted")}</span>`;
+  const rows = candidates.map(({ server, can_win, voters }) =>
+    html`
+      <tr class="${classes(can_win && "wins")}">
+        <th scope="row">${server}</th>
+        ${ids.map((id) => html`<td>${voters.includes(id) && vote}</td>`)}
+        <td class="num">${voters.length}</td>
+      </tr>
+    `
+  );
+  return html`
+    <p class="start-summary">${says}</p>
+    <table class="start-votes">
+      <caption>${t("Each row shows who would vote for a candidate. It needs {count:vote|votes}.", {
+        count: Math.floor(ids.length / 2) + 1,
+      })}</caption>
+      <thead>
+        <tr>${[t("Candidate"), ...ids, t("Votes")].map((text) => html`<th scope="col">${text}</th>`)}</tr>
+      </thead>
+      <tbody>${rows}</tbody>
+    </table>
+  `;
+}
+
+/** @param {Safety} safety @param {AnswerActions} act */
+function safetyTemplate({ says, losses, undecided }, act) {
+  const offers = losses.map((loss) =>
+    html`
+      <li><span>${loss.says}</span>${button(t("Watch the run"), () => act.watch(loss), {
+        look: "sm",
+        icon: "play",
+        subject: loss.says,
+      })}</li>
+    `
+  );
+  return html`
+    <p class="start-summary">${says}</p>
+    ${offers.length > 0 && html`<ul class="start-offers">${offers}</ul>`}
+    ${undecided.length > 0 && html`<p>${t("The search has not decided the entries without a mark.")}</p>`}
+  `;
+}
+
+/** @param {Answer} answer @param {AnswerActions} act */
+export function answerTemplate(answer, act) {
+  const { electable, safety } = answer;
+  const { assumptions = [] } = electable ?? safety ?? answer;
+  return [
+    (electable === null || safety === null) &&
+    html`<p class="start-summary">${t("Correct the marked fields first.")}</p>`,
+    contradictionTemplate(answer, act),
+    originTemplate(answer, act),
+    electable && electionTemplate(electable),
+    safety && safetyTemplate(safety, act),
+    assumptions.length > 0 && html`<p class="start-assumed"><b>${t("Assumptions")}</b>${assumptions.join(" ")}</p>`,
+  ];
+}

@@ -273,9 +273,10 @@ class LogMatrix {
       labels: this.#labels,
       size: this.#size,
       // The figures of the paper and other given logs are about terms, and must be seen whole.
-      prefersTerms: vm.prefersTerms || vm.lesson !== null
-        ? Object.keys(state.servers).length > FEW_SERVERS
-        : Object.values(vm.origin?.servers ?? {}).some(({ log }) => log.entries.length > 0),
+      prefersTerms: vm.prefersTerms ||
+        (vm.lesson !== null
+          ? Object.keys(state.servers).length > FEW_SERVERS
+          : Object.values(vm.origin?.servers ?? {}).some(({ log }) => log.entries.length > 0)),
     });
     setAttribute(this.root, "data-cell", look);
     this.root.classList.toggle("tall", space.rowHeight >= TALL_ROW_PX * space.scale);

@@ -50,7 +50,8 @@ export function marksOf(answer, id) {
   const { contradiction, safety, electable, followers } = answer ?? {};
   const own = (/** @type {Places} */ places = []) => places.filter(([server]) => server === id).map(([, part]) => part);
   // If the logs are only impossible together, calling each one possible would mislead.
-  const follower = followers?.some(({ verdict }) => verdict !== "possible") && followers.find(({ server }) => server === id);
+  const follower = followers?.some(({ verdict }) => verdict !== "possible") &&
+    followers.find(({ server }) => server === id);
   const canWin = electable?.candidates.some(({ server, can_win }) => server === id && can_win);
   return {
     invalid: own(contradiction?.places),

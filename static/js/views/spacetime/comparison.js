@@ -10,6 +10,7 @@
 import { createFold } from "../fold.js";
 import { firstDifference, sharedSteps } from "./compare.js";
 import { emptyHistory, takeStep } from "./history.js";
+import { STEP_US } from "./order.js";
 import { mergeScenes, sceneOf } from "./scene.js";
 
 /** @typedef {Pair & {names: string[], current: number, shared: number}} Compared */
@@ -26,9 +27,10 @@ export class Comparison {
   /**
    * @param {ViewModel} vm
    * @param {History} history of the current branch
+   * @param {ViewModel} timed the run with its real times. It is `vm` unless the drawing is by order
    * @returns {Compared|null}
    */
-  update(vm, history) {
+  update(vm, history, timed) {
     this.#vm = vm;
     const { compare } = vm;
     if (!compare || compare.steps.length === 0 || vm.steps.length === 0) return null;
@@ -36,8 +38,8 @@ export class Comparison {
     const shared = sharedSteps(vm.steps, compare.steps);
     const order = vm.branches.map(({ id }) => id);
     const current = order.indexOf(vm.branch) < order.indexOf(compare.branch) ? 0 : 1;
-    const key = `${vm.branch} ${compare.branch} ${vm.steps.length} ${compare.steps.length} ${history.to_us}`;
-    if (key !== this.#known) this.#differs = firstDifference(vm.steps, compare.steps, shared);
+    const key = `${vm.branch} ${compare.branch} ${vm.steps.length} ${compare.steps.length}`;
+    if (key !== this.#known) this.#differs = firstDifference(timed.steps, timed.compare?.steps ?? [], shared);
     this.#known = key;
     /** @template T @param {T} mine @param {T} theirs @returns {T[]} */
     const inOrder = (mine, theirs) => (current === 0 ? [mine, theirs] : [theirs, mine]);
@@ -48,7 +50,9 @@ export class Comparison {
       current,
       shared,
       fork_us,
-      differs: this.#differs,
+      differs: vm === timed
+        ? this.#differs
+        : this.#differs.map(({ position }) => ({ position, time_us: position * STEP_US })),
     };
   }
 }

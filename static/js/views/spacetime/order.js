@@ -14,6 +14,8 @@ import { TimeScale } from "./time_scale.js";
 export const STEP_US = 1_000;
 const STEP_PX = 22;
 const STEPS_PER_TICK = 5;
+/** A label nearer to the end of the drawn range would be cut off. */
+const TICK_MARGIN_PX = 76;
 
 /** Return whether a time axis would say little, because most messages are delivered by hand. @param {History} history @param {ViewModel} vm */
 export function isTimeless({ deliveries: { timed, untimed } }, { state }) {
@@ -66,7 +68,7 @@ export class OrderScale extends TimeScale {
   /** @override @param {number} from @param {number} to */
   ticks(from, to) {
     const marked = this.pieces.filter((piece, i) =>
-      (i + 1) % this.stepsPerTick === 0 && piece.to >= from && piece.to <= to
+      (i + 1) % this.stepsPerTick === 0 && piece.to >= from + TICK_MARGIN_PX && piece.to <= to - TICK_MARGIN_PX
     );
     return { times: marked.map(({ to_us }) => to_us), step_us: STEP_US };
   }

@@ -172,7 +172,7 @@ export class SpaceTime {
     const { width, height } = this.#box;
     const turned = this.#turned.matches;
     // A phone has no room for a comparison.
-    this.compared = turned ? null : this.#comparison.update(vm, this.history);
+    this.compared = turned ? null : this.#comparison.update(vm, this.history, this.#timed.vm ?? vm);
     const before = this.frame;
     const current = this.compared?.current ?? null;
     const kept = before.turned === turned && before.width === width && before.height === height &&

@@ -199,7 +199,7 @@ def test_the_next_action_removes_the_notice_of_a_refusal(page: Page, server: Ser
     notice = lab.notices.get_by_role("listitem").filter(has_text="still pending")
     # A notice under the pointer does not fade by itself.
     notice.dispatch_event("pointerenter")
-    lab.next_action.filter(has_text="Let it catch up").click()
+    lab.next_action.filter(has_text="Play on").click()
     expect(notice).to_have_count(0)
 
 

@@ -13,7 +13,7 @@ vote: {says: "Each server has one vote per term, and gives it to a candidate.", 
 split vote: {says: "An election without a winner, because no candidate got a majority.", forms: [split votes], source: "§5.2"}
 election timer: {says: "How long a server waits to hear from the leader before it starts an election.", forms: [election timers, election timeout], source: "§5.2"}
 heartbeat: {says: "An empty message by which the leader tells a follower that it is still there.", forms: [heartbeats], source: "§5.2"}
-committed: {says: "Safe for good: copied to a majority by the leader that created it, or followed by such an entry. Servers learn later.", forms: [commit, commits], source: "§5.3"}
+committed: {says: "Safe for good: copied to a majority during its own term, or followed by such an entry. Servers learn later.", forms: [commit, commits], source: "§5.3"}
 consensus: {says: "An agreement that all servers can rely on, even if some of them fail.", source: "§1"}
 runbook: {says: "Written instructions for the person on call: if this happens, do that."}
 catalog: {says: "The data that the servers share: keys with values, such as x = 5. The paper calls it the state machine.", forms: [catalogs]}
@@ -29,9 +29,9 @@ lastLogTerm: {says: "In a RequestVote: the term of the candidate's last entry.",
 prevLogIndex: {says: "In an AppendEntries: the index just before the new entries.", source: "Figure 2"}
 prevLogTerm: {says: "In an AppendEntries: the term of the entry at prevLogIndex. The follower must have the same.", source: "Figure 2"}
 nextIndex: {says: "For each follower: the index that the leader will send next. It is a guess.", source: "§5.3"}
-matchIndex: {says: "For each follower: how far its log is known to match the leader's.", source: "§5.3"}
+matchIndex: {says: "For each follower: how far its log is known to match the leader's.", source: "Figure 2"}
 Election Safety: {says: "Raft's guarantee that there is at most one leader per term.", source: "Figure 3"}
-Leader Append-Only: {says: "Raft's guarantee that a leader never overwrites or deletes its own entries.", source: "Figure 3"}
+Leader Append-Only: {says: "Raft's guarantee that a leader never overwrites or deletes an entry in its log.", source: "Figure 3"}
 Leader Completeness: {says: "Raft's guarantee that the leaders of all later terms have every committed entry.", source: "Figure 3"}
 Log Matching: {says: "Raft's guarantee that two logs with the same term at an index are identical up to there.", source: "Figure 3"}
 State Machine Safety: {says: "Raft's guarantee that no two servers apply different entries at the same index.", source: "Figure 3"}
@@ -42,7 +42,7 @@ configuration: {says: "The set of servers in the cluster. It is changed by a log
 joint consensus: {says: "A membership change during which the old and the new configuration are both in force.", source: "§6"}
 snapshot: {says: "A saved copy of the state machine, which replaces the entries that produced it.", forms: [snapshots], source: "§7"}
 InstallSnapshot: {says: "The message by which the leader sends its snapshot to a follower that is far behind.", source: "Figure 13"}
-linearizable: {says: "Every operation appears to take effect at one instant, as if there were a single server.", forms: [linearizability], source: "§8"}
+linearizable: {says: "Every operation appears to take effect at one instant between its request and its response, as on a single server.", forms: [linearizability], source: "§8"}
 read-index: {says: "A way to serve linearizable reads without a log entry, by a round of heartbeats.", source: "dissertation §6.4"}
 lease: {says: "A short time during which the leader may answer reads without contacting anyone.", forms: [leases], source: "dissertation §6.4.1"}
 PreVote: {says: "Before it starts an election, a server asks whether it would get enough votes.", forms: [pre-vote, pre-votes], source: "dissertation §9.6"}

@@ -12,7 +12,7 @@ vote: {says: "每台服务器每个任期有一票，把它投给一位候选人
 split vote: {says: "没有候选人得到多数票，因而无人获胜的选举。", forms: [选票瓜分]}
 election timer: {says: "服务器等待领导者消息的时长，等不到就发起选举。", forms: [选举计时器, 选举超时]}
 heartbeat: {says: "一条空消息，领导者用它告诉跟随者自己还在。", forms: [心跳]}
-committed: {says: "从此安全：创建它的领导者已把它复制到多数派，或者它后面有这样的条目。服务器稍后才得知。", forms: [已提交, 提交]}
+committed: {says: "从此安全：它在自己所属的任期内已被复制到多数派，或者它后面有这样的条目。服务器稍后才得知。", forms: [已提交, 提交]}
 consensus: {says: "所有服务器都能信赖的一致决定，即使其中一些出了故障。", forms: [共识]}
 runbook: {says: "写给值班人员的操作说明：出现什么情况，就做什么。", forms: [运维手册]}
 catalog: {says: "各服务器共用的数据：一些键和它们的值，例如 x = 5。论文称之为状态机。", forms: [目录]}
@@ -30,7 +30,7 @@ prevLogTerm: {says: "AppendEntries 中的字段：prevLogIndex 处条目的任�
 nextIndex: {says: "每个跟随者各有一个：领导者接下来要发送的索引。它只是猜测。"}
 matchIndex: {says: "每个跟随者各有一个：已知它的日志与领导者的匹配到哪里。"}
 Election Safety: {says: "Raft 的保证：每个任期最多只有一位领导者。", forms: [选举安全性]}
-Leader Append-Only: {says: "Raft 的保证：领导者从不覆盖或删除自己的条目。", forms: [领导者只追加]}
+Leader Append-Only: {says: "Raft 的保证：领导者从不覆盖或删除自己日志中的条目。", forms: [领导者只追加]}
 Leader Completeness: {says: "Raft 的保证：以后各任期的领导者都拥有每个已提交的条目。", forms: [领导者完备性]}
 Log Matching: {says: "Raft 的保证：两份日志若在某个索引上任期相同，则到该处为止完全相同。", forms: [日志匹配]}
 State Machine Safety: {says: "Raft 的保证：不会有两台服务器在同一索引应用不同的条目。", forms: [状态机安全性]}
@@ -41,7 +41,7 @@ configuration: {says: "集群中服务器的集合，通过日志条目来变更
 joint consensus: {says: "一种成员变更方式，其间新旧两个配置同时生效。", forms: [联合共识]}
 snapshot: {says: "保存下来的状态机副本，用来取代产生它的那些条目。", forms: [快照]}
 InstallSnapshot: {says: "领导者用来把快照发给落后很多的跟随者的消息。"}
-linearizable: {says: "每个操作看起来都在某一瞬间生效，就像只有一台服务器。", forms: [线性一致, 线性一致性]}
+linearizable: {says: "每个操作看起来都在请求与响应之间的某一瞬间生效，就像只有一台服务器。", forms: [线性一致, 线性一致性]}
 read-index: {says: "不写日志条目，靠一轮心跳提供线性一致读取的方法。", forms: [read index]}
 lease: {says: "一小段时间，其间领导者无需联系任何服务器就可以回答读取。", forms: [租约]}
 PreVote: {says: "服务器在发起选举之前，先询问自己能否得到足够的选票。", forms: [预投票]}

@@ -90,7 +90,7 @@ class Settings(BaseModel):
         None,
         ge=1,
         le=36_500,
-        description=f"days that courses, classes and homework are kept; {GRADE_DAYS}, or class_days if that was changed",
+        description=f"days that courses, classes and homework are kept; {GRADE_DAYS}, or a changed class_days",
     )
     embed_origins: tuple[str, ...] = Field(
         (), description="sites that may show embedded figures, such as https://course.example"

@@ -88,7 +88,7 @@ export function clusterLine(cluster) {
 
 /** Return a pattern for a server's line of script, with the text before its election timeout, and the value. @param {string} id */
 const serverLine = (id) =>
-  new RegExp(`((?:^|;) *server ${id}\\b[^;#\\n]*?)(?: election_timeout=([^\\s;#]*)|(?= *(?:[;#]|$)))`, "m");
+  new RegExp(`((?:^|;) *server +${id}\\b[^;#\\n]*?)(?: election_timeout=([^\\s;#]*)|(?= *(?:[;#]|$)))`, "m");
 
 /** Return a server's own election timeout in a script, or "". @param {string} script @param {string} id */
 export const ownTimeout = (script, id) => script.match(serverLine(id))?.[2] ?? "";

@@ -94,3 +94,10 @@ def test_saved_work_keeps_its_scenarios_and_their_order() -> None:
     for lesson in built_in_lessons().working:
         for revision in history.revisions(lesson.id):
             assert {each.id for each in revision.scenarios} <= {each.id for each in lesson.scenarios}
+
+
+def test_the_right_option_is_never_the_only_one_without_a_second_clause():
+    predictions = [each for scenario in SCENARIOS.values() for each in scenario.questions if each.kind == "predict"]
+    for question in predictions:
+        plain = [option.id for option in question.options if not re.search(r"[,:] ", option.says)]
+        assert plain != [question.answer], question.prompt

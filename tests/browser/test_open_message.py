@@ -63,21 +63,34 @@ LATE_CLICK = """async (lag_ms) => {
   };
   const isInTheOpen = ({ clientX, clientY }) => clientX > 0 &&
     !document.elementsFromPoint(clientX, clientY).some((one) => one.closest("[data-server]"));
+  const distance = (a, b) => Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY);
+  const messages = () => [...document.querySelectorAll("#stage [data-message] > .hit")];
+  const serverPlaces = () => JSON.stringify([
+    document.getElementById("stage").getBoundingClientRect(),
+    [...document.querySelectorAll("#stage .node")].map((node) => [node.getScreenCTM().e, node.getScreenCTM().f]),
+  ]);
   for (;;) {
     await frame();
     // Look only after the lab has drawn this frame, as a person does.
     await new Promise((done) => setTimeout(done));
     const seen_ms = document.timeline.currentTime;
-    const flying = [...document.querySelectorAll("#stage [data-message] > .hit")];
+    const [flying, layout] = [messages(), serverPlaces()];
     const places = flying.map(centre);
-    const isAlone = (at) =>
-      places.every((one) => one === at || Math.hypot(one.clientX - at.clientX, one.clientY - at.clientY) > 30);
+    const isAlone = (at) => places.every((one) => one === at || distance(one, at) > 30);
     const choices = flying.filter((_, i) => isInTheOpen(places[i]) && isAlone(places[i]));
     const hit = choices[Math.floor(seen_ms) % choices.length];
     if (!hit) continue;
     const [id, at] = [hit.parentElement.dataset.message, centre(hit)];
-    await new Promise((done) => setTimeout(done, lag_ms));
-    if (performance.now() > seen_ms + 2 * lag_ms) continue;
+    let isAmbiguous = false;
+    while (performance.now() < seen_ms + lag_ms * 2 / 3) {
+      await frame();
+      await new Promise((done) => setTimeout(done));
+      // With reduced motion, the next message can jump to the very same place, and be meant just as well.
+      isAmbiguous ||= messages().some((one) => one !== hit && distance(centre(one), at) < 6);
+    }
+    await new Promise((done) => setTimeout(done, seen_ms + lag_ms - performance.now()));
+    // The servers move when the growing logs need a wider column. A person would aim again then.
+    if (isAmbiguous || serverPlaces() !== layout || performance.now() > seen_ms + 2 * lag_ms) continue;
     const target = document.elementFromPoint(at.clientX, at.clientY);
     for (const type of ["pointerdown", "pointerup", "click"]) {
       const event = new PointerEvent(type, { ...at, bubbles: true, isPrimary: true, pointerType: "mouse" });

@@ -152,3 +152,13 @@ Deno.test("seeking to the start before the history has arrived stays at the star
   head.advance(FRAME, still);
   assert.deepEqual([head.live, head.position, head.time_us], [false, 0, 0]);
 });
+
+Deno.test("a playhead that is held back at the edge stays there when late steps arrive", () => {
+  const run = track(1_000_000);
+  const head = new Playhead(run);
+  head.toEdge();
+  head.holdBack(head.time_us);
+  run.reached_us += 500_000;
+  head.advance(FRAME, still);
+  assert.deepEqual([head.time_us, head.isHeldBack], [1_000_000, true]);
+});

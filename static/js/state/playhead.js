@@ -328,7 +328,10 @@ export class Playhead {
   /** Stop at a moment that has just been on the screen, although the room has run on. @param {number} time_us */
   holdBack(time_us) {
     const wasCurrent = this.live || this.isHeldBack;
-    if (this.seekTime(time_us)) this.isHeldBack = wasCurrent && !this.live;
+    if (!this.seekTime(time_us)) return;
+    // Even at the edge, the playhead must not follow the steps that are still on their way from the room.
+    this.live = false;
+    this.isHeldBack = wasCurrent;
   }
 
   /** Replay the received steps from the current position. */

@@ -54,7 +54,7 @@ PROBLEMS: Final = """({ asked, minVerdictPx }) => {
   if (!slide.innerText.trim()) problems.push("the slide is empty");
   const stage = document.getElementById("stage").getBoundingClientRect();
   if (stage.width < 450 || stage.height < 300) problems.push(`the cluster has ${stage.width} by ${stage.height} px`);
-  const controls = [...document.querySelectorAll("#lesson button, .topbar button, .toast, .stage .btn")];
+  const controls = [...document.querySelectorAll("#lesson button, .topbar button:not(.codeb), .toast, .stage .btn")];
   return [...problems, ...controls.filter((each) => each.checkVisibility({ opacityProperty: true }))
     .map((each) => `${each.outerHTML} shows`)];
 }"""

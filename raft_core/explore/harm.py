@@ -10,7 +10,8 @@ from raft_core.explore.harm_plots import PLOTS, Plot
 from raft_core.explore.search import Found
 from raft_core.ids import NOBODY, SERVER_NAMES
 from raft_core.messages import AppendEntriesReply
-from raft_core.script import parse, run
+from raft_core.script.parse import parse
+from raft_core.script.run import run
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention, carry_out
 from raft_core.sim.step import Step, advance, settle_one

@@ -18,7 +18,8 @@ from raft_core.ids import SERVER_NAMES
 from raft_core.log import Log
 from raft_core.machine import WRITES, Command, in_short
 from raft_core.quorum import majority
-from raft_core.script import parse, run
+from raft_core.script.parse import parse
+from raft_core.script.run import run
 from raft_core.script.start import format_scenario
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.settings import Scenario

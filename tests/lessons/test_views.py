@@ -17,6 +17,7 @@ from app.learning.lessons.views import (
     needed_views,
     parse_gestures,
     parse_shows,
+    parse_subjects,
     parse_viewpoint,
 )
 
@@ -73,6 +74,14 @@ def test_parts_introduced_to_beginners_stay_open_until_a_step_names_its_views() 
 
 def test_views_alone_do_not_make_a_scenario_one_for_beginners() -> None:
     assert introduced_parts([step("only stage logs")], 0) == ()
+
+
+def test_a_step_has_at_most_two_subjects_besides_the_client():
+    assert parse_subjects(None) == ()
+    assert parse_subjects(Field("disk votes client", PLACE)) == ("disk", "votes", "client")
+    for wrong in ("", "disks", "disk votes values"):
+        with pytest.raises(ScriptError):
+            parse_subjects(Field(wrong, PLACE))
 
 
 def test_a_steps_viewpoint_is_a_server():

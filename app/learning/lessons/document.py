@@ -132,6 +132,7 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "viewpoint": step.viewpoint,
         "shows": list(introduced_parts(steps, at)),
         "views": list(needed_views(steps, at)),
+        "subjects": list(step.subjects),
         "targets": list(step.targets),
         "gestures": list(step.gestures) if step.gestures is not None else None,
         "moves": list(step.moves),

@@ -78,7 +78,7 @@ class Step:
     that the learner can take by hand; None allows all. A step with a `solution` leaves the way to the learner: that
     HTML has the step's actions, and is shown after the last hint. A step with a `viewpoint` opens with the cluster as
     that server sees it. A step with `moves` is played in turns: the lab offers those moves, and runs the cluster after
-    each one for `turn_us`, or else until it is idle.
+    each one for `turn_us`, or else until it is idle. The stage draws the `subjects` large, and leaves out the rest.
     """
 
     id: str
@@ -104,6 +104,7 @@ class Step:
     viewpoint: str | None = None
     moves: tuple[str, ...] = ()
     turn_us: int | None = None
+    subjects: tuple[str, ...] = ()
 
 
 @dataclass(slots=True, frozen=True)

@@ -32,7 +32,7 @@ from app.learning.lessons.parse_question import KINDS, parse_question
 from app.learning.lessons.question import Question, Repair
 from app.learning.lessons.render import ACT, acts_in, html_of, plain
 from app.learning.lessons.translation import Document
-from app.learning.lessons.views import parse_gestures, parse_moves, parse_shows, parse_viewpoint
+from app.learning.lessons.views import parse_gestures, parse_moves, parse_shows, parse_subjects, parse_viewpoint
 from raft_core.units import parse_duration
 
 IN_SCENARIO: Final = ("step", "notes")
@@ -56,6 +56,7 @@ STEP_FIELDS: Final = (
     "remember",
     "pace",
     "shows",
+    "subjects",
     "begins",
     "gestures",
     "viewpoint",
@@ -181,6 +182,7 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         parse_viewpoint(block.fields.get("viewpoint")),
         parse_moves(block.fields.get("moves")),
         _duration(block, "turn"),
+        parse_subjects(block.fields.get("subjects")),
     )
 
 

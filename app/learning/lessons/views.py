@@ -1,6 +1,6 @@
 """The field `shows` of a step: `PARTS only VIEWS at TARGETS`, where each of the three clauses is optional.
 
-The fields `gestures` and `moves`, which say what the learner can do, and `viewpoint` are parsed here too.
+The fields `gestures` and `moves`, which say what the learner can do, `subjects` and `viewpoint` are parsed here too.
 """
 
 from __future__ import annotations
@@ -33,6 +33,10 @@ SHEET: Final = "sheet"
 """The rules that the learner has found in a lesson's repairs. It appears below the step's text."""
 VIEWS: Final = (*PANELS, *SHOWN_IN, *PICTURES, SHEET)
 DEFAULT_VIEWS: Final = ("stage", "clients", "logs")
+
+SUBJECTS: Final = ("client", "votes", "disk", "copies", "values", "members", "snapshots", "clocks")
+"""What the stage can be about. static/js/state/subjects.js has the same names."""
+MAX_SUBJECTS: Final = 2
 
 GESTURES: Final = ("servers", "links", "partitions", "messages", "members", "client")
 """The kinds of action on the stage. static/js/input/gestures.js has their verbs."""
@@ -77,6 +81,19 @@ def parse_shows(field: Field | None) -> Shows:
         if target not in NAMED_TARGETS and not _TARGET.fullmatch(target):
             raise LessonError(field.place, shown(target), legal_targets)
     return Shows(parts, views, targets)
+
+
+def parse_subjects(field: Field | None) -> tuple[str, ...]:
+    """Parse a step's `subjects`. The client has a place of its own, so it does not count towards the maximum."""
+    if field is None:
+        return ()
+    words = tuple(dict.fromkeys(field.value.split()))
+    for word in words or ("",):
+        if word not in SUBJECTS:
+            raise unknown_word(field.place, word, SUBJECTS, "subject")
+    if len(set(words) - {"client"}) > MAX_SUBJECTS:
+        raise LessonError(field.place, f"{len(words)} subjects", f"at most {MAX_SUBJECTS} besides client")
+    return words
 
 
 def parse_gestures(field: Field | None) -> tuple[str, ...] | None:

@@ -30,6 +30,8 @@
  *   allow
  */
 
+/** @typedef {"client"|"votes"|"disk"|"copies"|"values"|"members"|"snapshots"|"clocks"} Subject */
+
 /** @typedef {"seat"|"partition"} ClusterMenu a menu of the whole cluster */
 
 /**
@@ -44,8 +46,9 @@
 
 /**
  * @typedef {{step: string, views: string[], targets: string[], awaitsAnswer?: boolean, hasTurns?: boolean,
- *   pick?: string|null, gestures?: Gesture[]|null, viewpoint?: string|null}} Needs a lesson step's views and targets,
- *   and whether its question is still unanswered. `pick` is its question, while the picture can show the class's picks
+ *   pick?: string|null, gestures?: Gesture[]|null, viewpoint?: string|null, subjects?: Subject[]}} Needs a lesson
+ *   step's views and targets, and whether its question is still unanswered. `pick` is its question, while the picture
+ *   can show the class's picks
  */
 
 /**

@@ -41,6 +41,7 @@ export function needsOf(status, text) {
     pick: question?.picks && !ifLeft(verdictMoment(question, vm), vm) ? question.id : null,
     hasTurns: status.hasTurns,
     gestures: status.moves ? gesturesFor(status.moves) : step.moves?.length ? [] : step.gestures,
+    subjects: step.subjects,
     viewpoint: step.viewpoint,
   };
 }

@@ -19,6 +19,7 @@
  * @property {string[]} targets the things that this step points at
  * @property {import("../../types/view.js").Gesture[]|null} [gestures] the only kinds of action that the stage offers
  * @property {import("../../types/view.js").Move[]} [moves] the moves of a step that is played in turns
+ * @property {import("../../types/view.js").Subject[]} [subjects]
  * @property {string|null} [viewpoint] the server from whose point of view the step opens
  * @property {number|null} [begins_ms] the delay after which the first action starts automatically
  * @property {string[]} hints HTML, rendered like `html`

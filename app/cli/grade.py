@@ -339,7 +339,7 @@ def _write(out: str | None, text: str) -> None:
 
 def roster_in(path: Path | None) -> Mapping[str, Person]:
     """Read a roster, or return an empty one if `path` is None. Raises FileError and RosterError."""
-    from app.teaching.grading.roster import parse_roster, read_roster
+    from app.teaching.class_lists.parser import parse_roster, read_roster
 
     if path is None:
         return {}
@@ -352,7 +352,7 @@ def roster_in(path: Path | None) -> Mapping[str, Person]:
 
 def _text(path: Path) -> str:
     """Read a workbook or a CSV file, and say what is guessed or left out. Raises FileError."""
-    from app.teaching.grading.table_files import TableFileError, read_with_notes
+    from app.teaching.class_lists.table_files import TableFileError, read_with_notes
 
     content = read_bytes(str(path), MAX_BYTES)
     if len(content) > MAX_BYTES:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 from app.cli.files import FileError, check_writable, print_error
 from app.cli.grade import add_lesson_options, assignments_for, roster_in
 from app.cli.keys import add_key_options, key_of
-from app.teaching.grading.toolchains import LANGUAGES, Toolchain
+from app.teaching.autograders.toolchains import LANGUAGES, Toolchain
 
 if TYPE_CHECKING:
     from app.learning.judging.assignment import Assignment
@@ -88,7 +88,7 @@ def execute(args: argparse.Namespace) -> int:
 
 def _of_lesson(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
     """Build an autograder for a lesson's traces. Return the assignment, the archive and notes for the instructor."""
-    from app.teaching.grading.package import grade_package
+    from app.teaching.autograders.package import grade_package
 
     assignment = assignments_for(args)[args.lesson]
     key = key_of(args)
@@ -99,8 +99,8 @@ def _of_lesson(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[st
 def _of_programs(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
     """Build an autograder for students' programs. Return the same triple as `_of_lesson`."""
     from app.learning.judging.compile import rubric_in
-    from app.teaching.grading.package import program_package
-    from app.teaching.grading.program_autograder import Course, course_document
+    from app.teaching.autograders.package import program_package
+    from app.teaching.autograders.program_autograder import Course, course_document
     from app.teaching.grading.stages import assignment_of_stages
 
     known = LANGUAGES[args.language] if args.language else Toolchain("true", "", "")

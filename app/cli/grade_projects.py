@@ -14,12 +14,12 @@ from typing import TYPE_CHECKING, Any, Final, TextIO
 
 from app.cli.files import FileError, check_writable, print_error, read_bytes, tell
 from app.cli.grade_package import SEED_LIMIT
-from app.teaching.grading.toolchains import MAIN_FILES, MEMORY_MIB, NO_BUILD, find_toolchain
+from app.teaching.autograders.toolchains import MAIN_FILES, MEMORY_MIB, NO_BUILD, find_toolchain
 from raft_core.text import printable
 
 if TYPE_CHECKING:
     from app.learning.judging.assignment import Assignment
-    from app.teaching.grading.hand_ins import HandIn
+    from app.teaching.autograders.hand_ins import HandIn
 
 INCOMPLETE: Final = 1
 BAD_INPUT: Final = 2
@@ -74,7 +74,7 @@ def execute(args: argparse.Namespace) -> int:
 
 def _read(archive: Path) -> tuple[Assignment, list[HandIn]]:
     from app.learning.judging.rubric import Rubric
-    from app.teaching.grading.hand_ins import MAX_ARCHIVE_BYTES, read_hand_ins
+    from app.teaching.autograders.hand_ins import MAX_ARCHIVE_BYTES, read_hand_ins
     from app.teaching.grading.stages import assignment_of_stages
 
     try:
@@ -116,9 +116,9 @@ def _grade_all(
     assignment: Assignment, hand_ins: list[HandIn], args: argparse.Namespace, out: TextIO
 ) -> tuple[int, int]:
     """Write each score as soon as it is known, and return the numbers of hand-ins with and without one."""
+    from app.teaching.autograders.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN, find_identical
+    from app.teaching.autograders.program_autograder import NotTestedError
     from app.teaching.grading.formats.tables import csv_text
-    from app.teaching.grading.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN, find_identical
-    from app.teaching.grading.program_autograder import NotTestedError
 
     def write(*cells: object) -> None:
         out.write(csv_text([cells]).removeprefix("\ufeff"))
@@ -156,7 +156,7 @@ def _grade_all(
 def _grade(assignment: Assignment, hand_in: HandIn, args: argparse.Namespace) -> dict[str, Any]:
     """Return the autograder's results for a hand-in. Raises NotTestedError."""
     from app.checking.own_raft.host import kill_leftovers
-    from app.teaching.grading.program_autograder import Course, NotTestedError, grade_program
+    from app.teaching.autograders.program_autograder import Course, NotTestedError, grade_program
 
     commands, errors = _commands(hand_in, args), []
     with tempfile.TemporaryDirectory() as place:
@@ -181,7 +181,7 @@ def _grade(assignment: Assignment, hand_in: HandIn, args: argparse.Namespace) ->
 def _commands(hand_in: HandIn, args: argparse.Namespace) -> list[tuple[str, str]]:
     """Return the pairs of build and run commands to try: the given ones, then the language's. Raises NotTestedError."""
     from app.checking.own_raft.isolation import PATH
-    from app.teaching.grading.program_autograder import NotTestedError
+    from app.teaching.autograders.program_autograder import NotTestedError
 
     if not hand_in.files:
         raise NotTestedError("It has no source code.")

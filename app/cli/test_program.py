@@ -125,7 +125,7 @@ def execute(args: argparse.Namespace) -> int:
 
 def _warn_about_crates(command: tuple[str, ...]) -> None:
     from app.checking.own_raft.rust_wording import find_crate
-    from app.teaching.grading.build_files import describe_missing_crates
+    from app.teaching.autograders.build_files import describe_missing_crates
 
     if (crate := find_crate(command)) is not None and (warning := describe_missing_crates(crate)):
         print_error(warning)

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from app.teaching.grading.hand_ins import read_hand_ins
+from app.teaching.autograders.hand_ins import read_hand_ins
 from tests.courses.term import Term
 
 STARTER = {path.name: path.read_text(encoding="utf-8") for path in Path("own_raft/starters/python").glob("*.py")}

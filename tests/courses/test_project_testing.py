@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
+from app.teaching.autograders.hand_ins import read_hand_ins
 from app.teaching.courses.plans import plan_document, read_plans
-from app.teaching.grading.hand_ins import read_hand_ins
 from tests.catalogue import built_in_lessons
 from tests.courses.projects import STARTER, Project, needs_isolation
 from tests.courses.term import in_days, report

@@ -8,7 +8,7 @@ from random import Random
 
 import pytest
 
-from app.teaching.grading.hand_ins import read_hand_ins
+from app.teaching.autograders.hand_ins import read_hand_ins
 from tests.courses.term import ROSTER, in_days, report
 
 STEPS = 70

@@ -16,9 +16,9 @@ from app.cli import main
 from app.learning.judging.assignment import read_assignment, write_assignment
 from app.learning.judging.compile import assignments_of
 from app.learning.judging.rubric import read_rubric
+from app.teaching.autograders.package import grade_package, program_package
 from app.teaching.grading.judge import Grader
 from app.teaching.grading.naming import Person
-from app.teaching.grading.package import grade_package, program_package
 from app.teaching.grading.stages import assignment_of_stages
 from tests.catalogue import built_in_lessons
 from tests.grading.gradescope import Autograder

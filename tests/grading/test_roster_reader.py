@@ -6,11 +6,11 @@ import pytest
 
 from app.cli.grade import roster_in
 from app.common.errors import RequestError
+from app.teaching.class_lists.parser import RosterError, parse_roster, read_roster
+from app.teaching.class_lists.people import Person, match_strictly
 from app.teaching.courses.gradescope import read_scores
 from app.teaching.grading.formats.canvas import fill_columns, people_in
 from app.teaching.grading.formats.columns import Column
-from app.teaching.grading.people import Person, match_strictly
-from app.teaching.grading.roster import RosterError, parse_roster, read_roster
 from app.teaching.roster.class_list import as_table, read_class_list
 from app.teaching.roster.names import read_identity
 from app.teaching.spreadsheets import decode_western

@@ -6,7 +6,7 @@ import pytest
 from openpyxl import Workbook
 
 from app.common.archives import read_archive, write_archive
-from app.teaching.grading.table_files import TableFileError, read_table_file
+from app.teaching.class_lists.table_files import TableFileError, read_table_file
 
 NAMES = [
     ("cp1252", "José Núñez,Zoë Müller,Søren Ågren"),

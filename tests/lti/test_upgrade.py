@@ -11,8 +11,8 @@ import pytest
 from app.common.settings import DAY_S
 from app.lab.live.opening import OpenRoomRequest
 from app.lab.live.opening import open_room as open_lesson_room
+from app.teaching.class_lists.people import Person
 from app.teaching.classroom.classes import Account
-from app.teaching.grading.people import Person
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.roster.resource_link import ResourceLink
 from tests.app.classmates import LESSON, SCENARIO, act, person

@@ -9,8 +9,8 @@ import pytest
 
 from app.checking.own_raft.isolation import PATH
 from app.cli import main
-from app.teaching.grading.build_files import adapt_build_files, missing_crates
-from app.teaching.grading.toolchains import LANGUAGES
+from app.teaching.autograders.build_files import adapt_build_files, missing_crates
+from app.teaching.autograders.toolchains import LANGUAGES
 from raft_core import ENGINE_VERSION
 from tests.own_raft.test_grading import graded, unpacked
 from tests.own_raft.test_starters import new

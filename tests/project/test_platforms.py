@@ -20,8 +20,8 @@ from app.cli import main
 from app.common.settings import Settings
 from app.server.serving import listen
 from app.storage.store import connect
-from app.teaching.grading.container import MAX_WORKERS, worker_count
-from app.teaching.grading.package import grade_package
+from app.teaching.autograders.container import MAX_WORKERS, worker_count
+from app.teaching.autograders.package import grade_package
 from tests.grading.sessions import KEY, assignment, session, signed
 from tools.environment import succeeds
 
@@ -184,9 +184,11 @@ def test_serve_responds_without_unix_modules(tmp_path) -> None:
 def test_all_modules_import_without_unix_modules() -> None:
     # Dask also chooses by `sys.platform`.
     imported = output_of(sys.executable, "-c", "import distributed" + HIDE_UNIX + IMPORT_EVERYTHING).split()
-    assert {"app.cli.test_program", "app.checking.own_raft.process", "app.teaching.grading.program_autograder"} <= set(
-        imported
-    )
+    assert {
+        "app.cli.test_program",
+        "app.checking.own_raft.process",
+        "app.teaching.autograders.program_autograder",
+    } <= set(imported)
 
 
 def test_running_a_program_on_windows_asks_for_wsl(monkeypatch) -> None:

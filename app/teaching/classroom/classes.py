@@ -16,13 +16,14 @@ from app.common.wire.classroom import ClassOver, Role
 from app.lab.live.room import Room
 from app.lab.live.rooms import Rooms
 from app.storage import Journal
+from app.teaching.class_lists.people import Person
 from app.teaching.classroom import actions
 from app.teaching.classroom.forgetting import forget_class
 from app.teaching.classroom.instructor import Instructor
 from app.teaching.classroom.session import ClassSession
 from app.teaching.classroom.state import ClassState, Member
-from app.teaching.grading.people import Person
 from app.teaching.grading.weights import LECTURE_WEIGHTS
+from app.teaching.roster.entries import key_of
 from app.teaching.roster.names import (
     MAX_NAME_LENGTH,
     new_pseudonym,
@@ -31,7 +32,6 @@ from app.teaching.roster.names import (
     read_title,
 )
 from app.teaching.roster.registry import Registry
-from app.teaching.roster.roster import key_of
 from app.teaching.roster.tokens import Capability, seal, unseal
 
 INSTRUCTOR_S: Final = DAY_S // 2

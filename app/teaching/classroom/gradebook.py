@@ -17,6 +17,7 @@ from app.learning.judging.rubric import read_rubric
 from app.learning.lessons import Lesson
 from app.learning.lessons.history import LessonHistory
 from app.learning.lessons.revision import LAST_UNNAMED_EDITION, Revision
+from app.teaching.class_lists.people import Person, plain
 from app.teaching.classroom.archive import Job, archive
 from app.teaching.classroom.asked import (
     asked_questions,
@@ -40,7 +41,6 @@ from app.teaching.grading.judge import Grader
 from app.teaching.grading.lecture import LectureGrading
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.owners import owners_of
-from app.teaching.grading.people import Person, plain
 from app.teaching.grading.sheet import Book
 from app.teaching.grading.sources import take_inventory
 from app.teaching.grading.texts import Grades

@@ -8,9 +8,9 @@ from typing import Any, Final
 
 from app.common.wire.classroom import Cell, Demonstration, Given, Role
 from app.learning.practice.attempts import Attempt
-from app.teaching.grading.people import Person
+from app.teaching.class_lists.people import Person
+from app.teaching.roster.entries import RosterMember, offered_names
 from app.teaching.roster.resource_link import ResourceLink
-from app.teaching.roster.roster import RosterMember, offered_names
 from app.teaching.roster.state import RosterState
 from raft_core.practice import ProblemKey, Response
 

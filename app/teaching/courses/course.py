@@ -12,14 +12,14 @@ from app.common.settings import DAY_S
 from app.common.texts import Errors
 from app.common.wire.courses import Action, Asks, Effect, RequestKind, StaffRole
 from app.storage import Journal, Record
+from app.teaching.class_lists.people import Person, plain
 from app.teaching.courses.assignment import Assignment, Correction, Excuse, Extension
 from app.teaching.courses.storage import CourseLog
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.courses.versions import digest_of
-from app.teaching.grading.people import Person, plain
+from app.teaching.roster.entries import Entry, Roster
 from app.teaching.roster.event_sourced import EventSourced
 from app.teaching.roster.join_throttle import JoinThrottle
-from app.teaching.roster.roster import Entry, Roster
 from app.teaching.roster.state import RosterState
 
 TERM_S: Final = 183 * DAY_S

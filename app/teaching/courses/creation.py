@@ -8,12 +8,12 @@ from typing import Any, Final
 
 from app.common.errors import RequestError
 from app.common.wire.courses import NewCourse
+from app.teaching.class_lists.people import Person
 from app.teaching.courses import enrolment, staff
 from app.teaching.courses.assignment import SETTINGS, Assignment
 from app.teaching.courses.assignments import add_assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.registry import PREVIEW_S, Courses
-from app.teaching.grading.people import Person
 from app.teaching.roster.class_list import checked_students, parse_class_list
 from app.teaching.roster.names import read_name
 

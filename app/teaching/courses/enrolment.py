@@ -10,9 +10,9 @@ from typing import Any
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
 from app.common.wire.courses import Asks, RosterUpdate
+from app.teaching.class_lists.people import Person, match, match_strictly, merged, plain
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.grading.people import Person, match, match_strictly, merged, plain
 from app.teaching.roster.class_list import MAX_ENTRIES
 from app.teaching.roster.names import read_identity
 

@@ -10,10 +10,10 @@ from typing import Final
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.texts import Errors
 from app.common.wire.courses import MAX_POINTS
+from app.teaching.autograders.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN
+from app.teaching.class_lists.parser import RosterError, parse_roster
+from app.teaching.class_lists.people import Person, plain
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.grading.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN
-from app.teaching.grading.people import Person, plain
-from app.teaching.grading.roster import RosterError, parse_roster
 from app.teaching.roster.class_list import MAX_ROWS
 from app.teaching.spreadsheets import TableError, TooManyRowsError, read_table
 

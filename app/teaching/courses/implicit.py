@@ -9,16 +9,16 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from app.teaching.class_lists.people import Person
 from app.teaching.classroom.session import ClassSession
 from app.teaching.classroom.state import ClassState
 from app.teaching.courses.course import Course, PendingRequest, Student
 from app.teaching.courses.enrolment import entry_fields
 from app.teaching.courses.kinds import homework, lecture
 from app.teaching.courses.registry import Courses
-from app.teaching.grading.people import Person
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkState
-from app.teaching.roster.roster import Roster
+from app.teaching.roster.entries import Roster
 
 
 def add_missing_courses(courses: Courses) -> None:

@@ -12,12 +12,12 @@ from typing import Final, TypeVar
 
 from app.common.wire.courses import PreviewedChange
 from app.storage import Record
+from app.teaching.class_lists.people import Person, has_name, is_same_name
 from app.teaching.courses import enrolment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.effects import check_accepted
 from app.teaching.courses.gradebook import Gradebook
 from app.teaching.courses.ownership import Ownership, ownership_of
-from app.teaching.grading.people import Person, has_name, is_same_name
 from app.teaching.roster.registry import Session
 
 ADJUSTMENT_RECORDS: Final = ("extended", "corrected", "excused", "excuse_removed")

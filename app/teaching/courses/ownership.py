@@ -9,8 +9,8 @@ from typing import Final
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.storage import unknown_course
+from app.teaching.roster.entries import Roster
 from app.teaching.roster.owner import SessionSettings
-from app.teaching.roster.roster import Roster
 from app.teaching.roster.state import RosterState
 
 STAFF_ACCOUNT: Final = "staff "

@@ -6,12 +6,12 @@ from collections.abc import Callable, Collection, Mapping
 
 from app.common.errors import RequestError
 from app.common.wire import courses as wire
+from app.teaching.class_lists.parser import RosterTable
+from app.teaching.class_lists.people import merged
 from app.teaching.courses import enrolment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.effects import check_accepted, dropping
 from app.teaching.courses.versions import digest_of
-from app.teaching.grading.people import merged
-from app.teaching.grading.roster import RosterTable
 from app.teaching.roster.class_list import checked_students, empty_list_error, parse_class_list, refuse_row
 from app.teaching.roster.conflicts import Conflict, find_conflicts, restore_spelling
 from app.teaching.roster.preview import person_values, preview_table, translate_preview

@@ -11,8 +11,8 @@ from typing import Final, Literal
 import yaml
 
 from app.learning.judging.results import Result
+from app.teaching.class_lists.people import IDENTIFIERS, Person, called, match, plain
 from app.teaching.grading.naming import PSEUDONYM
-from app.teaching.grading.people import IDENTIFIERS, Person, called, match, plain
 from app.teaching.grading.sources import Inventory, Source, SourceError
 from app.teaching.grading.texts import Grades
 

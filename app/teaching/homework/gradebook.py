@@ -15,6 +15,7 @@ from app.learning.judging.assignment import Assignment
 from app.learning.judging.results import Result
 from app.learning.practice.exercises import Exercise, Outcome
 from app.learning.practice.graded import ProblemSet
+from app.teaching.class_lists.people import Person
 from app.teaching.grading.exercises import score_exercises
 from app.teaching.grading.formats.dashboard import (
     REPORT,
@@ -30,7 +31,6 @@ from app.teaching.grading.judge import Grader
 from app.teaching.grading.lecture import LectureGrading, write_grading
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.owners import as_uploaded
-from app.teaching.grading.people import Person
 from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.sources import HOMEWORK_GRADING
 from app.teaching.grading.texts import Grades

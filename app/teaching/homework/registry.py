@@ -17,8 +17,8 @@ from app.learning.lessons import Lesson
 from app.learning.lessons.history import LessonHistory
 from app.storage import Journal
 from app.storage.writing import durably
+from app.teaching.class_lists.people import Person
 from app.teaching.grading.exercises import exercises_for
-from app.teaching.grading.people import Person
 from app.teaching.homework.deleted_links import DeletedLinks, Deletion
 from app.teaching.homework.session import HomeworkSession, Listener
 from app.teaching.homework.state import HomeworkState, Student

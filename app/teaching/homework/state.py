@@ -8,9 +8,9 @@ from datetime import UTC, datetime
 from typing import Any, Final, Literal
 
 from app.learning.practice.exercises import Exercise
-from app.teaching.grading.people import Person
+from app.teaching.class_lists.people import Person
+from app.teaching.roster.entries import Entry, RosterMember
 from app.teaching.roster.resource_link import ResourceLink
-from app.teaching.roster.roster import Entry, RosterMember
 from app.teaching.roster.state import RosterState
 
 IdentityKind = Literal["name", "id", "email"]

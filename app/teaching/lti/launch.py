@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from app.common.texts import Launches
 from app.common.wire.courses import StaffRole
-from app.teaching.grading.people import Person
+from app.teaching.class_lists.people import Person
 from app.teaching.lti.claims import CORE, GRADE_SERVICE, ROSTER_SERVICE, VERSION, read_object, read_person, read_text
 from app.teaching.lti.errors import LaunchError
 from app.teaching.lti.key_sets import KeySets

@@ -10,12 +10,12 @@ from typing import Final
 from app.common.errors import RequestError, message_of
 from app.common.texts import Errors, Legal
 from app.common.wire.courses import TableChoices
+from app.teaching.class_lists.parser import RosterError, RosterTable, RosterTexts, parse_roster
+from app.teaching.class_lists.people import Person, is_same_name, match, plain
 from app.teaching.grading.formats.tables import csv_text
-from app.teaching.grading.people import Person, is_same_name, match, plain
-from app.teaching.grading.roster import RosterError, RosterTable, RosterTexts, parse_roster
 from app.teaching.roster.conflicts import find_conflicts, restore_spelling
+from app.teaching.roster.entries import Roster
 from app.teaching.roster.names import printable
-from app.teaching.roster.roster import Roster
 from app.teaching.roster.texts import RosterErrors
 from app.teaching.spreadsheets import TooManyRowsError
 

@@ -6,8 +6,9 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from app.teaching.grading.pasted_lists import name_from_address
-from app.teaching.grading.people import (
+from app.teaching.class_lists.parser import tidy_identifier, tidy_name
+from app.teaching.class_lists.pasted_lists import name_from_address
+from app.teaching.class_lists.people import (
     Person,
     changed_identifiers,
     contradicts,
@@ -17,7 +18,6 @@ from app.teaching.grading.people import (
     name_words,
     plain,
 )
-from app.teaching.grading.roster import tidy_identifier, tidy_name
 from app.teaching.roster.texts import RosterConflicts
 
 

@@ -6,7 +6,7 @@ import re
 from typing import Any, Final
 
 from app.common.texts import Parts
-from app.teaching.roster.roster import Roster, key_of
+from app.teaching.roster.entries import Roster, key_of
 from app.teaching.roster.state import RosterState
 
 NUMBERED: Final = re.compile(r" \(\d+\)$")

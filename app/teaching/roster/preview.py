@@ -7,8 +7,8 @@ from collections.abc import Callable
 
 from app.common.errors import as_sentence
 from app.common.wire import courses as wire
-from app.teaching.grading.people import Person, plain
-from app.teaching.grading.roster import RosterRow, RosterTable, RosterTexts
+from app.teaching.class_lists.parser import RosterRow, RosterTable, RosterTexts
+from app.teaching.class_lists.people import Person, plain
 from app.teaching.roster.texts import RosterNotes
 
 

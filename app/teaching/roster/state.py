@@ -8,11 +8,11 @@ from dataclasses import replace
 from hashlib import sha256
 from typing import Any
 
-from app.teaching.grading.people import Person, plain
+from app.teaching.class_lists.people import Person, plain
+from app.teaching.roster.entries import Roster, key_of
 from app.teaching.roster.event_sourced import EventSourced
 from app.teaching.roster.owner import Owner, SessionSettings
 from app.teaching.roster.resource_link import ResourceLink
-from app.teaching.roster.roster import Roster, key_of
 
 
 class RosterState(EventSourced, ABC):

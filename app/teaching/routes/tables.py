@@ -13,8 +13,8 @@ from app.common.errors import RequestError, as_sentence, message_of
 from app.common.http.rate_limits import JobLimit
 from app.common.texts import Errors
 from app.common.wire.courses import TableChoices, TablePreview
+from app.teaching.class_lists.table_files import TableFile, TableFileError, read_table_file
 from app.teaching.context import Context
-from app.teaching.grading.table_files import TableFile, TableFileError, read_table_file
 from app.teaching.roster.class_list import MAX_ENTRIES, parse_class_list
 from app.teaching.roster.preview import preview_table, translate_preview
 from app.teaching.roster.texts import RosterNotes

@@ -8,14 +8,14 @@ from base64 import b64decode
 import pytest
 
 from app.common.errors import RequestError
+from app.teaching.class_lists import people as matching
+from app.teaching.class_lists.people import Person
 from app.teaching.courses.course import Course
 from app.teaching.courses.ownership import Ownership
-from app.teaching.grading import people as matching
-from app.teaching.grading.people import Person
 from app.teaching.homework.state import HomeworkState
 from app.teaching.roster.class_list import MAX_ROWS, read_class_list
 from app.teaching.roster.documents import attempt_notes
-from app.teaching.roster.roster import Roster, RosterMember
+from app.teaching.roster.entries import Roster, RosterMember
 from tests.app.classmates import delete_on_request, instructor, person, presenter, student, vote
 from tests.app.homework import begin, enter, grades, hand_in, set_homework, work
 

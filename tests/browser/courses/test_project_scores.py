@@ -5,7 +5,7 @@ import time
 
 from playwright.sync_api import expect
 
-from app.teaching.grading.hand_ins import read_hand_ins
+from app.teaching.autograders.hand_ins import read_hand_ins
 from tests.browser.classes import open_class
 from tests.browser.course_pages import StaffPage, StudentPage, accept_preview, submit_dialog
 from tests.courses.term import ROSTER, in_days, report

@@ -13,6 +13,7 @@ from app.common.errors import RequestError
 from app.common.texts import Errors
 from app.common.wire.courses import AssignmentState, Comment, CourseRequest, Line, Time
 from app.lab.live.room import Room
+from app.teaching.class_lists.people import Person
 from app.teaching.classroom import gradebook
 from app.teaching.classroom.classes import Account, Classes, Joined
 from app.teaching.classroom.forgetting import forget_member
@@ -27,7 +28,6 @@ from app.teaching.courses.kinds.settings import check_unchanged, check_weights, 
 from app.teaching.courses.ownership import STAFF_ACCOUNT, staff_account
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.dashboard import MARKS, REPORT, Graded, GradeRequest
-from app.teaching.grading.people import Person
 from app.teaching.grading.weights import LECTURE_WEIGHTS
 
 WEIGHTS: Final = ("asked_only", "goals", "questions", "participation", "total")

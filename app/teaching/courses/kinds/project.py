@@ -21,6 +21,8 @@ from app.learning.judging.assignment import Assignment as Stages
 from app.learning.judging.rubric import Rubric
 from app.storage import Record
 from app.storage.writing import durably
+from app.teaching.autograders.hand_ins import HandIn
+from app.teaching.autograders.toolchains import report_commands
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.effects import check_accepted, compare_scores
@@ -41,10 +43,8 @@ from app.teaching.courses.kinds.replayed import combine_marks
 from app.teaching.courses.kinds.settings import check_unchanged, check_weights, read_options
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.marks import sheet_marks
-from app.teaching.grading.hand_ins import HandIn
 from app.teaching.grading.sheet import Sheet
 from app.teaching.grading.stages import assignment_of_stages, grade_report
-from app.teaching.grading.toolchains import report_commands
 
 PREFIX: Final = "course-project:"
 SOURCE: Final = "course-source:"

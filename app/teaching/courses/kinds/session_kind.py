@@ -7,11 +7,11 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Generic, TypeVar
 
+from app.teaching.class_lists.people import Person
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.kind import Kind
 from app.teaching.courses.ownership import Ownership
-from app.teaching.grading.people import Person
 from app.teaching.roster.registry import Registry, Session
 
 S = TypeVar("S", bound=Session)

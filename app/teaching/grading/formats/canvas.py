@@ -12,13 +12,13 @@ from typing import Final
 
 from app.common.errors import message_of
 from app.common.texts import Parts
+from app.teaching.class_lists.columns import Column as RosterColumn
+from app.teaching.class_lists.parser import RosterError, RosterTable, parse_roster
+from app.teaching.class_lists.people import Person, called, match_strictly, plain
 from app.teaching.grading.formats.columns import EXCUSED, Column, column_of
 from app.teaching.grading.formats.tables import csv_text
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.naming import Naming
-from app.teaching.grading.people import Person, called, match_strictly, plain
-from app.teaching.grading.roster import RosterError, RosterTable, parse_roster
-from app.teaching.grading.roster_columns import Column as RosterColumn
 from app.teaching.grading.sheet import Book
 
 IDENTITY: Final = ("Student", "ID", "SIS User ID", "SIS Login ID", "Section")

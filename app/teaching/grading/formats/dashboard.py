@@ -17,13 +17,13 @@ from app.learning.judging.compile import assignment_of
 from app.learning.judging.results import Result
 from app.learning.judging.rubric import read_rubric
 from app.learning.lessons import Lesson
+from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.exports import export
 from app.teaching.grading.formats.files import files_of
 from app.teaching.grading.formats.marks import sheet_marks
 from app.teaching.grading.formats.tables import csv_text
 from app.teaching.grading.formats.telling import number, result_says, revision_notes
 from app.teaching.grading.naming import Naming
-from app.teaching.grading.people import Person
 from app.teaching.grading.sheet import Book, Sheet
 from app.teaching.grading.texts import Grades
 

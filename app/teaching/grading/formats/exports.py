@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from app.common.texts import Parts
+from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.canvas import (
     Conflict,
     Filled,
@@ -33,7 +34,6 @@ from app.teaching.grading.formats.tables import (
 from app.teaching.grading.formats.telling import number, revision_notes
 from app.teaching.grading.formats.xapi import statements
 from app.teaching.grading.naming import Naming
-from app.teaching.grading.people import Person
 from app.teaching.grading.sheet import Book
 from app.teaching.grading.texts import Grades
 from raft_core.phrase import Text

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
 from app.learning.judging.results import SAYS_STATUS, Result
+from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.columns import Column, column_of
 from app.teaching.grading.formats.telling import (
     SAYS_STATE,
@@ -19,7 +20,6 @@ from app.teaching.grading.formats.telling import (
     seconds,
 )
 from app.teaching.grading.naming import Naming
-from app.teaching.grading.people import Person
 from app.teaching.grading.sheet import Book, Sheet
 from app.teaching.spreadsheets import for_excel
 

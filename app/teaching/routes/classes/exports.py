@@ -20,7 +20,7 @@ from app.teaching.routes.classes.requests import (
     ClassAuth,
     EmptyRequest,
 )
-from app.teaching.routes.roster import roster_router
+from app.teaching.routes.single_assignment import roster_router
 
 
 def grades_router(context: Context, classes: Classes) -> APIRouter:

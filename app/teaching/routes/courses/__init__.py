@@ -6,11 +6,11 @@ staff's.
 
 from typing import Final
 
-from app.teaching.routes.courses import assignments, course, material, problems, projects, review, roster, student
+from app.teaching.routes.courses import assignments, course, enrolment, material, problems, projects, review, student
 
 ROUTERS: Final = (
     *course.ROUTERS,
-    roster.roster_router,
+    enrolment.roster_router,
     *assignments.ROUTERS,
     *student.ROUTERS,
     *problems.ROUTERS,

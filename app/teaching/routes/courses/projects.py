@@ -9,8 +9,8 @@ from fastapi import APIRouter, Query, Request
 from starlette.responses import JSONResponse, Response
 
 from app.common.wire import courses as wire
+from app.teaching.autograders.hand_ins import find_identical, write_hand_ins
 from app.teaching.context import Context
-from app.teaching.grading.hand_ins import find_identical, write_hand_ins
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE
 

@@ -18,7 +18,7 @@ from app.teaching.courses import assignments, deletion, enrolment
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.roster.roster import offered_names
+from app.teaching.roster.entries import offered_names
 from app.teaching.roster.tokens import cookie_of, delete_cookie, read_cookie
 from app.teaching.routes.course_access import cookie_name
 from app.teaching.routes.courses.auth import CourseAuth, respond

@@ -7,14 +7,14 @@ from typing import Any, Final
 from fastapi import APIRouter, Request, Response
 from starlette.responses import JSONResponse
 
+from app.teaching.autograders.package import grade_package
+from app.teaching.class_lists.people import Person
 from app.teaching.context import Context
 from app.teaching.courses.implicit import create_implicit_course
 from app.teaching.courses.kinds.settings import find_lesson
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.progress import apply_gradebook
 from app.teaching.grading.formats.dashboard import GradeRequest
-from app.teaching.grading.package import grade_package
-from app.teaching.grading.people import Person
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.homework.documents import homework_document, results_document
 from app.teaching.homework.gradebook import assignments_of, export_recordings, grades
@@ -25,7 +25,7 @@ from app.teaching.roster.names import read_title
 from app.teaching.routes.homework.requests import CreateHomeworkRequest, HomeworkAuth, UpdateHomeworkRequest
 from app.teaching.routes.qr_codes import qr_response
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, EmptyRequest, QrCodeRequest
-from app.teaching.routes.roster import roster_router
+from app.teaching.routes.single_assignment import roster_router
 
 
 def collection_router(context: Context) -> APIRouter:

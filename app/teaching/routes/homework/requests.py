@@ -16,7 +16,7 @@ from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import MAX_DUE, IdentityKind, Student
 from app.teaching.roster.tokens import read_cookie, set_cookie
 from app.teaching.routes.requests import Auth, Body
-from app.teaching.routes.roster import Weights
+from app.teaching.routes.single_assignment import Weights
 
 MAX_FILE_BYTES: Final = MAX_UPLOAD_BYTES
 

@@ -15,19 +15,19 @@ from app.common.texts import Errors, Legal, Parts
 from app.common.wire.homework import Own
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.room import Room
+from app.teaching.class_lists.people import plain
 from app.teaching.context import Context
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.progress import homework_points
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.naming import PSEUDONYM
 from app.teaching.grading.pages import is_page, traces_in
-from app.teaching.grading.people import plain
 from app.teaching.grading.signature import check_signature
 from app.teaching.homework.documents import homework_document, student_document
 from app.teaching.homework.gradebook import recordings_zip, report
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Student
-from app.teaching.roster.roster import offered_names
+from app.teaching.roster.entries import offered_names
 from app.teaching.roster.tokens import delete_cookie
 from app.teaching.routes.homework.requests import (
     MAX_FILE_BYTES,

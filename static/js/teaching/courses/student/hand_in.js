@@ -13,7 +13,7 @@ import { t, tc } from "../../../words/translate.js";
 import { FieldError, input, showFormError } from "../../shared/form.js";
 import { api } from "../page.js";
 
-/** The server's limits, from app/teaching/grading/hand_ins.py. */
+/** The server's limits, from app/teaching/autograders/hand_ins.py. */
 const [MAX_FILES, MAX_KIB] = [200, 512];
 /** Matches hidden files, the output of builds, and what tests write. */
 const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|zip)$/;

@@ -16,9 +16,7 @@ from typing import Final
 
 from app.common.errors import message_of
 from app.common.texts import Parts
-from app.teaching.grading.pasted_lists import name_from_address, read_pasted_list, with_tabs
-from app.teaching.grading.people import Person, changed_identifiers, identifiers_of, is_same_name, merged, plain
-from app.teaching.grading.roster_columns import (
+from app.teaching.class_lists.columns import (
     EMAIL,
     NAME_COLUMNS,
     NAME_PARTS,
@@ -35,8 +33,10 @@ from app.teaching.grading.roster_columns import (
     letters_and_digits,
     with_role_and_status,
 )
-from app.teaching.grading.suspect_values import UNSPACED, addresses_in, find_suspect_values, is_one_word
-from app.teaching.grading.unusual_rows import find_unusual_rows
+from app.teaching.class_lists.pasted_lists import name_from_address, read_pasted_list, with_tabs
+from app.teaching.class_lists.people import Person, changed_identifiers, identifiers_of, is_same_name, merged, plain
+from app.teaching.class_lists.suspect_values import UNSPACED, addresses_in, find_suspect_values, is_one_word
+from app.teaching.class_lists.unusual_rows import find_unusual_rows
 from app.teaching.spreadsheets import Table, TableError, is_markup, read_table
 from raft_core.phrase import Text, Texts
 

@@ -13,10 +13,10 @@ from typing import Final
 
 from app.common.archives import ArchiveTooLargeError
 from app.common.errors import message_of
-from app.teaching.grading.html_tables import read_html_tables
-from app.teaching.grading.roster import MAX_TITLE_ROWS, RosterError, RosterTexts, parse_roster
-from app.teaching.grading.roster_columns import NAME_COLUMNS, columns_by_title
-from app.teaching.grading.workbooks import Sheet, read_workbook
+from app.teaching.class_lists.columns import NAME_COLUMNS, columns_by_title
+from app.teaching.class_lists.html_tables import read_html_tables
+from app.teaching.class_lists.parser import MAX_TITLE_ROWS, RosterError, RosterTexts, parse_roster
+from app.teaching.class_lists.workbooks import Sheet, read_workbook
 from app.teaching.spreadsheets import TooManyRowsError, decode_western, is_markup
 from raft_core.phrase import Text, Texts
 from raft_core.text import TextError, text_of

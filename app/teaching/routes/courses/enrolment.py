@@ -6,11 +6,11 @@ from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
 from app.common.wire import courses as wire
+from app.teaching.class_lists.people import Person
 from app.teaching.context import Context
 from app.teaching.courses import deletion, enrolment
 from app.teaching.courses.course import Course
 from app.teaching.courses.roster_upload import upload_roster
-from app.teaching.grading.people import Person
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.requests import MAX_TABLE_BYTES
 

@@ -12,13 +12,13 @@ from typing import Final
 
 from app.common.data import data_folder
 from app.learning.judging.assignment import Assignment, write_assignment
-from app.teaching.grading.autograder import ASSIGNMENT, KEY, ROSTER
+from app.teaching.autograders.autograder import ASSIGNMENT, KEY, ROSTER
+from app.teaching.autograders.program_autograder import CHECK_STARTER, COURSE, STARTER
+from app.teaching.autograders.toolchains import LANGUAGES
 from app.teaching.grading.naming import Person
-from app.teaching.grading.program_autograder import CHECK_STARTER, COURSE, STARTER
-from app.teaching.grading.toolchains import LANGUAGES
 
-ENTRY: Final = "app.teaching.grading.autograder"
-PROGRAM_ENTRY: Final = "app.teaching.grading.program_autograder"
+ENTRY: Final = "app.teaching.autograders.autograder"
+PROGRAM_ENTRY: Final = "app.teaching.autograders.program_autograder"
 CORE: Final = "raft_core"
 NOT_FOR_GRADING: Final = ("explore", "export")
 """Subpackages of the core that lesson grading does not need."""

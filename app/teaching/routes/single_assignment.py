@@ -26,8 +26,8 @@ from app.teaching.grading.formats.exports import ExportError
 from app.teaching.grading.texts import Grades
 from app.teaching.roster.class_list import read_replacement
 from app.teaching.roster.documents import attempt_notes, deletion_requests, list_document
+from app.teaching.roster.entries import Entry
 from app.teaching.roster.registry import Session
-from app.teaching.roster.roster import Entry
 from app.teaching.roster.state import RosterState
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
 

@@ -15,9 +15,9 @@ from typing import Any, Final
 
 from app.learning.judging.assignment import read_assignment
 from app.learning.judging.results import Result
+from app.teaching.class_lists.people import plain
 from app.teaching.grading.formats.document import VISIBLE, gradescope_document
 from app.teaching.grading.judge import Grader
-from app.teaching.grading.people import plain
 from app.teaching.grading.sheet import sheet_of
 from app.teaching.grading.signature import read_key
 from app.teaching.grading.sources import find

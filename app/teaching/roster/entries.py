@@ -9,7 +9,7 @@ from functools import cached_property
 from typing import Final, Literal, get_args
 
 from app.common.errors import RequestError
-from app.teaching.grading.people import Person, PersonIndex, match, plain
+from app.teaching.class_lists.people import Person, PersonIndex, match, plain
 from app.teaching.roster.names import distinct, printable
 from app.teaching.roster.texts import RosterErrors
 from raft_core.phrase import Text

@@ -9,8 +9,8 @@ from typing import Final
 from urllib.parse import unquote
 
 from app.common.archives import ArchiveTooLargeError
-from app.teaching.grading.roster_columns import letters_and_digits
-from app.teaching.grading.workbooks import MAX_CELLS, MAX_TEXT_LENGTH, Sheet
+from app.teaching.class_lists.columns import letters_and_digits
+from app.teaching.class_lists.workbooks import MAX_CELLS, MAX_TEXT_LENGTH, Sheet
 
 _TAG: Final = re.compile(r"<([/!?]?[\w:-]++)([^<>]*+)>([^<]*)")
 """Matches a tag with its attributes and the text after it. `html.parser` needs quadratic time for unclosed tags."""

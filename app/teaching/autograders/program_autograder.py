@@ -29,14 +29,14 @@ from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.talk import interview
 from app.checking.own_raft.wording import Wording
 from app.learning.judging.assignment import Assignment, read_assignment
-from app.teaching.grading.autograder import ASSIGNMENT, Submission, read_submission, write_results
-from app.teaching.grading.build_files import adapt_build_files, describe_missing_crates
-from app.teaching.grading.container import worker_count
+from app.teaching.autograders.autograder import ASSIGNMENT, Submission, read_submission, write_results
+from app.teaching.autograders.build_files import adapt_build_files, describe_missing_crates
+from app.teaching.autograders.container import worker_count
+from app.teaching.autograders.toolchains import MEMORY_MIB, find_toolchain
 from app.teaching.grading.formats.document import VISIBLE, gradescope_document
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.sheet import Sheet
 from app.teaching.grading.stages import grade_report
-from app.teaching.grading.toolchains import MEMORY_MIB, find_toolchain
 from app.teaching.grading.work import processors
 
 COURSE: Final = "program.json"

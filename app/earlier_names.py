@@ -214,6 +214,7 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "courses.kinds.hosted": {"HostedKind": "SessionKind"},
     "event_sentences": {"name": "server_name"},
     "execution": {"carry_out": "run_directive"},
+    "grading.assignment": {"Assignment": "GradedLesson"},
     "grading.follow": {"Follower": "LessonReplay"},
     "homework.studies": {"MOST": "MAX_HOMEWORK", "Studies": "HomeworkRegistry"},
     "homework.study": {"MOST_FILES": "MAX_FILES", "MOST_ROOMS": "MAX_ROOMS", "Study": "HomeworkSession"},

@@ -14,7 +14,7 @@ from app.cli.keys import add_key_options, key_advice, key_of
 from app.cli.progress import ProgressBar
 
 if TYPE_CHECKING:
-    from app.learning.judging.assignment import Assignment
+    from app.learning.judging.assignment import GradedLesson
     from app.learning.judging.results import Result
     from app.learning.lessons import Catalogue, Lesson
     from app.learning.lessons.history import LessonHistory
@@ -167,7 +167,7 @@ def _lecture_in(inventory: Inventory, chosen: argparse.Namespace, key: bytes | N
     return lecture.only(chosen.lesson) if chosen.lesson in lecture.assignments else None
 
 
-def stages_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
+def stages_for(chosen: argparse.Namespace) -> Mapping[str, GradedLesson]:
     """Return the assignment for `orbital-raft test` reports. Raises FileError and RubricError."""
     from app.learning.judging.compile import rubric_in
     from app.teaching.grading.stages import LESSON, assignment_of_stages
@@ -178,7 +178,7 @@ def stages_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
         raise FileError(str(error)) from None
 
 
-def _reports(sources: Sequence[Source], assignment: Assignment) -> tuple[list[Source], list[Result]]:
+def _reports(sources: Sequence[Source], assignment: GradedLesson) -> tuple[list[Source], list[Result]]:
     """Grade test reports, and return parallel lists of sources and results with one entry per stage."""
     from app.learning.judging.results import Result
     from app.teaching.grading.sources import SourceError
@@ -208,7 +208,7 @@ def add_lesson_options(parser: argparse.ArgumentParser) -> None:
     )
 
 
-def assignments_for(chosen: argparse.Namespace) -> Mapping[str, Assignment]:
+def assignments_for(chosen: argparse.Namespace) -> Mapping[str, GradedLesson]:
     """Return the assignments selected by the options, by lesson. Raises FileError and RubricError."""
     from app.common.data import data_folder
     from app.learning.judging.compile import assignment_of, assignments_of, rubric_in

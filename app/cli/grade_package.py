@@ -14,7 +14,7 @@ from app.cli.keys import add_key_options, key_of
 from app.teaching.autograders.toolchains import LANGUAGES, Toolchain
 
 if TYPE_CHECKING:
-    from app.learning.judging.assignment import Assignment
+    from app.learning.judging.assignment import GradedLesson
 
 BAD_INPUT: Final = 2
 SEED_LIMIT: Final = 2**32
@@ -86,7 +86,7 @@ def execute(args: argparse.Namespace) -> int:
     return 0
 
 
-def _of_lesson(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
+def _of_lesson(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequence[str]]:
     """Build an autograder for a lesson's traces. Return the assignment, the archive and notes for the instructor."""
     from app.teaching.autograders.package import grade_package
 
@@ -96,7 +96,7 @@ def _of_lesson(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[st
     return assignment, content, (NO_KEY if key is None else KEY_INSIDE, OWNERSHIP_NOTE)
 
 
-def _of_programs(args: argparse.Namespace) -> tuple[Assignment, bytes, Sequence[str]]:
+def _of_programs(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequence[str]]:
     """Build an autograder for students' programs. Return the same triple as `_of_lesson`."""
     from app.learning.judging.compile import rubric_in
     from app.teaching.autograders.package import program_package

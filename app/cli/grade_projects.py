@@ -18,7 +18,7 @@ from app.teaching.autograders.toolchains import MAIN_FILES, MEMORY_MIB, NO_BUILD
 from raft_core.text import printable
 
 if TYPE_CHECKING:
-    from app.learning.judging.assignment import Assignment
+    from app.learning.judging.assignment import GradedLesson
     from app.teaching.autograders.hand_ins import HandIn
 
 INCOMPLETE: Final = 1
@@ -72,7 +72,7 @@ def execute(args: argparse.Namespace) -> int:
     return INCOMPLETE if untested else 0
 
 
-def _read(archive: Path) -> tuple[Assignment, list[HandIn]]:
+def _read(archive: Path) -> tuple[GradedLesson, list[HandIn]]:
     from app.learning.judging.rubric import Rubric
     from app.teaching.autograders.hand_ins import MAX_ARCHIVE_BYTES, read_hand_ins
     from app.teaching.grading.stages import assignment_of_stages
@@ -113,7 +113,7 @@ def _isolate(archive: Path) -> None:
 
 
 def _grade_all(
-    assignment: Assignment, hand_ins: list[HandIn], args: argparse.Namespace, out: TextIO
+    assignment: GradedLesson, hand_ins: list[HandIn], args: argparse.Namespace, out: TextIO
 ) -> tuple[int, int]:
     """Write each score as soon as it is known, and return the numbers of hand-ins with and without one."""
     from app.teaching.autograders.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN, find_identical
@@ -153,7 +153,7 @@ def _grade_all(
     return tested, untested
 
 
-def _grade(assignment: Assignment, hand_in: HandIn, args: argparse.Namespace) -> dict[str, Any]:
+def _grade(assignment: GradedLesson, hand_in: HandIn, args: argparse.Namespace) -> dict[str, Any]:
     """Return the autograder's results for a hand-in. Raises NotTestedError."""
     from app.checking.own_raft.host import kill_leftovers
     from app.teaching.autograders.program_autograder import Course, NotTestedError, grade_program

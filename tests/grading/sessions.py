@@ -9,7 +9,7 @@ from functools import cache
 from typing import Any, Final
 
 from app.cli.benchmarks.sessions import extras_of
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.compile import assignment_of
 from app.learning.judging.results import Result
 from app.learning.lesson_tools.rehearsal import play_detours
@@ -28,7 +28,7 @@ FIRST: Final = "an-election"
 
 
 @cache
-def assignment(lesson: str = LESSON) -> Assignment:
+def assignment(lesson: str = LESSON) -> GradedLesson:
     return assignment_of(built_in_lessons().lesson(lesson))
 
 

@@ -373,7 +373,7 @@ class SignedIn(TypedDict):
     name: str
 
 
-class Assignment(TypedDict):
+class AssignmentDocument(TypedDict):
     """An assignment. `target` is the ID of its class or homework; a lecture has none until it is first presented.
 
     Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
@@ -395,7 +395,7 @@ class Assignment(TypedDict):
     possible: float
 
 
-class AssignmentSummary(Assignment):
+class AssignmentSummary(AssignmentDocument):
     """An assignment with the number of students who have a score, are missing, excused, or being graded.
 
     `left_out` is the reason why an export omits it unless it is chosen.
@@ -602,7 +602,7 @@ class Grade(Cell):
     extension, so that it cannot undo a newer one.
     """
 
-    assignment: Assignment
+    assignment: AssignmentDocument
     state: AssignmentState
     due: int | None
     possible: float

@@ -1,6 +1,6 @@
-"""Assignments: the goals and questions of a lesson's scenarios, plus the rubric.
+"""Graded lessons: the goals and questions of a lesson's scenarios, plus the rubric.
 
-Autograders ship an assignment as JSON, so they do not need the lesson parser.
+Autograders ship one as JSON, in the assignment format, so they do not need the lesson parser.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ _PAIRS: Final = ("remember", "outcome")
 
 
 @dataclass(slots=True, frozen=True)
-class Assignment:
+class GradedLesson:
     """The graded scenarios of a lesson, in order, and their rubric.
 
     `others` are other revisions of the lesson whose traces are accepted too. The rubric applies to all of them.
@@ -56,11 +56,11 @@ class Assignment:
     scenarios: tuple[Scenario, ...]
     rubric: Rubric = field(default_factory=Rubric)
     revision: Revision = field(default_factory=Revision)
-    others: tuple[Assignment, ...] = ()
+    others: tuple[GradedLesson, ...] = ()
     problem_points: float = 0
 
     @property
-    def revisions(self) -> tuple[Assignment, ...]:
+    def revisions(self) -> tuple[GradedLesson, ...]:
         """This revision, followed by the others."""
         return (self, *self.others)
 
@@ -91,7 +91,7 @@ class Assignment:
         """The maximum score, after scaling."""
         return self.total * self.scale
 
-    def with_rubric(self, rubric: Rubric) -> Assignment:
+    def with_rubric(self, rubric: Rubric) -> GradedLesson:
         """Return a copy that uses a rubric. Raises RubricError if that names something that no revision has."""
         items: dict[str, dict[str, None]] = {}
         for revision in self.revisions:
@@ -100,7 +100,7 @@ class Assignment:
         rubric.check({scenario: tuple(ids) for scenario, ids in items.items()})
         return self._restricted(rubric)
 
-    def _restricted(self, rubric: Rubric) -> Assignment:
+    def _restricted(self, rubric: Rubric) -> GradedLesson:
         kept = [scenario for scenario in self.scenarios if not rubric.scenarios or scenario.id in rubric.scenarios]
         others = tuple(other._restricted(rubric) for other in self.others)
         return replace(self, scenarios=tuple(kept), rubric=rubric, others=others)
@@ -119,7 +119,7 @@ def _ids(scenario: Scenario) -> tuple[str, ...]:
 # JSON serialization.
 
 
-def write_assignment(assignment: Assignment) -> dict[str, Any]:
+def write_assignment(assignment: GradedLesson) -> dict[str, Any]:
     """Serialize an assignment, omitting the texts that grading does not display."""
     return {
         "format": FORMAT,
@@ -143,12 +143,12 @@ def write_assignment(assignment: Assignment) -> dict[str, Any]:
     }
 
 
-def read_assignment(document: Mapping[str, Any]) -> Assignment:
+def read_assignment(document: Mapping[str, Any]) -> GradedLesson:
     """Deserialize an assignment. Raises ValueError for an unsupported format or version."""
     found = document.get("format"), document.get("version")
     if found != (FORMAT, VERSION):
         raise ValueError(f"this is {found[0]!r} version {found[1]!r}; this program reads {FORMAT!r} version {VERSION}")
-    return Assignment(
+    return GradedLesson(
         document["lesson"],
         document["title"],
         tuple(_scenario(each) for each in document["scenarios"]),

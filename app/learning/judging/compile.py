@@ -8,7 +8,7 @@ from pathlib import Path
 
 import yaml
 
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.rubric import Rubric, RubricError, read_rubric
 from app.learning.lessons import Catalogue, Lesson
 from app.learning.lessons.history import LessonHistory
@@ -17,15 +17,17 @@ from raft_core.text import TextError, text_of
 MAX_BYTES = 256 * 1024
 
 
-def assignment_of(lesson: Lesson, rubric: Rubric | None = None, revisions: Iterable[Lesson] = ()) -> Assignment:
+def assignment_of(lesson: Lesson, rubric: Rubric | None = None, revisions: Iterable[Lesson] = ()) -> GradedLesson:
     """Return a lesson's assignment, under the given rubric or the one in its front matter. Raises RubricError.
 
     Traces of the given `revisions` of the lesson count too, each under its own rules.
     """
     known = {each.revision.id: each for each in revisions}
     own = known.pop(lesson.revision.id, lesson).revision
-    others = tuple(Assignment(each.id, lesson.title, each.scenarios, revision=each.revision) for each in known.values())
-    found = Assignment(lesson.id, lesson.title, lesson.scenarios, revision=own, others=others)
+    others = tuple(
+        GradedLesson(each.id, lesson.title, each.scenarios, revision=each.revision) for each in known.values()
+    )
+    found = GradedLesson(lesson.id, lesson.title, lesson.scenarios, revision=own, others=others)
     try:
         return found.with_rubric(rubric if rubric is not None else read_rubric(lesson.rubric))
     except RubricError as error:
@@ -34,7 +36,7 @@ def assignment_of(lesson: Lesson, rubric: Rubric | None = None, revisions: Itera
 
 def assignments_of(
     catalogue: Catalogue, only: str | None = None, rubric: Rubric | None = None, history: LessonHistory | None = None
-) -> Mapping[str, Assignment]:
+) -> Mapping[str, GradedLesson]:
     """Return the assignments of all lessons, or of `only` one, with every revision in the history.
 
     Without a history, only the revisions in the package are known. Raises KeyError for an unknown lesson, and
@@ -42,7 +44,7 @@ def assignments_of(
     """
     history = history if history is not None else LessonHistory(lambda: catalogue)
     broken = {lesson.id for lesson in catalogue.broken}
-    found: dict[str, Assignment] = {}
+    found: dict[str, GradedLesson] = {}
     for lesson in [only] if only is not None else history.lesson_ids():
         revisions = history.revisions(lesson)
         if lesson in broken and only is None:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.lesson_replay import LessonReplay
 from app.learning.judging.results import AnswerResult, GoalResult, State
 from app.learning.lessons.answers import Answer
@@ -22,14 +22,16 @@ _PLACEHOLDER: Final = re.compile(r"\{[^{}]*\}")
 
 
 def goals_of(
-    assignment: Assignment, scenario: Scenario, replay: LessonReplay, given_until: int | None
+    assignment: GradedLesson, scenario: Scenario, replay: LessonReplay, given_until: int | None
 ) -> tuple[GoalResult, ...]:
     """Return the final result of each goal. Goals met up to position `given_until` earn no points."""
     last_given = -1 if given_until is None else given_until
     return tuple(_goal(assignment, scenario, goal, replay, last_given) for goal in scenario.goals)
 
 
-def _goal(assignment: Assignment, scenario: Scenario, goal: Goal, replay: LessonReplay, last_given: int) -> GoalResult:
+def _goal(
+    assignment: GradedLesson, scenario: Scenario, goal: Goal, replay: LessonReplay, last_given: int
+) -> GoalResult:
     mark = replay.progress.mark(goal.id)
     at = mark.met_at if mark.met_at is not None else mark.lost_at
     return GoalResult(
@@ -48,14 +50,14 @@ def _goal(assignment: Assignment, scenario: Scenario, goal: Goal, replay: Lesson
 
 
 def answers_of(
-    assignment: Assignment, scenario: Scenario, replay: LessonReplay, header: Header
+    assignment: GradedLesson, scenario: Scenario, replay: LessonReplay, header: Header
 ) -> tuple[AnswerResult, ...]:
     """Return the answer and outcome of each question."""
     return tuple(_answer(assignment, scenario, question, replay, header) for question in scenario.questions)
 
 
 def _answer(
-    assignment: Assignment, scenario: Scenario, question: Question, replay: LessonReplay, header: Header
+    assignment: GradedLesson, scenario: Scenario, question: Question, replay: LessonReplay, header: Header
 ) -> AnswerResult:
     rubric = assignment.rubric
     worth = rubric.question_points(scenario.id, question.id, question.points)

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from app.common.data import data_folder
-from app.learning.judging.assignment import Assignment, write_assignment
+from app.learning.judging.assignment import GradedLesson, write_assignment
 from app.teaching.autograders.autograder import ASSIGNMENT, KEY, ROSTER
 from app.teaching.autograders.program_autograder import CHECK_STARTER, COURSE, STARTER
 from app.teaching.autograders.toolchains import LANGUAGES
@@ -91,7 +91,7 @@ exec python3 -I -S -B grade.py \\
 
 
 def grade_package(
-    assignment: Assignment, key: bytes | None = None, roster: Mapping[str, Person] | None = None
+    assignment: GradedLesson, key: bytes | None = None, roster: Mapping[str, Person] | None = None
 ) -> bytes:
     """Build the autograder archive for a lesson.
 
@@ -106,7 +106,7 @@ def grade_package(
     return _archive(assignment, SETUP, RUN, ENTRY, more, NOT_FOR_GRADING)
 
 
-def program_package(assignment: Assignment, course: str, packages: str | None, language: str = "") -> bytes:
+def program_package(assignment: GradedLesson, course: str, packages: str | None, language: str = "") -> bytes:
     """Build the autograder archive for students' programs.
 
     `course` is a serialized `program_autograder.Course`, and `packages` lists the system packages to install. None
@@ -136,7 +136,7 @@ def _program_setup(packages: str | None, language: str) -> str:
 
 
 def _archive(
-    assignment: Assignment, setup: str, run: str, entry: str, more: Mapping[str, bytes], without: Sequence[str]
+    assignment: GradedLesson, setup: str, run: str, entry: str, more: Mapping[str, bytes], without: Sequence[str]
 ) -> bytes:
     root = Path(__file__).parents[3]
     out = io.BytesIO()

@@ -28,7 +28,7 @@ from app.checking.own_raft.sandbox import SandboxedProgram, large_entries, sandb
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.talk import interview
 from app.checking.own_raft.wording import Wording
-from app.learning.judging.assignment import Assignment, read_assignment
+from app.learning.judging.assignment import GradedLesson, read_assignment
 from app.teaching.autograders.autograder import ASSIGNMENT, Submission, read_submission, write_results
 from app.teaching.autograders.build_files import adapt_build_files, describe_missing_crates
 from app.teaching.autograders.container import worker_count
@@ -108,7 +108,7 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
         return _zero_score(assignment, str(error))
 
 
-def grade_program(submission: Path, course: Course, assignment: Assignment, created_s: int = 0) -> dict[str, Any]:
+def grade_program(submission: Path, course: Course, assignment: GradedLesson, created_s: int = 0) -> dict[str, Any]:
     """Build and test the program in a folder, and return the results in Gradescope's format. Raises NotTestedError."""
     try:
         with built(submission, course.build) as folder:
@@ -131,7 +131,7 @@ def _program(folder: Path, run: str, memory_mib: int) -> SandboxedProgram:
     return program
 
 
-def run_stages(program: SandboxedProgram, course: Course, assignment: Assignment) -> dict[str, Any]:
+def run_stages(program: SandboxedProgram, course: Course, assignment: GradedLesson) -> dict[str, Any]:
     """Run the stages up to the last graded one and return the report."""
     last = max(number for number, stage in enumerate(STAGES, 1) if assignment.scenario(stage.name) is not None)
     workers = worker_count(processors())
@@ -212,7 +212,7 @@ def _chown_tree(folder: Path, owner: int, mode: int) -> None:
             path.chmod(mode if is_open else mode & 0o644)
 
 
-def _zero_score(assignment: Assignment, says: str) -> dict[str, Any]:
+def _zero_score(assignment: GradedLesson, says: str) -> dict[str, Any]:
     worth = number(assignment.possible_score)
     test = {"name": "build", "score": 0, "max_score": worth, "output": says, "visibility": VISIBLE}
     return {"score": 0, "output": says, "visibility": VISIBLE, "tests": [test]}

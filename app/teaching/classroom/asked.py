@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import ProblemResult
 from app.learning.judging.rubric import Rubric
 from app.learning.lessons.question import Design
@@ -31,7 +31,7 @@ def asked_questions(state: ClassState, lesson: str) -> set[tuple[str, str]]:
     }
 
 
-def restrict_to_asked(assignment: Assignment, asked: Collection[tuple[str, str]]) -> Assignment:
+def restrict_to_asked(assignment: GradedLesson, asked: Collection[tuple[str, str]]) -> GradedLesson:
     """Return the assignment without points for other questions.
 
     A design question has none either: the run tries the presenter's design, so it cannot judge a student's.
@@ -49,7 +49,7 @@ def restrict_to_asked(assignment: Assignment, asked: Collection[tuple[str, str]]
     return replace(assignment, rubric=rubric, others=tuple(replace(each, rubric=rubric) for each in assignment.others))
 
 
-def without_watched(assignment: Assignment) -> Assignment:
+def without_watched(assignment: GradedLesson) -> GradedLesson:
     """Remove the scenarios that have no points to earn, in which students could not take part either."""
     kept = (each for each in assignment.scenarios if assignment.possible(each) > assignment.rubric.participation)
     return replace(assignment, scenarios=tuple(kept))

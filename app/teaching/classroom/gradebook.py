@@ -11,7 +11,7 @@ from typing import Final
 
 from app.common.security import Signer
 from app.common.workers import Workers
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import Result
 from app.learning.judging.rubric import read_rubric
 from app.learning.lessons import Lesson
@@ -115,7 +115,7 @@ async def grading_of(
     )
 
 
-def _title(session: ClassSession, assigned: Mapping[str, Assignment]) -> str:
+def _title(session: ClassSession, assigned: Mapping[str, GradedLesson]) -> str:
     """Return the name of the gradebook column. A class that had several lessons gets one column for each."""
     state = session.state
     if len(assigned) == 1 and len(state.lessons) > 1:
@@ -125,7 +125,7 @@ def _title(session: ClassSession, assigned: Mapping[str, Assignment]) -> str:
 
 async def _assignments(
     session: ClassSession, history: LessonHistory, wanted: GradeRequest
-) -> tuple[dict[str, Assignment], dict[str, dict[str, PosedProblem]]]:
+) -> tuple[dict[str, GradedLesson], dict[str, dict[str, PosedProblem]]]:
     """Return the assignments under the saved weights, and the generated problems that count, both by lesson."""
     state = session.state
     weights = {**state.settings.weights, **wanted.points} if wanted.use_saved else wanted.points
@@ -144,7 +144,7 @@ async def _assignments(
         assigned = assigned if is_whole else {name: without_watched(each) for name, each in assigned.items()}
         problems = posed_problems(state, list(assigned) or [PROBLEMS_ONLY])
         for name, posed in problems.items():
-            base = assigned.get(name) or Assignment(name, state.settings.title, (), read_rubric(wanted.points))
+            base = assigned.get(name) or GradedLesson(name, state.settings.title, (), read_rubric(wanted.points))
             points = len(posed) * (problem_points(base.rubric) + base.rubric.participation)
             assigned[name] = replace(base, problem_points=points)
     return {name: each for name, each in assigned.items() if wanted.lesson in (None, name)}, problems
@@ -163,7 +163,7 @@ async def lesson_of(session: ClassSession, taught: Round, history: LessonHistory
 
 def _assignment(
     taught: Mapping[str, Lesson], history: LessonHistory, wanted: GradeRequest, is_whole: bool
-) -> Assignment:
+) -> GradedLesson:
     """Return the assignment of one lesson, with each scenario in the revision that it was taught with."""
     latest = list(taught.values())[-1]
     versions = {each.id: each for each in latest.scenarios}

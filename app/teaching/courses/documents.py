@@ -55,7 +55,7 @@ class Documents:
             "assignments": [self.assignment_summary(each) for each in course.assignments.values()],
         }
 
-    def assignment(self, assignment: Assignment) -> wire.Assignment:
+    def assignment(self, assignment: Assignment) -> wire.AssignmentDocument:
         """Return an assignment's settings."""
         return {
             "id": assignment.id,

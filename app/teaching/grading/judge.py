@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from hashlib import sha256
 from typing import Final
 
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.lesson_replay import TooLongError
 from app.learning.judging.matching import best_replay, possible_versions
 from app.learning.judging.results import ClusterAction, Result, Signature, Status
@@ -33,7 +33,7 @@ class Grader:
     `only` restricts grading to one lesson. `detailed` also collects the data for HTML reports.
     """
 
-    assignments: Mapping[str, Assignment]
+    assignments: Mapping[str, GradedLesson]
     key: bytes | None = None
     only: str | None = None
     detailed: bool = False
@@ -122,7 +122,7 @@ class Grader:
         )
 
 
-def _revisions_for(trace: Trace, assignment: Assignment) -> list[Assignment]:
+def _revisions_for(trace: Trace, assignment: GradedLesson) -> list[GradedLesson]:
     """Return the revisions that may judge a trace: the one it names, or else all, the most likely first."""
     header = trace.header
     named = [each for each in assignment.revisions if header.revision and each.revision.id == header.revision]

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Final
 
-from app.learning.judging.assignment import Assignment, read_assignment, write_assignment
+from app.learning.judging.assignment import GradedLesson, read_assignment, write_assignment
 from app.learning.judging.results import ProblemResult, Result
 from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.dashboard import with_empty_sheets
@@ -35,7 +35,7 @@ class LectureGrading:
     path, and `extensions`, with the due dates of graded participants.
     """
 
-    assignments: Mapping[str, Assignment]
+    assignments: Mapping[str, GradedLesson]
     students: Mapping[str, str]
     problems: Mapping[str, Mapping[str, tuple[ProblemResult, ...]]]
     namesakes: Mapping[str, Person] = field(default_factory=dict)

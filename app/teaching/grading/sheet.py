@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.copies import MIN_TIMED_ACTIONS
 from app.learning.judging.results import ProblemResult, Result
 from app.learning.lessons.model import Scenario
@@ -19,7 +19,7 @@ class Sheet:
     """The graded traces and generated problems of one student for one lesson."""
 
     student: str
-    assignment: Assignment
+    assignment: GradedLesson
     results: tuple[Result, ...]
     problems: tuple[ProblemResult, ...] = ()
 
@@ -154,7 +154,7 @@ def _extend(sheet: Sheet, extension: int | None) -> Sheet:
     return replace(sheet, assignment=replace(sheet.assignment, rubric=rubric))
 
 
-def sheet_of(student: str, assignment: Assignment, results: Sequence[Result]) -> Sheet:
+def sheet_of(student: str, assignment: GradedLesson, results: Sequence[Result]) -> Sheet:
     """Return a student's sheet, in which each scenario is the version that the student worked on.
 
     Unless the rubric lists the scenarios, those of the student's latest revision count. So a scenario that was added
@@ -183,7 +183,7 @@ def sheet_of(student: str, assignment: Assignment, results: Sequence[Result]) ->
 
 def book_of(
     found: Iterable[tuple[str, Result]],
-    assignments: Mapping[str, Assignment],
+    assignments: Mapping[str, GradedLesson],
     presented: Iterable[Result] = (),
     notes: Iterable[tuple[str, str]] = (),
 ) -> Book:

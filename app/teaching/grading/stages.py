@@ -10,7 +10,7 @@ from typing import Any, Final
 from app.checking.own_raft.report import FORMAT, VERSION
 from app.checking.own_raft.stage import SCHEDULES, STAGES, Stage, scenes
 from app.checking.own_raft.talk import CHECKS
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import GoalResult, Result
 from app.learning.judging.rubric import Rubric
 from app.learning.lessons.model import Goal, Scenario, Step
@@ -20,10 +20,10 @@ TITLE: Final = "Your own Raft"
 STATES: Final = ("passed", "failed")
 
 
-def assignment_of_stages(rubric: Rubric | None = None) -> Assignment:
+def assignment_of_stages(rubric: Rubric | None = None) -> GradedLesson:
     """Return an assignment with all stages, worth one point per check by default. Raises RubricError."""
     scenarios = tuple(_scenario(number, stage) for number, stage in enumerate(STAGES, 1))
-    return Assignment(LESSON, TITLE, scenarios).with_rubric(rubric if rubric is not None else Rubric())
+    return GradedLesson(LESSON, TITLE, scenarios).with_rubric(rubric if rubric is not None else Rubric())
 
 
 def checks_of(stage: Stage) -> list[str]:
@@ -32,7 +32,7 @@ def checks_of(stage: Stage) -> list[str]:
     return [*names, *(CHECKS if stage.name == "talk" else ()), *([SCHEDULES] if stage.faults else [])]
 
 
-def grade_report(assignment: Assignment, file: str, content: bytes, created: int = 0) -> list[Result]:
+def grade_report(assignment: GradedLesson, file: str, content: bytes, created: int = 0) -> list[Result]:
     """Return one result per graded stage, or a single `unreadable` result if the file is not a report."""
     try:
         report = json.loads(content)
@@ -70,7 +70,7 @@ def _without_count(name: str) -> str:
 
 
 def _result(
-    assignment: Assignment, scenario: Scenario, found: Mapping[str, Mapping[str, Any]], file: str, created: int
+    assignment: GradedLesson, scenario: Scenario, found: Mapping[str, Mapping[str, Any]], file: str, created: int
 ) -> Result:
     """Grade one stage. Later checks count only if the first passed, since an idle program violates no rule."""
     passed = {goal.title: _has_passed(found.get(goal.title, {})) for goal in scenario.goals}

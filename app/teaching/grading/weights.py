@@ -16,7 +16,7 @@ from dataclasses import replace
 from types import MappingProxyType
 from typing import Any, Final
 
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 
 HOMEWORK_WEIGHTS: Final[Mapping[str, float]] = MappingProxyType({"problems": 80})
 LECTURE_WEIGHTS: Final[Mapping[str, float]] = MappingProxyType({"asked_only": 1, "goals": 0})
@@ -30,7 +30,7 @@ def rubric_keys(points: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in points.items() if name not in SERVER_WEIGHTS}
 
 
-def with_problem_share(assignment: Assignment, percent: float, exercises: int) -> Assignment:
+def with_problem_share(assignment: GradedLesson, percent: float, exercises: int) -> GradedLesson:
     """Return the assignment with as many points for its exercises as make up `percent` of the total."""
     if not percent or not exercises:
         return assignment

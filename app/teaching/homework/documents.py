@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from app.common.errors import RequestError
 from app.common.wire import homework as wire
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.lessons import Catalogue
 from app.teaching.homework.gradebook import assignment_of, problem_set
 from app.teaching.homework.session import HomeworkSession
@@ -100,7 +100,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
     }
 
 
-def _assignment(homework: HomeworkSession) -> Assignment | None:
+def _assignment(homework: HomeworkSession) -> GradedLesson | None:
     try:
         return assignment_of(homework)
     except RequestError:
@@ -108,7 +108,7 @@ def _assignment(homework: HomeworkSession) -> Assignment | None:
         return None
 
 
-def _shares(assignment: Assignment) -> wire.Shares:
+def _shares(assignment: GradedLesson) -> wire.Shares:
     rubric, scenarios = assignment.rubric, assignment.scenarios
     questions = [rubric.question_points(each.id, one.id, one.points) for each in scenarios for one in each.questions]
     goals = [rubric.goal_points(each.id, one.id, one.points) for each in scenarios for one in each.goals]

@@ -11,7 +11,7 @@ from app.common.errors import RequestError
 from app.common.security import Signer
 from app.common.texts import Errors
 from app.common.workers import Workers
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import Result
 from app.learning.practice.exercises import Exercise, Outcome
 from app.learning.practice.graded import ProblemSet
@@ -49,7 +49,7 @@ class _GradingJob:
     `identities` has the names signed into traces. `same` maps students who enrolled twice to the ID that is graded.
     """
 
-    assigned: Mapping[str, Assignment]
+    assigned: Mapping[str, GradedLesson]
     key: bytes
     lesson: str
     handed_in: Mapping[str, Sequence[Recording]]
@@ -109,7 +109,7 @@ async def _create_job(
     )
 
 
-def assignments_of(homework: HomeworkSession, wanted: GradeRequest) -> dict[str, Assignment]:
+def assignments_of(homework: HomeworkSession, wanted: GradeRequest) -> dict[str, GradedLesson]:
     """Return the homework's assignment by its lesson, or nothing if another lesson is wanted."""
     lesson = homework.state.lesson
     return (
@@ -121,7 +121,7 @@ def assignments_of(homework: HomeworkSession, wanted: GradeRequest) -> dict[str,
 
 def assignment_of(
     homework: HomeworkSession, overrides: Mapping[str, Any] | None = None, *, use_saved: bool = True
-) -> Assignment:
+) -> GradedLesson:
     """Return the assignment under the saved weights. Raises RubricError, and RequestError for an unknown lesson."""
     state = homework.state
     revisions = homework.revisions()
@@ -133,7 +133,7 @@ def assignment_of(
     return with_problem_share(assignment, points.get("problems", 0), len(state.exercises))
 
 
-def problem_set(homework: HomeworkSession, assignment: Assignment, student: Student) -> ProblemSet:
+def problem_set(homework: HomeworkSession, assignment: GradedLesson, student: Student) -> ProblemSet:
     """Return a student's graded problems. There are none while they have no weight."""
     exercises = homework.state.exercises if assignment.problem_points else ()
     points = assignment.problem_points * assignment.scale / max(1, len(exercises))

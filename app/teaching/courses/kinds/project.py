@@ -17,7 +17,7 @@ from app.checking.own_raft.report import FORMAT, VERSION
 from app.checking.own_raft.stage import STAGES
 from app.common.errors import RequestError
 from app.common.wire.courses import CourseRequest, ImportedScores, PreviewedChange, UntestableHandIn
-from app.learning.judging.assignment import Assignment as Stages
+from app.learning.judging.assignment import GradedLesson as Stages
 from app.learning.judging.rubric import Rubric
 from app.storage import Record
 from app.storage.writing import durably

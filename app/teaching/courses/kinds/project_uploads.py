@@ -13,7 +13,7 @@ from typing import Any, Final
 from app.checking.own_raft.report import FORMAT, VERSION
 from app.common.archives import read_archive, write_archive
 from app.common.errors import RequestError
-from app.learning.judging.assignment import Assignment as Stages
+from app.learning.judging.assignment import GradedLesson as Stages
 from app.teaching.autograders.hand_ins import MAX_SOURCE_FILES, MAX_SOURCE_KIB, find_unsafe_path
 from app.teaching.autograders.toolchains import MAIN_FILES, find_toolchain
 from app.teaching.courses.kind import Marks

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from app.common.data import data_folder
 from app.common.languages import ENGLISH_TAG, Languages, Words
-from app.learning.judging.assignment import Assignment
+from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.compile import assignment_of
 from app.learning.judging.results import Result
 from app.learning.judging.rubric import read_rubric
@@ -73,13 +73,13 @@ class Graded:
 
 def assignment_for(
     lesson: Lesson, scenarios: Sequence[str], wanted: GradeRequest, revisions: Iterable[Lesson] = ()
-) -> Assignment:
+) -> GradedLesson:
     """Return the assignment for some scenarios of a lesson, or for all if none is named. Raises RubricError."""
     rubric = read_rubric({**lesson.rubric, **wanted.points})
     return assignment_of(lesson, replace(rubric, scenarios=tuple(scenarios) or rubric.scenarios), revisions)
 
 
-def with_empty_sheets(book: Book, assigned: Mapping[str, Assignment], students: Iterable[str]) -> Book:
+def with_empty_sheets(book: Book, assigned: Mapping[str, GradedLesson], students: Iterable[str]) -> Book:
     """Return the book with an empty sheet added for each student and lesson without a submission."""
     known = {(sheet.student, sheet.assignment.lesson) for sheet in book.sheets}
     empty = [

@@ -1,7 +1,7 @@
 // The dialog for moving a class to another scenario.
 
 /** @import { ClassDocument } from "./frames.js" */
-/** @import { Assignment } from "../shared/documents.js" */
+/** @import { AssignmentDocument } from "../shared/documents.js" */
 /** @import { Offered } from "./scenarios.js" */
 
 import { html } from "../../page/html.js";
@@ -72,7 +72,7 @@ function options(lessons, planned, now, chosen) {
 
 /**
  * Return the homework in which a scenario is graded.
- * @param {Assignment[]} assignments
+ * @param {AssignmentDocument[]} assignments
  * @param {string} value
  */
 const homeworkWith = (assignments, value) =>
@@ -99,7 +99,7 @@ function describeScenario(lesson, minutes, goals, questions) {
  * @param {string} id
  * @param {ClassDocument} known
  * @param {Offered[]} lessons
- * @param {Assignment[]} assignments of its course
+ * @param {AssignmentDocument[]} assignments of its course
  */
 function createFields(id, known, lessons, assignments) {
   const { lesson, scenario } = known.lesson;
@@ -150,7 +150,7 @@ async function fetchCourseLessons(course) {
 /**
  * Return a course's assignments, if the presenter may list them.
  * @param {string|null|undefined} course
- * @returns {Promise<Assignment[]>}
+ * @returns {Promise<AssignmentDocument[]>}
  */
 const fetchAssignments = async (course) =>
   course ? await ask("GET", `/courses/${course}`).then(({ assignments }) => assignments, () => []) : [];

@@ -1,10 +1,10 @@
 // The dates of assignments, and how they move in the calendar. Pure functions, in the browser's time zone.
 
-/** @import { Assignment } from "../shared/documents.js" */
+/** @import { AssignmentDocument } from "../shared/documents.js" */
 
 import { addDays, dateIn, daysBetween, lectureDate } from "../../words/dates.js";
 
-/** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Entry */
+/** @typedef {Pick<AssignmentDocument, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Entry */
 /**
  * @typedef {Pick<Entry, "kind"|"title"|"late_per_day"|"options"> &
  *   {day: number, opens: number|null, points: number}} Planned

@@ -1,6 +1,6 @@
 // One student's grade for an assignment, as both the student and staff see it.
 
-/** @import { Answered, Assignment, Cell, Grade, GradeDetails, Reason } from "../shared/documents.js" */
+/** @import { Answered, AssignmentDocument, Cell, Grade, GradeDetails, Reason } from "../shared/documents.js" */
 
 import { lectureDate, shownDate } from "../../words/dates.js";
 import { classes, html } from "../../page/html.js";
@@ -60,7 +60,7 @@ export const remarksOn = (cell, possible) =>
 
 /**
  * Describe what happens to work that arrives after the due date.
- * @param {Pick<Assignment, "due"|"closes"|"late_per_day">} assignment
+ * @param {Pick<AssignmentDocument, "due"|"closes"|"late_per_day">} assignment
  */
 export function describeLateWork({ due, closes, late_per_day }) {
   if (due === null) return "";
@@ -73,7 +73,7 @@ export function describeLateWork({ due, closes, late_per_day }) {
 
 /**
  * Describe where an assignment's points come from.
- * @param {Assignment} assignment
+ * @param {AssignmentDocument} assignment
  */
 export function describeWeights(assignment) {
   const { kind, weights } = assignment;

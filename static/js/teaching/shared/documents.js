@@ -338,7 +338,7 @@
  *
  * Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
  * its lesson. A lecture is `open` while its class runs.
- * @typedef {object} Assignment
+ * @typedef {object} AssignmentDocument
  * @property {string} id
  * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
  * @property {string} title
@@ -605,7 +605,7 @@
  * @property {boolean} corrected
  * @property {boolean} self_reported
  * @property {Answered|null} answered
- * @property {Assignment} assignment
+ * @property {AssignmentDocument} assignment
  * @property {"scheduled"|"open"|"closed"} state
  * @property {number|null} due
  * @property {number} possible
@@ -630,7 +630,7 @@
  * @property {boolean} corrected
  * @property {boolean} self_reported
  * @property {Answered|null} answered
- * @property {Assignment} assignment
+ * @property {AssignmentDocument} assignment
  * @property {"scheduled"|"open"|"closed"} state
  * @property {number|null} due
  * @property {number} possible

@@ -1,7 +1,7 @@
 // The form that creates an assignment (#assignments/new/KIND, optionally /LESSON), duplicates one
 // (#assignments/ID/copy) or edits one (#assignments/ID).
 
-/** @import { Assignment, AssignmentSummary, KindName } from "../../shared/documents.js" */
+/** @import { AssignmentDocument, AssignmentSummary, KindName } from "../../shared/documents.js" */
 /** @import { MaterialSummary } from "../../shared/material_types.js" */
 /** @import { Context } from "./view.js" */
 
@@ -23,7 +23,7 @@ import { choices, describeLesson, gradingOptions, lectureFields, OPTION_FIELDS, 
 import { sendWithPreview } from "./effects.js";
 import { viewHead } from "./view.js";
 
-/** @typedef {Pick<Assignment, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Draft */
+/** @typedef {Pick<AssignmentDocument, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Draft */
 
 /** @type {Record<string, string>} */
 const HEADINGS = {
@@ -143,7 +143,7 @@ function assignmentForm(draft, saved, showsAll = false) {
 
 /**
  * @param {Context} context
- * @param {Assignment} assignment
+ * @param {AssignmentDocument} assignment
  */
 function actions({ course, isOwner }, { id, kind, title, state }) {
   const path = `/assignments/${id}`;
@@ -154,7 +154,7 @@ function actions({ course, isOwner }, { id, kind, title, state }) {
   };
   const leave = course.is_implicit ? () => location.replace(at("/classroom")) : showList;
   async function close() {
-    const { due } = /** @type {Assignment} */ (await api("GET", path));
+    const { due } = /** @type {AssignmentDocument} */ (await api("GET", path));
     const now = Math.floor(Date.now() / 1000);
     const dates = { closes: now, ...(due !== null && due > now && { due: now }) };
     return await sendWithPreview("PATCH", path, dates) ?? false;

@@ -1,6 +1,6 @@
 // The dates of an assignment and its rule for late work, as form fields.
 
-/** @import { Assignment } from "../../shared/documents.js" */
+/** @import { AssignmentDocument } from "../../shared/documents.js" */
 
 import { html } from "../../../page/html.js";
 import { field, fieldId, fieldRow, fieldset } from "../../shared/fields.js";
@@ -16,7 +16,7 @@ const LATE_RULES = {
   full: t("Late work gets full points"),
 };
 
-/** @typedef {Pick<Assignment, "kind"|"opens"|"due"|"closes"|"late_per_day">} Dates */
+/** @typedef {Pick<AssignmentDocument, "kind"|"opens"|"due"|"closes"|"late_per_day">} Dates */
 
 /**
  * @param {Dates} dates

@@ -374,6 +374,14 @@ class Difference(Document):
     why: str | None
 
 
+class HarmfulDecision(Document):
+    """The step of an attack that leads to the harm, and the blank of the form whose choice decided it."""
+
+    position: int
+    blank: str
+    says: str
+
+
 class RepairTest(Document):
     """The test of a repair on a branch.
 
@@ -386,13 +394,55 @@ class RepairTest(Document):
     offered: list[str]
     ends_us: int
     difference: Difference | None
+    decision: HarmfulDecision | None = None
+
+
+class Blank(Document):
+    """A sentence in which one of the options replaces `___`. `logs` illustrate it, as the terms of their entries."""
+
+    id: str
+    says: str
+    options: list[Option]
+    logs: list[list[int]]
+
+
+class RuleTable(Document):
+    """The headings of a form whose blanks are the cells of a table, row by row. `labels` name each cell's logs."""
+
+    rows_title: str
+    rows: list[str]
+    columns_title: str
+    columns: list[str]
+    labels: list[str]
+
+
+class RuleForm(Document):
+    """The form in which a learner builds a rule. A rule, such as `start`, is an option of each blank, joined by `+`."""
+
+    blanks: list[Blank]
+    start: str
+    table: RuleTable | None
+
+
+class RuleVerdict(Document):
+    """The result of the lab's attacks on a rule. For one that falls, the choice in `blank` led to the `decision`."""
+
+    rule: str
+    says: str
+    accepted: bool
+    heading: str
+    blank: str | None
+    decision: str | None
+    feedback: str
 
 
 class RepairStatus(Document):
-    """The state of a repair question: the test on this branch, and the options that have failed on any."""
+    """The state of a repair question: the test on this branch, and the options or rules that have failed on any."""
 
     test: RepairTest | None
     failed: list[str]
+    form: RuleForm | None = None
+    verdict: RuleVerdict | None = None
 
 
 class Question(ServerFrame):

@@ -334,6 +334,14 @@
  */
 
 /**
+ * The step of an attack that leads to the harm, and the blank of the form whose choice decided it.
+ * @typedef {object} HarmfulDecision
+ * @property {number} position
+ * @property {string} blank
+ * @property {string} says
+ */
+
+/**
  * The test of a repair on a branch.
  *
  * The lab makes the `moves` of the learner's attack in the phase `replay`, and those of its own in `attack`. They
@@ -344,13 +352,55 @@
  * @property {string[]} offered
  * @property {number} ends_us
  * @property {Difference|null} difference
+ * @property {HarmfulDecision|null} decision
  */
 
 /**
- * The state of a repair question: the test on this branch, and the options that have failed on any.
+ * A sentence in which one of the options replaces `___`. `logs` illustrate it, as the terms of their entries.
+ * @typedef {object} Blank
+ * @property {string} id
+ * @property {string} says
+ * @property {Option[]} options
+ * @property {number[][]} logs
+ */
+
+/**
+ * The headings of a form whose blanks are the cells of a table, row by row. `labels` name each cell's logs.
+ * @typedef {object} RuleTable
+ * @property {string} rows_title
+ * @property {string[]} rows
+ * @property {string} columns_title
+ * @property {string[]} columns
+ * @property {string[]} labels
+ */
+
+/**
+ * The form in which a learner builds a rule. A rule, such as `start`, is an option of each blank, joined by `+`.
+ * @typedef {object} RuleForm
+ * @property {Blank[]} blanks
+ * @property {string} start
+ * @property {RuleTable|null} table
+ */
+
+/**
+ * The result of the lab's attacks on a rule. For one that falls, the choice in `blank` led to the `decision`.
+ * @typedef {object} RuleVerdict
+ * @property {string} rule
+ * @property {string} says
+ * @property {boolean} accepted
+ * @property {string} heading
+ * @property {string|null} blank
+ * @property {string|null} decision
+ * @property {string} feedback
+ */
+
+/**
+ * The state of a repair question: the test on this branch, and the options or rules that have failed on any.
  * @typedef {object} RepairStatus
  * @property {RepairTest|null} test
  * @property {string[]} failed
+ * @property {RuleForm|null} form
+ * @property {RuleVerdict|null} verdict
  */
 
 /**

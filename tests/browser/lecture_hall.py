@@ -14,7 +14,10 @@ from app.cli.sheets.reader import Reader
 from app.common.wire import PROTOCOL
 from app.common.wire.browser import MAX_SPEED
 from app.learning.lessons import Scenario
-from app.learning.lessons.question import Design, Order, Pick, Prediction
+from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.order import Order
+from app.learning.lessons.questions.pick import Pick
+from app.learning.lessons.questions.prediction import Prediction
 from tests.browser.class_states import ask
 from tests.browser.conftest import TIMEOUT_MS, NewContext, Server
 from tests.browser.lab import Lab

@@ -16,7 +16,8 @@ from app.cli.sheets.reader import Reader
 from app.common.wire import PROTOCOL
 from app.learning.lessons import Question, Scenario
 from app.learning.lessons.document import question_document
-from app.learning.lessons.question import Design, Prediction
+from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.prediction import Prediction
 from raft_core.script import RunFor, RunUntil
 from tests.browser.course import Course, Line, Moment
 from tests.browser.lab import Lab

@@ -15,7 +15,7 @@ from app.learning.judging.results import Result
 from app.learning.lesson_tools.rehearsal import play_detours
 from app.learning.lesson_tools.trial import Chooser, right, solve
 from app.learning.lessons import Scenario
-from app.learning.lessons.question import Question
+from app.learning.lessons.questions.base import Question
 from app.teaching.grading.judge import Grader
 from raft_core.trace.record import Header, encode, write_trace
 from tests.catalogue import built_in_lessons

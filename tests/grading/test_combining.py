@@ -9,7 +9,7 @@ import pytest
 from app.learning.judging.compile import assignment_of
 from app.learning.judging.rubric import read_rubric
 from app.learning.lesson_tools.trial import do_nothing
-from app.learning.lessons.question import Question
+from app.learning.lessons.questions.base import Question
 from app.teaching.grading.formats.document import gradescope_document
 from app.teaching.grading.formats.report import report_page
 from app.teaching.grading.formats.tables import items_csv

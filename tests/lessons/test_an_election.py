@@ -11,7 +11,7 @@ import pytest
 from app.learning.lesson_tools.trial import do_nothing, solve
 from app.learning.lessons import Scenario
 from app.learning.lessons.document import question_document
-from app.learning.lessons.question import Prediction
+from app.learning.lessons.questions.prediction import Prediction
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import Room
 

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from pathlib import Path
 
 from app.common.data import data_folder
-from app.learning.lessons import Goal, Option, load, parse, parse_question
+from app.learning.lessons import Goal, Option, load, parse
 from app.learning.lessons.document import catalogue_document, lesson_document
 from app.learning.lessons.load import LESSON_KEYS
-from app.learning.lessons.question import Prediction
+from app.learning.lessons.questions.prediction import Prediction
+from app.learning.lessons.questions.registry import KINDS
+from app.learning.lessons.questions.source import COMMON_FIELDS
 from tests.lessons.samples import LESSON, SCENARIO, SOLUTION, only_lesson, replaced, scenario_of, write_lesson
 
 
@@ -139,12 +140,9 @@ def test_crlf_line_endings_are_accepted(tmp_path: Path) -> None:
 
 def test_authoring_guide_documents_every_container_and_field() -> None:
     guide = (data_folder("lessons") / "README.md").read_text(encoding="utf-8")
-    containers = {*parse.IN_SCENARIO, *parse.IN_STEP, *_all(parse_question.INSIDE)}
-    fields = {*parse.STEP_FIELDS, *parse.GOAL_FIELDS, *_all(parse_question.FIELDS), *parse_question.ITEM_FIELDS}
-    fields |= _all(parse_question.OPTION_FIELDS)
+    containers, fields = {*parse.IN_SCENARIO, *parse.IN_STEP}, {*parse.STEP_FIELDS, *parse.GOAL_FIELDS, *COMMON_FIELDS}
+    for kind in KINDS.values():
+        containers.update(kind.inner_fields)
+        fields.update(kind.own_fields, *kind.inner_fields.values())
     keys = {*LESSON_KEYS, *parse.SCENARIO_KEYS}
     assert {word for word in containers | fields | keys if f"`{word}" not in guide} == set()
-
-
-def _all(words: Mapping[str, tuple[str, ...]]) -> set[str]:
-    return {word for some in words.values() for word in some}

@@ -11,7 +11,8 @@ from app.learning.lesson_tools.trial import solve
 from app.learning.lessons import Lesson, Scenario
 from app.learning.lessons.document import question_document
 from app.learning.lessons.front_matter import OUTCOMES
-from app.learning.lessons.question import Design, Prediction
+from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.prediction import Prediction
 from tests.catalogue import built_in_lessons
 from tests.lessons.wrong import wrong
 from tools.environment import ROOT

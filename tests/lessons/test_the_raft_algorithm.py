@@ -13,7 +13,7 @@ from app.learning.lesson_tools.trial import solve
 from app.learning.lessons import Scenario
 from app.learning.lessons.conditions import operand
 from app.learning.lessons.document import question_document
-from app.learning.lessons.question import START
+from app.learning.lessons.questions.base import START
 from raft_core.script import View, parse_predicate
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import Room

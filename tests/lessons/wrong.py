@@ -7,7 +7,10 @@ from itertools import permutations
 from app.learning.lesson_tools.rehearsal import play_detours
 from app.learning.lesson_tools.trial import Chooser, solve
 from app.learning.lessons import Question, Scenario
-from app.learning.lessons.question import Design, Number, Order, Prediction
+from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.number import Number
+from app.learning.lessons.questions.order import Order
+from app.learning.lessons.questions.prediction import Prediction
 
 
 def wrong(scenario: Scenario, number: int) -> Chooser:

@@ -6,7 +6,7 @@ from typing import Final, Literal
 
 from playwright.sync_api import Locator, Page
 
-from app.learning.lessons.question import Question
+from app.learning.lessons.questions.base import Question
 
 Input = Literal["answer", "action", "resume", "hint", "next", "end"]
 

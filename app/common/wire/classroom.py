@@ -39,7 +39,7 @@ class ClassQuestion(Document):
     id: str
     prompt: str
     step: int
-    kind: Literal["predict", "pick", "order", "number", "design"]
+    kind: str
     options: list[Option]
 
 

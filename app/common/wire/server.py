@@ -465,7 +465,7 @@ class Question(ServerFrame):
 
     type: Literal["question"] = "question"
     id: str
-    kind: Literal["predict", "pick", "order", "number", "design"]
+    kind: str
     branch: str | None
     stage: int
     prompt: str

@@ -11,15 +11,14 @@ from app.common.wire.server import Decided, Goal, Goals, RepairStatus, RepairTes
 from app.common.wire.server import Question as QuestionFrame
 from app.lab.live.repair_tests import RepairTests
 from app.learning.explain.evidence import evidence, refusal_evidence
-from app.learning.lessons import AnswerRefused, Answers, Changes, Design, Lesson, Progress, Question, Scenario
-from app.learning.lessons.answers import Answer
+from app.learning.lessons import AnswerRefused, Answers, Changes, Lesson, Progress, Question, Scenario
+from app.learning.lessons.answers import Answer, deciding_condition
 from app.learning.lessons.conditions import operand
-from app.learning.lessons.deciding_condition import deciding_condition
 from app.learning.lessons.designing import WHO, Plan, plan_of, rest_of
 from app.learning.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
 from app.learning.lessons.judging import Asked
 from app.learning.lessons.marks import LEARNER
-from app.learning.lessons.question import FALLS, Prediction, Repair, option_id
+from app.learning.lessons.questions.repair import Repair, option_id
 from app.learning.lessons.unexpected import is_harmless, unexpected_records
 from raft_core.script import View
 from raft_core.session import Session
@@ -78,11 +77,12 @@ class Guide:
             answer = progress.answer_to(question.id)
             if answer is not None:
                 self._note_answer(question)
-            elif isinstance(question, Repair):
-                self.repairs.record_attack(question, branch, progress.began[question.step - 1])
-            if answer is not None and answer.decided_at == world.position:
-                self._decided_on[_key(question, branch)] = branch.id
-            if answer is not None and answer.decided_at == world.position and not _ran_out_of_time(answer):
+            elif question.rewinds:
+                self.repairs.record_attack(question, branch, progress.began[question.first_step])
+            if answer is None or answer.came_true is None or answer.decided_at != world.position:
+                continue
+            self._decided_on[_key(question, branch)] = branch.id
+            if not question.is_decided_by_clock(answer.came_true):
                 found = refusal_evidence(session, branch, refused, self._words) if refused else None
                 found = found or evidence(session, branch, world.position, deciding_condition(answer), self._words)
                 self._decided[_key(question, branch)] = found
@@ -156,7 +156,7 @@ class Guide:
             return False
         if answer is not None:
             return answer.came_true is None and progress.is_disturbed(question)
-        if isinstance(self.scenario.question(question), Repair):
+        if self.scenario.question(question).rewinds:
             return False
         later = [record for record in self._unexpected(branch) if record.position > asked.position]
         changed = any(not is_harmless(record.directive) for record in later)
@@ -192,17 +192,20 @@ class Guide:
     def asked_at(self, branch: Branch, question: str) -> int | None:
         """Return the position at which a design was asked on this branch, or None for a repair or another question."""
         asked = self._progress[branch.id].asked(question)
-        return asked.position if asked is not None and type(self.scenario.question(question)) is Design else None
+        if asked is None:
+            return None
+        known = self.scenario.question(question)
+        return asked.position if known.is_per_branch and not known.rewinds else None
 
     def plan_design(self, branch: Branch, question: Question) -> None:
         """Schedule the chosen design and the faults that test it. Do nothing for another kind of question."""
         progress = self._progress[branch.id]
         asked, answer = progress.asked(question.id), progress.answer_to(question.id)
-        if isinstance(question, Design) and asked is not None and answer is not None:
+        if question.is_per_branch and asked is not None and answer is not None:
             self._decided.pop(_key(question, branch), None)
             self._session.plan(branch, self._plan(branch, question, asked, answer.choice, branch.now_us), WHO)
 
-    def _plan(self, branch: Branch, design: Design, asked: Asked, choice: str | None, now_us: int) -> Plan:
+    def _plan(self, branch: Branch, design: Question, asked: Asked, choice: str | None, now_us: int) -> Plan:
         if isinstance(design, Repair) and choice is not None:
             return self.repairs.prepare(design, choice, branch, asked.position)
         return plan_of(design, asked.values, choice, now_us)
@@ -216,7 +219,7 @@ class Guide:
     def _test(self, branch: Branch, question: Question) -> RepairTest | None:
         answer = self._progress[branch.id].answer_to(question.id)
         is_tested = answer is not None and answer.choice is not None
-        return self.repairs.on(question, branch) if isinstance(question, Repair) and is_tested else None
+        return self.repairs.on(question, branch) if is_tested else None
 
     def _repair_status(self, branch: Branch, question: Repair) -> RepairStatus:
         answers = filter(None, (progress.answer_to(question.id) for progress in self._progress.values()))
@@ -228,7 +231,7 @@ class Guide:
         progress, session = self._progress[branch.id], self._session
         for question in reversed(self.scenario.questions):
             asked, answer = progress.asked(question.id), progress.answer_to(question.id)
-            if isinstance(question, Design) and asked is not None and answer is not None:
+            if question.is_per_branch and asked is not None and answer is not None:
                 plan = self._plan(branch, question, asked, answer.choice, asked.time_us)
                 records = session.timeline.recorded(branch)
                 done = [r.directive for r in records if r.who == WHO and r.position > asked.position]
@@ -254,7 +257,7 @@ class Guide:
         """Return a frame with a question, its answer and its outcome."""
         document = question_document(question, self._progress[branch.id])
         known = self._decided.get(_key(question, branch)) if document["position"] is not None else None
-        own = branch.id if isinstance(question, Design) else self._waits_on(question, branch)
+        own = branch.id if question.is_per_branch else self._waits_on(question, branch)
         on = self._decided_on.get(_key(question, branch)) if document["position"] is not None else None
         more = {"branch": own, "decided": known, "decided_on": on, "disturbed": self.is_disturbed(branch, question.id)}
         stopped_at = self._stopped_at.get(_key(question, branch))
@@ -296,7 +299,7 @@ class Guide:
         """
         progress = self._progress[branch.id]
         progress.enter()
-        designs = [question for question in self.asked(branch) if isinstance(question, Design)]
+        designs = [question for question in self.asked(branch) if question.is_per_branch]
         others = [each for each in self.asked(branch) if each not in designs and not progress.is_decided(each.id)]
         return [design for design in designs if progress.asked(design.id)] + others
 
@@ -321,16 +324,9 @@ class Guide:
 
     def _given_at(self, branch: Branch, answer: Answer) -> int | None:
         """Return the position at which an answer became known on this branch, if that is after the question."""
-        is_design = isinstance(answer.question, Design)
+        is_design = answer.question.is_per_branch
         at = answer.given_at if is_design else self._answered_at[branch.id].get(answer.question.id)
         return at if at is not None and at > answer.position else None
-
-
-def _ran_out_of_time(answer: Answer) -> bool:
-    """Return whether a question was decided by the clock, in which case no particular step caused the outcome."""
-    if isinstance(answer.question, Prediction):
-        return answer.question.wait_us is not None
-    return isinstance(answer.question, Design) and answer.came_true == FALLS and answer.question.falls is None
 
 
 def _not_taken(error: AnswerRefused) -> RequestError:
@@ -338,4 +334,4 @@ def _not_taken(error: AnswerRefused) -> RequestError:
 
 
 def _key(question: Question, branch: Branch) -> tuple[str, str]:
-    return question.id, branch.id if isinstance(question, Design) else ""
+    return question.id, branch.id if question.is_per_branch else ""

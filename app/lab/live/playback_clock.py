@@ -15,7 +15,7 @@ from app.lab.live.broadcast import Broadcast
 from app.lab.live.guide import Guide
 from app.lab.live.metronome import Metronome, Tick
 from app.learning.lessons import Question
-from app.learning.lessons.question import START
+from app.learning.lessons.questions.base import START
 from raft_core.script import View
 from raft_core.session import Session
 from raft_core.sim.step import Step

@@ -11,20 +11,19 @@ from app.lab.live.guide import Guide
 from app.lab.live.room import Room
 from app.lab.saving.notes import ANSWERED
 from app.learning.lessons import Question
-from app.learning.lessons.question import Repair
 
 
 async def submit_answer(room: Room, guide: Guide, question: str, choice: str | None) -> None:
     """Save and publish an answer. The caller must hold the write lock. Raises RequestError if the answer is invalid."""
     guide.check_answer(room.branch, question, choice)
-    if choice is not None and isinstance(repair := guide.scenario.question(question), Repair):
+    if choice is not None and (repair := guide.scenario.question(question)).rewinds:
         _rewind_to_attack(room, guide, repair)
     now_s = int(time())
     await room.log.act(room.branch, ANSWERED, question=question, choice=choice, answered_s=now_s)
     answered(room, guide.answer(room.branch, question, choice, now_s))
 
 
-def _rewind_to_attack(room: Room, guide: Guide, repair: Repair) -> None:
+def _rewind_to_attack(room: Room, guide: Guide, repair: Question) -> None:
     """Start a branch where the attack before a repair began. Raises RequestError unless that attack has succeeded."""
     progress = guide.progress(room.branch)
     if progress.asked(repair.id) is None:
@@ -32,7 +31,7 @@ def _rewind_to_attack(room: Room, guide: Guide, repair: Repair) -> None:
     room.check_steps()
     room.clock.moment = None
     room.clock.hold()
-    branching.fork(room, room.branch, progress.began[repair.step - 1], says=None)
+    branching.fork(room, room.branch, progress.began[repair.first_step], says=None)
 
 
 def answered(room: Room, question: Question) -> None:
@@ -45,7 +44,7 @@ def answered(room: Room, question: Question) -> None:
     room.notify_owner()
     for other in guide.waiting(branch):
         room.tell_question(other)
-    if isinstance(question, Repair):
+    if question.rewinds:
         # The branch has just skipped the step with the attack.
         room.broadcast.post(guide.goals(branch), "goals", for_newcomers=True)
     for step in room.session.catch_up(branch):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from app.common.languages import Words
 from app.common.wire.server import PlannedMove, RepairTest
 from app.learning.explain.difference import first_difference
-from app.learning.lessons import Scenario
+from app.learning.lessons import Question, Scenario
 from app.learning.lessons.attacks import (
     Attack,
     attack_on,
@@ -16,7 +16,7 @@ from app.learning.lessons.attacks import (
     solution_attack,
 )
 from app.learning.lessons.designing import Plan
-from app.learning.lessons.question import Repair, phase_of
+from app.learning.lessons.questions.repair import Repair, phase_of
 from raft_core.session import Session
 from raft_core.sim.intervention import Refusal
 from raft_core.sim.timeline import Branch
@@ -32,7 +32,7 @@ class RepairTests:
         self.attacks: dict[str, Attack] = {}
         self._tests: dict[tuple[str, str], RepairTest] = {}
 
-    def record_attack(self, repair: Repair, branch: Branch, start: int) -> None:
+    def record_attack(self, repair: Question, branch: Branch, start: int) -> None:
         """Remember the moves with which a branch has done the harm, after the position `start`."""
         self.attacks[repair.id] = own_attack(self._session.timeline, branch, start)
 
@@ -61,7 +61,7 @@ class RepairTests:
         )
         return schedule_of(played)
 
-    def on(self, repair: Repair, branch: Branch) -> RepairTest | None:
+    def on(self, repair: Question, branch: Branch) -> RepairTest | None:
         """Return the test that runs on a branch, or on the one that it continues."""
         here: Branch | None = branch
         while here is not None and (repair.id, here.id) not in self._tests:

@@ -17,7 +17,7 @@ from app.lab.live.lesson_actions import line_now, moment_of
 from app.lab.live.playback_clock import Moment
 from app.lab.live.questions import submit_answer
 from app.lab.live.room import Room
-from app.learning.lessons import Design, Step
+from app.learning.lessons import Step
 from app.learning.lessons.acts import Act
 from raft_core.phrase import Text, Texts
 from raft_core.script import parse_directive
@@ -132,6 +132,6 @@ class _Repetition:
     async def _repeat_design(self) -> None:
         """Choose the learner's design again if the run waits for one. Raises _Interrupted at any other question."""
         while (held := self._guide.held(self._room.branch)) is not None:
-            if not isinstance(held, Design) or held.id not in self._designs:
+            if not held.is_per_branch or held.id not in self._designs:
                 raise _Interrupted
             await submit_answer(self._room, self._guide, held.id, self._designs[held.id])

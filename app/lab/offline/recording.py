@@ -7,11 +7,10 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from app.common.languages import ENGLISH, Words
-from app.common.wire.server import Goal, Goals, Question, RepairStatus
+from app.common.wire.server import Goal, Goals, Question
 from app.lab.live.room import Room
 from app.learning.lessons import AnswerRefused, Answers, Lesson, Progress, Scenario
 from app.learning.lessons.document import asked_questions, goals_document, question_document
-from app.learning.lessons.question import Repair
 from app.learning.lessons.recorded import RecordedAnswers
 from raft_core.check import Checks
 from raft_core.script import View
@@ -157,8 +156,6 @@ class _Learner:
         asked: list[Question] = []
         for question in asked_questions(progress):
             document = question_document(question, progress)
-            if isinstance(question, Repair):
-                document["repair"] = RepairStatus(test=None, failed=[])
             # The page already contains the deciding step and its explanation.
             asked.append(Question.model_validate({**document, "branch": None, "decided": None}))
         told = Goals(

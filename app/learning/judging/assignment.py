@@ -6,26 +6,16 @@ Autograders ship one as JSON, in the assignment format, so they do not need the 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import asdict, dataclass, field, is_dataclass, replace
 from decimal import Decimal
-from functools import lru_cache
+from functools import cache, lru_cache
 from pathlib import Path
-from typing import Any, Final
+from types import UnionType
+from typing import Any, Final, get_args, get_origin, get_type_hints
 
 from app.learning.judging.rubric import Rubric, read_rubric
 from app.learning.lessons.model import Goal, Scenario, Step
-from app.learning.lessons.question import (
-    Design,
-    Item,
-    Number,
-    Option,
-    Order,
-    Pick,
-    Prediction,
-    Question,
-    Reading,
-    Repair,
-)
+from app.learning.lessons.questions.registry import KINDS
 from app.learning.lessons.revision import Revision
 from raft_core.script import parse
 from raft_core.sim.settings import Scenario as Setup
@@ -33,14 +23,9 @@ from raft_core.sim.settings import Scenario as Setup
 FORMAT: Final = "orbital-raft-assignment"
 VERSION: Final = 1
 
-_REPAIR: Final = "repair"
-_KINDS: Final[Mapping[str, type[Question]]] = {
-    **{kind.kind: kind for kind in (Prediction, Pick, Order, Number, Design)},
-    _REPAIR: Repair,
-}
+_KIND_NAMES: Final = {kind: name for name, kind in KINDS.items()}
 _KEPT: Final = ("id", "title", "goals", "question", "remember")
-_LISTS: Final = ("sources", "among", "then", "parts", "do", "editions", "awaited", "moves")
-_PAIRS: Final = ("remember", "outcome")
+_field_types: Final = cache(get_type_hints)
 
 
 @dataclass(slots=True, frozen=True)
@@ -153,17 +138,15 @@ def read_assignment(document: Mapping[str, Any]) -> GradedLesson:
         document["title"],
         tuple(_scenario(each) for each in document["scenarios"]),
         read_rubric(document["rubric"]),
-        Revision(**_frozen(document.get("revision", {}))),
+        _from_json(Revision, document.get("revision", {})),
         tuple(read_assignment(other) for other in document.get("others", ())),
     )
 
 
 def _step_document(step: Step) -> dict[str, Any]:
-    document = {key: value for key, value in asdict(step).items() if key in _KEPT}
+    document = {key: value for key, value in asdict(step, dict_factory=_to_json).items() if key in _KEPT}
     if step.question is not None:
-        document["question"]["kind"] = _REPAIR if isinstance(step.question, Repair) else step.question.kind
-        if isinstance(step.question, Number):
-            document["question"]["tolerance"] = str(step.question.tolerance)
+        document["question"]["kind"] = _KIND_NAMES[type(step.question)]
     return document
 
 
@@ -187,33 +170,26 @@ def _scenario(document: Mapping[str, Any]) -> Scenario:
 
 
 def _step(document: Mapping[str, Any]) -> Step:
-    goals = tuple(Goal(**_frozen(goal)) for goal in document["goals"])
-    asked = document["question"]
-    question = _question(asked) if asked is not None else None
+    goals = tuple(_from_json(Goal, goal) for goal in document["goals"])
+    asked = dict(document["question"] or {})
+    question = _from_json(KINDS[asked.pop("kind")], asked) if asked else None
     remember = tuple((name, of) for name, of in document["remember"])
     return Step(document["id"], document["title"], "", "", (), goals, question, (), "", "", remember)
 
 
-def _question(document: Mapping[str, Any]) -> Question:
-    fields = _frozen(document)
-    kind = _KINDS[fields.pop("kind")]
-    if "options" in fields:
-        fields["options"] = tuple(Option(**_frozen(option)) for option in fields["options"])
-    if "items" in fields:
-        fields["items"] = tuple(Item(**item) for item in fields["items"])
-    if kind is Number:
-        fields["value"] = Reading(**fields["value"])
-        fields["tolerance"] = Decimal(fields["tolerance"])
-    return kind(**fields)
+def _to_json(fields: list[tuple[str, object]]) -> dict[str, Any]:
+    return {key: str(value) if isinstance(value, Decimal) else value for key, value in fields}
 
 
-def _frozen(document: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a document's fields with JSON lists converted to tuples."""
-    fields = dict(document)
-    for key in _LISTS:
-        if key in fields:
-            fields[key] = tuple(fields[key])
-    for key in _PAIRS:
-        if key in fields:
-            fields[key] = tuple((name, of) for name, of in fields[key])
-    return fields
+def _from_json(annotation: Any, value: Any) -> Any:  # noqa: ANN401 - the annotation gives the type
+    """Convert a JSON value to a dataclass, a tuple of one type, a Decimal, or one of these that is optional."""
+    if value is None:
+        return None
+    if get_origin(annotation) is UnionType:
+        return _from_json(get_args(annotation)[0], value)
+    if get_origin(annotation) is tuple:
+        return tuple(_from_json(get_args(annotation)[0], item) for item in value)
+    if isinstance(annotation, type) and is_dataclass(annotation):
+        types = _field_types(annotation)
+        return annotation(**{key: _from_json(types.get(key), item) for key, item in value.items()})
+    return Decimal(value) if annotation is Decimal else value

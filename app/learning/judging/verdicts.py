@@ -13,8 +13,7 @@ from app.learning.lessons.answers import Answer
 from app.learning.lessons.conditions import filled
 from app.learning.lessons.designing import WHO, plan_of
 from app.learning.lessons.model import Goal, Scenario
-from app.learning.lessons.progress import named
-from app.learning.lessons.question import Design, Number, Order, Pick, Prediction, Question, Repair, option_id
+from app.learning.lessons.questions.base import Question
 from raft_core.trace.read import Trace
 from raft_core.trace.record import Answered, Header
 
@@ -72,9 +71,9 @@ def _answer(
         worth,
         earned,
         state,
-        filled(said(question, answer.choice), values) if answer is not None and answer.choice is not None else "",
+        filled(question.describe(answer.choice), values) if answer is not None and answer.choice is not None else "",
         came_true or "",
-        filled(said(question, came_true), values) if came_true is not None else "",
+        filled(question.describe(came_true), values) if came_true is not None else "",
         _feedback(answer, state) if answer is not None else "",
         asked.position if asked is not None else None,
         asked.time_us if asked is not None else None,
@@ -148,26 +147,6 @@ def _feedback(answer: Answer, state: State) -> str:
     return filled(" ".join(part for part in told if part), answer.told)
 
 
-def said(question: Question, choice: str) -> str:
-    """Convert an answer or outcome to display text, using the question's labels."""
-    match question:
-        case Prediction():
-            return next((option.says for option in question.options if option.id == choice), choice)
-        case Design():
-            says = {option.id: option.says for option in question.options}
-            return says.get(option_id(choice), {"stands": "It stood", "falls": "It fell"}.get(choice, choice))
-        case Pick():
-            return "None" if choice == "none" else named(choice)
-        case Order():
-            says = {item.id: item.says for item in question.items}
-            groups = [[says.get(item, item) for item in group.split("=")] for group in choice.split(",")]
-            return ", then ".join(" together with ".join(group) for group in groups)
-        case Number():
-            return f"{choice} {question.unit}".strip()
-        case _:
-            return choice
-
-
 # Claims.
 
 
@@ -212,19 +191,19 @@ def _word(correct: bool | None) -> str:
 
 def _of_designs(trace: Trace, replay: LessonReplay) -> Iterator[str]:
     """Yield a message for each chosen design whose interventions do not match those in the trace."""
-    designs = [answer for answer in replay.progress.given if isinstance(answer.question, Design)]
+    designs = [answer for answer in replay.progress.given if answer.question.is_per_branch]
     designs.sort(key=lambda answer: answer.position)
     ends = [answer.position for answer in designs[1:]] + [trace.end["position"]]
     for answer, end in zip(designs, ends, strict=False):
         question, asked = answer.question, replay.progress.asked(answer.question.id)
         # The presenter's part of a run has the presenter's design, whatever the student voted for.
-        if not isinstance(question, Design) or asked is None or asked.position < (trace.header.given_until or 0):
+        if asked is None or asked.position < (trace.header.given_until or 0):
             continue
         lines = [record for record in trace.records if record.who == WHO]
         done = [record.directive for record in lines if asked.position < record.position <= end]
         plan = [action.directive for _, action in plan_of(question, asked.values, answer.choice, asked.time_us)]
         # The attack that follows a repair may be the learner's own, which only the trace has.
-        if not _is_subsequence(done[: len(plan)] if isinstance(question, Repair) else done, plan):
+        if not _is_subsequence(done[: len(plan)] if question.rewinds else done, plan):
             yield f"The trace claims a design for {question.id} that its run did not use."
 
 

@@ -24,7 +24,7 @@ from app.learning.lessons.error import ScriptError
 from app.learning.lessons.files import FOLDER
 from app.learning.lessons.load import LESSON_FILE, SCENARIO_FILE, load, misnamed
 from app.learning.lessons.model import BrokenLesson, Catalogue, Lesson, Scenario, TranslationReport
-from app.learning.lessons.question import Repair
+from app.learning.lessons.questions.repair import Repair
 from raft_core.practice import LEVELS, TYPES, ProblemKey, with_topic
 from raft_core.text import printable
 

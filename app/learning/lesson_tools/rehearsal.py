@@ -19,7 +19,6 @@ from app.learning.lesson_tools.trial import Chooser, Trial, beginning, fork, rig
 from app.learning.lessons.acts import Act, NoSuchServerError, filled_now, is_no_op
 from app.learning.lessons.conditions import predicate
 from app.learning.lessons.model import Scenario, Step
-from app.learning.lessons.question import Design
 from raft_core.script import View, parse_directive
 from raft_core.sim.intervention import Intervention, Refusal
 
@@ -168,7 +167,7 @@ def false_claims(trial: Trial, claims: ClaimChecker) -> list[str]:
     """Return the false claims of a finished trial, including those about designs that it did not choose."""
     for at, choice in claims.unread_designs:
         question = trial.progress.scenario.steps[at].question
-        if isinstance(question, Design) and trial.progress.asked(question.id) is not None:
+        if question is not None and trial.progress.asked(question.id) is not None:
             try_design(trial, question, choice, claims)
     return claims.problems
 

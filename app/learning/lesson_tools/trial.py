@@ -13,7 +13,8 @@ from app.learning.lessons.error import Place, ScriptError
 from app.learning.lessons.judging import Moment
 from app.learning.lessons.model import Scenario
 from app.learning.lessons.progress import Progress
-from app.learning.lessons.question import Design, Question, Repair
+from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.repair import Repair
 from raft_core.script import Outcome, Script, View, parse, run
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -88,13 +89,13 @@ class Trial:
             return
         answer = self.progress.answer(question.id, choice)
         asked = self.progress.asked(question.id)
-        if isinstance(question, Design) and asked is not None:
+        if question.is_per_branch and asked is not None:
             for _ in apply_design(self.session, self.branch, question, asked.values, answer.choice):
                 self.observe("", choose)
 
     def test_repair(self, repair: Repair, choice: str, attack: Attack | None = None) -> None:
         """Move to a new branch that tests a repair, and play the test to its end. `attack` replaces its script."""
-        start = self.progress.began[repair.step - 1]
+        start = self.progress.began[repair.first_step]
         self.branch, self.progress = self.session.fork(self.branch, start), self.progress.fork(start)
         self.progress.answer(repair.id, choice)
         world, own = self.session.world(self.branch), solution_attack(self.progress.scenario, repair)
@@ -133,14 +134,14 @@ def do_nothing(scenario: Scenario, since: Trial | None = None, position: int = 0
         trial = fork(since, position)
         for question in scenario.questions:
             asked = trial.progress.asked(question.id)
-            if type(question) is Design and asked is not None and asked.position == position:
+            if question.is_per_branch and not question.rewinds and asked is not None and asked.position == position:
                 trial.answer(question, None, skip)
     trial.observe("", skip)
     _go_on(trial, trial.branch.now_us + IDLE_US, lambda _: False)
     return trial
 
 
-def try_design(trial: Trial, question: Design, choice: str, claims: ClaimChecker | None = None) -> Trial:
+def try_design(trial: Trial, question: Question, choice: str, claims: ClaimChecker | None = None) -> Trial:
     """Choose a design at the position where a trial asked for one, and run only its fault."""
     known = trial.progress.asked(question.id)
     if known is None:

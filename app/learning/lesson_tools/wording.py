@@ -8,7 +8,8 @@ from typing import Final
 
 from app.learning.lessons.citations import LEGAL, citations_in, is_known
 from app.learning.lessons.model import Lesson, Scenario, Step
-from app.learning.lessons.question import Design, Order, Prediction, Question
+from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.options import MultipleChoice
 from app.learning.lessons.render import plain_html, word_count
 from app.learning.lessons.words import explained
 
@@ -60,8 +61,7 @@ def words_at_once(step: Step) -> int:
     question = step.question
     if question is None:
         return word_count(step.text)
-    answers = question.options if isinstance(question, Prediction | Design) else getattr(question, "items", ())
-    return sum(word_count(text) for text in (step.text, question.prompt, *(answer.says for answer in answers)))
+    return sum(word_count(text) for text in (step.text, question.prompt, *dict(question.labels()).values()))
 
 
 def _of_step(step: Step, works: Mapping[str, str]) -> Iterator[str]:
@@ -81,26 +81,26 @@ def _of_step(step: Step, works: Mapping[str, str]) -> Iterator[str]:
 def _of_question(question: Question, works: Mapping[str, str]) -> Iterator[str]:
     where = f"question {question.id}"
     yield from _too_long(f"{where}: its text", question.prompt, MAX_WORDS)
-    if isinstance(question, Prediction | Design):
+    if isinstance(question, MultipleChoice):
         yield from _of_options(where, question)
         told = " ".join(text for option in question.options for text in (option.says, option.because, option.instead))
     else:
         because, instead = question.because(None, ""), question.instead("")
-        items = question.items if isinstance(question, Order) else ()
-        for item in items:
-            yield from _too_long(f"{where}: item {item.id}", item.says, MAX_LINE_WORDS)
+        items = dict(question.labels())
+        for item, says in items.items():
+            yield from _too_long(f"{where}: item {item}", says, MAX_LINE_WORDS)
         yield from _too_long(f"{where}: its feedback", because, MAX_WORDS)
         if not instead:
             yield f"{where} has no instead: what do learners with another answer overlook?"
         yield from _too_long(f"{where}: its instead", instead, MAX_WORDS)
-        told = " ".join([because, instead, *(item.says for item in items)])
+        told = " ".join([because, instead, *items.values()])
     yield from _unknown_sources(where, [*question.sources, *citations_in(f"{question.prompt} {told}")], works)
 
 
-def _of_options(where: str, question: Prediction | Design) -> Iterator[str]:
+def _of_options(where: str, question: MultipleChoice) -> Iterator[str]:
     answers = question.answer.split(",")
     # After a wrong answer, a learner reads why it is wrong and, for a prediction, what happened.
-    because = question.option(answers[0]).because if isinstance(question, Prediction) else ""
+    because = "" if question.is_per_branch else question.option(answers[0]).because
     for option in question.options:
         yield from _too_long(f"{where}: option {option.id}", option.says, MAX_LINE_WORDS)
         if option.id in answers:

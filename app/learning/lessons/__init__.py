@@ -10,7 +10,9 @@ from app.learning.lessons.load import load
 from app.learning.lessons.marks import Changes
 from app.learning.lessons.model import BrokenLesson, Catalogue, Goal, Lesson, Scenario, Step
 from app.learning.lessons.progress import AnswerRefused, Answers, Progress
-from app.learning.lessons.question import Design, Option, Question
+from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.options import Option
 
 __all__ = [
     "AnswerRefused",

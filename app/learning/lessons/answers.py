@@ -11,8 +11,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from app.common.texts import Parts
+from app.learning.lessons.conditions import predicate
+from app.learning.lessons.error import ScriptError
 from app.learning.lessons.judging import Asked
-from app.learning.lessons.question import Design, Question
+from app.learning.lessons.questions.base import Question
+from raft_core.script import Predicate
 
 
 class AnswerRefused(ValueError):  # noqa: N818 - named like the exception for a rejected intervention
@@ -73,7 +76,7 @@ class Answers:
         if question.id in self.given:
             raise AnswerRefused(Parts.answered_already(question.id))
         asked = self.asked.get(question.id)
-        if asked is None or isinstance(question, Design):
+        if asked is None or question.is_per_branch:
             raise self.not_open(question.id)
         check_choice(question, choice, asked.candidates)
 
@@ -94,6 +97,15 @@ class Answers:
         if self.open is question:
             self.open = None
         return answer
+
+
+def deciding_condition(answer: Answer) -> Predicate | None:
+    """Return the predicate that came true, or None if no single one has decided the question."""
+    text = answer.question.deciding_condition(answer.came_true) if answer.came_true is not None else None
+    try:
+        return predicate(text, answer.told) if text is not None else None
+    except ScriptError:
+        return None
 
 
 def check_choice(question: Question, choice: str | None, candidates: Sequence[str]) -> None:

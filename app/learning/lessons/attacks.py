@@ -13,7 +13,8 @@ from typing import Final
 
 from app.learning.lessons.designing import Plan
 from app.learning.lessons.model import Scenario
-from app.learning.lessons.question import Option, Repair, phase_of
+from app.learning.lessons.questions.options import Option
+from app.learning.lessons.questions.repair import Repair, phase_of
 from raft_core.configuration import RECONFIGURE
 from raft_core.explain import Verdict
 from raft_core.listener import Listener
@@ -80,7 +81,7 @@ def own_attack(timeline: Timeline, branch: Branch, start: int) -> Attack:
 
 def solution_attack(scenario: Scenario, repair: Repair) -> Attack:
     """Return the author's solution to the step before a repair."""
-    return tuple(line for act in scenario.steps[repair.step - 1].acts for line in act.lines)
+    return tuple(line for act in scenario.steps[repair.first_step].acts for line in act.lines)
 
 
 def attack_on(repair: Repair, choice: str, own: Attack, world: World) -> Attack:
@@ -92,7 +93,7 @@ def attack_on(repair: Repair, choice: str, own: Attack, world: World) -> Attack:
 
 def moves_under(scenario: Scenario, repair: Repair, option: Option) -> list[str]:
     """Return the moves with which a learner can attack a repair."""
-    return list({_purpose(move): move for move in (*scenario.steps[repair.step - 1].moves, *option.moves)}.values())
+    return list({_purpose(move): move for move in (*scenario.steps[repair.first_step].moves, *option.moves)}.values())
 
 
 def _purpose(move: str) -> str:

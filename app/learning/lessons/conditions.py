@@ -11,13 +11,15 @@ from typing import Final
 from app.learning.lessons.blocks import Field
 from app.learning.lessons.error import LessonError, Place, ScriptError, shown, unknown_word, within
 from app.learning.lessons.event_pattern import event_pattern
-from app.learning.lessons.question import Remembered
 from raft_core.script import Name, Predicate, RunFor, View, parse_directive, parse_predicate
 from raft_core.sim.intervention import Intervention
 
 _PLACEHOLDER: Final = re.compile(r"\{([^{}]*)\}")
 _DIGITS: Final = re.compile(r"[0-9]{1,18}")
 _REMEMBER: Final = re.compile(r"\s*([a-z]+)\s*=\s*(.+?)\s*")
+
+Remembered = tuple[tuple[str, str], ...]
+"""Pairs of a placeholder name and the predicate operand whose value it captures."""
 
 
 def filled(text: str, values: Mapping[str, str]) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from app.learning.lessons.conditions import filled
-from app.learning.lessons.question import Design
+from app.learning.lessons.questions.base import Question
 from raft_core.script import RunFor, parse_directive
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention
@@ -20,17 +20,16 @@ Plan = list[tuple[int, Intervention]]
 
 
 def apply_design(
-    session: Session, branch: Branch, design: Design, values: Mapping[str, str], choice: str | None
+    session: Session, branch: Branch, design: Question, values: Mapping[str, str], choice: str | None
 ) -> Iterator[Step]:
     """Schedule a design and its fault, and yield the immediate steps. A skipped design schedules only the fault."""
     session.plan(branch, plan_of(design, values, choice, branch.now_us), WHO)
     yield from session.catch_up(branch)
 
 
-def plan_of(design: Design, values: Mapping[str, str], choice: str | None, now_us: int) -> Plan:
+def plan_of(design: Question, values: Mapping[str, str], choice: str | None, now_us: int) -> Plan:
     """Return the timed interventions of the chosen design, followed by those of the fault."""
-    do = design.option(choice).do if choice is not None else ()
-    return list(_timed([*do, *design.then], values, now_us))
+    return list(_timed(design.script(choice), values, now_us))
 
 
 def rest_of(plan: Plan, done: Sequence[str]) -> Plan:

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from hashlib import sha256
 from typing import Any, Final
 
 from app.learning.lessons.answers import Answer
 from app.learning.lessons.conditions import filled
-from app.learning.lessons.judging import Asked
 from app.learning.lessons.model import BrokenLesson, Catalogue, Goal, Lesson, Scenario, Step, is_private
 from app.learning.lessons.progress import Progress
-from app.learning.lessons.question import Design, Number, Order, Pick, Prediction, Question, Repair
+from app.learning.lessons.questions.base import Question
 from app.learning.lessons.views import introduced_parts, needed_views
 from app.learning.lessons.words import explained
 
@@ -177,50 +175,25 @@ def question_document(question: Question, progress: Progress) -> dict[str, Any]:
     asked = progress.asked(question.id) or progress.answers.asked.get(question.id)
     values = asked.values if asked is not None else {}
     answer = progress.answer_to(question.id)
+    choice = answer.choice if answer is not None else None
     return {
         "id": question.id,
         "kind": question.kind,
         "stage": question.step,
         "prompt": filled(question.prompt, values),
-        "options": [{"id": id_, "says": filled(says, values)} for id_, says in question_options(question)],
-        "picks": question.of if isinstance(question, Pick) else None,
-        "candidates": _candidates(question, asked),
-        "unit": question.unit if isinstance(question, Number) else "",
-        "tolerance": _tolerance(question) if isinstance(question, Number) else "",
+        "options": [{"id": id_, "says": filled(says, values)} for id_, says in question.labels()],
+        "picks": None,
+        "candidates": list(asked.candidates) if asked is not None else [],
+        "unit": "",
+        "tolerance": "",
         "state": _state(answer),
-        "chosen": _chosen(answer) if answer is not None else None,
+        "chosen": choice,
         "came_true": answer.came_true if answer is not None else None,
         "feedback": feedback(answer) if answer is not None else None,
         "position": answer.decided_at if answer is not None else None,
-        "again": isinstance(question, Design) and answer is not None and progress.asked(question.id) is not None,
+        "again": question.is_per_branch and answer is not None and progress.asked(question.id) is not None,
+        **question.frame_fields(choice),
     }
-
-
-def _chosen(answer: Answer) -> str | None:
-    if isinstance(answer.question, Repair) and answer.choice is not None:
-        return answer.question.option(answer.choice).id
-    return answer.choice
-
-
-def question_options(question: Question) -> list[tuple[str, str]]:
-    """Return the options as (ID, text) pairs. The items of an ordering question are shuffled."""
-    if isinstance(question, Prediction | Design):
-        return [(option.id, option.says) for option in question.options]
-    if not isinstance(question, Order):
-        return []
-    mixed = sorted(question.items, key=lambda item: sha256(f"{question.id} {item.id}".encode()).digest())
-    if [item.id for item in mixed] == question.answer.split(","):
-        mixed.reverse()
-    return [(item.id, item.says) for item in mixed]
-
-
-def _candidates(question: Question, asked: Asked | None) -> list[str]:
-    """Return the candidates of a pick question, or an empty list for other kinds."""
-    return list(asked.candidates) if isinstance(question, Pick) and asked is not None else []
-
-
-def _tolerance(question: Number) -> str:
-    return f"{question.tolerance}{'%' if question.is_percent else ''}" if question.tolerance else ""
 
 
 def asked_questions(progress: Progress) -> list[Question]:

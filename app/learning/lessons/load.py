@@ -20,7 +20,7 @@ from app.learning.lessons.files import FOLDER, LessonFiles, numbered
 from app.learning.lessons.front_matter import FrontMatter, split
 from app.learning.lessons.model import ALL_TEXTS, BrokenLesson, Catalogue, Lesson, Onward, Scenario, TranslationReport
 from app.learning.lessons.parse import Source, parse_scenario
-from app.learning.lessons.question import Question, Repair
+from app.learning.lessons.questions.base import Question
 from app.learning.lessons.render import html_of
 from app.learning.lessons.revision import Revision, revision_id, scenario_fingerprint
 from app.learning.lessons.translation import Document, check_texts_only, notes_of, read_notes, translated
@@ -216,7 +216,7 @@ def with_answers(scenario: Scenario, *, is_fixed: bool) -> Scenario:
 
 def _with_answer(question: Question, *, is_fixed: bool) -> Question:
     # A wrong repair must not pass because the learner has disturbed the attack on it.
-    return replace(question, is_fixed=is_fixed or isinstance(question, Repair))
+    return replace(question, is_fixed=is_fixed or question.rewinds)
 
 
 def _members(setup: Script, whole: str) -> tuple[str, ...]:

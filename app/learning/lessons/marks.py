@@ -8,7 +8,7 @@ from typing import Final
 
 from app.learning.lessons.answers import Answer
 from app.learning.lessons.judging import Asked
-from app.learning.lessons.question import Question
+from app.learning.lessons.questions.base import Question
 
 Values = Mapping[str, str]
 

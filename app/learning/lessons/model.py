@@ -13,7 +13,9 @@ from pathlib import Path
 from typing import Any, Final, Literal
 
 from app.learning.lessons.acts import Act
-from app.learning.lessons.question import Question, Remembered, Repair
+from app.learning.lessons.conditions import Remembered
+from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.revision import Revision
 
 Mode = Literal["eventually", "always", "never"]
@@ -153,7 +155,7 @@ class Scenario:
     @property
     def is_round(self) -> bool:
         """Whether the learner attacks a protocol and then repairs it."""
-        return any(isinstance(question, Repair) for question in self.questions)
+        return any(question.rewinds for question in self.questions)
 
     @property
     def goals(self) -> tuple[Goal, ...]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from app.learning.lessons.model import Lesson, Scenario
-from app.learning.lessons.question import Repair
+from app.learning.lessons.questions.repair import Repair
 from raft_core.check import Finding
 from raft_core.explore import run_schedule
 from raft_core.explore.search import schedule_seed

@@ -28,8 +28,9 @@ from app.learning.lessons.containers import (
 from app.learning.lessons.error import LessonError, Place, shown
 from app.learning.lessons.front_matter import FrontMatter
 from app.learning.lessons.model import MODES, Challenge, Claim, Goal, Mode, Scenario, Step
-from app.learning.lessons.parse_question import KINDS, parse_question
-from app.learning.lessons.question import Question, Repair
+from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.registry import KINDS
+from app.learning.lessons.questions.source import parse_question
 from app.learning.lessons.render import ACT, acts_in, html_of, plain
 from app.learning.lessons.translation import Document
 from app.learning.lessons.views import parse_gestures, parse_moves, parse_shows, parse_subjects, parse_viewpoint
@@ -120,7 +121,7 @@ def parse_scenario(source: Source) -> Scenario:
 def _check_repairs(blocks: Sequence[Block], steps: Sequence[Step]) -> None:
     """Check that each repair follows an attack, whose goals cannot be graded because the repair leaves its branch."""
     for block, before, step in zip(blocks, (None, *steps), steps, strict=False):
-        if not isinstance(step.question, Repair):
+        if step.question is None or not step.question.rewinds:
             continue
         if before is None or not (before.moves and before.solution and before.goals) or before.question:
             legal = "a step before it with moves, a goal and a solution, and without a question"

@@ -5,7 +5,7 @@ step, in order. The result depends only on the run and the answers, so replaying
 
 A lesson step begins when all required goals of the previous one are met. Its goals then become active, and its question
 is asked when the trigger holds. Playback pauses while a question is open (`held`). After the answer, the run continues
-and determines the outcome (see `judging`). The first answer counts on all branches, except for design questions: a
+and determines the outcome (see `questions`). The first answer counts on all branches, except for design questions: a
 design affects the run, so each branch can try a different one. A repair is a design that is tested where the step
 before it began, so choosing one there skips that step.
 
@@ -21,10 +21,10 @@ from typing import Final
 
 from app.learning.lessons.answers import Answer, AnswerRefused, Answers, check_choice
 from app.learning.lessons.conditions import outcome, recall
-from app.learning.lessons.judging import Asked, Judge, Moment, picked
+from app.learning.lessons.judging import Asked, Judge, Moment
 from app.learning.lessons.marks import PRESENTER, Changes, GoalMark, Marks, Values
 from app.learning.lessons.model import Goal, Scenario
-from app.learning.lessons.question import START, Design, Number, Pick, Prediction, Question, Repair
+from app.learning.lessons.questions.base import START, Question
 from raft_core.script import View
 from raft_core.sim.step import Step
 
@@ -124,7 +124,7 @@ class Progress:
         if (repair := self.repairable) is not None and repair.id == question:
             return self._begin_repair(repair, choice)
         asked = self._marks.asked.get(question)
-        if asked is None or not isinstance(design := self.scenario.question(question), Design):
+        if asked is None or not (design := self._questions[question]).is_per_branch:
             given = replace(self.answers.close(self._questions[question], choice), given_at=self._position)
             self.answers.given[question] = given
             return given
@@ -134,7 +134,7 @@ class Progress:
         self._note(asked.position)
         return answer
 
-    def _begin_repair(self, repair: Repair, choice: str | None) -> Answer:
+    def _begin_repair(self, repair: Question, choice: str | None) -> Answer:
         """Skip the attack, which the learner has made on another branch, and ask and answer the repair here."""
         marks, position, time_us = self._change(), self._position, self._marks.began_us
         for goal in self.scenario.steps[marks.step].goals:
@@ -149,11 +149,11 @@ class Progress:
     def check(self, question: str, choice: str | None) -> None:
         """Raise AnswerRefused if `answer` would reject this choice, without changing any state."""
         known = self._questions.get(question)
-        if known is None or (isinstance(known, Design) and self.answers.open not in (None, known)):
+        if known is None or (known.is_per_branch and self.answers.open not in (None, known)):
             raise self.answers.not_open(question)
-        if isinstance(known, Repair) and choice is None and known is not self.answers.open:
+        if known.rewinds and choice is None and known is not self.answers.open:
             raise self.answers.not_open(question)
-        if isinstance(known, Design) and (question in self._marks.asked or known is self.repairable):
+        if known.is_per_branch and (question in self._marks.asked or known is self.repairable):
             check_choice(known, choice, ())
         else:
             self.answers.check(known, choice)
@@ -166,11 +166,11 @@ class Progress:
         return self.answers.open
 
     @property
-    def repairable(self) -> Repair | None:
+    def repairable(self) -> Question | None:
         """The repair that can be tested from here, because the step with its attack has just begun."""
         following = self._marks.step + 1
         repair = self.scenario.steps[following].question if following < len(self.scenario.steps) else None
-        return repair if isinstance(repair, Repair) and self.began[-1:] == [self._position] else None
+        return repair if repair is not None and repair.rewinds and self.began[-1:] == [self._position] else None
 
     @property
     def step(self) -> int:
@@ -224,9 +224,9 @@ class Progress:
         known = self.answer_to(question)
         if known is None or known.came_true is None:
             return None
-        if isinstance(known.question, Design) and known.choice != choice:
+        if known.question.is_per_branch and known.choice != choice:
             return None
-        told = {**known.told, **_feedback_values(known.question, choice, known.came_true)}
+        told = {**known.told, **known.question.feedback_values(choice, known.came_true)}
         return replace(known, choice=choice, told=told)
 
     @property
@@ -237,7 +237,7 @@ class Progress:
 
     def showing(self, question: Question, moment: Moment) -> list[str]:
         """Return the answers to an asked question whose conditions hold at `moment`."""
-        return self._judge.showing(question, self._marks.asked[question.id], moment)
+        return question.showing(self._judge, self._marks.asked[question.id], moment)
 
     def mark(self, goal: str) -> GoalMark:
         """Return the state of a goal. Raises KeyError for an unknown ID."""
@@ -352,11 +352,10 @@ class Progress:
         question = self.scenario.steps[step].question
         if self.answers.open is not None and self.answers.open is question:
             return False
-        if isinstance(question, Repair):
+        if question is not None and question.rewinds:
             return (answer := self.answer_to(question.id)) is not None and bool(answer.correct)
         required = self._required[step]
-        is_timed = isinstance(question, Prediction) and question.wait_us is not None
-        if question is not None and (is_timed or not required) and not self.is_decided(question.id):
+        if question is not None and (question.delays_next_step or not required) and not self.is_decided(question.id):
             return False
         for goal in required:
             if not self.mark(goal.id).met:
@@ -382,8 +381,8 @@ class Progress:
         own = recall(question.remember, moment.view)
         if own is None:
             return
-        values = {**outer, **own}
-        asked = self._change().asked[question.id] = self._judge.ask(question, values, moment)
+        asked = Asked({**outer, **own}, moment.position, moment.time_us, question.candidates(moment.view))
+        self._change().asked[question.id] = asked
         answer = self.answer_to(question.id)
         if answer is None:
             self.answers.ask(question, asked)
@@ -398,13 +397,13 @@ class Progress:
             if (answer is not None and answer.came_true is not None) or question_id in self._marks.disturbed:
                 continue
             question = self._questions[question_id]
-            asked = self._judge.watch(question, before, moment)
+            asked = question.watch(self._judge, before, moment)
             if asked is not before:
                 self._change().asked[question_id] = asked
             # An unanswered question is decided only while it is open, and a design only after it is chosen.
-            if answer is None and (self.answers.open is not question or isinstance(question, Design)):
+            if answer is None and (self.answers.open is not question or question.is_per_branch):
                 continue
-            came_true = self._judge.came_true(question, asked, moment)
+            came_true = question.decide(self._judge, asked, moment)
             if came_true is None:
                 continue
             if question.is_fixed and not question.is_expected(answer.choice if answer else None, came_true):
@@ -416,27 +415,13 @@ class Progress:
             changes.questions.append(question)
 
     def _settle(self, answer: Answer) -> None:
-        known = self._change().designs if isinstance(answer.question, Design) else self.answers.given
+        known = self._change().designs if answer.question.is_per_branch else self.answers.given
         known[answer.question.id] = answer
 
     def _judged(self, answer: Answer, asked: Asked, came_true: str, moment: Moment) -> Answer:
         """Return the answer with its outcome and the placeholder values for its feedback."""
         question = answer.question
         told = {**asked.values, **outcome(question.outcome, moment.view)}
-        told |= _feedback_values(question, answer.choice, came_true)
+        told |= question.feedback_values(answer.choice, came_true)
         position, time_us = moment.position, moment.time_us
         return replace(answer, came_true=came_true, decided_at=position, decided_us=time_us, told=told)
-
-
-def _feedback_values(question: Question, choice: str | None, came_true: str) -> Values:
-    """Return the feedback placeholders that describe the choice and the outcome."""
-    if isinstance(question, Pick):
-        return {**picked(choice or came_true.split(",", maxsplit=1)[0]), "right": named(came_true)}
-    if isinstance(question, Number):
-        return {"given": choice or "", "right": came_true}
-    return {}
-
-
-def named(picks: str) -> str:
-    """Format picks for display, as a list of server names or log indices."""
-    return ", ".join(dict.fromkeys(pick.partition(":")[2] or pick for pick in picks.split(",")))

@@ -18,7 +18,6 @@ from app.lab.live.own_work import Entry, entries_of_private_room
 from app.lab.live.recording import header_of, sign, trace_in_slices
 from app.lab.live.room import Room
 from app.learning.lessons.marks import PRESENTER
-from app.learning.lessons.question import Repair
 from app.teaching.classroom.session import ClassSession
 from app.teaching.classroom.state import Member, Poll, Private, Round, Vote
 from app.teaching.grading.formats.tables import FORMULA
@@ -157,7 +156,7 @@ def _followed(job: Job, room: Room, guide: Guide) -> list[Entry]:
 def _tested_repair(guide: Guide, branch: Branch, question: str) -> Answered | None:
     """Return the presenter's answer if it is a repair. The run depends on it, and a vote for a design has no points."""
     answers = (each for each in guide.extras(branch).answers if each.question == question and each.choice)
-    return next((each for each in answers if isinstance(guide.scenario.question(question), Repair)), None)
+    return next((each for each in answers if guide.scenario.question(question).rewinds), None)
 
 
 def _skips(guide: Guide, branch: Branch, ballots: Sequence[Answered]) -> Iterator[Answered]:

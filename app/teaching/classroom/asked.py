@@ -8,7 +8,6 @@ from dataclasses import replace
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import ProblemResult
 from app.learning.judging.rubric import Rubric
-from app.learning.lessons.question import Design
 from app.learning.practice.exercises import Exercise, Outcome
 from app.teaching.classroom.state import CORRECT, OTHER, ClassState, PosedProblem
 from app.teaching.grading.exercises import score_exercises
@@ -42,7 +41,7 @@ def restrict_to_asked(assignment: GradedLesson, asked: Collection[tuple[str, str
         for revision in assignment.revisions
         for scenario in revision.scenarios
         for question in scenario.questions
-        if (scenario.id, question.id) not in asked or isinstance(question, Design)
+        if (scenario.id, question.id) not in asked or question.is_per_branch
     }
     worth = {key: points for key, points in rubric.worth.items() if rubric.goals != 0 or tuple(key.split("/")) in asked}
     rubric = replace(rubric, worth=worth | unasked)

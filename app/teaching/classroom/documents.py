@@ -29,7 +29,6 @@ from app.common.wire.classroom import (
 )
 from app.common.wire.server import Option
 from app.learning.lessons import Scenario
-from app.learning.lessons.document import question_options
 from app.teaching.classroom.asked import grades_problems
 from app.teaching.classroom.capacity import low_limits
 from app.teaching.classroom.snapshot import ClassSnapshot
@@ -140,7 +139,7 @@ def lesson(snapshot: ClassSnapshot) -> ClassLesson:
                 prompt=question.prompt,
                 step=question.step,
                 kind=question.kind,
-                options=[Option(id=id_, says=says) for id_, says in question_options(question)],
+                options=[Option(id=id_, says=says) for id_, says in question.labels()],
             )
             for question in (scenario.questions if scenario is not None else ())
         ],

@@ -13,9 +13,7 @@ from app.common.errors import RequestError
 from app.common.languages import Words
 from app.lab.live.guide import Guide
 from app.lab.live.room import Room
-from app.learning.lessons import Design
 from app.learning.lessons.marks import PRESENTER
-from app.learning.lessons.question import Repair
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Declined
 from raft_core.trace.replay import replay
@@ -62,7 +60,7 @@ async def fork_room(source: Room, branch: Branch, position: int | None, answers:
 def _without_repairs(guide: Guide | None, answers: Choices) -> dict[str, str | None]:
     """Return a student's answers without their votes for repairs, each of which would need a run of its own."""
     questions = guide.scenario.questions if guide is not None else ()
-    repairs = {question.id for question in questions if isinstance(question, Repair)}
+    repairs = {question.id for question in questions if question.rewinds}
     return {question: choice for question, choice in answers.items() if question not in repairs}
 
 
@@ -73,7 +71,7 @@ def _designs(guide: Guide | None, branch: Branch) -> dict[str, str | None]:
     return {
         question: choice
         for question, (choice, _) in guide.answers(branch).items()
-        if isinstance(guide.scenario.question(question), Design)
+        if guide.scenario.question(question).is_per_branch
     }
 
 

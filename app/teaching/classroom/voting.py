@@ -13,7 +13,7 @@ from app.common.texts import Errors, Legal
 from app.common.wire.browser import Answer
 from app.lab.live.commands import answer
 from app.lab.live.room import Room
-from app.learning.lessons import Design, Question
+from app.learning.lessons import Question
 from app.teaching.classroom.session import ClassSession
 from app.teaching.classroom.state import Member, Poll
 
@@ -76,9 +76,7 @@ async def show_outcome(session: ClassSession, question: str) -> None:
         if poll is None or held is None or not poll.is_held:
             raise RequestError("vote_not_held", Errors.vote_not_held(), where="question", status=409)
         counts = Counter(vote.choice for vote in poll.votes.values())
-        design = (
-            max((option for option, _ in poll.options), key=counts.__getitem__) if isinstance(held, Design) else None
-        )
+        design = max((option for option, _ in poll.options), key=counts.__getitem__) if held.is_per_branch else None
         await answer(room, Answer(type="answer", request=0, question=question, choice=design))
         await session.log.write("revealed", question=question, revealed=bool(poll.votes))
     session.subscribers.mark_all_changed()

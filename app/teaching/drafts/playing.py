@@ -9,7 +9,7 @@ from functools import lru_cache
 from app.common.wire.material import Draft
 from app.learning.lesson_tools.trial import IDLE_US
 from app.learning.lessons.conditions import predicate
-from app.learning.lessons.question import OTHERWISE
+from app.learning.lessons.questions.prediction import OTHERWISE
 from app.teaching.drafts.texts import DraftLabels, DraftProblems
 from raft_core.ids import server_name
 from raft_core.script import ScriptError, View, format_scenario, parse, parse_directive

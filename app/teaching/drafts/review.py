@@ -11,7 +11,7 @@ from typing import Final
 from app.common.wire.material import Draft, DraftQuestion, DraftStep
 from app.learning.lesson_tools.wording import MAX_LINE_WORDS, MAX_WORDS
 from app.learning.lessons.citations import citations_in, is_known
-from app.learning.lessons.question import OTHERWISE
+from app.learning.lessons.questions.prediction import OTHERWISE
 from app.learning.lessons.render import word_count
 from app.teaching.drafts.playing import Played, PlayedStep, condition_problem
 from app.teaching.drafts.texts import DraftLabels, DraftProblems

@@ -17,7 +17,7 @@ import yaml
 from app.common.wire.material import Draft, DraftQuestion, DraftStep, LessonFolder
 from app.learning.lessons.citations import CITATION
 from app.learning.lessons.load import LESSON_FILE, SCENARIO_FILE, SETUP_FILE, SOLUTION_FILE
-from app.learning.lessons.question import NEVER, OTHERWISE
+from app.learning.lessons.questions.prediction import NEVER, OTHERWISE
 from app.teaching.drafts.playing import Played, PlayedStep, condition_problem, solution_of
 from raft_core.units import format_duration
 

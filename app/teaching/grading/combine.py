@@ -13,7 +13,7 @@ from typing import Final, Generic, TypeVar
 from app.learning.judging.results import AnswerResult, GoalResult, Result
 from app.learning.judging.rubric import Rubric
 from app.learning.lessons.model import Goal, Scenario
-from app.learning.lessons.question import Design, Question
+from app.learning.lessons.questions.base import Question
 
 PARTICIPATION: Final = "participation"
 """The ID of the pseudo-goal that awards participation points."""
@@ -141,7 +141,7 @@ def _first_answer(question: Question, traces: Sequence[Result], rubric: Rubric) 
     if not seen:
         return max(found, key=lambda each: OPEN.index(each.item.state))
     # Design questions may be retried, since students are meant to learn from a failed design.
-    if rubric.answers == "best" or isinstance(question, Design):
+    if rubric.answers == "best" or question.is_per_branch:
         return max(seen, key=lambda each: each.points)
     first = _first(seen)
     # If several traces have the same result, use the one with the smallest late penalty.

@@ -421,7 +421,7 @@
  * `ID/search` lets the learner attack it, and `ID/attack` runs the lab's attack.
  * @typedef {object} Question
  * @property {string} id
- * @property {"predict"|"pick"|"order"|"number"|"design"} kind
+ * @property {string} kind
  * @property {string|null} branch
  * @property {number} stage
  * @property {string} prompt

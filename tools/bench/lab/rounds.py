@@ -10,7 +10,7 @@ from playwright.sync_api import Locator
 from app.cli.benchmarks.table import Row
 from app.common.data import data_folder
 from app.learning.lessons import Scenario, load
-from app.learning.lessons.question import Repair
+from app.learning.lessons.questions.repair import Repair
 from tools.bench.lab.page import Bench, LabPage
 
 LESSON: Final = "invent-raft"

@@ -29,7 +29,7 @@ from app.common.languages import Words
 from app.lab.live.room import Room
 from app.lab.saving.notes import REACHED, Note, Place
 from app.learning.lessons import Goal, Lesson, Scenario
-from app.learning.lessons.question import Design, Number, Order, Pick, Prediction, Repair
+from app.learning.lessons.questions.registry import KINDS
 from raft_core import ENGINE_VERSION
 from raft_core.sim import world
 
@@ -114,7 +114,7 @@ class _Writer(pickle.Pickler):
         super().__init__(file, pickle.HIGHEST_PROTOCOL)
         self.dispatch_table = {
             **copyreg.dispatch_table,
-            **dict.fromkeys((Design, Number, Order, Pick, Prediction, Repair), _by_name("question")),
+            **dict.fromkeys(KINDS.values(), _by_name("question")),
             Goal: _by_name("goal"),
             Scenario: _by_name("scenario"),
             Lesson: _by_name("lesson"),

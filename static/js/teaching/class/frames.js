@@ -28,7 +28,7 @@
  * @property {string} id
  * @property {string} prompt
  * @property {number} step
- * @property {"predict"|"pick"|"order"|"number"|"design"} kind
+ * @property {string} kind
  * @property {Option[]} options
  */
 

@@ -7,7 +7,7 @@ import pytest
 
 from app.common.errors import RequestError
 from app.learning.judging.matching import best_replay
-from app.learning.lessons.question import Prediction
+from app.learning.lessons.questions.prediction import Prediction
 from raft_core.trace.read import read_trace
 from raft_core.trace.record import write_trace
 from tests.app.curious import Learner, wrong_choice

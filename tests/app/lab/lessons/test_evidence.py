@@ -5,7 +5,7 @@ import pytest
 from app.learning.explain.arrival import check_requests
 from app.learning.explain.evidence import evidence, refusal_evidence
 from app.learning.lesson_tools.trial import solve
-from app.learning.lessons.deciding_condition import deciding_condition
+from app.learning.lessons.answers import deciding_condition
 from raft_core.event import EntriesRejected
 from raft_core.messages import AppendEntries
 from raft_core.script import View, parse, parse_predicate, run

@@ -15,7 +15,7 @@ import pytest
 from app.cli import main
 from app.lab.live.room import Room
 from app.lab.live.store.checkpoint_files import FOLDER as CHECKPOINTS
-from app.learning.lessons.question import Repair
+from app.learning.lessons.questions.repair import Repair
 from raft_core.script import RunFor, RunUntil, Show, View, parse
 from tests.app.classmates import act, ask_class, end_of, presenter, student, vote
 from tests.app.curious import Learner

@@ -13,7 +13,9 @@ import pytest
 
 from app.learning.judging.rubric import Rubric
 from app.learning.lesson_tools import trial
-from app.learning.lessons.question import Design, Order, Prediction
+from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.order import Order
+from app.learning.lessons.questions.prediction import Prediction
 from app.learning.practice import graded
 from app.learning.practice.exercises import Outcome
 from app.teaching.grading.exercises import exercises_for, score_exercises

@@ -1,0 +1,82 @@
+"""The parts that multiple-choice questions share."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Final
+
+from app.learning.lessons.error import LessonError
+from app.learning.lessons.questions.base import Question
+
+if TYPE_CHECKING:
+    from app.learning.lessons.questions.source import Source
+
+MAX_OPTIONS: Final = 4
+
+
+@dataclass(slots=True, frozen=True)
+class Option:
+    """A multiple-choice option. In a prediction it is correct if `when` holds; in a design, `do` applies it.
+
+    `because` is shown to all learners if the option is correct, and `instead` to those who chose it wrongly.
+
+    The other fields belong to a repair. `then` is the lab's attack on it, and `moves` are the moves that it adds or
+    replaces. A correct repair puts the statement `rule` on the learner's sheet, with its name in the paper.
+    """
+
+    id: str
+    says: str
+    when: str
+    because: str
+    instead: str
+    do: tuple[str, ...] = ()
+    then: tuple[str, ...] = ()
+    moves: tuple[str, ...] = ()
+    rule: str = ""
+    rule_name: str = ""
+
+
+@dataclass(slots=True, frozen=True)
+class MultipleChoice(Question):
+    """A question with options."""
+
+    options: tuple[Option, ...]
+
+    def option(self, option: str) -> Option:
+        """Return the option with the given ID. Raises KeyError if there is none."""
+        for candidate in self.options:
+            if candidate.id == option:
+                return candidate
+        raise KeyError(option)
+
+    def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
+        return any(option.id == choice for option in self.options)
+
+    def legal(self, candidates: Sequence[str]) -> str:
+        return ", ".join(option.id for option in self.options)
+
+    def instead(self, choice: str) -> str:
+        return self.option(choice).instead
+
+    def describe(self, choice: str) -> str:
+        return dict(self.labels()).get(choice, choice)
+
+    def labels(self) -> list[tuple[str, str]]:
+        return [(option.id, option.says) for option in self.options]
+
+
+def parse_option(source: Source) -> Option:
+    """Parse the texts of an option, and its `do`. Without that, it leaves the cluster unchanged."""
+    says, because, instead = source.prose(), source.feedback("because"), source.feedback("instead")
+    return Option(source.block.name, says, "", because, instead, source.directives("do"))
+
+
+def require_explanations(source: Source, options: Sequence[Option], answers: Sequence[str]) -> None:
+    """Raise ScriptError unless each of the right answers is an option with `because`."""
+    explanations = {option.id: option.because for option in options}
+    for answer in answers:
+        source.check_answer(answer, list(explanations), "option of this question")
+        if not explanations[answer]:
+            place = source.required("answer").place
+            raise LessonError(place, f"the right option {answer} without because", "because: and the reason")

@@ -1,0 +1,84 @@
+"""`repair`: which rule survives the attack that the learner has just made?"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any, ClassVar, Final, Literal, Self
+
+from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.options import (
+    MAX_OPTIONS,
+    Option,
+    parse_option,
+    require_explanations,
+)
+
+if TYPE_CHECKING:
+    from app.learning.lessons.questions.source import Source
+
+Phase = Literal["replay", "search", "attack"]
+_PHASES: Final[Mapping[str, Phase]] = {"": "replay", "/search": "search", "/attack": "attack"}
+
+
+@dataclass(slots=True, frozen=True)
+class Repair(Design):
+    """A design that replaces the rule which the learner has broken in the step before.
+
+    Each answer starts a branch where that step began, and tests one option in one phase. The option's ID alone replays
+    the learner's attack, `ID/search` lets the learner attack again, and `ID/attack` runs the lab's attack.
+    """
+
+    own_fields = ("stands", "falls")
+    inner_fields: ClassVar = {"option": ("do", "then", "moves", "because", "instead", "rule", "name")}
+    rewinds = True
+
+    @classmethod
+    def parse(cls, source: Source) -> Self:
+        answers = source.words("answer")
+        options = tuple(_parse_option(inner, answers) for inner in source.inner("option", MAX_OPTIONS))
+        require_explanations(source, options, answers)
+        answer, stands, falls = ",".join(answers), source.predicate("stands"), source.predicate("falls")
+        return cls(**source.common, answer=answer, options=options, then=(), stands=stands, falls=falls, within_us=None)
+
+    @property
+    def right_choice(self) -> str:
+        """The first of the correct repairs, under the lab's attack."""
+        return f"{self.answer.split(',')[0]}/attack"
+
+    def option(self, option: str) -> Option:
+        return Design.option(self, option_id(option))
+
+    def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
+        choices = (f"{option.id}{suffix}" for option in self.options for suffix in _PHASES)
+        return choice in choices
+
+    def is_expected(self, choice: str | None, came_true: str) -> bool:
+        return Design.is_expected(self, choice and option_id(choice), came_true)
+
+    def describe(self, choice: str) -> str:
+        return Design.describe(self, option_id(choice))
+
+    def frame_fields(self, choice: str | None) -> dict[str, Any]:
+        return {"chosen": choice and option_id(choice), "repair": {"test": None, "failed": []}}
+
+    def check_asked(self, showing: Sequence[str]) -> str:
+        """Report nothing, because a repair is asked when the harm has been done."""
+        return ""
+
+
+def _parse_option(source: Source, answers: Sequence[str]) -> Option:
+    for key in ("do", "then", *(("rule", "name") if source.block.name in answers else ())):
+        source.required(key)
+    then, rule, name = source.directives("then"), source.text("rule"), source.text("name")
+    return replace(parse_option(source), then=then, moves=source.moves(), rule=rule, rule_name=name)
+
+
+def option_id(choice: str) -> str:
+    """Return the ID of the option that an answer to a repair tests."""
+    return choice.partition("/")[0]
+
+
+def phase_of(choice: str) -> Phase:
+    """Return the phase in which an answer to a repair tests its option."""
+    return _PHASES[choice.removeprefix(option_id(choice))]

@@ -1,0 +1,139 @@
+"""Parses the fields that all questions have, and gives each kind validated access to its own."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from app.learning.lessons import containers
+from app.learning.lessons.blocks import Block, Field
+from app.learning.lessons.conditions import Remembered, Scope, remembered
+from app.learning.lessons.error import LessonError, shown, unknown_word
+from app.learning.lessons.questions.base import START, Question
+from app.learning.lessons.questions.registry import KINDS
+from app.learning.lessons.render import plain
+from app.learning.lessons.views import parse_moves
+from raft_core.units import parse_duration
+
+COMMON_FIELDS: Final = ("ask", "answer", "aim", "source", "points", "remember", "outcome")
+MIN_CHOICES: Final = 2
+
+
+def parse_question(block: Block, step: int, outer: Scope) -> Question:
+    """Parse a question container. Raises ScriptError."""
+    kind = KINDS[block.kind]
+    containers.require_name(block)
+    containers.allow_fields(block, (*COMMON_FIELDS, *kind.own_fields))
+    containers.allow_blocks(block, tuple(kind.inner_fields), f"a {block.kind}")
+    containers.reject_duplicate_names(block.blocks)
+    own, outcome = (remembered(block.fields.get(key)) for key in ("remember", "outcome"))
+    scope = outer.inside(own)
+    ask = containers.required(block, "ask")
+    prompt = plain(containers.text_of(block))
+    scope.text(prompt, block.place)
+    common = {
+        "id": block.name,
+        "step": step,
+        "prompt": prompt,
+        "ask": START if ask.value == START else outer.predicate(ask),
+        "aim": containers.required(block, "aim").value,
+        "sources": containers.sources_of(block),
+        "points": containers.points_of(block),
+        "remember": own,
+        "outcome": outcome,
+    }
+    return kind.parse(Source(block, common, kind.inner_fields, scope, scope.inside(outcome)))
+
+
+@dataclass(slots=True, frozen=True)
+class Source:
+    """The container of a question, or one inside it. All methods raise ScriptError for a missing or invalid field.
+
+    `common` has the arguments of `Question`, except `answer`. Where a method takes `placeholders`, each is a further
+    name that the author may use, paired with a predicate operand of the same type.
+    """
+
+    block: Block
+    common: Mapping[str, Any]
+    inner_fields: Mapping[str, tuple[str, ...]]
+    scope: Scope
+    feedback_scope: Scope
+
+    def __contains__(self, key: str) -> bool:
+        return key in self.block.fields
+
+    def get(self, key: str, default: str = "") -> str:
+        return self.block.fields[key].value if key in self else default
+
+    def required(self, key: str) -> Field:
+        return containers.required(self.block, key)
+
+    def invalid(self, key: str, legal: str) -> LessonError:
+        """Return the error for a field's value. `legal` says what is allowed."""
+        return LessonError(self.block.fields[key].place, shown(self.get(key)), legal)
+
+    def either(self, first: str, second: str, neither: str) -> str:
+        """Return which of two exclusive fields is given. `neither` describes a container without them."""
+        given = [key for key in (first, second) if key in self]
+        if len(given) != 1:
+            raise LessonError(self.block.place, " and ".join(given) or neither, f"{first}: or {second}:")
+        return given[0]
+
+    def words(self, key: str) -> list[str]:
+        return re.findall(r"[^\s,]+", self.required(key).value)
+
+    def check_answer(self, word: str, legal: Sequence[str], what: str) -> None:
+        """Reject a word of the field `answer` unless it is legal."""
+        if word not in legal:
+            raise unknown_word(self.required("answer").place, word, legal, what)
+
+    def predicate(self, key: str, placeholders: Remembered = ()) -> str:
+        return self.scope.inside(placeholders).predicate(self.required(key))
+
+    def directives(self, key: str) -> tuple[str, ...]:
+        return self.scope.directives(self.block.fields[key]) if key in self else ()
+
+    def moves(self) -> tuple[str, ...]:
+        return parse_moves(self.block.fields.get("moves"))
+
+    def duration(self, key: str) -> int:
+        text = self.required(key).value
+        try:
+            return parse_duration(text)
+        except ValueError:
+            raise self.invalid(key, "a time such as 500ms or 10s") from None
+
+    def prose(self) -> str:
+        """Return the text below the fields, without markup."""
+        text = plain(containers.text_of(self.block))
+        self.scope.text(text, self.block.place)
+        return text
+
+    def text(self, key: str) -> str:
+        """Return an optional field without markup."""
+        return plain(self.get(key))
+
+    def feedback(self, key: str, placeholders: Remembered = ()) -> str:
+        """Return an optional text that is shown with the verdict."""
+        if text := self.text(key):
+            self.feedback_scope.inside(placeholders).text(text, self.block.fields[key].place)
+        return text
+
+    def fixed_feedback(self, placeholders: Remembered = ()) -> dict[str, Any]:
+        """Return the arguments that `FixedFeedback` adds."""
+        self.required("because")
+        return {f"says_{key}": self.feedback(key, placeholders) for key in ("because", "instead")}
+
+    def inner(self, kind: str, maximum: int) -> Iterator[Source]:
+        """Yield the nested containers of a kind, such as the options."""
+        blocks = [block for block in self.block.blocks if block.kind == kind]
+        if not MIN_CHOICES <= len(blocks) <= maximum:
+            found = f"{len(blocks)} {kind}{'' if len(blocks) == 1 else 's'}"
+            raise LessonError(self.block.place, found, f"{MIN_CHOICES} to {maximum}")
+        for block in blocks:
+            containers.require_name(block)
+            containers.allow_fields(block, self.inner_fields[kind])
+            containers.allow_blocks(block, (), containers.a_kind(block))
+            yield replace(self, block=block)

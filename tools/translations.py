@@ -28,6 +28,7 @@ from raft_core.explain import Choice, Judgement, Sentence
 from raft_core.phrase import Texts
 from raft_core.rules import RAFT, Rules
 from raft_core.variant import VARIANTS
+from raft_core.variant.choices import CHOICES
 
 _NO_WORDS: Final = re.compile(r"\{[^}]*\}|^diss\. |^dissertation ")
 _JAVASCRIPT: Final = Language(tree_sitter_javascript.language())
@@ -55,7 +56,7 @@ def rule_texts() -> dict[str, str]:
         keys.setdefault(source, f"box.{first}.source")
     for key, text in _of_rules(RAFT):
         keys.setdefault(text, f"rule.{key}")
-    for name, variant in VARIANTS.items():
+    for name, variant in {**VARIANTS, **CHOICES}.items():
         keys.setdefault(variant.title, f"variant.{name}.title")
         keys.setdefault(variant.story, f"variant.{name}.story")
         for key, text in _of_rules(variant.rules(RAFT)):

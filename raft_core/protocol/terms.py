@@ -12,6 +12,8 @@ def observe_term(reaction: Reaction, message: Message) -> None:
     node = reaction.node
     stays = not reaction.rules.steps_down.holds(node, message)
     old, term = node.current_term, reaction.rules.observed_term.pick(node, message)
+    if term == old:
+        return
     node.voted_for = reaction.rules.vote_in_new_term.pick(node, message)
     node.current_term = term
     node.is_dirty = True

@@ -18,6 +18,7 @@ class Objections(Texts):
     older_log = Text("{candidate}'s last entry is term {theirs}, {server}'s is term {own}.")
     shorter_log = Text("{candidate}'s log ends at index {theirs}, {server}'s at index {own}.")
     equal_log = Text("The logs are equal, and {server} requires a newer one.")
+    refused_log = Text("By its rule, {server} refuses a log like {candidate}'s.")
     behind_commit = Text("The candidate's last entry is older than {server}'s committed entry {index}.")
     stranger = Text("{candidate} is not in {server}'s configuration.")
     has_leader = Text("{server} has heard from a leader recently.")
@@ -34,6 +35,7 @@ class ShortObjections(Texts):
     behind = Text("log is behind")
     shorter = Text("log is shorter")
     equal = Text("logs are equal")
+    refused = Text("not this log")
     stranger = Text("not a member")
     has_leader = Text("leader is alive")
     missing = Text("entries missing")
@@ -46,6 +48,7 @@ SHORT: Final = {
     Objections.older_log.key: ShortObjections.behind,
     Objections.shorter_log.key: ShortObjections.shorter,
     Objections.equal_log.key: ShortObjections.equal,
+    Objections.refused_log.key: ShortObjections.refused,
     Objections.behind_commit.key: ShortObjections.behind,
     Objections.stranger.key: ShortObjections.stranger,
     Objections.has_leader.key: ShortObjections.has_leader,

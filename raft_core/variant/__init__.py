@@ -13,13 +13,14 @@ from typing import Final
 
 from raft_core.rules import RAFT, Rules
 from raft_core.variant.base import Variant
+from raft_core.variant.choices import CHOICES
 
 __all__ = ["VARIANTS", "Variant", "find", "rules_for"]
 
 
 def _discovered() -> Iterator[Variant]:
     for module in sorted(iter_modules(__path__), key=lambda module: module.name):
-        if module.name != "base":
+        if module.name not in ("base", "choices"):
             variant = import_module(f"{__name__}.{module.name}").VARIANT
             if not isinstance(variant, Variant) or variant.name != module.name:
                 raise TypeError(f"{module.name}.py must define VARIANT, a Variant named {module.name}")
@@ -36,7 +37,7 @@ _BY_ID: Final[Mapping[str, Variant]] = MappingProxyType(
 
 def find(name: str) -> Variant:
     """Look up a variant by name or ID, ignoring case. Raises ValueError for an unknown one."""
-    variant = VARIANTS.get(name.lower()) or _BY_ID.get(name.upper())
+    variant = VARIANTS.get(name.lower()) or CHOICES.get(name.lower()) or _BY_ID.get(name.upper())
     if variant is None:
         raise ValueError(f"{name!r} is not a variant; variants are {', '.join(VARIANTS)}, or an id like E-06")
     return variant

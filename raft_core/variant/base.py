@@ -23,3 +23,8 @@ class Variant:
     violates: tuple[str, ...]
     smallest_cluster: int
     rules: Callable[[Rules], Rules]
+
+
+def choice(name: str, title: str, citation: str, violates: str, rules: Callable[[Rules], Rules]) -> Variant:
+    """Return a variant for `choices`. It needs no ID and no story, because its lesson explains it."""
+    return Variant(name, (), title, "", citation, (violates,), 4, rules)

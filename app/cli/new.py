@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import argparse
-import re
 import shutil
-import tomllib
 from pathlib import Path
 from typing import Final
 
@@ -50,8 +48,10 @@ def execute(args: argparse.Namespace) -> int:
     if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
         print_error(f"orbital-raft: {folder} is there already, and not empty; name a new folder")
         return BAD_INPUT
+    starter = data_folder(STARTERS) / "starters" / args.language
     try:
-        shutil.copytree(data_folder(STARTERS) / "starters" / args.language, folder, dirs_exist_ok=True)
+        # An installer compiles the Python starter along with the package.
+        shutil.copytree(starter, folder, ignore=shutil.ignore_patterns("__pycache__"), dirs_exist_ok=True)
         _write_briefs(folder, args.language)
     except OSError as error:
         print_error(f"orbital-raft: cannot write {folder}: {error.strerror or error}")
@@ -62,35 +62,8 @@ def execute(args: argparse.Namespace) -> int:
 
 def _write_briefs(folder: Path, language: str) -> None:
     """Write the stages' briefs into a project, in English and in each translation."""
-    from app.common.data import data_folder
+    from app.checking.own_raft.project_briefs import project_briefs
 
-    briefs = data_folder(STARTERS) / "briefs"
-    for path in briefs.glob("*.md"):
-        text = (_rust_briefs(path) if language == "rust" else _briefs(path, language)).replace("](/", f"]({LAB}/")
-        (folder / ("BRIEFS.md" if path.stem == "en" else f"BRIEFS.{path.name}")).write_text(text, encoding="utf-8")
-
-
-def _briefs(path: Path, language: str) -> str:
-    """Return the briefs in `path` with their preface."""
-    preface = _read_translated(path.parent / "prefaces" / path.name)
-    # The preface's only section maps the Python starter's names to the other starters.
-    preface = preface.partition("\n## ")[0] if language == "python" else preface
-    return f"{preface}\n{path.read_text(encoding='utf-8')}"
-
-
-def _rust_briefs(path: Path) -> str:
-    """Return the briefs in `path` for the Rust starter, which has its own first stage and the same later rules."""
-    folder = path.parent / "rust"
-    replacements = tomllib.loads((folder / "replacements.toml").read_text(encoding="utf-8"))
-    title, *_, later = re.split(r"^(?=## (?:talk|election)$)", _briefs(path, "python"), flags=re.MULTILINE)
-    for python, rust in (replacements.get(path.stem, {}) | replacements["code"]).items():
-        later = later.replace(python, rust)
-    examples = replacements["examples"]
-    later = re.sub(
-        r"```python\ndef (\w+).*?```", lambda found: f"```rust\n{examples[found[1]]}```", later, flags=re.DOTALL
-    )
-    return f"{title}{_read_translated(folder / path.name)}\n{later}"
-
-
-def _read_translated(path: Path) -> str:
-    return (path if path.exists() else path.with_stem("en")).read_text(encoding="utf-8")
+    for tag, text in project_briefs(language).items():
+        path = folder / ("BRIEFS.md" if tag == "en" else f"BRIEFS.{tag}.md")
+        path.write_text(text.replace("](/", f"]({LAB}/"), encoding="utf-8")

@@ -73,10 +73,11 @@ def execute(args: argparse.Namespace) -> int:
     from app.checking.own_raft.remote import ProgramFiles
     from app.checking.own_raft.report import document
     from app.checking.own_raft.running import Plan
-    from app.checking.own_raft.rust_wording import RustWording, uses_rust_starter
     from app.checking.own_raft.selection import SelectionError, select
     from app.checking.own_raft.starter_wording import StarterWording, uses_starter
     from app.checking.own_raft.trial import Program
+    from app.checking.own_raft.typed_starters import find_project
+    from app.checking.own_raft.typed_wording import TypedWording
 
     if (args.program is None) == (args.mit is None):
         print_error(f"orbital-raft: name either a PROGRAM or {MIT} FOLDER")
@@ -100,8 +101,8 @@ def execute(args: argparse.Namespace) -> int:
         plan = replace(plan, wording=LabWording())
     elif uses_starter(program.command):
         plan = replace(plan, wording=StarterWording())
-    elif uses_rust_starter(program.command):
-        plan = replace(plan, wording=RustWording())
+    elif project := find_project(program.command):
+        plan = replace(plan, wording=TypedWording(project.starter))
     if args.replay is not None:
         return _replay(args.replay, plan, args.out)
     try:
@@ -124,7 +125,7 @@ def execute(args: argparse.Namespace) -> int:
 
 
 def _warn_about_crates(command: tuple[str, ...]) -> None:
-    from app.checking.own_raft.rust_wording import find_crate
+    from app.checking.own_raft.typed_starters import find_crate
     from app.teaching.autograders.build_files import describe_missing_crates
 
     if (crate := find_crate(command)) is not None and (warning := describe_missing_crates(crate)):

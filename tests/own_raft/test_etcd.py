@@ -27,8 +27,7 @@ def etcd(tmp_path_factory: pytest.TempPathFactory) -> str:
     if shutil.which("go") is None or not LIBRARY.is_dir():
         pytest.skip(MISSING)
     folder = tmp_path_factory.mktemp("own_raft")
-    for part in ("etcd", "starters/go"):
-        shutil.copytree(ROOT / "own_raft" / part, folder / part, ignore=shutil.ignore_patterns("etcd-raft"))
+    shutil.copytree(ROOT / "own_raft/etcd", folder / "etcd", ignore=shutil.ignore_patterns("etcd-raft"))
     subprocess.run(["make", "-C", str(folder / "etcd")], check=True, capture_output=True, timeout=280)
     return str(folder / "etcd" / "etcd-raft")
 

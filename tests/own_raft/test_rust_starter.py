@@ -4,7 +4,6 @@ import json
 import re
 import shutil
 import subprocess
-import tomllib
 from pathlib import Path
 
 import pytest
@@ -12,17 +11,16 @@ import pytest
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.reported_lines import locate_reported
-from app.checking.own_raft.rust_wording import RustWording
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import scene_breaks
+from app.checking.own_raft.typed_starters import TYPED_STARTERS
+from app.checking.own_raft.typed_wording import TypedWording
 from app.checking.own_raft.wrong_step import WrongStep
 from app.cli import main
 from raft_core.programs.answer import AnswerFormatError, read_answer
 from tests.own_raft.test_starters import build, new
-from tools.environment import ROOT
 
 PROGRAMS = Path(__file__).parent / "programs"
-BRIEFS = ROOT / "own_raft/briefs"
 START = {"you": "S1", "servers": ["S1", "S2"], "election_timeout": [1, 2], "heartbeat": 1, "random": 1, "disk": {}}
 VOTE = {"type": "RequestVote", "term": 1, "candidate_id": "S2", "last_log_index": 0, "last_log_term": 0}
 
@@ -162,16 +160,6 @@ def test_a_failure_names_the_line(tmp_path, capsys, correct, wrong, check, named
     assert path.read_text(encoding="utf-8").split("\n")[int(found[1]) - 1].strip() == named.partition(": ")[2]
 
 
-@pytest.mark.parametrize(("tag", "name"), [("en", "BRIEFS.md"), ("zh-CN", "BRIEFS.zh-CN.md")])
-def test_the_briefs_have_no_python(tmp_path, tag, name):
-    replacements = tomllib.loads((BRIEFS / "rust/replacements.toml").read_text(encoding="utf-8"))
-    python = (BRIEFS / f"{tag}.md").read_text(encoding="utf-8")
-    assert [old for old in replacements[tag] | replacements["code"] if old not in python] == []
-    rust = (new("rust", tmp_path) / name).read_text(encoding="utf-8")
-    foreign = r'python|__init__|start\[|\{"|`[a-z]+[A-Z]\w*|self\.(?!state|effects|config|leader_id)\w+'
-    assert re.findall(foreign, rust) == []
-
-
 def test_any_program_can_report_locations():
     answer = b'{"commit":1,"locations":{"commit":["raft.go:7"],"send":["raft.go:9"]}}'
     step = WrongStep("", (b'{"now":0,"timer":"heartbeat"}',), answer, "", "", what="commitIndex")
@@ -185,4 +173,5 @@ def test_a_backtrace_keeps_only_the_students_frames():
     own = "   1: my_raft::raft::Raft::term_at\n             at ./src/raft.rs:100:13\n"
     panic = "   0: core::panicking::panic_fmt\n             at /rustc/598/library/core/src/panicking.rs:80:14\n"
     serve = "   2: my_raft::protocol::serve\n             at ./src/protocol/mod.rs:34:9\n"
-    assert RustWording().message(f"stack backtrace:\n{panic}{own}{serve}") == f"stack backtrace:\n{own}"
+    wording = TypedWording(TYPED_STARTERS["rust"])
+    assert wording.message(f"stack backtrace:\n{panic}{own}{serve}") == f"stack backtrace:\n{own}"

@@ -61,7 +61,6 @@ def test_a_new_project_has_the_briefs(language: str, tmp_path: Path) -> None:
         text = (tmp_path / name).read_text(encoding="utf-8")
         assert all(f"\n## {stage.name}\n" in text for stage in STAGES)
         assert "](/" not in text
-        assert ("`stop_timer`" in text) == (language not in ("python", "rust"))
 
 
 def test_every_language_is_covered() -> None:

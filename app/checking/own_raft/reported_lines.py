@@ -1,23 +1,20 @@
-"""The source lines behind a wrong step, for a program that reports them in `locations`, as the Rust starter does."""
+"""The source lines behind a wrong step, for a program that reports them in `locations`, as the typed starters do."""
 
 from __future__ import annotations
 
 import json
 import re
 from collections.abc import Iterable, Sequence
-from pathlib import Path
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
-from app.checking.own_raft.rust_wording import find_crate, handler_of, uses_rust_starter
+from app.checking.own_raft.typed_starters import TYPED_STARTERS, Project, find_crate, find_project
 from app.checking.own_raft.wrong_step import MAX_LINES, WrongStep, variables_behind
 from raft_core.programs.disk_audit import ON_DISK
 from raft_core.text import printable
 
-_FUNCTION: Final = re.compile(r"^\s*(?:pub(?:\(\w+\))? )?(?:const )?fn (\w+)")
-
 
 class Line(NamedTuple):
-    """A line of a program. `text` and `function` are empty unless it is in a Rust file of the program's crate."""
+    """A line of a program. `text` and `function` are empty unless it is in a source file of the program's project."""
 
     place: str
     text: str = ""
@@ -26,7 +23,8 @@ class Line(NamedTuple):
 
 def locate_reported(command: Sequence[str], step: WrongStep) -> list[str]:
     """Return the lines that decided the wrong value of a step, or else the functions that could have."""
-    source = _read_crate(find_crate(command))
+    project = find_project(command)
+    source = _read_source(project or _find_other_crate(command))
     reported = json.loads(step.answer.decode(errors="replace") or "{}").get("locations", {})
     wanted = variables_behind(step.what) | ({"answer.write"} if step.what.endswith(ON_DISK) else set())
 
@@ -38,13 +36,13 @@ def locate_reported(command: Sequence[str], step: WrongStep) -> list[str]:
         first = {line.function: line.place for line in reversed(source.values()) if line.function}
         return [f"{first[name]}  {name} {remark}" for name in dict.fromkeys(functions) if name in first]
 
-    handlers = [handler_of(step.inputs[-1])] if uses_rust_starter(command) else []
+    handlers = [project.starter.handler_of(step.inputs[-1])] if project else []
     if lines := lines_of(field for field in reported if f"answer.{field}" in wanted)[:MAX_LINES]:
         # The lines may be in a helper, such as `persist`, while the decision was the handler's.
         callers = [name for name in handlers if all(line.function != name for line in lines)]
         return [*map(_format, lines), *definitions(callers, "handled the input")]
-    if handlers and step.what == "currentTerm" and "receive" in json.loads(step.inputs[-1]):
-        handlers.insert(0, "on_message")
+    if project and step.what == "currentTerm" and "receive" in json.loads(step.inputs[-1]):
+        handlers.insert(0, project.starter.own_name("on_message"))
     remark = f"ran without the required change ({step.what})" if step.what else "ran"
     return definitions([*handlers, *(line.function for line in lines_of(reported))], remark)[:MAX_LINES]
 
@@ -53,17 +51,23 @@ def _format(line: Line) -> str:
     return f"{line.place}  in {line.function}: {line.text}" if line.function else line.place
 
 
-def _read_crate(crate: Path | None) -> dict[str, Line]:
-    """Return the lines of a crate by `file:number`, without the starter's protocol. No path comes from the program."""
+def _find_other_crate(command: Sequence[str]) -> Project | None:
+    """Return a crate that is not on the starter, but whose files can be read in the same way."""
+    return Project(crate, TYPED_STARTERS["rust"]) if (crate := find_crate(command)) else None
+
+
+def _read_source(project: Project | None) -> dict[str, Line]:
+    """Return a project's lines by `file:number`, without the starter's protocol. No path comes from the program."""
     lines: dict[str, Line] = {}
-    if crate is None:
+    if project is None:
         return lines
-    for path in sorted(crate.glob("src/**/*.rs"), key=lambda each: (each.name != "raft.rs", each)):
-        name, function, code = path.relative_to(crate).as_posix(), "", ""
-        if path.is_file() and not name.startswith("src/protocol/"):
+    paths = (path for pattern in project.starter.sources for path in project.folder.glob(pattern))
+    for path in sorted(paths, key=lambda each: (each.stem.lower() != "raft", each)):
+        name, function, code = path.relative_to(project.folder).as_posix(), "", ""
+        if path.is_file() and "protocol/" not in name:
             for number, text in enumerate(path.read_text(encoding="utf-8", errors="replace").split("\n"), 1):
-                function = found[1] if (found := _FUNCTION.match(text)) else function
-                # rustfmt puts each call of a long chain on its own line.
+                function = found[1] if (found := re.match(project.starter.definition, text)) else function
+                # Formatters put each call of a long chain on its own line.
                 code = (code if text.lstrip().startswith(".") else "") + text.strip()
                 lines[f"{name}:{number}"] = Line(f"{name}:{number}", printable(code), function)
     return lines

@@ -23,10 +23,11 @@ from app.checking.own_raft import isolation
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.report import document
 from app.checking.own_raft.running import Plan, StageRunner
-from app.checking.own_raft.rust_wording import RustWording, uses_rust_starter
 from app.checking.own_raft.sandbox import SandboxedProgram, large_entries, sandboxed
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.talk import interview
+from app.checking.own_raft.typed_starters import find_project
+from app.checking.own_raft.typed_wording import TypedWording
 from app.checking.own_raft.wording import Wording
 from app.learning.judging.assignment import GradedLesson, read_assignment
 from app.teaching.autograders.autograder import ASSIGNMENT, Submission, read_submission, write_results
@@ -135,7 +136,8 @@ def run_stages(program: SandboxedProgram, course: Course, assignment: GradedLess
     """Run the stages up to the last graded one and return the report."""
     last = max(number for number, stage in enumerate(STAGES, 1) if assignment.scenario(stage.name) is not None)
     workers = worker_count(processors())
-    wording = RustWording() if uses_rust_starter([str(program.folder / program.command[0])]) else Wording()
+    project = find_project(program.command, program.folder)
+    wording = TypedWording(project.starter) if project else Wording()
     plan = Plan(program, STAGES[:last], course.seed, course.schedules, workers, wording=wording)
     return document((), course.seed, list(StageRunner(plan).stages()))
 

@@ -1,42 +1,103 @@
+// Your Raft. Fill in the handlers, one stage of BRIEFS.md at a time.
+
 package main
 
-import "encoding/json"
+import (
+	"fmt"
+	"time"
+)
 
-// Raft is your part: what a server does when something happens to it.
+// Raft is one server. Add the fields that you need, such as the votes or nextIndex.
 type Raft struct {
-	Answer // what follows from the input that is being handled; the loop sends it and empties it
-
-	start Start
-	// Persistent state on all servers (Figure 2): save whatever changes, and find it in start.Disk.
-	term int
-	vote string
-	log  []Entry
+	config Config
+	// state has the term, vote, role, log and commit index, which the tests read after each handler.
+	state State
+	// effects has the actions that the handlers have asked for.
+	effects Effects
+	// now is the time on this server's clock, which the caller sets before each handler.
+	now time.Duration
+	// leaderID is the leader of the current term, if this server has heard from it.
+	leaderID ServerID
 }
 
-// NewRaft is a new process. Set the election timer here, and report your state: term, vote, role and log.
-func NewRaft(start Start) *Raft {
-	return &Raft{start: start}
+// newRaft starts a server with what it last saved, or with an empty Disk the first time.
+func newRaft(config Config, disk Disk, now time.Duration) *Raft {
+	r := &Raft{config: config, now: now}
+	r.state = NewState(disk.CurrentTerm, disk.VotedFor, disk.Log)
+	// TODO: Start the election timer.
+	return r
 }
 
-// OnElectionTimer: no leader was heard for as long as the election timeout. Stand for election (5.2).
-func (raft *Raft) OnElectionTimer() {}
+// onTimer handles a timer that has run out. It runs again only if you set it again.
+func (r *Raft) onTimer(timer Timer) {
+	switch timer {
+	case ElectionTimer:
+		r.onElectionTimer()
+	case HeartbeatTimer:
+		r.onHeartbeatTimer()
+	default:
+		panic(fmt.Sprintf("onTimer has no case for %q", timer))
+	}
+}
 
-// OnHeartbeatTimer: it is time for the leader's next heartbeat (5.2).
-func (raft *Raft) OnHeartbeatTimer() {}
+// onMessage handles a message from another server.
+func (r *Raft) onMessage(from ServerID, message Message) {
+	// TODO: Become a follower if message.GetTerm() is newer (5.1).
+	switch m := message.(type) {
+	case RequestVote:
+		r.onRequestVote(from, m)
+	case RequestVoteReply:
+		r.onRequestVoteReply(from, m)
+	case AppendEntries:
+		r.onAppendEntries(from, m)
+	case AppendEntriesReply:
+		r.onAppendEntriesReply(from, m)
+	case InstallSnapshot:
+		r.onInstallSnapshot(from, m)
+	case InstallSnapshotReply:
+		r.onInstallSnapshotReply(from, m)
+	default:
+		panic(fmt.Sprintf("onMessage has no case for %T", m))
+	}
+}
 
-// OnOtherTimer: a timer of your own ran out. The time is in raft.Now.
-func (raft *Raft) OnOtherTimer(name string) {}
+// Elections (5.2)
 
-// OnMessage: a message of another server arrived, as it was sent (5.2, 5.3).
-func (raft *Raft) OnMessage(from string, message json.RawMessage) {}
+// onElectionTimer starts an election, because the timeout has passed without a message from a leader.
+func (r *Raft) onElectionTimer() {}
 
-// OnRequest: a client asks for something. Store the text as it is, and apply it when it is committed (5.3).
-// If you do not lead, set raft.NotLeader to the name of who does. The client asks that server next.
-func (raft *Raft) OnRequest(command string) {}
+func (r *Raft) onRequestVote(from ServerID, request RequestVote) {}
 
-// OnSnapshot: the state after index, to be kept in place of the log up to there (7). Comes only if
-// the first answer asks for it: Wants: []string{"snapshot", "change"}.
-func (raft *Raft) OnSnapshot(index int, data string) {}
+func (r *Raft) onRequestVoteReply(from ServerID, reply RequestVoteReply) {}
 
-// OnChange: these servers are to be the cluster (6, dissertation 4.1). Comes only if you want "change". To refuse, do nothing.
-func (raft *Raft) OnChange(servers []string) {}
+// onHeartbeatTimer sends the leader's next heartbeat.
+func (r *Raft) onHeartbeatTimer() {}
+
+// Replication (5.3)
+
+// onRequest handles a client's command.
+func (r *Raft) onRequest(command string) {
+	if r.state.Role() != Leader {
+		r.effects.NotLeader(r.leaderID)
+		return
+	}
+	// TODO: Append the command to the log, and replicate it.
+}
+
+func (r *Raft) onAppendEntries(from ServerID, request AppendEntries) {}
+
+func (r *Raft) onAppendEntriesReply(from ServerID, reply AppendEntriesReply) {}
+
+// Snapshots (section 7)
+
+// onSnapshot stores data in place of the log up to index. It needs Effects.WantSnapshots.
+func (r *Raft) onSnapshot(index Index, data string) {}
+
+func (r *Raft) onInstallSnapshot(from ServerID, request InstallSnapshot) {}
+
+func (r *Raft) onInstallSnapshotReply(from ServerID, reply InstallSnapshotReply) {}
+
+// Membership (dissertation 4.1)
+
+// onChange changes the cluster to servers, or refuses by doing nothing. It needs Effects.WantChanges.
+func (r *Raft) onChange(servers []ServerID) {}

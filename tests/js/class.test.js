@@ -247,14 +247,14 @@ Deno.test("a question is emitted again only when its ballot changes", () => {
   /** @type {string[]} */
   const told = [];
   const ballots = new Ballots(({ state }) => void told.push(state));
-  ballots.take(question, []);
+  ballots.receive(question, []);
   ballots.refresh([]);
   ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null }]);
   ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null }]);
   assert.deepEqual(told, ["open", "locked"]);
   // After a reconnect, such as on a server restart, the question is emitted again.
-  ballots.begin();
-  ballots.take(question, [{ question: "q", choice: "a", right: null, feedback: null }]);
+  ballots.reset();
+  ballots.receive(question, [{ question: "q", choice: "a", right: null, feedback: null }]);
   assert.deepEqual(told, ["open", "locked", "locked"]);
 });
 

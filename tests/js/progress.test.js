@@ -10,7 +10,7 @@ import {
   progressIn,
   underWay,
 } from "../../static/js/room/progress.js";
-import { answered } from "../../static/js/room/save_progress.js";
+import { answered } from "../../static/js/lab/save_progress.js";
 
 /** @import { Goal, Question } from "../../static/js/types/frames.js" */
 /** @import { Answered, Taken } from "../../static/js/room/progress.js" */

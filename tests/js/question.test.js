@@ -1,13 +1,12 @@
 // Picking, ordering and typing answers, and which question blocks playback.
 
 import assert from "node:assert/strict";
-import { choiceOf, pickableIn, pickedBy, pickingOf, pickLook } from "../../static/js/raft/picking.js";
+import { choiceOf, pickableIn, pickedBy, pickingOf, pickLook, pickWords } from "../../static/js/raft/picking.js";
 import { openQuestion } from "../../static/js/state/view_model.js";
 import { isPast } from "../../static/js/views/question/decided.js";
 import { parseNumber } from "../../static/js/views/answers/number.js";
-import { groupsOf, inPlace } from "../../static/js/views/question/order.js";
+import { groupsOf, inPlace } from "../../static/js/views/question/kinds/order.js";
 import { moved } from "../../static/js/views/answers/order.js";
-import { pickWords } from "../../static/js/raft/answer_words.js";
 
 /** @import { Question } from "../../static/js/types/frames.js" */
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { claimFor } from "../../static/js/room/second_try.js";
-import { describeAnswer } from "../../static/js/raft/answer_words.js";
+import { claimFor } from "../../static/js/lab/second_try.js";
+import { describeAnswer } from "../../static/js/views/question/registry.js";
 
 /** @import { Question } from "../../static/js/types/frames.js" */
 

@@ -138,6 +138,11 @@ def test_crlf_line_endings_are_accepted(tmp_path: Path) -> None:
     assert only_lesson(load(tmp_path)).scenarios[0].steps[0].title == "Stand"
 
 
+def test_every_kind_of_question_has_a_widget() -> None:
+    registry = (data_folder("static") / "js/views/question/registry.js").read_text(encoding="utf-8")
+    assert [kind.kind for kind in KINDS.values() if f"/kinds/{kind.kind}.js" not in registry] == []
+
+
 def test_authoring_guide_documents_every_container_and_field() -> None:
     guide = (data_folder("lessons") / "README.md").read_text(encoding="utf-8")
     containers, fields = {*parse.IN_SCENARIO, *parse.IN_STEP}, {*parse.STEP_FIELDS, *parse.GOAL_FIELDS, *COMMON_FIELDS}

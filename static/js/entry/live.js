@@ -5,7 +5,7 @@
 
 import { listenToDrops, pickFile } from "../input/files.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
-import { createProgressSaver } from "../room/save_progress.js";
+import { createProgressSaver } from "../lab/save_progress.js";
 import { landmark, openLab } from "../lab/main.js";
 import { warnIfAssigned } from "../room/assigned.js";
 import {

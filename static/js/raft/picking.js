@@ -83,3 +83,12 @@ export const votesFor = (split, pick) => split?.bars.find(({ choice }) => choice
  * @param {number} n
  */
 export const describeVotes = (n) => n > 0 ? t("picked by {n} in the class", { n }) : "";
+
+/**
+ * Return the label of a pick.
+ * @param {string} pick S1, or S1:4
+ */
+export function pickWords(pick) {
+  const [server, index] = pick.split(":");
+  return index === undefined ? server : t("index {index} of {server}", { index: Number(index), server });
+}

@@ -19,8 +19,8 @@ const RESULTS = ["unanswered", "skipped", "answered", "wrong", "right"];
  * @property {string} [prompt] the question, or its step's title if it was never asked
  * @property {string} [answer] the right answer
  * @property {string} [feedback]
- * @property {import("./second_try.js").Claim} [claim] the answer that the recap asks the learner to judge
- * @property {import("./second_try.js").Scene} [scene]
+ * @property {import("../lab/second_try.js").Claim} [claim] the answer that the recap asks the learner to judge
+ * @property {import("../lab/second_try.js").Scene} [scene]
  * @property {boolean} [agrees] the learner's judgement of the claim, once it is given
  */
 

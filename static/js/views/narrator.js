@@ -9,6 +9,7 @@ import { isInventing } from "../state/view_model.js";
 import { countUpTo } from "./fold.js";
 import { withoutFullStop } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
+import { kindOf } from "./question/registry.js";
 
 const INTERVAL_MS = 2000;
 /** Of a jump over more steps than this, only the last step is announced. */
@@ -26,18 +27,6 @@ export function passedSteps(vm, before) {
   const upTo = (/** @type {number} */ position) => countUpTo(vm.steps, position, (step) => step.position);
   return vm.steps.slice(upTo(before.position), upTo(vm.position));
 }
-
-/**
- * @param {string} prompt
- * @param {string} kind
- * @param {number} answers
- */
-const describeQuestion = (prompt, kind, answers) =>
-  kind === "number"
-    ? t("Time waits for your answer. Question: {prompt} The answer is a number.", { prompt })
-    : kind === "order"
-    ? t("Time waits for your answer. Question: {prompt} {answers:step|steps} to put in order.", { prompt, answers })
-    : t("Time waits for your answer. Question: {prompt} {answers:answer|answers}.", { prompt, answers });
 
 export class Narrator {
   /** @type {string[]} */
@@ -133,9 +122,7 @@ export class Narrator {
     }
     const { question } = vm;
     if (question?.state === "open" && before.question?.id !== question.id) {
-      this.speak(
-        describeQuestion(question.prompt, question.kind, question.options.length || question.candidates.length),
-      );
+      this.speak(kindOf(question).announce(question));
     }
     if (vm.connection.state === "lost" && before.connection.state === "open") {
       this.speak(vm.connection.restarting ? t("The server is restarting. Reconnecting.") : t("Reconnecting."));

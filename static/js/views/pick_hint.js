@@ -4,7 +4,7 @@ import { t } from "../words/translate.js";
 import { button } from "../page/buttons.js";
 import { createRenderer, html, icon } from "../page/html.js";
 import { mayAnswer } from "../state/view_model.js";
-import { pickWords } from "../raft/answer_words.js";
+import { pickWords } from "../raft/picking.js";
 
 /** @import { Send, View, ViewModel } from "../types/view.js" */
 

@@ -13,17 +13,18 @@ from tests.browser.conftest import NewContext, Server
 from tests.browser.states import ELECTION, TROUBLE, Visitor, state_tab
 
 WATCH: Final = """() => new Promise((resolve) => {
-  const places = {}, arcs = new Set(), until = performance.now() + 1500;
+  const places = {}, arcs = new Set();
   const look = () => {
     for (const each of document.querySelectorAll("[data-message]")) {
       const {x, y} = each.querySelector(".hit").getBoundingClientRect();
       if (x < 0) continue;
       const known = places[each.dataset.message] ??= [];
-      // who steps aside for another message has not moved on
+      // A message that makes room for another one has not advanced.
       if (!known.some((place) => Math.hypot(place.x - x, place.y - y) < 12)) known.push({x, y});
     }
     for (const each of document.querySelectorAll(".node:not(.leader) .timer")) arcs.add(each.getAttribute("d"));
-    if (performance.now() < until) requestAnimationFrame(look);
+    const hasArrived = ([id, known]) => known.length > 1 && !document.querySelector(`[data-message="${id}"]`);
+    if (!Object.entries(places).some(hasArrived)) requestAnimationFrame(look);
     else resolve({stops: Math.max(...Object.values(places).map((known) => known.length)), arcs: arcs.size});
   };
   look();
@@ -68,7 +69,7 @@ def play(visitor: Visitor) -> None:
 
 
 def watched(visitor: Visitor) -> dict[str, int]:
-    """Count the distinct message positions and timer arcs during 1.5 seconds of playback."""
+    """Count the distinct message positions and timer arcs until a message has moved and arrived."""
     play(visitor)
     found: dict[str, int] = visitor.page.evaluate(WATCH)
     return found

@@ -9,6 +9,7 @@ from typing import Final
 import pytest
 from playwright.sync_api import Page, expect
 
+from app.common.data import data_folder
 from tests.browser.class_states import ask
 from tests.browser.classes import (
     ASKS,
@@ -26,6 +27,8 @@ from tests.browser.conftest import LIMIT_S, NewContext, Server
 from tests.browser.course_pages import StaffPage
 from tests.browser.lab import Lab
 from tests.grading.platforms import into_canvas, into_moodle
+from tools.environment import ROOT
+from tools.translations import extract
 
 CLASS_LIST: Final = """Name,ID,Email
 Amara Diallo,S1,amara@example.edu
@@ -45,7 +48,6 @@ EXPORTED: Final = """Student,ID,SIS User ID,SIS Login ID,Section,Tuesday group (
 """A gradebook as exported by Canvas."""
 USERS: Final = {name: [f"S{number}"] for number, name in enumerate(("Amara", "Ben", "Chidi", "Dana", "Emre"), 1)}
 """Moodle's users and their ID numbers."""
-GRADING_MS: Final = 90_000
 NOTE: Final = "Ask the class who told S4"
 EXPLANATION: Final = "S4 increments its term (currentTerm), and votes for itself"
 
@@ -193,19 +195,11 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
     homework(page, new_context, server)
 
 
-def test_the_guide_names_the_buttons_used_in_the_lecture() -> None:
-    guide, courses = (
-        (Path(__file__).parents[3] / "docs/instructors" / name).read_text(encoding="utf-8")
-        for name in ("first-lecture.md", "teaching.md")
-    )
-    assert "**Start a lecture now**" in courses
-    for pressed in (
-        "Close the vote",
-        "Vote again",
-        "Show the outcome",
-        "Reveal to class",
-        "Ask a question",
-        "Hand over control",
-        "Grades",
-    ):
-        assert re.search(rf"\*\*{pressed}\*\*", guide), pressed
+@pytest.mark.slow
+def test_every_button_in_the_guide_exists() -> None:
+    guide = (ROOT / "docs/instructors/first-lecture.md").read_text(encoding="utf-8")
+    (scenario,) = data_folder("lessons").glob("*/*-an-election/scenario.md")
+    actions = re.findall(r"\[([^]]+)]\{", scenario.read_text(encoding="utf-8"))
+    buttons = {" ".join(bold.split()) for bold in re.findall(r"\*\*([^*]+)\*\*", guide)}
+    assert "Close the vote" in buttons
+    assert buttons - {*actions, *(message.id for message in extract())} == set()

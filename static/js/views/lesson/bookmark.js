@@ -2,6 +2,7 @@
 
 import { t } from "../../words/translate.js";
 import { areMet, firstIncomplete, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
+import { isPerBranch } from "../question/registry.js";
 
 /**
  * @import { Question } from "../../types/frames.js"
@@ -186,7 +187,7 @@ export class Bookmark {
   #recordCompletion(step, vm) {
     const [goals, question] = [goalsOf(step, vm), questionOf(step, vm)];
     // Do not record a failed design, or Next would switch back to it from a later attempt.
-    if (question?.kind === "design" && question.state === "wrong") return;
+    if (isPerBranch(question) && question?.state === "wrong") return;
     if (vm.judged === vm.branch && hasRequired(goals) && areMet(goals)) this.#doneOn.set(step.id, vm.branch);
   }
 }

@@ -5,6 +5,7 @@ import { classes, html } from "../../page/html.js";
 import { HARMLESS_VERBS } from "../../types/frames.js";
 import { t } from "../../words/translate.js";
 import { areMet } from "./scenario.js";
+import { isPerBranch } from "../question/registry.js";
 
 /**
  * @import { Question } from "../../types/frames.js"
@@ -30,11 +31,11 @@ function listOf(lines) {
  * @param {Question} question
  * @param {string[]} lines
  */
-function aboutQuestion({ state, chosen, kind }, lines) {
+function aboutQuestion(question, lines) {
   const cause = lines.length > 0
     ? t("You also did {actions}, so this run does not answer the question.", { actions: listOf(lines) })
     : t("This run is not the one that the question asks about.");
-  const isKept = state === "locked" && chosen !== null && kind !== "design";
+  const isKept = question.state === "locked" && question.chosen !== null && !isPerBranch(question);
   return isKept ? `${cause} ${t("Your answer is kept for the next run.")}` : cause;
 }
 

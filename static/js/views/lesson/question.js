@@ -4,12 +4,9 @@ import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon, keyed, mount, render } from "../../page/html.js";
 import { isJudged } from "../question/asking.js";
-import { drawChoices, optionOf } from "../question/choices.js";
+import { optionOf } from "../question/choices.js";
 import { drawDecided, eventLink, isPast } from "../question/decided.js";
-import { drawNumber } from "../question/number.js";
-import { drawOrder } from "../question/order.js";
-import { drawPick } from "../question/pick.js";
-import { drawRepairTest } from "../question/repair.js";
+import { describeAnswer, isPerBranch, kindOf } from "../question/registry.js";
 import { drawSplit } from "../question/split.js";
 import { ifLeft, verdictMoment } from "./moments.js";
 import { bringIntoView, keepEquations } from "./reading.js";
@@ -22,16 +19,6 @@ import { bringIntoView, keepEquations } from "./reading.js";
  */
 
 const VERDICTS = { right: t("That is what happened."), wrong: t("That is not what happened.") };
-
-const OPEN_HEADINGS = {
-  predict: t("Predict before you see it"),
-  pick: t("Make your choice before you see it"),
-  order: t("Predict the order before you see it"),
-  number: t("Predict the number before you see it"),
-  design: t("Choose, and see what happens"),
-  again: t("Choose another design"),
-  repair: t("Choose a repair"),
-};
 
 const CLOSED_HEADINGS = {
   locked: t("Your prediction is locked"),
@@ -56,16 +43,13 @@ const MARKS = /** @type {const} */ ({
   told: "eye",
 });
 
-/** @type {Record<Question["kind"], (asking: QuestionContext) => unknown>} */
-const KINDS = { predict: drawChoices, design: drawChoices, pick: drawPick, order: drawOrder, number: drawNumber };
-
 /**
  * Return the display state of a question. An unanswered question still reveals the correct answer, but counts as
  * neither right nor wrong.
  * @param {Question} question
  */
 function stageOf(question) {
-  if (question.state === "locked" && question.chosen !== null && question.kind === "design") return "chosen";
+  if (question.state === "locked" && question.chosen !== null && isPerBranch(question)) return "chosen";
   if (question.state === "open" || question.chosen !== null) return question.state;
   if (question.polled && question.state === "locked") return "closed";
   if (question.state !== "locked") return "told";
@@ -85,19 +69,19 @@ const voteOn = ({ id }, { inClass }) => inClass?.vote?.question === id ? inClass
  * @param {boolean} isRetry
  * @param {() => void} leave
  */
-function drawButtons({ question, vm, draft, mayAnswer, lock }, isRetry, leave) {
+function drawButtons({ question, kind, vm, draft, mayAnswer, lock }, isRetry, leave) {
   const vote = voteOn(question, vm);
   if (vm.recorded) return html`<p class="feedback">${t("Nobody had answered when this was recorded.")}</p>`;
   if (vote?.closes) return vote.controls;
-  const submit = question.kind === "design" ? t("Choose this design") : t("Lock in answer");
-  const label = question.repair ? t("Test this repair") : submit;
-  // Skipping a repair would lead nowhere.
-  const hidden = Boolean(question.repair) && !isRetry;
-  const cancel = question.repair ? t("Cancel") : t("Keep this one");
+  const hidden = !kind.maySkip && !isRetry;
   return html`
     <div class="predict-f">
-      ${button(label, lock, { look: "primary", disabled: draft === null || !mayAnswer })}
-      ${button(isRetry ? cancel : t("Skip"), leave, { look: "ghost", disabled: !mayAnswer, hidden })}
+      ${button(kind.submit, lock, { look: "primary", disabled: draft === null || !mayAnswer })}
+      ${button(isRetry && kind.retry ? kind.retry.cancel : t("Skip"), leave, {
+        look: "ghost",
+        disabled: !mayAnswer,
+        hidden,
+      })}
       ${vote?.controls}
     </div>
   `;
@@ -120,8 +104,8 @@ const describeLocked = (chosen, later) =>
  * @param {boolean} isStepDone whether the step is done, so that a later step decides the answer
  * @param {() => void} retry
  */
-function drawFeedback({ question, vm, mayAnswer, send }, isStepDone, retry) {
-  const { position, state, kind } = question;
+function drawFeedback({ question, kind, vm, mayAnswer, send }, isStepDone, retry) {
+  const { position, state } = question;
   // The notice below the question says why there is no verdict.
   if (question.disturbed) return null;
   if (state === "locked" && !question.polled && voteOn(question, vm)) {
@@ -133,16 +117,17 @@ function drawFeedback({ question, vm, mayAnswer, send }, isStepDone, retry) {
   const isHere = isPast(vm, question.decided_on ?? null, position ?? 0);
   const decided = drawDecided(question, isHere ? send : null);
   // A design that timed out has no deciding event.
-  const hasEvent = position !== null && !(kind === "design" && state === "wrong");
+  const hasEvent = position !== null && !(kind.isPerBranch && state === "wrong");
   const link = hasEvent && isHere && !decided && eventLink(position, send);
   // Repeat the chosen option, because the feedback refers to it and it may be scrolled out of view.
-  const chosen = state === "wrong" && kind === "predict" && question.options.find(({ id }) => id === question.chosen);
+  const chosen = state === "wrong" && kind.hasOptions && !kind.isPerBranch &&
+    question.options.find(({ id }) => id === question.chosen);
   const split = isJudged(question) && vm.inClass?.splits.get(question.id);
   const again = question.again && mayAnswer &&
     button(t("Try another design"), retry, { look: classes("sm again", state === "wrong" && "primary"), icon: "fork" });
   return html`
     <p class="feedback">${chosen && t("You said: “{option}”. ", { option: chosen.says })}${says}${" "}${link}</p>
-    ${split && drawSplit(split, question)}
+    ${split && drawSplit(split, (answer) => describeAnswer(question, answer))}
     ${decided}
     ${again}
   `;
@@ -238,12 +223,12 @@ export class QuestionBox {
     if (!this.#shown) return null;
     const { question, vm } = this.#shown;
     const picked = vm.picking?.question === question.id ? vm.picking.chosen : null;
-    // A learner may think that the items are already in order.
-    const initial = question.kind === "order" ? question.options.map(({ id }) => id).join() : null;
-    const draft = question.picks ? picked : this.#drafts.get(question.id) ?? initial;
+    const kind = kindOf(question);
+    const draft = question.picks ? picked : this.#drafts.get(question.id) ?? kind.firstDraft(question);
     const hasVoice = vm.role === "control" || vm.inClass?.votes === true;
     return {
       question,
+      kind,
       vm,
       draft,
       open: question.state === "open" || this.#isRetry,
@@ -262,24 +247,19 @@ export class QuestionBox {
     const asking = this.#asking;
     this.node.toggleAttribute("hidden", asking === null);
     if (!asking) return void render(null, this.node);
-    const { question } = asking;
+    const { question, kind } = asking;
     const isRetry = this.#isRetry;
     const stage = isRetry ? "open" : stageOf(question);
-    const test = isRetry ? null : question.repair?.test;
-    if (test) {
-      const content = drawRepairTest(asking, test, () => this.#retry(question, true));
-      return this.#render(content, classes("predict tested", stage), focus);
-    }
+    const box = kind.drawBox(asking, () => this.#retry(question, true));
+    if (box) return this.#render(box, classes("predict tested", stage), focus);
     const vote = isJudged(question) ? null : voteOn(question, asking.vm);
     const named = vote?.isClosed ? "closed" : stage;
-    const kind = question.repair ? "repair" : isRetry ? "again" : question.kind;
-    const title = named === "open" ? OPEN_HEADINGS[kind] : CLOSED_HEADINGS[named];
+    const title = named === "open" ? (isRetry && kind.retry || kind).heading : CLOSED_HEADINGS[named];
     const heading = html`<div class="predict-h">${icon(MARKS[stage])}<span aria-live="${
       vote && "polite"
     }">${title}</span></div>`;
     // Until the verdict, a question with options shows the split in them.
-    const split = !isJudged(question) && KINDS[question.kind] !== drawChoices &&
-      asking.vm.inClass?.splits.get(question.id);
+    const split = !isJudged(question) && !kind.hasOptions && asking.vm.inClass?.splits.get(question.id);
     // Place a verdict next to its explanation.
     const isVerdict = stage === "right" || stage === "wrong";
     const foot = stage === "open"
@@ -291,13 +271,13 @@ export class QuestionBox {
     const content = html`
       ${!isVerdict && heading}
       <p id="question" data-caption="${caption}">${question.prompt}</p>
-      ${KINDS[question.kind](asking)}
-      ${split && drawSplit(split, question)}
+      ${kind.draw(asking)}
+      ${split && drawSplit(split, (answer) => describeAnswer(question, answer))}
       ${isVerdict && heading}
       ${left && drawWayBack(left, this.#send)}
       ${foot}
     `;
-    this.#render(content, classes("predict", stage, question.kind === "design" && "design", left && "left"), focus);
+    this.#render(content, classes("predict", stage, kind.isPerBranch && "design", left && "left"), focus);
   }
 
   /**
@@ -354,7 +334,7 @@ export class QuestionBox {
   #onKey(event) {
     const asking = this.#asking;
     if (!asking?.open || !asking.mayAnswer || event.ctrlKey || event.altKey || event.metaKey) return;
-    const option = KINDS[asking.question.kind] === drawChoices ? optionOf(asking, event.key) : null;
+    const option = asking.kind.hasOptions ? optionOf(asking, event.key) : null;
     const isRadio = event.target instanceof HTMLInputElement && event.target.type === "radio";
     if (option) asking.choose(option, `input[value="${CSS.escape(option)}"]`);
     else if (event.key === "Enter" && isRadio && asking.draft) asking.lock();

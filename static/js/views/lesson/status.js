@@ -3,6 +3,7 @@
 import { t } from "../../words/translate.js";
 import { ifLeft, isUnderWay, verdictMoment } from "./moments.js";
 import { areMet, firstIncomplete, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
+import { isPerBranch } from "../question/registry.js";
 
 /**
  * @import { Goal, Lesson, Question } from "../../types/frames.js"
@@ -147,7 +148,7 @@ export function awaitsPlay(status, acts) {
   // Turns and the tests of a repair have their own buttons.
   if (status.moves || question?.repair) return false;
   if (vm.role !== "control" || vm.playing || vm.pending || acts.ready || !vm.live) return false;
-  const verdict = question?.kind === "design" ? null : verdictMoment(question, vm);
+  const verdict = isPerBranch(question) ? null : verdictMoment(question, vm);
   return Boolean(vm.rests || (verdict && !ifLeft(verdict, vm)));
 }
 

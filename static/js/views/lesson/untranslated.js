@@ -59,13 +59,14 @@ export function markEnglish(panel, status) {
  * @returns {string[][]}
  */
 function placesOf(step, question) {
+  const rightOption = question?.options.find(({ id }) => id === question.came_true);
   const inStep = [
     [".lesson-head h2", "title"],
     [".narr:not(.reveal)", "text"],
     [".narr .task", "task/text"],
     [".reveal", "reveal/text"],
     ["#question", `${step.question}/text`],
-    [".feedback", `${step.question}/${question?.kind === "predict" ? `${question.came_true}/` : ""}because`],
+    [".feedback", `${step.question}/${rightOption ? `${rightOption.id}/` : ""}because`],
     ...(question?.options ?? []).map(({ id }) => [`.opt:has([value="${id}"])`, `${step.question}/${id}/text`]),
     ...step.goals.map((id) => [`[data-goal="${id}"] .gt`, `${id}/text`]),
     ...step.hints.map((_, at) => [`.hint:nth-child(${at + 1})`, at === 0 ? "hint/text" : `hint-${at + 1}/text`]),

@@ -6,6 +6,7 @@
 /**
  * @typedef {object} QuestionContext
  * @property {Question} question
+ * @property {Required<Kind>} kind
  * @property {string|null} draft the answer chosen but not yet submitted, in the format in which it is sent
  * @property {boolean} open whether the question still accepts an answer
  * @property {boolean} mayAnswer whether this viewer is allowed to answer
@@ -14,6 +15,35 @@
  * @property {() => void} lock
  * @property {Send} send
  * @property {ViewModel} vm
+ */
+
+/**
+ * A kind of question. `registry.js` has the defaults of its traits.
+ * @typedef {KindBasics & Partial<KindTraits>} Kind
+ */
+
+/**
+ * @typedef {object} KindBasics
+ * @property {string} heading the heading of the open question
+ * @property {(asking: QuestionContext) => unknown} draw draws the widget, open or answered
+ * @property {(question: Question, answer: string, nameOption: (id: string) => string) => string} describe puts an answer
+ *   or an outcome into words
+ */
+
+/**
+ * @typedef {object} KindTraits
+ * @property {boolean} hasOptions whether the answer is one of the options, which have letters and show the class's votes
+ * @property {boolean} isPerBranch whether the answer changes the run, so that only the chosen one has an outcome
+ * @property {boolean} maySkip
+ * @property {string} submit the label of the button that sends the answer
+ * @property {{heading: string, cancel: string}|null} retry the texts while the learner chooses again
+ * @property {(question: Question) => string|null} firstDraft
+ * @property {(question: Question) => string} announce returns what a screen reader says when the question opens
+ * @property {(a: string, b: string) => number} compare orders the class's answers on the projector
+ * @property {(question: Question, came_true: string) => {right: string, wrong: string[]}|null} recap returns answers for
+ *   the learner to judge at the end of the lesson
+ * @property {(asking: QuestionContext, retry: () => void) => unknown} drawBox draws the whole box, or returns a falsy
+ *   value to keep the usual heading, buttons and feedback
  */
 
 /**

@@ -6,19 +6,22 @@ import { option } from "../answers/option.js";
 import { isJudged, radioFor, shownAnswer } from "./asking.js";
 import { drawOptionVotes } from "./split.js";
 
-/** @import { QuestionContext } from "./asking.js" */
+/** @import { Kind, QuestionContext } from "./asking.js" */
 
-export const LETTERS = "abcd";
+const LETTERS = "abcd";
+
+/** @type {Omit<Kind, "heading">} */
+export const multipleChoice = { hasOptions: true, draw: drawChoices, describe: (_, id, nameOption) => nameOption(id) };
 
 /** @param {QuestionContext} asking */
-export function drawChoices(asking) {
+function drawChoices(asking) {
   const { question, open } = asking;
   const revealed = !open && isJudged(question);
   const split = !isJudged(question) && asking.vm.inClass?.splits.get(question.id);
   return question.options.map(({ id, says }, order) => {
     const chosen = shownAnswer(asking) === id;
     // For a design choice, each branch reveals only the result of its own option.
-    const right = revealed && question.kind === "predict" && question.came_true === id;
+    const right = revealed && !asking.kind.isPerBranch && question.came_true === id;
     const mark = right
       ? html`${icon("check")}<span class="vh">${t("This is what happened")}</span>`
       : revealed && chosen && icon(question.state === "right" ? "check" : "cross");

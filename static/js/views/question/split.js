@@ -1,11 +1,9 @@
 // The distribution of the class's answers to a question, shown once it is revealed.
 
-/** @import { Question } from "../../types/frames.js" */
 /** @import { Answered } from "../../types/view.js" */
 
 import { t } from "../../words/translate.js";
 import { classes, html, icon } from "../../page/html.js";
-import { describeAnswer } from "../../raft/answer_words.js";
 
 /** A class can give dozens of different numbers or orders. The most frequent come first. */
 const MAX_BARS = 6;
@@ -45,14 +43,14 @@ export function drawOptionVotes(split, option) {
 
 /**
  * @param {Answered} split
- * @param {Question} question
+ * @param {(answer: string) => string} describe
  */
-export function drawSplit(split, question) {
+export function drawSplit(split, describe) {
   const { answered, first_answered: first = null, bars } = split;
   const rows = bars.filter(({ right }, at) => at < MAX_BARS || right).map((bar) =>
     html`
       <li class="${classes(first !== null && "rounds")}">
-        <span>${bar.choice === null ? bar.says : describeAnswer(question, bar.choice)}${bar.right === true &&
+        <span>${bar.choice === null ? bar.says : describe(bar.choice)}${bar.right === true &&
           icon("check")}</span>
         ${drawRounds(bar, split)}
       </li>

@@ -8,6 +8,7 @@
 import { t } from "../../../words/translate.js";
 import { isOver } from "../../../views/question/repair_status.js";
 import { isReached } from "./script.js";
+import { isPerBranch } from "../../../views/question/registry.js";
 
 /**
  * The effect of a key press: actions in the lab, requests to the class, or the move to another scenario.
@@ -196,7 +197,7 @@ function runStep(situation, step) {
   if (vm.rests && done >= 0 && !isRewound) return play;
   // After improvising, the run may not have reached this step, or an action may have failed.
   if ((vm.began?.length ?? 0) <= at || question?.disturbed || (next && next.id === failed)) return restart(step);
-  if (question?.kind === "design" && question.state === "wrong" && question.again) {
+  if (isPerBranch(question) && question?.state === "wrong" && question.again) {
     const { id, options, chosen } = question;
     const choice = options[(options.findIndex((option) => option.id === chosen) + 1) % options.length].id;
     return { kind: "act", says: t("Try another design"), actions: [{ type: "answer", question: id, choice }] };

@@ -8,7 +8,7 @@
 
 import { ifLeft, isUnderWay, verdictMoment } from "../../../views/lesson/moments.js";
 import { scenarioOf } from "../../../views/lesson/scenario.js";
-import { describeAnswer } from "../../../raft/answer_words.js";
+import { describeAnswer, isPerBranch, kindOf } from "../../../views/question/registry.js";
 import { describeDifference, describeTest, reachedDifference } from "../../../views/question/repair_status.js";
 import { t } from "../../../words/translate.js";
 import { shownResults } from "./moves.js";
@@ -65,11 +65,12 @@ const lettered = (options, split) =>
  * @param {Split|undefined} split
  * @param {boolean} isDecided
  */
-function choiceAnswers({ options, kind, came_true, chosen, state }, split, isDecided) {
+function choiceAnswers(question, split, isDecided) {
+  const { options, came_true, chosen, state } = question;
   const all = lettered(options, split);
-  const main = all[options.findIndex(({ id }) => id === (kind === "design" ? chosen : isDecided && came_true))];
+  const main = all[options.findIndex(({ id }) => id === (isPerBranch(question) ? chosen : isDecided && came_true))];
   if (!main) return { options: all };
-  main.look = isDecided && (kind !== "design" || state === "right") ? "right" : "tried";
+  main.look = isDecided && (!isPerBranch(question) || state === "right") ? "right" : "tried";
   if (!isDecided) return { options: all };
   const others = all.filter((each) => each !== main && each.votes).map(({ letter, votes }) => ({ letter, votes }));
   return { options: [main], others };
@@ -92,7 +93,7 @@ function freeAnswers(question, split, isDecided) {
     return { options: [{ says, votes, look: "right" }], others: merged(bars.filter(({ right }) => !right)) };
   }
   const frequent = bars.slice(0, MAX_ANSWERS)
-    .sort((a, b) => question.kind === "number" ? Number(a.choice) - Number(b.choice) : 0)
+    .sort((a, b) => kindOf(question).compare(a.choice ?? "", b.choice ?? ""))
     .map((votes) => ({ says: describeAnswer(question, votes.choice ?? "", letterAt), votes }));
   return { options: lettered(question.options), others: [...frequent, ...merged(bars.slice(MAX_ANSWERS))] };
 }
@@ -148,7 +149,7 @@ export function stepContent(step, vm, splits, conclusions) {
   const split = splits.find((each) => each.question === question.id && each.revealed);
   const isJudged = question.state === "right" || question.state === "wrong";
   const isDecided = isJudged && (isEarlier || vm.position >= (question.position ?? 0));
-  const answers = question.kind === "predict" || question.kind === "design" ? choiceAnswers : freeAnswers;
+  const answers = kindOf(question).hasOptions ? choiceAnswers : freeAnswers;
   const test = question.repair?.test;
   return {
     title,

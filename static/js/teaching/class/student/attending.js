@@ -32,6 +32,7 @@ import { shownResults } from "../presenting/moves.js";
 import { stepsOf } from "../presenting/script.js";
 import { createSlide } from "../presenting/slide.js";
 import { saveFlashMessage, takeFlashMessage } from "./flash_message.js";
+import { isPerBranch } from "../../../views/question/registry.js";
 
 /**
  * Actions that are disabled for students who follow the presenter.
@@ -157,12 +158,12 @@ export class Attending {
       frame: (frame) => {
         if (frame.type === "question") {
           // The class answers instead of the presenter.
-          const polled = this.#polls && frame.kind !== "design";
-          this.#ballots?.take(polled ? { ...frame, polled } : frame, this.#votes);
+          const polled = this.#polls && !isPerBranch(frame);
+          this.#ballots?.receive(polled ? { ...frame, polled } : frame, this.#votes);
           if (this.#polls) this.#refresh();
           return;
         }
-        if (frame.type === "welcome") this.#ballots?.begin();
+        if (frame.type === "welcome") this.#ballots?.reset();
         if (this.#sharing && (frame.type === "welcome" || frame.type === "branches")) {
           this.#sharing.activeBranch = frame.branch;
         }
@@ -376,7 +377,7 @@ export class Attending {
       whyNot: this.#whyNot,
       begins: t("Waiting for {name} to press play.", { name: head.presenter }),
       splits: this.alone ? new Map() : this.#splits(splits),
-      vote: this.alone ? null : lessonVote(this.known, asked?.kind === "design", (path, body) => this.#ask(path, body)),
+      vote: this.alone ? null : lessonVote(this.known, isPerBranch(asked), (path, body) => this.#ask(path, body)),
       goOn: teaches && !head.ended ? this.#actions.goOn : null,
       parents: head.course ? courseCrumbs(head.course, teaches) : undefined,
     };

@@ -20,44 +20,45 @@ export function asVoted(question, ballot) {
 /** Stores the room's questions and emits them again when the user's ballot changes. */
 export class Ballots {
   /** @type {Map<string, Question>} */
-  #asked = new Map();
+  #questions = new Map();
   /** @type {Map<string, string>} the last emitted version of each question, as JSON */
-  #told = new Map();
+  #emitted = new Map();
+  #emit;
 
-  /** @param {(question: Question) => void} tell */
-  constructor(tell) {
-    this.tell = tell;
+  /** @param {(question: Question) => void} emit */
+  constructor(emit) {
+    this.#emit = emit;
   }
 
   /**
    * @param {Question} question
    * @param {Ballot[]|null} ballots null if the user answers for the room
    */
-  take(question, ballots) {
-    this.#asked.set(question.id, question);
-    this.#say(question, ballots);
+  receive(question, ballots) {
+    this.#questions.set(question.id, question);
+    this.#emitIfChanged(question, ballots);
   }
 
   /** Reset after a reconnect, so that all questions are emitted again. */
-  begin() {
-    this.#asked.clear();
-    this.#told.clear();
+  reset() {
+    this.#questions.clear();
+    this.#emitted.clear();
   }
 
   /** @param {Ballot[]|null} ballots */
   refresh(ballots) {
-    for (const question of this.#asked.values()) this.#say(question, ballots);
+    for (const question of this.#questions.values()) this.#emitIfChanged(question, ballots);
   }
 
   /**
    * @param {Question} question
    * @param {Ballot[]|null} ballots
    */
-  #say(question, ballots) {
+  #emitIfChanged(question, ballots) {
     const mine = ballots ? asVoted(question, ballots.find((one) => one.question === question.id)) : question;
-    const look = JSON.stringify(mine);
-    if (this.#told.get(question.id) === look) return;
-    this.#told.set(question.id, look);
-    this.tell(mine);
+    const json = JSON.stringify(mine);
+    if (this.#emitted.get(question.id) === json) return;
+    this.#emitted.set(question.id, json);
+    this.#emit(mine);
   }
 }

@@ -1,13 +1,13 @@
 // Saves the learner's progress as frames arrive, so that the lesson can be resumed later.
 
 /** @import { Goal, Question, ServerFrame } from "../types/frames.js" */
-/** @import { Lab } from "./lab.js" */
-/** @import { Answered } from "./progress.js" */
-/** @import { Seat } from "./session.js" */
+/** @import { Lab } from "../room/lab.js" */
+/** @import { Answered } from "../room/progress.js" */
+/** @import { Seat } from "../room/session.js" */
 
-import { describeAnswer } from "../raft/answer_words.js";
+import { describeAnswer, isPerBranch } from "../views/question/registry.js";
 import { t } from "../words/translate.js";
-import { mergeProgress, readProgress, saveProgress, saveRun } from "./progress.js";
+import { mergeProgress, readProgress, saveProgress, saveRun } from "../room/progress.js";
 import { claimFor, sceneOf } from "./second_try.js";
 
 /** Delay between a change and the download of the trace. Further changes do not postpone it. */
@@ -19,7 +19,7 @@ const FETCH_AFTER_MS = 3000;
  * @returns {Answered}
  */
 export function answered(question) {
-  const { kind, state, chosen, came_true, stage: step, prompt, feedback } = question;
+  const { state, chosen, came_true, stage: step, prompt, feedback } = question;
   const result = state === "open"
     ? "unanswered"
     : chosen === null
@@ -29,10 +29,10 @@ export function answered(question) {
     : state;
   if (result === "right" || result === "answered") return { result, step };
   // The feedback starts by correcting the chosen option, so it would seem to contradict the right answer without it.
-  const mistake = kind !== "design" && chosen !== null && describeAnswer(question, chosen);
+  const mistake = !isPerBranch(question) && chosen !== null && describeAnswer(question, chosen);
   const said = mistake ? t("You said: “{option}”. ", { option: mistake }) : "";
   // A design has no right answer, because only the chosen one was tried.
-  const answer = came_true === null || kind === "design" ? undefined : describeAnswer(question, came_true);
+  const answer = came_true === null || isPerBranch(question) ? undefined : describeAnswer(question, came_true);
   return { result, step, prompt, answer, feedback: feedback ? said + feedback : undefined, claim: claimFor(question) };
 }
 

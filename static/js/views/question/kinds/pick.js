@@ -1,17 +1,21 @@
 // Questions answered by picking a server on the stage or an entry in the logs. Servers are also listed here, for users who cannot see the
 // stage.
 
-import { t } from "../../words/translate.js";
-import { classes, html, icon } from "../../page/html.js";
-import { onPhone } from "../../page/shell.js";
-import { option } from "../answers/option.js";
-import { describeAnswer, pickWords } from "../../raft/answer_words.js";
-import { isJudged, radioFor, shownAnswer } from "./asking.js";
+import { t } from "../../../words/translate.js";
+import { classes, html, icon } from "../../../page/html.js";
+import { onPhone } from "../../../page/shell.js";
+import { option } from "../../answers/option.js";
+import { pickWords } from "../../../raft/picking.js";
+import { list } from "../../../words/punctuation.js";
+import { isJudged, radioFor, shownAnswer } from "../asking.js";
 
-/** @import { QuestionContext } from "./asking.js" */
+/** @import { Kind, QuestionContext } from "../asking.js" */
+
+/** @param {string} picks */
+const describePicks = (picks) => list(picks.split(",").map(pickWords));
 
 /** @param {QuestionContext} asking */
-export function drawPick(asking) {
+function drawPick(asking) {
   const { question, open } = asking;
   const picked = shownAnswer(asking);
   const how = open && !asking.vm.recorded &&
@@ -28,7 +32,7 @@ export function drawPick(asking) {
   }
   const says = picked ? pickWords(picked) : open ? t("Nothing picked yet") : t("Nothing was picked");
   const { state, came_true } = question;
-  const answer = state === "wrong" && came_true && came_true !== "none" && describeAnswer(question, came_true);
+  const answer = state === "wrong" && came_true && came_true !== "none" && describePicks(came_true);
   return html`
     ${how}
     <p class="${classes("picked", picked && "on")}">${says}${judgedMark(asking)}</p>
@@ -59,3 +63,14 @@ function judgedMark({ question, open }) {
     ? icon(question.state === "right" ? "check" : "cross")
     : null;
 }
+
+/** @type {Kind} */
+export const pick = {
+  heading: t("Make your choice before you see it"),
+  draw: drawPick,
+  describe: (_, answer) => describePicks(answer),
+  recap({ candidates }, came_true) {
+    const right = came_true.split(",");
+    return { right: right[0], wrong: candidates.filter((each) => !right.includes(each)) };
+  },
+};

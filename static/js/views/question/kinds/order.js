@@ -1,11 +1,11 @@
 // Ordering questions.
 
-import { t } from "../../words/translate.js";
-import { html, icon } from "../../page/html.js";
-import { isJudged, shownAnswer } from "./asking.js";
-import { fixedOrder, movableOrder } from "../answers/order.js";
+import { t } from "../../../words/translate.js";
+import { html, icon } from "../../../page/html.js";
+import { isJudged, shownAnswer } from "../asking.js";
+import { fixedOrder, movableOrder } from "../../answers/order.js";
 
-/** @import { QuestionContext } from "./asking.js" */
+/** @import { Kind, QuestionContext } from "../asking.js" */
 
 /**
  * Parse the actual order into groups of simultaneous items: "a,b=c" means a, then b and c together.
@@ -36,7 +36,7 @@ const orderOf = (asking) => shownAnswer(asking)?.split(",") ?? asking.question.o
 const labelOf = ({ question }, id) => question.options.find((option) => option.id === id)?.says ?? id;
 
 /** @param {QuestionContext} asking */
-export function drawOrder(asking) {
+function drawOrder(asking) {
   const { question, open } = asking;
   const order = orderOf(asking);
   const says = (/** @type {string} */ id) => labelOf(asking, id);
@@ -73,3 +73,19 @@ function drawActualOrder({ chosen }, came_true, says) {
   );
   return html`<p class="how">${t("This is what happened:")}</p>${fixedOrder(items, { look: "went" })}`;
 }
+
+/** @type {Kind} */
+export const order = {
+  heading: t("Predict the order before you see it"),
+  draw: drawOrder,
+  describe: (_, answer, nameOption) => groupsOf(answer).map((group) => group.map(nameOption).join(" + ")).join(" → "),
+  // A learner may think that the items are already in order.
+  firstDraft: ({ options }) => options.map(({ id }) => id).join(),
+  announce: ({ prompt, options: { length: answers } }) =>
+    t("Time waits for your answer. Question: {prompt} {answers:step|steps} to put in order.", { prompt, answers }),
+  recap(_, came_true) {
+    const groups = groupsOf(came_true);
+    const swapped = groups.slice(1).map((group, at) => groups.toSpliced(at, 2, group, groups[at]));
+    return { right: groups.flat().join(), wrong: swapped.map((each) => each.flat().join()) };
+  },
+};

@@ -1,12 +1,18 @@
 // Numeric questions: the answer is compared with a value from the run.
 
-import { t } from "../../words/translate.js";
-import { html, icon } from "../../page/html.js";
-import { numberInput } from "../answers/number.js";
-import { unitFor } from "../../raft/answer_words.js";
-import { isJudged } from "./asking.js";
+import { t } from "../../../words/translate.js";
+import { html, icon } from "../../../page/html.js";
+import { numberInput } from "../../answers/number.js";
+import { isJudged } from "../asking.js";
 
-/** @import { QuestionContext } from "./asking.js" */
+/** @import { Kind, QuestionContext } from "../asking.js" */
+
+/**
+ * Return the unit to show after a number. Lessons give it only in the plural, so "1 votes" becomes "1".
+ * @param {string} number
+ * @param {string} unit
+ */
+const unitFor = (number, unit) => number === "1" && /[a-z]{2}s\b/.test(unit) ? "" : unit;
 
 /** @param {string|null} unit */
 const drawUnit = (unit) => unit && html`<span class="unit">${unit}</span>`;
@@ -43,7 +49,7 @@ const describeTolerance = (off, unit) =>
     : t("{off} more or less also counts as right.", { off });
 
 /** @param {QuestionContext} asking */
-export function drawNumber(asking) {
+function drawNumber(asking) {
   const { question: { unit, tolerance }, open, mayAnswer, draft } = asking;
   if (!open) return drawAnswer(asking);
   const label = [t("Your answer"), unit].filter(Boolean).join(", ");
@@ -56,3 +62,13 @@ export function drawNumber(asking) {
     ${tolerance ? html`<p class="how">${describeTolerance(tolerance, unit)}</p>` : null}
   `;
 }
+
+/** @type {Kind} */
+export const number = {
+  heading: t("Predict the number before you see it"),
+  draw: drawNumber,
+  describe: ({ unit }, answer) => `${answer} ${unitFor(answer, unit)}`.trim(),
+  announce: ({ prompt }) => t("Time waits for your answer. Question: {prompt} The answer is a number.", { prompt }),
+  compare: (a, b) => Number(a) - Number(b),
+  recap: ({ tolerance }, right) => ({ right, wrong: tolerance ? [] : [`${Math.abs(Math.round(Number(right)) - 1)}`] }),
+};

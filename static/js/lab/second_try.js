@@ -3,7 +3,7 @@
 import { describe } from "../raft/describe.js";
 import { membershipStatus } from "../raft/members.js";
 import { ROLE_LABELS, roleName } from "../raft/roles.js";
-import { describeAnswer } from "../raft/answer_words.js";
+import { describeAnswer, kindOf } from "../views/question/registry.js";
 import { t } from "../words/translate.js";
 
 /**
@@ -25,29 +25,15 @@ const MAX_DRAWN_ENTRIES = 14;
  * @returns {Claim|undefined}
  */
 export function claimFor(question) {
-  const { kind, id, chosen, came_true } = question;
-  if (kind === "design" || chosen === null || came_true === null) return undefined;
+  const { id, chosen, came_true } = question;
+  const answers = came_true !== null && kindOf(question).recap(question, came_true);
+  if (!answers || chosen === null) return undefined;
   // The same question and mistake always give the same claim, so reloading changes nothing.
   const seed = [...`${id} ${chosen}`].reduce((sum, letter) => sum + letter.charCodeAt(0), 0);
   const isRight = seed % 2 === 0;
-  const right = kind === "pick" ? came_true.split(",")[0] : came_true.replaceAll("=", ",");
-  const others = wrongAnswers(question, came_true).filter((answer) => answer !== chosen);
+  const { right, wrong } = answers;
+  const others = wrong.filter((answer) => answer !== chosen);
   return { says: describeAnswer(question, isRight ? right : others[(seed >> 1) % others.length] ?? chosen), isRight };
-}
-
-/**
- * Return some wrong answers: the other options and candidates, a neighbouring count, or the order with one pair
- * exchanged.
- * @param {Question} question
- * @param {string} came_true
- */
-function wrongAnswers({ kind, options, candidates, tolerance }, came_true) {
-  const parts = came_true.split(",");
-  if (kind === "number") return tolerance ? [] : [String(Math.abs(Math.round(Number(came_true)) - 1))];
-  if (kind === "order") {
-    return parts.slice(1).map((part, at) => parts.toSpliced(at, 2, part, parts[at]).join().replaceAll("=", ","));
-  }
-  return (kind === "pick" ? candidates : options.map(({ id }) => id)).filter((answer) => !parts.includes(answer));
 }
 
 /**

@@ -1,15 +1,16 @@
 // The test of a repair: the learner's attack again, a new one by the learner or by the lab, and the verdict.
 
-import { button } from "../../page/buttons.js";
-import { html, icon } from "../../page/html.js";
-import { t } from "../../words/translate.js";
-import { madeMoves, moveButtons, plannedMoves } from "../lesson/moves.js";
-import { describeDifference, describeTest, isOver, reachedDifference } from "./repair_status.js";
+import { button } from "../../../page/buttons.js";
+import { html, icon } from "../../../page/html.js";
+import { t } from "../../../words/translate.js";
+import { madeMoves, moveButtons, plannedMoves } from "../../lesson/moves.js";
+import { describeDifference, describeTest, isOver, reachedDifference } from "../repair_status.js";
+import { design } from "./design.js";
 
 /**
- * @import { Difference, RepairTest } from "../../types/frames.js"
- * @import { Move } from "../../types/view.js"
- * @import { QuestionContext } from "./asking.js"
+ * @import { Difference, RepairTest } from "../../../types/frames.js"
+ * @import { Move } from "../../../types/view.js"
+ * @import { Kind, QuestionContext } from "../asking.js"
  */
 
 /** @param {Difference} difference */
@@ -52,7 +53,7 @@ function drawButtons({ question, vm, send }, test, retry) {
  * @param {RepairTest} test
  * @param {() => void} retry shows the options again
  */
-export function drawRepairTest(asking, test, retry) {
+function drawRepairTest(asking, test, retry) {
   const { question, vm, send } = asking;
   const start = vm.began?.[question.stage] ?? 0;
   const { heading, says } = describeTest(question, test, vm);
@@ -73,3 +74,16 @@ export function drawRepairTest(asking, test, retry) {
     ${test.phase !== "search" && plannedMoves(test.moves, vm, start, isOver(test, vm))}
   `;
 }
+
+/** @type {Kind} */
+export const repair = {
+  ...design,
+  heading: t("Choose a repair"),
+  maySkip: false,
+  submit: t("Test this repair"),
+  retry: { heading: t("Choose a repair"), cancel: t("Cancel") },
+  drawBox(asking, retry) {
+    const test = asking.question.repair?.test;
+    return test && !asking.open && drawRepairTest(asking, test, retry);
+  },
+};

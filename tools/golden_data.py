@@ -15,7 +15,7 @@ import json
 import subprocess
 import sys
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from concurrent.futures import CancelledError
 from contextlib import suppress
 from itertools import count
@@ -38,6 +38,9 @@ from raft_core.script import RunFor, RunUntil, parse
 LESSON: Final = "why-consensus-is-hard"
 SCENARIOS: Final = ("the-runbook", "two-generals")
 """The scenarios of the class and the homework. Their goals differ between the first two releases."""
+ROUNDS_LESSON: Final = "invent-raft"
+ROUNDS: Final = ("the-ok", "whose-log")
+"""The rounds of the second class and homework."""
 GRADE: Final = "import sys; from app.cli import main; sys.exit(main())"
 STUDENTS: Final = ("student a", "student b", "student c", "student d")
 ROSTER: Final = "Name,ID\n" + "".join(f"{name},S{number}\n" for number, name in enumerate(STUDENTS, 1))
@@ -46,6 +49,8 @@ FUTURE: Final = 4_000_000_000
 """A time in 2096, so that open assignments are still open whenever the tests run."""
 ANSWERED_TYPES: Final = ("find-the-bug", "choose-a-read", "on-call")
 """The types that are answered at every level. Of the other types, every level is only opened."""
+GIVES_UP: Final = 2
+"""A student who answers every second question wrongly also stops after a wrong repair."""
 
 Json = Any
 
@@ -83,6 +88,9 @@ class Recorder:
             question = room.guide.held(room.branch)
             if question is None:
                 return False
+            if room.guide.lesson.id == ROUNDS_LESSON:
+                self._test_repairs(seat, question, voters, gives_up=wrong == GIVES_UP)
+                return False
             others = [option.id for option in getattr(question, "options", ()) if option.id != question.right_choice]
             mistake = others[0] if others and question.kind != "design" else question.right_choice
             for number, voter in enumerate(voters):
@@ -102,6 +110,23 @@ class Recorder:
                 self._send(seat, "intervene", directive=rest, branch=room.branch.id, position=None)
                 if room.branch.now_us == before_us and room.guide.held(room.branch) is None:
                     break
+
+    def _test_repairs(self, seat: Json, repair: Json, voters: Iterable[Json], *, gives_up: bool) -> None:
+        """Test a wrong repair and then a right one, each against the learner's attack and the lab's."""
+        room = self.context.rooms.find(seat["room"])
+        accepted = repair.answer.split(",")
+        mistake = next(option.id for option in repair.options if option.id not in accepted)
+        for number, voter in enumerate(voters):
+            self._send(voter, "answer", question=repair.id, choice=mistake if number else accepted[0])
+        for option in [mistake] if gives_up else [mistake, accepted[0]]:
+            for choice in (option, f"{option}/attack"):
+                self._send(seat, "answer", question=repair.id, choice=choice)
+                # Each broken property interrupts the time that a line lets run.
+                end_us, before_us = room.branch.now_us + 60_000_000, None
+                while before_us != room.branch.now_us < end_us:
+                    before_us, rest = room.branch.now_us, f"run {end_us - room.branch.now_us}us"
+                    self._send(seat, "intervene", directive=rest, branch=room.branch.id, position=None)
+                self._send(seat, "pause")
 
     def _send(self, seat: Json, kind: str, **fields: Json) -> None:
         request = next(self._requests)
@@ -124,31 +149,35 @@ class Recorder:
         }
 
     def trace(self, seat: Json) -> str:
-        path = f"/api/rooms/{seat['room']}/trace?key={seat['key']}&branch=main"
+        branch = self.context.rooms.find(seat["room"]).branch.id
+        path = f"/api/rooms/{seat['room']}/trace?key={seat['key']}&branch={branch}"
         return str(self.request("", "GET", path).text)
 
     def open_lessons(self) -> dict[str, Json]:
-        """Play every scenario to its end, and those of the class also halfway. Return the seats by name."""
+        """Play every scenario to its end, and those of the classes also halfway. Return the seats by name."""
         seats = {}
         for lesson in self.context.catalogue.working:
             for scenario in lesson.scenarios:
-                for share in (1, 0.5) if scenario.id in SCENARIOS else (1,):
+                for share in (1, 0.5) if scenario.id in (*SCENARIOS, *ROUNDS) else (1,):
                     opened = self.post("", "/api/rooms", lesson=lesson.id, scenario=scenario.id)
                     seat = {"room": opened["room"], "key": opened["control"]}
-                    self.play(seat, share, wrong=4)
+                    if share < 1 and scenario.id in ROUNDS:
+                        self.play(seat, wrong=GIVES_UP)
+                    else:
+                        self.play(seat, share, wrong=4)
                     seats[scenario.id if share == 1 else f"half-{scenario.id}"] = seat
         return seats
 
-    def teach_class(self) -> Json:
+    def teach_class(self, lesson: str, scenarios: Sequence[str]) -> Json:
         """Teach a class in which students vote and explore alone. Return its ID and its gradebook."""
         teacher = "instructor"
-        opened = self.post(teacher, "/api/classes", title="Lecture", name=teacher, lesson=LESSON, scenario=SCENARIOS[0])
+        opened = self.post(teacher, "/api/classes", title="Lecture", name=teacher, lesson=lesson, scenario=scenarios[0])
         path, students = f"/api/classes/{opened['class']}", ("student a", "student b", "student c")
         for name in students:
             self.post(name, "/api/classes/join", code=opened["code"], name=name)
-        for scenario in SCENARIOS:
-            if scenario != SCENARIOS[0]:
-                self.post(teacher, f"{path}/room", lesson=LESSON, scenario=scenario)
+        for scenario in scenarios:
+            if scenario != scenarios[0]:
+                self.post(teacher, f"{path}/room", lesson=lesson, scenario=scenario)
             seats = {name: self.request(name, "GET", path).json()["me"]["room"] for name in (teacher, *students)}
             self.play(self.post(students[2], f"{path}/explore")["seat"])
             self.play(seats[teacher], voters=[seats[name] for name in students[:2]])
@@ -157,13 +186,13 @@ class Recorder:
         rows = [[row[column] for column in columns] for row in csv.DictReader(io.StringIO(table))]
         return {"id": opened["class"], "gradebook": rows}
 
-    def set_homework(self) -> Json:
+    def set_homework(self, lesson: str, scenarios: Sequence[str]) -> Json:
         """Set homework that three students hand in, one of them unfinished. Return its ID and its grades."""
-        homework = self.post("instructor", "/api/homework", title="Homework", lesson=LESSON, scenarios=SCENARIOS)
+        homework = self.post("instructor", "/api/homework", title="Homework", lesson=lesson, scenarios=scenarios)
         path = f"/api/homework/{homework['homework']}"
         for name, share, wrong in (("student a", 1, 0), ("student b", 1, 2), ("student c", 0.5, 0)):
             self.post(name, "/api/homework/begin", code=homework["code"], identity=name)
-            for scenario in SCENARIOS:
+            for scenario in scenarios:
                 self.play(self.post(name, f"{path}/room", scenario=scenario)["seat"], share, wrong)
             self.post(name, f"{path}/hand-in")
         totals = self.post("instructor", f"{path}/grades", form="totals")["students"]
@@ -394,8 +423,12 @@ def record(folder: Path) -> None:
         recorder = Recorder(client, context)
         key = context.classes.instructor.fresh
         recorder.post("instructor", "/api/instructor", key=key)
-        taught = recorder.teach_class()
-        homework = recorder.set_homework()
+        taught = recorder.teach_class(LESSON, SCENARIOS)
+        homework = recorder.set_homework(LESSON, SCENARIOS)
+        rounds = {
+            "class": recorder.teach_class(ROUNDS_LESSON, ROUNDS),
+            "homework": recorder.set_homework(ROUNDS_LESSON, ROUNDS),
+        }
         course = teach_course(recorder)
         seats = recorder.open_lessons()
         for name, seat in seats.items():
@@ -407,6 +440,7 @@ def record(folder: Path) -> None:
             "rooms": {name: recorder.summary(seat) for name, seat in seats.items()},
             "class": taught,
             "homework": homework,
+            "rounds": rounds,
             "course": course,
         }
     (folder / "expected.json").write_text(json.dumps({**expected, "grades": grade(folder)}), encoding="utf-8")

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 from tests.app.classmates import person
 
-RELEASES = ("695e81e", "736d5e8", "73a4cade", "24dce098", "89430072", "74b33157")
+RELEASES = ("695e81e", "736d5e8", "73a4cade", "24dce098", "89430072", "74b33157", "88d0f181")
 FOREVER = {"keep_days": 36_500, "grade_days": 36_500}
 
 
@@ -31,6 +31,12 @@ def check_unchanged(expected, served):
         assert {key: list(answer) for key, answer in room.guide.answers(room.branch).items()} == then["answers"], name
 
     teacher.ask("POST", "/api/instructor", {"key": expected["instructor_key"]})
+    check_class_and_homework(expected, teacher)
+    if "rounds" in expected:
+        check_class_and_homework(expected["rounds"], teacher)
+
+
+def check_class_and_homework(expected, teacher):
     path = f"/api/classes/{expected['class']['id']}"
     teacher.ask("POST", f"{path}/owner", {})
     table = teacher.client.get(f"{path}/gradebook?names=true").raise_for_status().content.decode("utf-8-sig")

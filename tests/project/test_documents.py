@@ -59,8 +59,10 @@ def test_pages_that_the_product_mentions_exist(folder):
                 assert_target_exists(ROOT / path.decode(), anchor.decode(), source)
 
 
-def test_the_readme_links_to_every_page():
-    assert {each for each in DOCUMENTS if each.startswith("docs/")} <= set(markdown.links(ROOT / "README.md"))
+def test_the_readme_leads_to_every_page():
+    listed = {f"docs/{link}" for link in markdown.links(ROOT / "docs/README.md")}
+    assert {each for each in DOCUMENTS if each.startswith("docs/")} - listed == {"docs/README.md"}
+    assert "docs/README.md" in markdown.links(ROOT / "README.md")
 
 
 def test_every_variant_is_in_the_catalogue() -> None:

@@ -9,7 +9,7 @@ log: {says: "A server's list of everything it was told to do, in order.", forms:
 entry: {says: "One item in a log, for example x = 5.", forms: [entries], source: "§5.3"}
 index: {says: "The position of an entry in the log, starting at 1.", forms: [indices], source: "§5.3"}
 majority: {says: "More than half of the servers: 2 of 3, or 3 of 5. Servers that are down count, too.", forms: [majorities], source: "§5.2"}
-vote: {says: "Each server has one vote per term, and gives it to a candidate.", forms: [votes], source: "§5.2"}
+vote: {says: "A server's support for a candidate that wants to become the leader.", forms: [votes], source: "§5.2"}
 split vote: {says: "An election without a winner, because no candidate got a majority.", forms: [split votes], source: "§5.2"}
 election timer: {says: "How long a server waits to hear from the leader before it starts an election.", forms: [election timers, election timeout], source: "§5.2"}
 heartbeat: {says: "An empty message by which the leader tells a follower that it is still there.", forms: [heartbeats], source: "§5.2"}

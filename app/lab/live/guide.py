@@ -7,9 +7,9 @@ from typing import Any, Final
 
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import ENGLISH, Words
-from app.common.wire.server import Decided, Goal, Goals, RepairStatus, RepairTest
+from app.common.wire.server import Decided, Goal, Goals, RepairTest
 from app.common.wire.server import Question as QuestionFrame
-from app.lab.live.repair_tests import RepairTests
+from app.lab.live.repair_tests import RepairTests, verdict_document
 from app.learning.explain.evidence import evidence, refusal_evidence
 from app.learning.lessons import AnswerRefused, Answers, Changes, Lesson, Progress, Question, Scenario
 from app.learning.lessons.answers import Answer, deciding_condition
@@ -18,6 +18,7 @@ from app.learning.lessons.designing import WHO, Plan, plan_of, rest_of
 from app.learning.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
 from app.learning.lessons.judging import Asked
 from app.learning.lessons.marks import LEARNER
+from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import Repair, option_id
 from app.learning.lessons.unexpected import is_harmless, unexpected_records
 from raft_core.script import View
@@ -221,10 +222,18 @@ class Guide:
         is_tested = answer is not None and answer.choice is not None
         return self.repairs.on(question, branch) if is_tested else None
 
-    def _repair_status(self, branch: Branch, question: Repair) -> RepairStatus:
-        answers = filter(None, (progress.answer_to(question.id) for progress in self._progress.values()))
-        failed = {option_id(answer.choice) for answer in answers if answer.choice and answer.correct is False}
-        return RepairStatus(test=self._test(branch, question), failed=sorted(failed))
+    def failed(self, repair: Question) -> list[str]:
+        """Return the answers to a repair that have fallen, in the order of their branches."""
+        answers = filter(None, (progress.answer_to(repair.id) for progress in self._progress.values()))
+        return [answer.choice for answer in answers if answer.choice and answer.correct is False]
+
+    def _repair_status(self, branch: Branch, repair: Repair) -> dict[str, Any]:
+        test, answer = self._test(branch, repair), self._progress[branch.id].answer_to(repair.id)
+        status: dict[str, Any] = {"test": test, "failed": sorted(set(map(option_id, self.failed(repair))))}
+        decided = answer.choice if answer is not None and answer.came_true is not None else None
+        if isinstance(repair, RuleForm) and decided and repair.phase(decided) == "attack":
+            status["verdict"] = verdict_document(repair, decided, self._words)
+        return status
 
     def resume_planned_actions(self, branch: Branch) -> None:
         """Schedule the remaining actions of the latest design after a replay."""
@@ -262,7 +271,7 @@ class Guide:
         more = {"branch": own, "decided": known, "decided_on": on, "disturbed": self.is_disturbed(branch, question.id)}
         stopped_at = self._stopped_at.get(_key(question, branch))
         if isinstance(question, Repair):
-            document["repair"] = self._repair_status(branch, question)
+            document["repair"] |= self._repair_status(branch, question)
         return QuestionFrame.model_validate({**document, **more, "stopped_at": stopped_at})
 
     def _waits_on(self, question: Question, branch: Branch) -> str | None:

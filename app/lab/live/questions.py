@@ -11,12 +11,14 @@ from app.lab.live.guide import Guide
 from app.lab.live.room import Room
 from app.lab.saving.notes import ANSWERED
 from app.learning.lessons import Question
+from app.learning.lessons.questions.repair import Repair
 
 
 async def submit_answer(room: Room, guide: Guide, question: str, choice: str | None) -> None:
     """Save and publish an answer. The caller must hold the write lock. Raises RequestError if the answer is invalid."""
     guide.check_answer(room.branch, question, choice)
-    if choice is not None and (repair := guide.scenario.question(question)).rewinds:
+    if choice is not None and isinstance(repair := guide.scenario.question(question), Repair):
+        choice = repair.after(choice, guide.failed(repair))
         _rewind_to_attack(room, guide, repair)
     now_s = int(time())
     await room.log.act(room.branch, ANSWERED, question=question, choice=choice, answered_s=now_s)

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import asdict, replace
+
 from app.common.languages import Words
-from app.common.wire.server import PlannedMove, RepairTest
+from app.common.wire.server import HarmfulDecision, PlannedMove, RepairTest, RuleVerdict
 from app.learning.explain.difference import first_difference
 from app.learning.lessons import Question, Scenario
 from app.learning.lessons.attacks import (
     Attack,
-    attack_on,
+    Played,
     moves_under,
     own_attack,
     play,
@@ -16,7 +19,10 @@ from app.learning.lessons.attacks import (
     solution_attack,
 )
 from app.learning.lessons.designing import Plan
-from app.learning.lessons.questions.repair import Repair, phase_of
+from app.learning.lessons.questions.form import RuleForm
+from app.learning.lessons.questions.repair import Repair
+from app.learning.lessons.repair_attacks import attack_on, before_last_read, find_decision, winning_run
+from raft_core.check import Checks
 from raft_core.session import Session
 from raft_core.sim.intervention import Refusal
 from raft_core.sim.timeline import Branch
@@ -37,12 +43,9 @@ class RepairTests:
         self.attacks[repair.id] = own_attack(self._session.timeline, branch, start)
 
     def prepare(self, repair: Repair, choice: str, branch: Branch, start: int) -> Plan:
-        """Return the schedule that tests an answer on a branch, from the position `start`.
-
-        A room that was opened from the trace of one test lacks the learner's attack, and uses the author's.
-        """
-        world, option, phase = self._session.timeline.world(branch, start), repair.option(choice), phase_of(choice)
-        own = self.attacks.get(repair.id) or solution_attack(self._scenario, repair)
+        """Return the schedule that tests an answer on a branch, from the position `start`."""
+        world, option = self._session.timeline.world(branch, start), repair.option(choice)
+        own = self._own_attack(repair, branch, start)
         played = play(world, attack_on(repair, choice, own, world))
         moves = [
             PlannedMove(directive=each.move.directive, time_us=each.time_us, refused=isinstance(each.result, Refusal))
@@ -51,15 +54,23 @@ class RepairTests:
         ]
         # The attack begins after the lines that install the repair.
         installed = len(option.do)
-        old = play(world, own) if phase == "replay" else []
+        old = winning_run(repair, choice, own, world)
         self._tests[repair.id, branch.id] = RepairTest(
-            phase=phase,
+            phase=repair.phase(choice),
             moves=moves[installed:],
             offered=moves_under(self._scenario, repair, option),
             ends_us=max(each.time_us for each in played if not isinstance(each.result, Refusal)),
             difference=first_difference(old, played[installed:], start + installed, self._words),
+            decision=_harmful_decision(repair, choice, played, self._session.checks_at(branch, start)),
         )
         return schedule_of(played)
+
+    def _own_attack(self, repair: Repair, branch: Branch, start: int) -> Attack:
+        """Return the learner's attack. The trace of a test has it only if a rule has survived it to the last read."""
+        if known := self.attacks.get(repair.id):
+            return known
+        recorded = own_attack(self._session.timeline, branch, start) if isinstance(repair, RuleForm) else ()
+        return before_last_read(recorded) or solution_attack(self._scenario, repair)
 
     def on(self, repair: Question, branch: Branch) -> RepairTest | None:
         """Return the test that runs on a branch, or on the one that it continues."""
@@ -67,3 +78,17 @@ class RepairTests:
         while here is not None and (repair.id, here.id) not in self._tests:
             here = here.parent
         return self._tests[repair.id, here.id] if here is not None else None
+
+
+def verdict_document(form: RuleForm, choice: str, words: Words) -> RuleVerdict:
+    """Return the verdict on a rule, with its heading in the user's language."""
+    verdict = form.verdict(choice)
+    return RuleVerdict(**asdict(replace(verdict, heading=str(words(verdict.heading)))))
+
+
+def _harmful_decision(repair: Repair, choice: str, played: Sequence[Played], checks: Checks) -> HarmfulDecision | None:
+    if not isinstance(repair, RuleForm) or not (attacks := repair.attacks_on(choice)):
+        return None
+    attack = attacks[0]
+    position = find_decision(attack, repair.option(choice), played, checks)
+    return HarmfulDecision(position=position, blank=attack.blank, says=attack.says) if position is not None else None

@@ -386,7 +386,7 @@ class Room:
             self.notify_owner()
         if (held := guide.held(branch)) is not None:
             self.clock.hold_for(held)
-        elif (changes and self._has_text_to_read(guide, changes, step)) or self._is_at_difference(guide):
+        elif (changes and self._has_text_to_read(guide, changes, step)) or self._is_at_decision(guide):
             self.clock.hold_for_reading()
         return held is not None
 
@@ -398,11 +398,11 @@ class Room:
         finished = guide.scenario.steps[step_before : progress.step]
         return self.clock.moment is None and any(step.reveal for step in finished)
 
-    def _is_at_difference(self, guide: Guide) -> bool:
-        """Return whether a replayed attack has just reached the first step that the repair changes."""
+    def _is_at_decision(self, guide: Guide) -> bool:
+        """Return whether an attack has just reached the decision that does the harm, or that a repair changes."""
         test = guide.running_test(self.branch)
-        difference = test.difference if test is not None else None
-        return difference is not None and difference.position == self.branch.last_position
+        decision = test.decision or test.difference if test is not None else None
+        return decision is not None and decision.position == self.branch.last_position
 
     def tell_question(self, question: Question) -> None:
         """Send the state of a question to all viewers and to the owner."""

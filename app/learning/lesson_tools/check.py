@@ -24,7 +24,6 @@ from app.learning.lessons.error import ScriptError
 from app.learning.lessons.files import FOLDER
 from app.learning.lessons.load import LESSON_FILE, SCENARIO_FILE, load, misnamed
 from app.learning.lessons.model import BrokenLesson, Catalogue, Lesson, Scenario, TranslationReport
-from app.learning.lessons.questions.repair import Repair
 from raft_core.practice import LEVELS, TYPES, ProblemKey, with_topic
 from raft_core.text import printable
 
@@ -160,12 +159,11 @@ def _solution(trial: Trial, report: Report) -> None:
     if failure is not None:
         place = solution_place(report.scenario, failure.place)
         report.problems.append(f"{place}: '{failure.directive}' {failure.says}")
-    repairs = {question.step for question in report.scenario.questions if isinstance(question, Repair)}
     for goal in report.scenario.goals:
         mark = trial.progress.mark(goal.id)
         if mark.met_at is not None and mark.met_at_us is not None:
-            # The branch that tests a repair skips the attack, which ended where the repair's step began.
-            met_at = trial.began.get(goal.step + 1) if goal.step + 1 in repairs else mark.met_at
+            # The branch that tests a repair skips the attack, each of whose steps ended where the next began.
+            met_at = trial.began.get(goal.step + 1) if goal.step in trial.attacks else mark.met_at
             report.facts.append(f"goal {goal.id}: met at {_clock(mark.met_at_us)}, event {met_at}")
             if goal.after is None and goal.mode == "eventually" and trial.began.get(goal.step) == met_at:
                 report.problems.append(f"goal {goal.id} is met as soon as its step begins: there is nothing to do")
@@ -190,7 +188,7 @@ def _idle(scenario: Scenario, trial: Trial, report: Report) -> None:
     for at, position in trial.began.items():
         if not any(goal.required for goal in scenario.steps[at].goals):
             continue
-        waited = do_nothing(scenario, trial, position).progress if at else None
+        waited = do_nothing(scenario, trial.attacks.get(at, trial), position).progress if at else None
         if waited is not None and waited.step > at:
             goals = ", ".join(goal.id for goal in scenario.steps[at].goals if waited.mark(goal.id).met)
             report.problems.append(

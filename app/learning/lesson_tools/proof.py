@@ -5,13 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 from itertools import product
 
+from app.learning.lesson_tools.form_proof import FormProof
 from app.learning.lesson_tools.trial import Trial, try_design
-from app.learning.lessons.attacks import attack_on, solution_attack
+from app.learning.lessons.attacks import solution_attack
 from app.learning.lessons.document import feedback
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.questions.base import Decision, Question
 from app.learning.lessons.questions.design import FALLS, STANDS
+from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import Repair
+from app.learning.lessons.repair_attacks import attack_on
 
 Proof = tuple[str, str]
 """A (problem, fact) pair, of which one is empty. Each completes a sentence that starts with the question."""
@@ -29,15 +32,20 @@ def prove(question: Question, trial: Trial) -> Proof:
     candidates = trial.progress.answers.asked[question.id].candidates
     problem = question.check_decided(Decision(answer.came_true, answer.decided_at, asked.held_when_decided, candidates))
     if not problem and question.is_per_branch:
-        problem = _try_designs(question, trial)
-    if not problem and isinstance(question, Repair):
-        problem = _try_other_attacks(question, trial)
+        problem = _try_other_answers(question, trial)
     if problem:
         return f": {problem}", ""
     if feedback(answer) is None:
         return " is decided without a reason", ""
     when = f"asked at event {asked.position}, decided at event {answer.decided_at}"
     return "", f": {question.summarize(answer.came_true)}, {when}"
+
+
+def _try_other_answers(question: Question, trial: Trial) -> str:
+    if isinstance(question, RuleForm):
+        return next(FormProof(question, trial).problems(), "")
+    problem = _try_designs(question, trial)
+    return _try_other_attacks(question, trial) if not problem and isinstance(question, Repair) else problem
 
 
 def _try_designs(question: Question, trial: Trial) -> str:

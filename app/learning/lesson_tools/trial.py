@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from app.learning.lesson_tools.claims import ClaimChecker
-from app.learning.lessons.attacks import Attack, attack_on, play, schedule_of, solution_attack
+from app.learning.lessons.attacks import Attack, play, schedule_of, solution_attack
 from app.learning.lessons.designing import WHO, apply_design
 from app.learning.lessons.error import Place, ScriptError
 from app.learning.lessons.judging import Moment
@@ -15,6 +15,7 @@ from app.learning.lessons.model import Scenario
 from app.learning.lessons.progress import Progress
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.repair import Repair
+from app.learning.lessons.repair_attacks import attack_on
 from raft_core.script import Outcome, Script, View, parse, run
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -50,6 +51,7 @@ class Trial:
     """A run and its lesson progress. `began` maps each started step to its first position.
 
     `claims` verifies the texts during the run. If `plays_actions` is set, the caller tells it about pauses.
+    `attacks` has the run of each step that the test of a repair has skipped.
     """
 
     session: Session
@@ -60,6 +62,7 @@ class Trial:
     began: dict[int, int] = field(default_factory=lambda: {0: 0})
     claims: ClaimChecker | None = None
     plays_actions: bool = False
+    attacks: dict[int, Trial] = field(default_factory=dict)
 
     def observe(self, refused_by: str, choose: Chooser) -> None:
         """Update the lesson's progress and answer its questions. A chosen design takes effect immediately."""
@@ -96,6 +99,8 @@ class Trial:
     def test_repair(self, repair: Repair, choice: str, attack: Attack | None = None) -> None:
         """Move to a new branch that tests a repair, and play the test to its end. `attack` replaces its script."""
         start = self.progress.began[repair.first_step]
+        attacked = Trial(self.session, self.branch, self.progress)
+        self.attacks = dict.fromkeys(range(repair.first_step, repair.step), attacked) | self.attacks
         self.branch, self.progress = self.session.fork(self.branch, start), self.progress.fork(start)
         self.progress.answer(repair.id, choice)
         world, own = self.session.world(self.branch), solution_attack(self.progress.scenario, repair)

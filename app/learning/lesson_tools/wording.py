@@ -9,6 +9,7 @@ from typing import Final
 from app.learning.lessons.citations import LEGAL, citations_in, is_known
 from app.learning.lessons.model import Lesson, Scenario, Step
 from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.options import MultipleChoice
 from app.learning.lessons.render import plain_html, word_count
 from app.learning.lessons.words import explained
@@ -81,7 +82,12 @@ def _of_step(step: Step, works: Mapping[str, str]) -> Iterator[str]:
 def _of_question(question: Question, works: Mapping[str, str]) -> Iterator[str]:
     where = f"question {question.id}"
     yield from _too_long(f"{where}: its text", question.prompt, MAX_WORDS)
-    if isinstance(question, MultipleChoice):
+    if isinstance(question, RuleForm):
+        texts = list(_texts_of_form(question))
+        for what, text, most in texts:
+            yield from _too_long(f"{where}: {what}", text, most)
+        told = " ".join(text for _, text, _ in texts)
+    elif isinstance(question, MultipleChoice):
         yield from _of_options(where, question)
         told = " ".join(text for option in question.options for text in (option.says, option.because, option.instead))
     else:
@@ -95,6 +101,17 @@ def _of_question(question: Question, works: Mapping[str, str]) -> Iterator[str]:
         yield from _too_long(f"{where}: its instead", instead, MAX_WORDS)
         told = " ".join([because, instead, *items.values()])
     yield from _unknown_sources(where, [*question.sources, *citations_in(f"{question.prompt} {told}")], works)
+
+
+def _texts_of_form(form: RuleForm) -> Iterator[tuple[str, str, int]]:
+    """Yield the name of each text of a form, the text, and its word limit."""
+    for blank in form.blanks:
+        yield f"blank {blank.id}", blank.says, MAX_LINE_WORDS
+        yield from ((f"option {option.id}", option.says, MAX_LINE_WORDS) for option in blank.options)
+    for attack in form.attacks:
+        yield f"attack {attack.id}", attack.says, MAX_WORDS
+        yield f"instead of {attack.id}", attack.instead, MAX_WORDS
+    yield from ((f"the feedback to {option.id}", option.because, MAX_WORDS) for option in form.options)
 
 
 def _of_options(where: str, question: MultipleChoice) -> Iterator[str]:

@@ -14,7 +14,7 @@ from typing import Final
 from app.learning.lessons.designing import Plan
 from app.learning.lessons.model import Scenario
 from app.learning.lessons.questions.options import Option
-from app.learning.lessons.questions.repair import Repair, phase_of
+from app.learning.lessons.questions.repair import Repair
 from raft_core.configuration import RECONFIGURE
 from raft_core.explain import Verdict
 from raft_core.listener import Listener
@@ -80,20 +80,22 @@ def own_attack(timeline: Timeline, branch: Branch, start: int) -> Attack:
 
 
 def solution_attack(scenario: Scenario, repair: Repair) -> Attack:
-    """Return the author's solution to the step before a repair."""
-    return tuple(line for act in scenario.steps[repair.first_step].acts for line in act.lines)
-
-
-def attack_on(repair: Repair, choice: str, own: Attack, world: World) -> Attack:
-    """Return the lines that test an answer from `world` on: the repair itself, and the attack of its phase."""
-    option = repair.option(choice)
-    attacks = {"replay": _adapted(own, option, world), "search": (), "attack": option.then}
-    return (*option.do, *attacks[phase_of(choice)])
+    """Return the author's solution to the attack before a repair."""
+    steps = scenario.steps[repair.first_step : repair.step]
+    return tuple(line for step in steps for act in step.acts for line in act.lines)
 
 
 def moves_under(scenario: Scenario, repair: Repair, option: Option) -> list[str]:
     """Return the moves with which a learner can attack a repair."""
-    return list({_purpose(move): move for move in (*scenario.steps[repair.first_step].moves, *option.moves)}.values())
+    moves = [move for step in scenario.steps[repair.first_step : repair.step] for move in step.moves]
+    return list({_purpose(move): move for move in (*moves, *option.moves)}.values())
+
+
+def move_of(line: str) -> str:
+    """Return the name of the move with which a learner does what a line of Raft script does."""
+    if isinstance(action := parse_directive(line), InvokeClient):
+        return f"read={action.read}" if action.op == "get" else "write"
+    return "reconnect" if line == "heal" else line.partition(" ")[0]
 
 
 def _purpose(move: str) -> str:
@@ -101,7 +103,7 @@ def _purpose(move: str) -> str:
     return "reconfigure" if move == "add" else move.partition("=")[0]
 
 
-def _adapted(attack: Attack, option: Option, world: World) -> Attack:
+def adapted(attack: Attack, option: Option, world: World) -> Attack:
     """Return an attack with its reads and membership changes made in the way that a repair prescribes."""
     read = next((move.removeprefix("read=") for move in option.moves if move.startswith("read=")), None)
     voters = world.members()[0].node.configuration.voters
@@ -120,9 +122,9 @@ def _adapted(attack: Attack, option: Option, world: World) -> Attack:
     return tuple(lines)
 
 
-def play(world: World, attack: Sequence[str]) -> list[Played]:
-    """Play an attack on a copy of a world."""
-    return list(islice(_play(world, attack), MAX_STEPS))
+def play(world: World, attack: Sequence[str], *, explains: bool = True) -> list[Played]:
+    """Play an attack on a copy of a world. It is faster without `explains`, which collects the verdicts."""
+    return list(islice(_play(world, attack, explains), MAX_STEPS))
 
 
 def schedule_of(played: Sequence[Played]) -> Plan:
@@ -130,25 +132,25 @@ def schedule_of(played: Sequence[Played]) -> Plan:
     return [(each.time_us, each.move) for each in played if each.move and not isinstance(each.result, Refusal)]
 
 
-def _play(world: World, attack: Sequence[str]) -> Iterator[Played]:
+def _play(world: World, attack: Sequence[str], explains: bool) -> Iterator[Played]:
     now_us = world.time_us
     listener = Listener()
     for move, following in pairwise([*map(parse_directive, attack), None]):
         if isinstance(move, Intervention):
-            world = _copy_for_step(world, listener)
+            world = _copy_for_step(world, listener, explains)
             yield Played(now_us, perform(world, move, now_us), listener.verdicts, world, move)
         until_us = now_us + following.duration_us if isinstance(following, RunFor) else None
         if isinstance(move, RunFor) and until_us is None:
             continue
         while (due_us := world.next_us()) != NEVER and (until_us is None or due_us <= until_us):
-            world = _copy_for_step(world, listener)
+            world = _copy_for_step(world, listener, explains)
             yield Played(due_us, advance(world), listener.verdicts, world)
         now_us = until_us if until_us is not None else max(now_us, world.time_us) + PAUSE_US
 
 
-def _copy_for_step(world: World, listener: Listener) -> World:
+def _copy_for_step(world: World, listener: Listener, explains: bool) -> World:
     """Return the world in which the next step runs, so that the previous step keeps its own."""
     copy = world.copy()
-    copy.listener = listener
+    copy.listener = listener if explains else None
     listener.begin()
     return copy

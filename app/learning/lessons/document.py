@@ -93,7 +93,7 @@ def sheet_document(lesson: Lesson) -> list[dict[str, Any]]:
             "question": question.id,
             "asks": scenario.title,
             "sources": list(question.sources),
-            "rules": {each.id: {"says": each.rule, "name": each.rule_name} for each in question.options if each.rule},
+            "rules": {key: {"says": each.rule, "name": each.rule_name} for key, each in question.accepted.items()},
         }
         for scenario, question in lesson.rounds
     ]

@@ -47,18 +47,18 @@ def design_of(lesson: Lesson, choices: Mapping[str, str]) -> list[Decision]:
     """
     rounds = {f"{scenario.id}/{repair.id}": (scenario, repair) for scenario, repair in lesson.rounds}
     for key, choice in choices.items():
-        if key not in rounds or not any(each.id == choice and each.rule for each in rounds[key][1].options):
+        if key not in rounds or choice not in rounds[key][1].accepted:
             raise KeyError(key)
     return [_decide(scenario, repair, choices.get(key)) for key, (scenario, repair) in rounds.items()]
 
 
 def departures(scenario: Scenario, repair: Repair) -> list[str]:
     """Return the IDs of a round's correct options that are not Raft's rule."""
-    return [each.id for each in repair.options if each.rule and _decide(scenario, repair, each.id).variant]
+    return [choice for choice in repair.accepted if _decide(scenario, repair, choice).variant]
 
 
 def _decide(scenario: Scenario, repair: Repair, choice: str | None) -> Decision:
-    lines = repair.option(choice).do if choice is not None else ()
+    lines = repair.accepted[choice].do if choice is not None else ()
     pairs = tuple(pair for act in map(parse_directive, lines) if isinstance(act, SetSetting) for pair in act.pairs)
     settings = changed(parse(scenario.setup, scenario.id).scenario.settings, pairs)
     others = tuple(pair for pair in pairs if pair[0] != "variant")

@@ -120,13 +120,14 @@ def parse_scenario(source: Source) -> Scenario:
 
 def _check_repairs(blocks: Sequence[Block], steps: Sequence[Step]) -> None:
     """Check that each repair follows an attack, whose goals cannot be graded because the repair leaves its branch."""
-    for block, before, step in zip(blocks, (None, *steps), steps, strict=False):
+    for block, step in zip(blocks, steps, strict=True):
         if step.question is None or not step.question.rewinds:
             continue
-        if before is None or not (before.moves and before.solution and before.goals) or before.question:
+        attack = steps[max(0, step.question.first_step) : step.question.step]
+        if not attack or not all(each.moves and each.solution and each.goals and not each.question for each in attack):
             legal = "a step before it with moves, a goal and a solution, and without a question"
             raise LessonError(block.place, "a repair without an attack", legal)
-        if graded := [goal.id for goal in before.goals if goal.points]:
+        if graded := [goal.id for each in attack for goal in each.goals if goal.points]:
             raise LessonError(block.place, f"a repair after the graded goal {graded[0]}", "points: 0 for that goal")
 
 

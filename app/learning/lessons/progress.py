@@ -44,6 +44,7 @@ class Progress:
         goals = scenario.goals
         self._index: Final = {goal.id: at for at, goal in enumerate(goals)}
         self._questions: Final = {question.id: question for question in scenario.questions}
+        self._repairs: Final = {question.first_step: question for question in scenario.questions if question.rewinds}
         # Goals per step: required, optional, and `always`/`never` goals, which must hold until the others are met.
         self._required: Final = [[goal for goal in step.goals if goal.required] for step in scenario.steps]
         self._optional: Final = [[goal for goal in step.goals if not goal.required] for step in scenario.steps]
@@ -137,9 +138,9 @@ class Progress:
     def _begin_repair(self, repair: Question, choice: str | None) -> Answer:
         """Skip the attack, which the learner has made on another branch, and ask and answer the repair here."""
         marks, position, time_us = self._change(), self._position, self._marks.began_us
-        for goal in self.scenario.steps[marks.step].goals:
+        for goal in (goal for step in self.scenario.steps[marks.step : repair.step] for goal in step.goals):
             marks.goals[self._index[goal.id]] = GoalMark({}, len(goal.parts), position, time_us)
-        marks.step += 1
+        marks.step = repair.step
         marks.asked[repair.id] = self.answers.asked[repair.id] = Asked({}, position, time_us)
         answer = marks.designs[repair.id] = Answer(repair, choice, position, given_at=position)
         # The repair takes effect with the next step, so a fork from this position starts without it.
@@ -167,10 +168,9 @@ class Progress:
 
     @property
     def repairable(self) -> Question | None:
-        """The repair that can be tested from here, because the step with its attack has just begun."""
-        following = self._marks.step + 1
-        repair = self.scenario.steps[following].question if following < len(self.scenario.steps) else None
-        return repair if repair is not None and repair.rewinds and self.began[-1:] == [self._position] else None
+        """The repair that can be tested from here, because its attack has just begun."""
+        repair = self._repairs.get(self._marks.step)
+        return repair if repair is not None and self.began[-1:] == [self._position] else None
 
     @property
     def step(self) -> int:

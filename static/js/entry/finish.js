@@ -63,7 +63,8 @@ const roundLink = (line, label, look) =>
  * @param {Line[]} lines
  */
 async function share(lines) {
-  const url = new URL(`#rules=${lines.map(({ option }) => option ?? "").join(",")}`, location.href).href;
+  const url =
+    new URL(`#rules=${lines.map(({ option }) => encodeURIComponent(option ?? "")).join(",")}`, location.href).href;
   try {
     await navigator.clipboard.writeText(url);
     find("#copied").textContent = t("The link is copied.");

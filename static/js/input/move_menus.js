@@ -146,8 +146,10 @@ const ITEMS = {
   reconnect: withScripts("reconnect", (state) => pairsOf(state).some(({ look }) => look !== "up") ? ["heal"] : []),
   disk: withScripts(
     "disk",
-    ({ servers }) =>
-      Object.keys(servers).map((id) => `disk ${id} ${servers[id].disk === "hangs" ? "fsync=0us" : "hang"}`),
+    ({ servers, settings }) =>
+      Object.entries(servers).map(([id, { disk }]) =>
+        `disk ${id} ${disk === "hangs" ? `fsync=${scriptTime(settings.fsync[1])}` : "hang"}`
+      ),
   ),
   clock: withScripts("clock", ({ servers }) => Object.keys(servers).map((id) => `clock ${id} rate=0.5`)),
   wait: (_, state) => {

@@ -34,7 +34,7 @@ const SENTENCES = [
   [/^timeout (S\d)$/, (id) => t("Time out {id}", { id })],
   [/^heartbeat (S\d)$/, (id) => t("Make {id} send heartbeats", { id })],
   [/^disk (S\d) hang$/, (id) => t("Stall the disk of {id}", { id })],
-  [/^disk (S\d) fsync=0us$/, (id) => t("Free the disk of {id}", { id })],
+  [/^disk (S\d) fsync=\w+$/, (id) => t("Free the disk of {id}", { id })],
   [/^disk (S\d) fsync=50ms\.\.100ms$/, (id) => t("Replace the disk of {id}", { id })],
   [/^clock (S\d) rate=0\./, (id) => t("Slow down the clock of {id}", { id })],
   [/^deliver (S\d)>(S\d) all$/, (a, b) => t("Deliver all messages from {a} to {b}", { a, b })],

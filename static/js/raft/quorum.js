@@ -82,8 +82,21 @@ export function votersWho(all, ...answers) {
   ].sort();
 }
 
-/** The variants in which a majority elects a leader, whose quorum is then a different one. */
-const LEADER_QUORUM_VARIANTS = ["commits_alone", "waits_for_all"];
+/** @param {number} voters */
+const majorityOf = (voters) => Math.floor(voters / 2) + 1;
+
+/**
+ * The votes that elect a leader, for the variants in which its quorum is then a different one.
+ * @type {Record<string, (voters: number) => number>}
+ */
+const VOTES_NEEDED = {
+  elects_with_half: (voters) => Math.ceil(voters / 2),
+  elects_with_all: (voters) => voters,
+  commits_alone: majorityOf,
+  waits_for_all: majorityOf,
+  own_entries_need_all: majorityOf,
+  older_entries_need_all: majorityOf,
+};
 
 /**
  * Tally the votes of a candidate, or those that elected a leader.
@@ -98,8 +111,9 @@ export function election(state, id) {
   // A candidate has voted for itself, even while the vote is on its way to the disk.
   const isUncounted = role === "candidate" && voted_for === id && !votes.granted.includes(id);
   const all = circles(state, id, isUncounted ? [id, ...votes.granted] : votes.granted, votes.refused);
-  if (role === "leader" && LEADER_QUORUM_VARIANTS.some((name) => state.settings.variant.includes(name))) {
-    for (const circle of all) circle.needed = Math.floor(circle.stands.size / 2) + 1;
+  const variant = role === "leader" && state.settings.variant.find((name) => name in VOTES_NEEDED);
+  if (variant) {
+    for (const circle of all) circle.needed = VOTES_NEEDED[variant](circle.stands.size);
   }
   return {
     kind: asks ? "prevote" : "vote",

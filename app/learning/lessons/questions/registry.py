@@ -7,6 +7,7 @@ from typing import Final
 
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.number import Number
 from app.learning.lessons.questions.order import Order
 from app.learning.lessons.questions.pick import Pick
@@ -20,4 +21,5 @@ KINDS: Final[Mapping[str, type[Question]]] = {
     "number": Number,
     "design": Design,
     "repair": Repair,
+    "form": RuleForm,
 }

@@ -29,8 +29,10 @@ class Repair(Design):
     the learner's attack, `ID/search` lets the learner attack again, and `ID/attack` runs the lab's attack.
     """
 
-    own_fields = ("stands", "falls")
-    inner_fields: ClassVar = {"option": ("do", "then", "moves", "because", "instead", "rule", "name")}
+    own_fields: ClassVar[tuple[str, ...]] = ("stands", "falls")
+    inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {
+        "option": ("do", "then", "moves", "because", "instead", "rule", "name")
+    }
     rewinds = True
 
     @classmethod
@@ -45,6 +47,19 @@ class Repair(Design):
     def right_choice(self) -> str:
         """The first of the correct repairs, under the lab's attack."""
         return f"{self.answer.split(',')[0]}/attack"
+
+    @property
+    def accepted(self) -> dict[str, Option]:
+        """The repairs that go on the learner's sheet, by their IDs."""
+        return {option.id: option for option in self.options if option.rule}
+
+    def phase(self, choice: str) -> Phase:
+        """Return the phase in which an answer tests its option."""
+        return _PHASES[choice.removeprefix(option_id(choice))]
+
+    def after(self, choice: str, failed: Sequence[str]) -> str:
+        """Return the answer to record, given those that have fallen so far, in order."""
+        return choice
 
     def option(self, option: str) -> Option:
         return Design.option(self, option_id(option))
@@ -77,8 +92,3 @@ def _parse_option(source: Source, answers: Sequence[str]) -> Option:
 def option_id(choice: str) -> str:
     """Return the ID of the option that an answer to a repair tests."""
     return choice.partition("/")[0]
-
-
-def phase_of(choice: str) -> Phase:
-    """Return the phase in which an answer to a repair tests its option."""
-    return _PHASES[choice.removeprefix(option_id(choice))]

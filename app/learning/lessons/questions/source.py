@@ -126,14 +126,17 @@ class Source:
         self.required("because")
         return {f"says_{key}": self.feedback(key, placeholders) for key in ("because", "instead")}
 
-    def inner(self, kind: str, maximum: int) -> Iterator[Source]:
-        """Yield the nested containers of a kind, such as the options."""
+    def inner(
+        self, kind: str, maximum: int, minimum: int = MIN_CHOICES, nested: tuple[str, ...] = ()
+    ) -> Iterator[Source]:
+        """Yield the nested containers of a kind, such as the options. They may contain the kinds in `nested`."""
         blocks = [block for block in self.block.blocks if block.kind == kind]
-        if not MIN_CHOICES <= len(blocks) <= maximum:
+        if not minimum <= len(blocks) <= maximum:
             found = f"{len(blocks)} {kind}{'' if len(blocks) == 1 else 's'}"
-            raise LessonError(self.block.place, found, f"{MIN_CHOICES} to {maximum}")
+            raise LessonError(self.block.place, found, f"{minimum} to {maximum}")
         for block in blocks:
             containers.require_name(block)
             containers.allow_fields(block, self.inner_fields[kind])
-            containers.allow_blocks(block, (), containers.a_kind(block))
+            containers.allow_blocks(block, nested, containers.a_kind(block))
+            containers.reject_duplicate_names(block.blocks)
             yield replace(self, block=block)

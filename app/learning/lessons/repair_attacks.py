@@ -1,0 +1,114 @@
+"""Chooses the attack that tests an answer to a repair, and finds the decision at which a form's rule goes wrong."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import product
+from typing import Final
+
+from app.learning.lessons.attacks import Attack, Played, adapted, play
+from app.learning.lessons.conditions import predicate
+from app.learning.lessons.questions.form import LAST_READER, RuleForm, beaten_rule
+from app.learning.lessons.questions.form_parts import StoredAttack
+from app.learning.lessons.questions.options import Option
+from app.learning.lessons.questions.repair import Repair
+from raft_core.check import Checks
+from raft_core.role import LEADER
+from raft_core.script import RunFor, View, parse_directive
+from raft_core.script.predicate.outlook import is_idle
+from raft_core.sim.intervention import InvokeClient
+from raft_core.sim.step import Step
+from raft_core.sim.world import World
+from raft_core.units import format_range
+
+MAX_ELECTIONS: Final = 2
+"""The number of elections that a server may need: one to learn the current term, and one to win the next."""
+
+
+def lines_under(option: Option, attack: Attack, world: World) -> Attack:
+    """Return the lines that install a rule and then attack it."""
+    return (*option.do, *adapted(attack, option, world))
+
+
+def attack_on(repair: Repair, choice: str, own: Attack, world: World) -> Attack:
+    """Return the lines that test an answer from `world` on. `own` is the learner's attack on the broken rule."""
+    option, phase = repair.option(choice), repair.phase(choice)
+    if phase != "attack":
+        return lines_under(option, own if phase == "replay" else (), world)
+    if not isinstance(repair, RuleForm):
+        return (*option.do, *option.then)
+    stored = repair.attacks_on(beaten_rule(choice) or choice)
+    attack = stored[0].lines if stored else own
+    if not repair.is_accepted(choice):
+        return lines_under(option, attack, world)
+    # A learner's attack can leave the cluster in a state that the lab cannot undo, such as with running timers.
+    return with_last_read(option, attack, world) or with_last_read(option, repair.attacks[0].lines, world) or option.do
+
+
+def winning_run(repair: Repair, choice: str, own: Attack, world: World) -> list[Played]:
+    """Play an answer's attack on the rule that it has beaten before, for comparison. Return [] if there is none."""
+    phase = repair.phase(choice)
+    if not isinstance(repair, RuleForm):
+        return play(world, own) if phase == "replay" else []
+    if beaten := beaten_rule(choice):
+        return play(world, attack_on(repair, beaten, own, world))[len(repair.option(beaten).do) :]
+    return play(world, own) if phase == "attack" and repair.is_accepted(choice) else []
+
+
+def before_last_read(lines: Attack) -> Attack:
+    """Return the moves that led to the lab's last read, or () if there is none."""
+    return next((lines[:at] for at, line in enumerate(lines) if line.startswith(f"client {LAST_READER} get")), ())
+
+
+def with_last_read(option: Option, attack: Attack, world: World) -> Attack | None:
+    """Return the lines of an attack, followed by the fewest moves that get a read answered. Return None if none do."""
+    lines = lines_under(option, attack, world)
+    after = play(world, lines, explains=False)[-1].world
+    for ending in _endings(after, _way_of_reading(lines)):
+        end = play(after, ending, explains=False)[-1].world
+        reader = end.clients.get(LAST_READER)
+        if reader is not None and is_idle(end) and any(read.outcome == "ok" for read in reader.recent):
+            return (*lines, *ending)
+    return None
+
+
+def _way_of_reading(lines: Attack) -> str:
+    reads = [move.read for move in map(parse_directive, lines) if isinstance(move, InvokeClient) and move.op == "get"]
+    return "index" if "index" in reads else "log"
+
+
+def _endings(world: World, read: str) -> Iterator[Attack]:
+    """Yield ways to read, first with the attack's faults in place, and then without them."""
+    if not is_idle(world):
+        return
+    servers = sorted(world.members(), key=lambda server: -server.node.current_term)
+    fsync = format_range(world.settings.fsync)
+    recovery = [
+        "heal",
+        *(f"disk {server.node.name} fsync={fsync}" for server in servers if server.disk),
+        *(f"restart {server.node.name}" for server in servers if not server.up),
+        *(f"heartbeat {server.node.name}" for server in servers if server.up and server.node.role.kind == LEADER),
+    ]
+    for moves, elections, server in product(([], recovery), range(MAX_ELECTIONS + 1), servers):
+        name = server.node.name
+        yield (*moves, *[f"timeout {name}"] * elections, f"client {LAST_READER} get x read={read} to={name}")
+
+
+def views_of(played: Sequence[Played], checks: Checks) -> Iterator[tuple[int, View]]:
+    """Yield the number of moves made and the run's view after each step. `checks` are those before the first."""
+    checks, moves = checks.copy(), 0
+    for each in played:
+        moves += each.move is not None
+        if isinstance(each.result, Step):
+            checks.fold(each.world, each.result)
+            yield moves, View(each.world, checks)
+
+
+def find_decision(attack: StoredAttack, option: Option, played: Sequence[Played], checks: Checks) -> int | None:
+    """Return the position at which a rule makes the decision that an attack relies on, or None if it does not."""
+    preparation = lines_under(option, attack.do, played[0].world)
+    prepared = sum(not isinstance(parse_directive(line), RunFor) for line in preparation)
+    at = predicate(attack.at, {})
+    return next(
+        (view.world.position for moves, view in views_of(played, checks) if moves > prepared and at.holds(view)), None
+    )

@@ -210,11 +210,21 @@ class WaitingReply(Document):
     accepted: bool | None
 
 
+class Survives(Document):
+    """What a restart would begin from, under a variant that does not keep all that the server has written."""
+
+    term: int
+    voted_for: ServerName | None
+    last_index: int
+
+
 class Server(Document):
     """One server: the state of Figure 2, and its disk, clock and process.
 
     `quorums` has one group, or the old and then the new voters during joint consensus. A leader counts its own log up
     to `own_match_index`. No number of copies commits its next `blocked_entries` uncommitted entries (5.4.2).
+
+    `survives` and `snapshot_kv`, the first few pairs of its snapshot, are only in frames.
 
     `unknown` lists what an imported log does not show. The corresponding fields then hold placeholders.
     """
@@ -230,6 +240,8 @@ class Server(Document):
     durable_index: int
     durable_term: int
     durable_voted_for: ServerName | None
+    survives: Survives | None = OPTIONAL
+    snapshot_kv: dict[str, str] = OPTIONAL
     commit_index: int
     last_applied: int
     configuration: Configuration

@@ -28,6 +28,7 @@ from app.common.wire.state import (
     Said,
     ServerName,
     Snapshot,
+    Survives,
     Timer,
     TimeUs,
     Transfer,
@@ -89,6 +90,8 @@ class ServerChange(Document):
     durable_index: int = OPTIONAL
     durable_term: int = OPTIONAL
     durable_voted_for: ServerName | None = OPTIONAL
+    survives: Survives | None = OPTIONAL
+    snapshot_kv: dict[str, str] = OPTIONAL
     commit_index: int = OPTIONAL
     last_applied: int = OPTIONAL
     configuration: Configuration = OPTIONAL

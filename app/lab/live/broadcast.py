@@ -14,6 +14,7 @@ from app.common.texts import Errors
 from app.common.wire.server import Branch as BranchDocument
 from app.common.wire.server import ServerFrame
 from app.lab.live.commits import committed_document
+from app.lab.live.disks import with_disks
 from app.lab.live.stream import Stream
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -103,7 +104,7 @@ class Broadcast:
             "branch": branch.id,
             "position": position,
             "time_us": world.time_us,
-            "state": state_document(world, findings, lineage[-1].linearizable(position)),
+            "state": with_disks(state_document(world, findings, lineage[-1].linearizable(position)), world),
             "committed": committed_document([each.commits for each in lineage], world, session.checks(branch)),
         }
         text = orjson.dumps(frame).decode()

@@ -13,6 +13,7 @@ import orjson
 
 from app.lab.live.auto_pace import REST_S, REST_US, pace_after
 from app.lab.live.commits import Commits
+from app.lab.live.disks import with_disk_changes
 from app.lab.live.event_texts import described_step
 from raft_core.check import Finding
 from raft_core.metrics import reading_document
@@ -236,7 +237,8 @@ class Stream:
         for number, step in enumerate(taken, 1):
             world, position = worlds[number], step.position
             document = described_step(step, world)
-            document["delta"] = self._writer.delta(world, found.get(position, []), verdicts.get(position))
+            delta = self._writer.delta(world, found.get(position, []), verdicts.get(position))
+            document["delta"] = with_disk_changes(delta, worlds[number - 1], world)
             if committed := self.commits.change(position, checks):
                 document["committed"] = committed
             speed, rests = pace_after(step, world, is_violation=position in found)

@@ -28,7 +28,7 @@ function roleShape(role) {
 }
 
 /**
- * Return a circle, diamond or square for a server's role, dashed if it is down.
+ * Return a circle, diamond or square for a server's role, grey if it is down.
  * @param {Pick<Server, "up"|"role"|"term">} server
  */
 export function roleGlyph({ up, role, term }) {

@@ -1,7 +1,5 @@
 // The moves of an attack in words, and what they brought the client.
 
-/** @import { Step } from "../types/state.js" */
-
 import { t, tc } from "../words/translate.js";
 
 /**
@@ -59,22 +57,4 @@ export function describeMove(script) {
     if (found) return describe(...found.slice(1));
   }
   return script;
-}
-
-/**
- * Return the answer to the client's request that a step made, or null if it has none yet.
- * @param {Step} move
- * @param {Step[]} steps the steps so far
- * @returns {{says: string, isOk: boolean}|null}
- */
-export function answerTo(move, steps) {
-  const [verb, client, operation, key] = move.cause.directive?.split(" ") ?? [];
-  if (verb !== "client") return null;
-  const answer = steps.filter(({ position }) => position >= move.position).flatMap(({ events }) => events)
-    .find((event) => event.kind === "ClientCompleted" && event.client === client);
-  if (answer?.kind !== "ClientCompleted") return null;
-  if (answer.outcome !== "ok") {
-    return { says: answer.outcome === "refused" ? t("refused") : t("no answer"), isOk: false };
-  }
-  return { says: operation === "get" ? `${key} = ${answer.result ?? t("none")}` : t("OK"), isOk: true };
 }

@@ -2,6 +2,7 @@
 
 /** @import { Client, Operation, State, Step } from "../types/state.js" */
 
+import { leadersOf } from "./members.js";
 import { holding } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
 import { committedIn } from "./committed.js";
@@ -12,13 +13,15 @@ import { t } from "../words/translate.js";
  * @typedef {object} Outcome
  * @property {string} key
  * @property {string} client
- * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"stale"|"refusal"} kind
+ * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"stale"|"refusal"|"twice"|"denied"} kind
+ *   a write is "denied" if it was refused and yet took effect
+ * @property {number|null} [index] the index at which a write took effect
  * @property {string} what such as "x=1", or "x is 1" for a read
  * @property {string} note
  * @property {Operation} operation
  */
 
-const READ_MODES = { log: t("through the log"), local: t("local read"), index: t("confirmed"), lease: t("by lease") };
+const MAX_CHARACTERS = 10;
 
 /** The clients of the background load, as in raft_core/sim/load.py. */
 const LOAD_CLIENTS = new Set(["c901", "c902", "c903", "c904"]);
@@ -29,6 +32,28 @@ const LOAD_CLIENTS = new Set(["c901", "c902", "c903", "c904"]);
  * @returns {[string, Client][]}
  */
 export const foregroundClients = ({ clients }) => Object.entries(clients).filter(([name]) => !LOAD_CLIENTS.has(name));
+
+/**
+ * Return whether a client was told something that is not true.
+ * @param {Pick<Outcome, "kind">} outcome
+ */
+export const isHarmed = ({ kind }) => ["gone", "disputed", "stale", "twice", "denied"].includes(kind);
+
+/**
+ * Shorten a key or a value that is too long for a label.
+ * @param {string} text
+ */
+export const abridged = (text) =>
+  [...text].length > MAX_CHARACTERS ? `${[...text].slice(0, MAX_CHARACTERS - 1).join("")}…` : text;
+
+/**
+ * Describe a write for use in a sentence, such as "x = 1".
+ * @param {Operation} operation
+ */
+export const describeWrite = ({ op, key, value }) =>
+  op === "delete"
+    ? t("delete {key}", { key })
+    : `${abridged(key)} ${op === "append" ? "+=" : "="} ${abridged(value ?? "")}`;
 
 /** @param {Operation} operation */
 export function describeOperation({ op, key, value, result, outcome }) {
@@ -98,9 +123,25 @@ function took({ invoked_at_us, completed_at_us }) {
 }
 
 /**
+ * Return what each server has at the index of a client's request: that request, or another entry that has taken its place.
+ * @param {string} client
+ * @param {number} serial
+ * @param {number} index
+ * @param {State} state
+ */
+export const placesOf = (client, serial, index, state) =>
+  Object.entries(state.servers).map(([id, { commit_index, log }]) => {
+    const entry = log.entries.findLast((one) => one.index === index);
+    const { data } = entry ?? {};
+    const has = index <= log.snapshot.index ||
+      Boolean(data && "serial" in data && data.serial === serial && data.client === client);
+    return { id, has, isCommitted: commit_index >= index, isTaken: entry !== undefined && !has };
+  });
+
+/**
  * Return what went wrong with an acknowledged write, or null if nothing did. It is "gone" if another entry is committed
- * at its index, or if it has been overwritten and no server has it. It is "disputed" if other servers still have it as
- * committed.
+ * at its index, or if no server has it any more. It is only "disputed" if some servers still have it as committed, and
+ * no leader of the latest term lacks it.
  * @param {string} client
  * @param {Operation} operation
  * @param {State} state
@@ -108,18 +149,26 @@ function took({ invoked_at_us, completed_at_us }) {
  */
 function lossOf(client, { index, serial }, state) {
   if (index === null) return null;
-  const places = Object.values(state.servers).map(({ commit_index, log }) => {
-    const entry = log.entries.find((one) => one.index === index);
-    const { data } = entry ?? {};
-    const has = index <= log.snapshot.index ||
-      Boolean(data && "serial" in data && data.serial === serial && data.client === client);
-    return { has, isCommitted: commit_index >= index, isTaken: entry !== undefined && !has };
-  });
+  const places = placesOf(client, serial, index, state);
   if (places.some(({ has, isCommitted }) => isCommitted && !has)) {
-    return places.some(({ has, isCommitted }) => isCommitted && has) ? "disputed" : "gone";
+    const latest = leadersOf(state).filter(([, { term }], _, [[, first]]) => term === first.term).map(([id]) => id);
+    const isKept = places.some(({ has, isCommitted }) => isCommitted && has);
+    return isKept && places.every(({ id, has }) => has || !latest.includes(id)) ? "disputed" : "gone";
   }
-  return places.every(({ has }) => !has) && places.some(({ isTaken }) => isTaken) ? "gone" : null;
+  if (places.some(({ has }) => has)) return null;
+  return places.some(({ isTaken }) => isTaken) || state.violations.length > 0 ? "gone" : null;
 }
+
+/**
+ * Return the violation that reports a second execution of a request, if there is one.
+ * @param {string} client
+ * @param {Operation} operation
+ * @param {State} state
+ */
+export const secondRun = (client, { serial }, { violations = [] }) =>
+  violations.find(({ property, said }) =>
+    property === "exactly_once" && said?.values.client === client && Number(said.values.serial) === serial
+  );
 
 /**
  * Return the index at which a write took effect. The answer to a retry comes from a repeated entry, or from none.
@@ -168,34 +217,44 @@ function isContradicted(read, state) {
  * @param {string} client
  * @param {Operation} operation
  * @param {State} state
- * @returns {Pick<Outcome, "kind"|"note">}
+ * @returns {Pick<Outcome, "kind"|"note"|"index">}
  */
 function classify(client, operation, state) {
-  const { outcome, op, result, read, expected } = operation;
+  const { outcome, op, result, expected } = operation;
+  if (op !== "get" && secondRun(client, operation, state)) return { kind: "twice", note: t("ran twice") };
   if (outcome === "pending") {
     return { kind: isRedirected(operation, state) ? "redirected" : "pend", note: pendingNote(operation, state) };
   }
   // A read has no effect, so a timeout leaves nothing uncertain.
   if (outcome === "timeout") return { kind: "unk", note: op === "get" ? t("no answer") : t("outcome unknown") };
-  if (outcome === "refused") return { kind: "refusal", note: t("refused") };
+  if (outcome === "refused") {
+    const index = op !== "get" && state.linearizable === "no"
+      ? appliedAt(client, { ...operation, index: null }, state)
+      : null;
+    return { kind: index ? "denied" : "refusal", note: t("refused"), index };
+  }
   if (op === "cas" && result === false) {
     return { kind: "differs", note: t("was not {value}", { value: expected ?? t("none") }) };
   }
   if (op === "get") {
-    const mode = read ? READ_MODES[read] : "";
     if (isContradicted(operation, state)) return { kind: "stale", note: t("contradicts another read") };
     if (operation.stale && !mayBeLateWrite(operation, state)) {
-      return { kind: "stale", note: [t("stale"), mode].filter(Boolean).join(", ") };
+      return { kind: "stale", note: t("stale") };
     }
-    return { kind: "read", note: [mode, took(operation)].filter(Boolean).join(", ") };
+    return { kind: "read", note: took(operation) };
   }
   const applied = appliedAt(client, operation, state);
   const loss = lossOf(client, { ...operation, index: applied }, state);
   if (loss) {
-    return { kind: loss, note: loss === "gone" ? t("was done, and is lost") : t("was done, but logs disagree") };
+    return {
+      kind: loss,
+      index: applied,
+      note: loss === "gone" ? t("was done, and is lost") : t("was done, but logs disagree"),
+    };
   }
   return {
     kind: "okk",
+    index: applied,
     note: [applied === null ? "" : t("index {index}", { index: applied }), took(operation)].filter(Boolean).join(", "),
   };
 }

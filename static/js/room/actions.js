@@ -9,7 +9,7 @@ import { openQuestion } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
-import { openPanel, openTab, setFull, setOpened, showStep, toggleSide } from "./actions/layout.js";
+import { openPanel, openTab, pinSubject, setFull, setOpened, showStep, toggleSide } from "./actions/layout.js";
 import { act, actByHand, answer, recall, showEnd, showMoment } from "./actions/lesson.js";
 import {
   changeMotion,
@@ -69,6 +69,7 @@ export function createSend(lab) {
     show_moment: ({ branch, position }) => showMoment(lab, branch, position),
     shows: ({ parts, needs }) => showStep(lab, parts, needs),
     unfold: ({ panel, open }) => openPanel(lab, panel, open),
+    pin: ({ subject, on }) => pinSubject(lab, subject, on),
     full: ({ on }) => setFull(lab, on),
     select: ({ selection }) => select(lab, selection),
     read: ({ step, turned }) => {

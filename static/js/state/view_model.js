@@ -22,6 +22,7 @@ import { speedAfter } from "./pacing.js";
  * @property {readonly string[]} opened
  * @property {readonly string[]} closed the panels that the user has closed, although they open by default
  * @property {boolean} full
+ * @property {ViewModel["pinned"]} [pinned]
  * @property {boolean} stepping
  * @property {{id: string, branch: string}|null} paused the lesson action that was paused before it finished
  * @property {number|null} syncRequest the `sync` request that follows the last lesson action, answer or pause, until
@@ -215,6 +216,8 @@ export function viewModel(store, playhead, uiState, at_ms) {
     stepping: uiState.stepping,
     lessonStep: uiState.needs?.step,
     targets: uiState.needs?.targets,
+    subjects: uiState.needs?.subjects,
+    pinned: uiState.pinned,
     awaitsAnswer: uiState.needs?.awaitsAnswer,
     gestures: uiState.needs?.gestures,
     acted: uiState.acted,

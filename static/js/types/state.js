@@ -187,10 +187,20 @@
  */
 
 /**
+ * What a restart would begin from, under a variant that does not keep all that the server has written.
+ * @typedef {object} Survives
+ * @property {number} term
+ * @property {string|null} voted_for
+ * @property {number} last_index
+ */
+
+/**
  * One server: the state of Figure 2, and its disk, clock and process.
  *
  * `quorums` has one group, or the old and then the new voters during joint consensus. A leader counts its own log up
  * to `own_match_index`. No number of copies commits its next `blocked_entries` uncommitted entries (5.4.2).
+ *
+ * `survives` and `snapshot_kv`, the first few pairs of its snapshot, are only in frames.
  *
  * `unknown` lists what an imported log does not show. The corresponding fields then hold placeholders.
  * @typedef {object} Server
@@ -205,6 +215,8 @@
  * @property {number} durable_index
  * @property {number} durable_term
  * @property {string|null} durable_voted_for
+ * @property {Survives|null} [survives]
+ * @property {{[key: string]: string}} [snapshot_kv]
  * @property {number} commit_index
  * @property {number} last_applied
  * @property {Configuration} configuration
@@ -489,6 +501,8 @@
  * @property {number} [durable_index]
  * @property {number} [durable_term]
  * @property {string|null} [durable_voted_for]
+ * @property {Survives|null} [survives]
+ * @property {{[key: string]: string}} [snapshot_kv]
  * @property {number} [commit_index]
  * @property {number} [last_applied]
  * @property {Configuration} [configuration]

@@ -116,6 +116,8 @@
  * @property {readonly string[]} [opened] the panels that the user has opened in this lesson step
  * @property {string} [lessonStep] the ID of the lesson step on screen
  * @property {readonly string[]} [targets] the things that the lesson points at
+ * @property {Subject[]} [subjects] the subjects of the lesson step
+ * @property {Subject[]} [pinned] the subjects that the user has pinned
  * @property {boolean} [awaitsAnswer] whether the question of the lesson step is still unanswered
  * @property {readonly Gesture[]|null} [gestures] the only kinds of action that the lesson step offers
  * @property {string|null} [paused] the lesson action that was paused before it finished
@@ -166,7 +168,6 @@
  * @property {{says: string, script: string|null}|null} [ending] the reason why the room ended; includes its script
  *   after an internal error
  * @property {Violation[]} violations
- * @property {string[]} [culprits] the servers that have broken the changed rule by now
  * @property {boolean} calm reduced motion
  * @property {boolean} [projector] projector mode: large text and few panels
  * @property {number} viewers
@@ -210,7 +211,7 @@
  * An action that a view can send.
  * @typedef {(
  *   {type: "shows", parts: string[]|null, needs: Needs} | {type: "unfold", panel: string, open: boolean} |
- *   {type: "full", on: boolean} |
+ *   {type: "full", on: boolean} | {type: "pin", subject: Subject, on: boolean} |
  *   {type: "directive", text: string, at?: Anchor, accepted?: (step: {branch: string, position: number}) => void,
  *   refused?: () => void} | {type: "act", text: string, step: string, id: string} | {type: "show_end", step: string} |
  *   {type: "act_by_hand", rest: string, id: string, from: number} |

@@ -21,7 +21,7 @@ const words = {
     band: t(
       "the band: committed, even if a server has not heard of it or has forgotten it. An entry of the leader's term is committed once a majority has stored it, with all before it. The band grows when the leader learns that.",
     ),
-    writing: t("no border: not on disk yet"),
+    writing: t("dashed: not on disk yet"),
     stored: t("on disk. The server has not heard that it counts, or forgot that in a crash."),
     committed: t("filled: this server knows that the entry is committed"),
     conflict: t("differs from the leader's log, and will be replaced"),

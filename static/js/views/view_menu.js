@@ -1,11 +1,12 @@
 // The View menu of the top bar: other ways to look at the same run.
 
-/** @import { Send, ViewModel } from "../types/view.js" */
+/** @import { Send, Subject, ViewModel } from "../types/view.js" */
 
 import { html, icon } from "../page/html.js";
 import { createPopup } from "../page/popup.js";
 import { mayProject } from "../page/projector.js";
 import { t } from "../words/translate.js";
+import { SUBJECTS } from "./stage/subjects.js";
 import { areSuggestionsHidden, hideSuggestions } from "./suggestions/suggestions.js";
 
 /** @typedef {{says: string, isOffered: boolean, isOn?: boolean, key?: string, does: () => void}} Choice */
@@ -50,6 +51,19 @@ function choices({ shown, view, full, projector, theme, lesson, recorded, inClas
 }
 
 /**
+ * @param {ViewModel} vm
+ * @param {Send} send
+ * @returns {Choice[]}
+ */
+const pins = ({ pinned = [], recorded }, send) =>
+  /** @type {Subject[]} */ (Object.keys(SUBJECTS)).map((subject) => ({
+    says: SUBJECTS[subject].label,
+    isOffered: !recorded?.imported,
+    isOn: pinned.includes(subject),
+    does: () => send({ type: "pin", subject, on: !pinned.includes(subject) }),
+  }));
+
+/**
  * @param {HTMLElement} button
  * @param {Send} send
  * @param {() => ViewModel|null} current
@@ -66,8 +80,13 @@ export function createViewMenu(button, send, current) {
 
   popup.onopen = () => {
     const vm = current();
-    const offered = vm ? choices(vm, send).filter(({ isOffered }) => isOffered) : [];
-    popup.fill(t("View"), html`<ul role="none">${offered.map(item)}</ul>`);
+    const [views, subjects] = [choices, pins].map((list) => vm ? list(vm, send).filter((one) => one.isOffered) : []);
+    const title = t("Pin to the stage");
+    const group = subjects.length > 0 && html`
+      <p class="pins-title" aria-hidden="true">${title}</p>
+      <ul class="pins" role="group" aria-label="${title}">${subjects.map(item)}</ul>
+    `;
+    popup.fill(t("View"), html`<ul role="none">${views.map(item)}</ul>${group}`);
   };
   return popup;
 }

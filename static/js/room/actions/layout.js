@@ -1,6 +1,6 @@
 // Actions that open and fold panels.
 
-/** @import { Needs, Tab } from "../../types/view.js" */
+/** @import { Needs, Subject, Tab } from "../../types/view.js" */
 /** @import { Lab } from "../lab.js" */
 
 import { foldLesson, loadPreference, save, showLayout, showParts } from "../../page/shell.js";
@@ -90,6 +90,17 @@ export function setFull(lab, on) {
   save("full", on ? "on" : null);
   save("panels", null);
   setOpened(lab, []);
+}
+
+/**
+ * Pin or unpin a subject of the stage. There is room for two, so a third replaces the oldest.
+ * @param {Lab} lab
+ * @param {Subject} subject
+ * @param {boolean} on
+ */
+export function pinSubject({ uiState }, subject, on) {
+  const others = uiState.pinned?.filter((one) => one !== subject) ?? [];
+  uiState.pinned = on ? [subject, ...others.slice(0, 1)] : others;
 }
 
 /**

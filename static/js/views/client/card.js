@@ -1,4 +1,4 @@
-// The client on the stage: one press writes or reads, "More" opens the form for other requests, and a list shows the latest outcomes.
+// The client's figure on the stage: a list of what it was told, and buttons that write, read or open the form for other requests.
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
 /** @import { State } from "../../types/state.js" */
@@ -7,16 +7,16 @@
 
 import { isOffered } from "../../input/gestures.js";
 import { button, iconButton } from "../../page/buttons.js";
-import { html, render } from "../../page/html.js";
+import { html, icon, render } from "../../page/html.js";
 import { nextValue, outcomesOf, stepOf } from "../../raft/outcomes.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t } from "../../words/translate.js";
 import { placeCard } from "../cards.js";
+import { clientPresence } from "../stage/subjects.js";
+import { isBeginner } from "../stage/tags.js";
 import { advance, FIRST_DRAFT, hasNumber, keyOf, operationOf, quoted, requestFields } from "./form.js";
 import { isWaiting, UnseenRequests } from "./next_request.js";
 import { outcomeList } from "./outcomes.js";
-
-const MAX_OUTCOMES = 6;
 
 class ClientCard {
   #draft = { ...FIRST_DRAFT };
@@ -128,8 +128,20 @@ class ClientCard {
     if (!state) return;
     this.#unseen.update(state);
     // Beginners send requests with the lesson's buttons until it introduces the inspector, which explains them.
-    const canRequest = isOffered(vm, "client c1 get x") && (shown?.has("inspector") ?? true);
-    const now = [state.clients, changeMarker(state.servers), vm.client, canRequest];
+    const canRequest = isOffered(vm, "client c1 get x") && (shown?.has("inspector") ?? true) && !vm.verbs &&
+      !vm.layout?.folded.includes("clients");
+    const presence = clientPresence(vm);
+    const now = [
+      state.clients,
+      changeMarker(state.servers),
+      state.violations,
+      vm.client,
+      canRequest,
+      presence,
+      shown,
+      vm.subjects,
+      vm.pinned,
+    ];
     if (now.every((one, i) => one === this.#shown[i])) return;
     this.#shown = now;
     this.#canRequest = canRequest;
@@ -137,8 +149,7 @@ class ClientCard {
     this.#draft.client = vm.client;
     // After a rewind, the chosen server may not exist yet.
     if (!state.servers[this.#draft.to]) this.#draft.to = "";
-    // Imported server logs contain no client requests.
-    this.#root.toggleAttribute("hidden", Boolean(vm.recorded?.imported || vm.verbs));
+    this.#root.hidden = presence === "absent";
     this.#draw();
   }
 
@@ -160,21 +171,28 @@ class ClientCard {
   }
 
   #draw() {
-    const [state, draft, isOpen] = [this.#last?.state, this.#draft, this.#isOpen];
-    if (!state) return;
-    const outcomes = outcomesOf(state, MAX_OUTCOMES);
+    const [vm, draft, isOpen] = [this.#last, this.#draft, this.#isOpen];
+    if (!vm?.state) return;
+    const { state, subjects = [], pinned = [] } = vm;
+    const outcomes = outcomesOf(state, Infinity);
+    const isWanted = this.#canRequest || outcomes.length > 0 || [...subjects, ...pinned].includes("client");
+    const list = outcomeList(outcomes, state, {
+      isPlain: isBeginner(vm),
+      hasNotes: !isBeginner(vm) && (subjects.length === 0 || Boolean(vm.full)),
+      choose: (outcome) => this.#showStep(outcome),
+    });
     const key = keyOf(draft);
     const write = t("Write {key} = {value}", { key, value: String(this.#unseen.value(state, key)) });
     const card = html`
-      <div class="ccard" ?hidden="${!this.#canRequest && outcomes.length === 0}">
-        <b class="ctitle">${t("Client")}</b>
+      <div class="ccard" ?hidden="${!isWanted || clientPresence(vm) !== "drawn"}">
+        <b class="ctitle">${icon("laptop")}<span>${t("Client")}</span></b>
+        ${outcomes.length > 0 ? list : html`<p class="cnone">${t("No requests yet")}</p>`}
         <div class="cbuttons" ?hidden="${!this.#canRequest}">
           ${button(write, (event) => this.#press("put", event.currentTarget), { look: "primary write" })}
           ${button(t("Read"), (event) => this.#press("get", event.currentTarget))}
           ${iconButton("dots", t("Other requests"), () => this.#setOpen(!isOpen), { "aria-expanded": String(isOpen) })}
         </div>
         ${isOpen && this.#form(state)}
-        ${outcomeList(outcomes, (outcome) => this.#showStep(outcome))}
       </div>
     `;
     this.#root.classList.toggle("open", isOpen);

@@ -1,44 +1,105 @@
-// The list of the latest requests and their outcomes, newest first.
+// The list of what the clients asked and were told, in the order of their requests.
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
+/** @import { Operation, State } from "../../types/state.js" */
 
-import { html, icon, repeat } from "../../page/html.js";
+import { classes, html, icon, repeat } from "../../page/html.js";
+import { missedWrite } from "../../raft/harm.js";
+import { abridged, describeWait, describeWrite, isHarmed, placesOf } from "../../raft/outcomes.js";
 import { t } from "../../words/translate.js";
 
-/** @param {Outcome} outcome */
-function mark({ kind }) {
-  if (kind === "okk" || kind === "read") return icon("check");
-  if (kind === "pend") return html`<i class="spin"></i>`;
-  if (kind === "redirected") return icon("transfer");
-  if (kind === "disputed" || kind === "stale") return icon("alert");
-  if (kind === "refusal" || kind === "gone") return icon("cross");
-  return html`<b>${kind === "unk" ? "?" : "≠"}</b>`;
+/** The rows of the largest figure. The style sheet hides the least important ones in the others. */
+const MAX_ROWS = 4;
+
+/** @param {Operation} operation */
+export function describeRequest(operation) {
+  const key = abridged(operation.key);
+  if (operation.op === "delete") return t("Delete {key}", { key });
+  if (operation.op !== "get") return t("Write {write}", { write: describeWrite(operation) });
+  return {
+    log: t("Read {key} by log", { key }),
+    local: t("Read {key} locally", { key }),
+    index: t("Read {key} by read-index", { key }),
+    lease: t("Read {key} by lease", { key }),
+  }[operation.read ?? "log"];
 }
 
 /**
  * @param {Outcome} outcome
- * @param {(outcome: Outcome) => void} choose
+ * @param {State} state
  */
-function item(outcome, choose) {
-  const { kind, client, what, note } = outcome;
-  return html`
-    <li class="${kind}" title="${client}: ${what} ${note}">
-      <button type="button" @click="${() => choose(outcome)}">
-        ${mark(outcome)}
-        <span class="mono">${what}</span>
-        <span class="faint">${note}</span>
-      </button>
-    </li>
-  `;
+export function describeAnswer({ kind, note, client, operation, index }, state) {
+  if (kind === "pend" || kind === "redirected") return describeWait(operation, state);
+  if (kind === "disputed") {
+    const [place, other] = placesOf(client, operation.serial, index ?? 0, state).filter(({ isTaken }) => isTaken);
+    return place && !other ? t("OK, but lost on {id}", { id: place.id }) : t("OK, but disputed");
+  }
+  const value = abridged(String(operation.result ?? t("none")));
+  return {
+    okk: t("OK"),
+    unk: t("no answer"),
+    refusal: t("refused"),
+    denied: t("refused, but done"),
+    gone: t("OK, but lost"),
+    twice: t("ran twice"),
+    read: value,
+    stale: t("{value}, stale", { value }),
+    differs: note,
+  }[kind];
 }
 
 /**
- * @param {Outcome[]} outcomes
- * @param {(outcome: Outcome) => void} choose
+ * Return the outcomes to list, the most important first: the newest, then the wrong answers with the writes they missed.
+ * @param {Outcome[]} outcomes the newest first
  */
-export const outcomeList = (outcomes, choose) =>
-  html`
-    <ol class="outcomes" aria-label="${t("Latest outcomes")}">
-      ${repeat(outcomes, ({ key }) => key, (outcome) => item(outcome, choose))}
-    </ol>
-  `;
+export function mostImportant(outcomes) {
+  const harmed = outcomes.filter(isHarmed).slice(0, 2)
+    .flatMap((outcome) => [outcome, (outcome.kind === "stale" && missedWrite(outcome, outcomes)) || outcome]);
+  return [...new Set([...outcomes.slice(0, 1), ...harmed, ...outcomes])].slice(0, MAX_ROWS);
+}
+
+/** @param {Outcome} outcome */
+function mark(outcome) {
+  if (isHarmed(outcome)) return icon("alert");
+  return outcome.kind === "pend" ? html`<i class="spin"></i>` : outcome.kind === "okk" && icon("check");
+}
+
+/**
+ * @param {Outcome[]} outcomes the newest first
+ * @param {State} state
+ * @param {{isPlain: boolean, hasNotes: boolean, choose: (outcome: Outcome) => void}} options `isPlain` leaves out the
+ *   kind of a read while there is only one
+ */
+export function outcomeList(outcomes, state, { isPlain, hasNotes, choose }) {
+  const ranked = mostImportant(outcomes);
+  const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client);
+  const hasKinds = !isPlain ||
+    new Set(outcomes.flatMap(({ operation: { op, read } }) => op === "get" ? [read] : [])).size > 1;
+  /** @param {Outcome} outcome */
+  function item(outcome) {
+    const { kind, client, note, operation } = outcome;
+    const { op, key, server, read } = operation;
+    const isBare = op === "get" && !hasKinds && read !== "lease";
+    const answer = describeAnswer(outcome, state);
+    const details = [
+      server && operation.outcome !== "pending" && t("at {id}", { id: server }),
+      hasNotes && !isHarmed(outcome) && note !== answer && note,
+    ];
+    return html`
+      <li class="${classes(kind, isHarmed(outcome) && "harmed")}" data-rank="${ranked.indexOf(
+        outcome,
+      )}" title="${note}">
+        <button type="button" @click="${() => choose(outcome)}">
+          ${hasNames && html`<span class="cname">${client}</span>${" "}`}
+          <span class="casked">
+            <span>${isBare ? t("Read {key}", { key: abridged(key) }) : describeRequest(operation)}</span>
+            ${details.map((text) => text ? html`${" "}<small>${text}</small>` : null)}
+          </span>
+          ${" "}<b>${mark(outcome)}${answer}</b>
+        </button>
+      </li>
+    `;
+  }
+  const rows = outcomes.filter((outcome) => ranked.includes(outcome)).reverse();
+  return html`<ol class="outcomes" aria-label="${t("Latest outcomes")}">${repeat(rows, ({ key }) => key, item)}</ol>`;
+}

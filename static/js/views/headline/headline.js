@@ -10,6 +10,7 @@ import { html, render } from "../../page/html.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts, isFreePlay } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
+import { describeAlarm, harmNews } from "./alarm.js";
 import { createNewsFinder } from "./news.js";
 import { describeSituation } from "./situation.js";
 
@@ -130,13 +131,13 @@ export function createHeadline(root, send, announce) {
     /** @type {News} */
     const news = vm.viewpoint
       ? { says: t("As {id} sees it", { id: vm.viewpoint }), position: 0, alarming: false }
-      : findNews(vm);
+      : harmNews(vm) ?? findNews(vm);
     if (shown && stays(vm, news)) return shown;
     if (news.position !== shown?.position) since_ms = performance.now();
     const isNew = news.says !== shown?.says &&
       (vm.viewpoint || (news.position !== shown?.position && news.position > 0));
     // The narrator raises the alarm for a violation itself.
-    if (shown && isNew && !news.alarming) announce(news.says);
+    if (shown && (news.isHarm ? news.says !== shown.says : isNew && !news.alarming)) announce(news.says);
     return news;
   }
 
@@ -168,9 +169,12 @@ export function createHeadline(root, send, announce) {
       if (!vm.state) return;
       shown = nextNews(vm);
       situation = nextSituation(vm, vm.state);
+      const alarm = describeAlarm(vm, vm.state, shown);
+      /** @type {Situation} */
+      const second = alarm ? { wordings: alarm, verdict: "unknown" } : situation;
       const lines = {
-        ...situation,
-        remedies: (isFreePlay(vm) && situation.remedies) || [],
+        ...second,
+        remedies: (isFreePlay(vm) && second.remedies) || [],
         says: shown.says,
         alarming: shown.alarming,
         hasWhy: shown.position > 0 && (vm.shown?.has("inspector") ?? true),

@@ -8,7 +8,6 @@ import { committedIndex } from "../../raft/committed.js";
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { describeEvent, describeTraffic, narrate, sentenceOf } from "../../raft/narrate.js";
 import { list } from "../../words/punctuation.js";
-import { outcomesOf } from "../../raft/outcomes.js";
 import { harmOf } from "../../raft/properties.js";
 import { t } from "../../words/translate.js";
 import { countUpTo, createFold, stepAt } from "../fold.js";
@@ -26,6 +25,7 @@ import { describePrompt } from "./prompt.js";
  * @property {string} says
  * @property {number} position the step that the sentence is about, or 0 if nothing has mattered yet
  * @property {boolean} alarming whether it reports a broken property
+ * @property {boolean} [isHarm] whether it reports harm to a client
  * @property {boolean} [isCount] whether it counts towards a majority
  */
 
@@ -36,7 +36,6 @@ import { describePrompt } from "./prompt.js";
 
 /** The number of items to try, because some turn out to be routine once their state is known. */
 const MAX_TRIES = 120;
-const ELECTION_PROPERTIES = ["election_safety", "one_vote_per_term"];
 
 /**
  * Return the entries with a client's command in a range of a log.
@@ -271,23 +270,6 @@ function describeStaleLeaders(event, state) {
 const isStandingAgain = ({ server, term }, { servers }) =>
   servers[server]?.role === "candidate" && servers[server].term > term;
 
-/** @param {State} state */
-const lostWrite = (state) => outcomesOf(state, Infinity).find(({ kind }) => kind === "gone");
-
-/**
- * Return the lost write that an item is about, if any. An earlier loss must not hide other news.
- * @param {Item} item
- * @param {State} state
- */
-function lossIn({ event, step }, state) {
-  if (event && event.kind !== "EntriesTruncated") return undefined;
-  const lost = lostWrite(state);
-  const isAboutIt = event
-    ? event.first_index <= (lost?.operation.index ?? Infinity)
-    : !step.delta.violations?.some(({ property }) => ELECTION_PROPERTIES.includes(property));
-  return isAboutIt ? lost : undefined;
-}
-
 /** Create a function that returns the news at a run's playhead. */
 export function createNewsFinder() {
   /** @type {State|null} */
@@ -305,9 +287,7 @@ export function createNewsFinder() {
    */
   function search(items, run) {
     const { setUpEnd = 0 } = run;
-    // A count must not replace the news that a confirmed write is lost.
-    const mayCount = !hidesCounts(run) && run.state && !run.state.settings.variant.includes(MANUAL_FAILOVER) &&
-      !(run.state.violations.length > 0 && lostWrite(run.state));
+    const mayCount = !hidesCounts(run) && run.state && !run.state.settings.variant.includes(MANUAL_FAILOVER);
     for (const item of items) {
       const { step, event } = item;
       if (event && step.position <= setUpEnd && setUpEnd <= run.position) break;
@@ -352,13 +332,6 @@ export function createNewsFinder() {
     }
     if (!item) return { says: describeStart(run.state), position: 0, alarming: false };
     if (isCount) return { says, position: item.step.position, alarming: false, isCount };
-    const lost = !run.awaitsAnswer && lossIn(item, run.state);
-    if (lost) {
-      const says = t("Safety broken: the client was told that {write} had succeeded, and now it is lost.", {
-        write: lost.what,
-      });
-      return { says, position: item.step.position, alarming: true };
-    }
     // The later elections of a candidate that cannot win are left out, so the sentence must not name a term.
     if (item.event?.kind === "ElectionStarted" && isStandingAgain(item.event, run.state)) {
       const again = t("{id} asks for votes again and again.", { id: item.event.server });

@@ -1,5 +1,6 @@
 // The inspector panel, with the tabs State (or Compare), Why, Safety and Metrics. Only its tabs show until one is pressed.
 
+import { harmsIn } from "../../raft/harm.js";
 import { hidesAnswer } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { iconButton } from "../../page/buttons.js";
@@ -31,6 +32,8 @@ function safetyOf(vm) {
   const { violations, state, recorded } = vm;
   if (recorded?.imported?.judged.length === 0) return null;
   const isSafe = violations.length === 0 && state?.linearizable !== "no";
+  // A local read can be stale although every property holds. A tick beside it would seem to approve of it.
+  if (isSafe && state && harmsIn(state).length > 0) return null;
   // In the log of a failed test, a tick would suggest that the program is right.
   // Beside an open question, either mark could give the answer away.
   return hidesAnswer(vm) || (isSafe && recorded?.imported?.failed) ? null : isSafe;

@@ -3,13 +3,12 @@
 import { isDirect, MOVE_ICONS, moveItems } from "../../input/move_menus.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon } from "../../page/html.js";
-import { answerTo, describeMove } from "../../raft/move_sentences.js";
+import { describeMove } from "../../raft/move_sentences.js";
 import { MOVE_LABELS } from "../../raft/puzzles.js";
 import { t, tc } from "../../words/translate.js";
 
 /**
  * @import { Goal, PlannedMove } from "../../types/frames.js"
- * @import { Step } from "../../types/state.js"
  * @import { Gesture, Move, Send, ViewModel } from "../../types/view.js"
  */
 
@@ -117,27 +116,22 @@ export function moveButtons(moves, { vm, start, restart, send }) {
 
 /**
  * @param {string} script
- * @param {Step|undefined} step
- * @param {ViewModel} vm
  * @param {string|false} [look]
  */
-function moveItem(script, step, vm, look) {
-  const answer = step && answerTo(step, vm.steps.filter(({ position }) => position <= vm.position));
-  const result = look === "refused" ? t("not possible now") : answer?.says;
-  return html`
+const moveItem = (script, look) =>
+  html`
     <li class="${classes(look)}">
-      <span>${describeMove(script)}</span>${" "}${result && html`<b class="${answer?.isOk && "ok"}">${result}</b>`}
+      <span>${describeMove(script)}</span>${" "}${look === "refused" && html`<b>${t("not possible now")}</b>`}
     </li>
   `;
-}
 
 /**
- * Draw the moves that the learner has made after a position, with the client's answers.
+ * Draw the moves that the learner has made after a position.
  * @param {ViewModel} vm
  * @param {number} start
  */
 export function madeMoves(vm, start) {
-  const items = movesAfter(vm, start).map((step) => moveItem(step.cause.directive ?? "", step, vm));
+  const items = movesAfter(vm, start).map((step) => moveItem(step.cause.directive ?? ""));
   return html`<ol class="move-list" aria-label="${t("Your moves:")}" aria-live="polite">${items}</ol>`;
 }
 
@@ -152,8 +146,8 @@ export function plannedMoves(moves, vm, start, isOver) {
   const made = movesAfter(vm, start);
   const items = moves.map(({ directive, time_us, refused }) => {
     const step = made.find((each) => each.time_us === time_us && each.cause.directive === directive);
-    if (step) return moveItem(directive, step, vm, step === made.at(-1) && "current");
-    return moveItem(directive, step, vm, refused && (isOver || time_us <= vm.time_us) ? "refused" : "later");
+    if (step) return moveItem(directive, step === made.at(-1) && "current");
+    return moveItem(directive, refused && (isOver || time_us <= vm.time_us) ? "refused" : "later");
   });
   return html`<ol class="move-list">${items}</ol>`;
 }

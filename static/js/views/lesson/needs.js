@@ -22,13 +22,25 @@ export function partsOf({ vm, scenario: { steps }, farthest }) {
 }
 
 /**
+ * Return whether a step that names the logs first has moves or subjects that only the stage shows.
+ * @param {StepStatus} status
+ */
+function needsStageFirst({ step: { views, subjects = [], moves = [], targets } }) {
+  if (views[0] !== "logs" || !views.includes("stage")) return false;
+  const pointsAtEntries = targets.some((target) => target.includes(":"));
+  return moves.length > 0 ||
+    (!pointsAtEntries && subjects.some((subject) => subject !== "copies" && subject !== "votes"));
+}
+
+/**
  * @param {StepStatus} status
  * @param {import("./step_text.js").StepText} text
  */
 export function needsOf(status, text) {
   const { vm, step, question } = status;
   // The sheet of rules is part of the lesson panel.
-  const named = step.views.filter((view) => view !== "sheet");
+  const listed = step.views.filter((view) => view !== "sheet");
+  const named = onPhone() && needsStageFirst(status) ? ["stage", ...listed] : listed;
   const views = question?.picks ? [question.picks === "entries" ? "logs" : "stage", ...named] : named;
   const isOpen = question?.state === "open" || (isVoting(vm) && vm.inClass?.vote?.question === step.question);
   return {

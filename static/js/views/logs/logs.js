@@ -8,6 +8,8 @@ import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { html, icon, mount, render } from "../../page/html.js";
 import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
+import { currentHarm } from "../harm.js";
+import { createTrace } from "./trace.js";
 import { markTargets, pointedEntries } from "../pointing.js";
 import { bandOf, bandWordings, createBandHead, firstDoubleCommit, rowBand } from "./band.js";
 import { createBar } from "./bar.js";
@@ -71,6 +73,8 @@ class LogMatrix {
 
   #snapHead = el("span", { class: "mx-h snapcol", role: "columnheader", "aria-colindex": 2, hidden: true });
   #headRow = el("div", { class: "mx-row mx-head", role: "row", "aria-rowindex": 1 });
+  #trace = createTrace();
+  #cellWidth = 0;
   #bandHead = createBandHead();
   /**
    * The lesson step for which the panel's width was chosen.
@@ -170,7 +174,7 @@ class LogMatrix {
       vm.branch === before.branch && vm.questions === before.questions && vm.playing === before.playing &&
       hidesCounts(vm) === hidesCounts(before) && vm.pickVotes === before.pickVotes &&
       vm.picking?.question === before.picking?.question &&
-      vm.violations.length === before.violations.length;
+      vm.violations.length === before.violations.length && currentHarm(vm)?.says === currentHarm(before)?.says;
     if (this.#isHidden || (sameDesk && (vm.state === before.state || this.#isSteady(vm, before)))) return;
     if (this.#window.isMeasured) this.#draw();
     else this.#measure();
@@ -284,6 +288,11 @@ class LogMatrix {
     setHidden(this.#tail, this.#window.follow || !overflows);
     this.#drawHeads();
     this.#drawRows(vm, state);
+    this.#trace.update(this.#matrix, currentHarm(vm)?.trace ?? null, {
+      base: columns.base,
+      whole: this.#window.whole,
+      fits: (text) => this.#window.fits(text, this.#cellWidth),
+    });
     markTargets(this.#matrix, vm);
     const marksOf = vm.viewpoint ? null : progressShown(vm, state);
     this.#bar.update({
@@ -324,6 +333,7 @@ class LogMatrix {
     setAttribute(this.root, "data-cell", look);
     this.root.classList.toggle("tall", space.rowHeight >= TALL_ROW_PX * space.scale);
     setProperty(this.root, "--cell-w", `${width}px`);
+    this.#cellWidth = width;
     this.#window.setCellWidth(width);
   }
 
@@ -388,7 +398,8 @@ class LogMatrix {
       marksConflicts: !this.#columns.asked && !isAhead(id),
     }));
     const { inRows, below } = placeNotes(
-      rows.flatMap(notesOf),
+      // The trace of a lost write replaces the notes about it, which would also name the healthy servers.
+      rows.flatMap(notesOf).filter(({ look }) => look !== "broken" || !currentHarm(vm)?.trace?.isLost),
       ({ text, server }) => this.#window.fitsAfter(text, lastIndex(state.servers[server])),
     );
     setHidden(this.#notes, below.length === 0);

@@ -8,6 +8,7 @@ import { el, setAttribute, setHidden, setProperty, setText } from "../../page/el
 import { html, render } from "../../page/html.js";
 import { roleGlyph, termChip } from "../../page/symbols.js";
 import { termClass } from "../../page/term_hues.js";
+import { dataWordings } from "../stage/values.js";
 import { captionOf } from "./captions.js";
 import { cellAt, cellLabel, firstIndex, fullText, knownCommit, lastIndex } from "./model.js";
 import { fadeIn, flashCommitted, strikeOut } from "./motion.js";
@@ -329,7 +330,9 @@ function updateSnapshot(parts, props) {
   setProperty(parts.snap, "--i", String(snapshot.index - props.columns.base));
   const [range, term] = [numberRange(1, snapshot.index), `T${snapshot.term}`];
   const fits = (/** @type {string} */ text) => props.fits(text, props.snapshotRoom - SNAPSHOT_FRAME_PX);
-  const word = fits(t("snapshot")) && html`<span class="snapword">${t("snapshot")}</span>`;
+  const data = dataWordings(Object.entries(props.server.snapshot_kv ?? {}));
+  const title = [...data.map((text) => `${t("snapshot")}: ${text}`), t("snapshot")].find(fits);
+  const word = title && html`<span class="snapword">${title}</span>`;
   const lastTerm = fits(`${range} ${term}`) &&
     [" ", html`<span class="snapterm ${termClass(snapshot.term)}">${term}</span>`];
   render(html`${word}${fits(range) && html`<span>${range}${lastTerm}</span>`}`, parts.snap);

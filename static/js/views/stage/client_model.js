@@ -1,11 +1,10 @@
-// The clients that the stage shows: those that wait for a reply, or have just received one.
+// The clients that have a wire on the stage: those that wait for a reply, or have just received one.
 
 /** @import { State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Outcome } from "../../raft/outcomes.js" */
 
-import { describeOperation, describeWait, foregroundClients, outcomeOf } from "../../raft/outcomes.js";
-import { t, tc } from "../../words/translate.js";
+import { foregroundClients, outcomeOf } from "../../raft/outcomes.js";
 import { countUpTo } from "../fold.js";
 
 /**
@@ -14,29 +13,10 @@ import { countUpTo } from "../fold.js";
  * @property {string|null} server null while the client pauses between attempts
  * @property {Outcome["kind"]} kind
  * @property {boolean} isAnswered
- * @property {string} request
- * @property {string} status
+ * @property {number} serial
  */
 
 const MAX_CLIENTS = 3;
-
-/**
- * @param {Outcome} outcome
- * @param {State} state
- */
-function describeStatus({ kind, what, note, operation }, state) {
-  if (kind === "pend" || kind === "redirected") return describeWait(operation, state);
-  return {
-    okk: tc("waterfall", "OK"),
-    unk: tc("waterfall", "timed out"),
-    refusal: tc("waterfall", "refused"),
-    gone: t("OK, but lost"),
-    disputed: t("OK, but disputed"),
-    read: what,
-    stale: t("{value}, stale", { value: what }),
-    differs: note,
-  }[kind];
-}
 
 /**
  * Return whether a client had its latest reply in an earlier state already. A write that has been lost since then is a
@@ -88,7 +68,7 @@ export const clientsOnShow = (vm, state) =>
   activeClients(state, state.time_us).length > 0 ? activeClients(state, state.time_us, outdatedState(vm, state)) : [];
 
 /**
- * Return the clients that were active last, in the order of their names. A reply stays for the longest election
+ * Return the clients that were active last, the latest one last. A reply stays for the longest election
  * timeout.
  * @param {State} state
  * @param {number} time_us
@@ -97,27 +77,16 @@ export const clientsOnShow = (vm, state) =>
  */
 export function activeClients(state, time_us, earlier = null) {
   const since_us = time_us - state.settings.election_timeout[1];
-  const active = foregroundClients(state).flatMap(([id, { operation }], order) =>
+  const active = foregroundClients(state).flatMap(([id, { operation }]) =>
     operation && (operation.completed_at_us ?? time_us) >= since_us && !(earlier && isUnchanged(id, earlier, state))
-      ? [{ id, operation, order, at_us: operation.completed_at_us ?? operation.invoked_at_us }]
+      ? [{ id, operation, at_us: operation.completed_at_us ?? operation.invoked_at_us }]
       : []
   );
-  const latest = active.sort((one, two) => one.at_us - two.at_us).slice(-MAX_CLIENTS).sort((one, two) =>
-    one.order - two.order
-  );
-  return latest.map(({ id, operation }) => {
-    const outcome = outcomeOf(id, operation, state);
-    const request = operation.op === "get"
-      ? t("read {key}", { key: operation.key })
-      : describeOperation({ ...operation, result: null });
-    const isAnswered = operation.outcome === "ok" || operation.outcome === "refused";
-    return {
-      id,
-      server: operation.server,
-      kind: outcome.kind,
-      isAnswered,
-      request,
-      status: describeStatus(outcome, state),
-    };
-  });
+  return active.sort((one, two) => one.at_us - two.at_us).slice(-MAX_CLIENTS).map(({ id, operation }) => ({
+    id,
+    serial: operation.serial,
+    server: operation.server,
+    kind: outcomeOf(id, operation, state).kind,
+    isAnswered: operation.outcome === "ok" || operation.outcome === "refused",
+  }));
 }

@@ -1,70 +1,49 @@
-// The active clients, each as a card with an arrow: towards its server for a request, and back for the reply. Requests and replies take
-// no simulated time, so a dot runs along the arrow once, in real time.
+// The wires between the client's figure and the servers that it talks to. An arrow points at the server for a request,
+// and at the client for the answer. Both take no simulated time, so a dot runs along the wire once, in real time.
 
 /** @import { State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { ActiveClient } from "./client_model.js" */
-/** @import { Place } from "./client_places.js" */
 /** @import { Ring } from "./layout.js" */
-/** @import { Box } from "./geometry.js" */
+/** @import { Box, Point } from "./geometry.js" */
 
 import { svg } from "../../page/elements.js";
-import { t } from "../../words/translate.js";
 import { clientsOnShow } from "./client_model.js";
-import { arrowBox, placeClient } from "./client_places.js";
-import { textWidth } from "./measure.js";
+import { routeWire } from "./client_route.js";
+import { clientPresence } from "./subjects.js";
 
-const TRAVEL_MS = 350;
-const PADDING = 7;
-const MAX_CHARACTERS = 30;
-/** A narrower stage has room only for a client's ID. */
-const MIN_WIDTH_FOR_NAMES = 560;
+const TRAVEL_MS = 450;
 
 /**
- * Return a text, or a more general one if it is too long for a card.
- * @param {string} text
- * @param {string} instead
- */
-const whole = (text, instead) => text.length > MAX_CHARACTERS ? instead : text;
-
-/**
- * @param {Place} place
- * @param {boolean} isAnswered
+ * @param {ActiveClient} client
+ * @param {Point[]} route from the client to the server
+ * @param {number} scale
  * @param {boolean} moves
  */
-function drawArrow({ atCard, atServer }, isAnswered, moves) {
-  const [from, to] = isAnswered ? [atServer, atCard] : [atCard, atServer];
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const degrees = Math.atan2(to.y - from.y, to.x - from.x) * 180 / Math.PI;
-  const dot = moves && svg("circle", { r: 4, opacity: 0 });
-  if (dot) dot.animate({ transform: ["translateX(0)", `translateX(${length}px)`], opacity: [1, 1] }, TRAVEL_MS);
-  const head = svg("path", { d: `M${length},0l-7,-4v8z` });
+function drawWire({ id, server, kind, isAnswered }, route, scale, moves) {
+  const points = isAnswered ? route.toReversed() : route;
+  const [before, end] = points.slice(-2);
+  const degrees = Math.atan2(end.y - before.y, end.x - before.x) * 180 / Math.PI;
+  const dot = moves && svg("circle", { r: 6 * scale, opacity: 0 });
+  if (dot) dot.animate(points.map(({ x, y }) => ({ transform: `translate(${x}px,${y}px)`, opacity: 1 })), TRAVEL_MS);
   return svg(
     "g",
-    { class: "client-arrow", transform: `translate(${from.x},${from.y}) rotate(${degrees})` },
-    svg("line", { x2: length - 6 }),
-    head,
+    { class: "client-wire", "data-client": id, "data-at": server, "data-kind": kind, "aria-hidden": "true" },
+    svg("polyline", { points: points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(" ") }),
+    svg("path", { d: "M1,0l-10,-5v10z", transform: `translate(${end.x},${end.y}) rotate(${degrees}) scale(${scale})` }),
     dot,
   );
 }
 
 export class Clients {
-  /**
-   * The boxes of the cards.
-   * @type {Box[]}
-   */
-  labels = [];
   #layer;
   /**
-   * The card of each client in the previous drawing.
-   * @type {Map<string, {look: string, server: string}>}
+   * The wires of the previous drawing, by everything that they show.
+   * @type {Map<string, SVGElement>}
    */
-  #cards = new Map();
-  #shown = "";
+  #wires = new Map();
   /** @type {Ring|null} */
   #ring = null;
-  /** @type {State|null} */
-  #state = null;
 
   /** @param {SVGGElement} layer */
   constructor(layer) {
@@ -75,77 +54,36 @@ export class Clients {
    * @param {ViewModel} vm
    * @param {State} state
    * @param {Ring} ring
+   * @param {Box|null} figure the client's figure
    * @param {Box[]} labels to keep clear
    */
-  update(vm, state, ring, labels) {
-    if (state === this.#state && ring === this.#ring) return;
-    this.#state = state;
-    const clients = vm.shown && !vm.shown.has("clients") ? [] : clientsOnShow(vm, state);
-    const taken = clients.length > 0 ? [...labels] : [];
-    const wanted = JSON.stringify([clients, taken]);
-    if (wanted === this.#shown && ring === this.#ring) return;
-    this.#shown = wanted;
+  update(vm, state, ring, figure, labels) {
+    if (!figure || clientPresence(vm) !== "drawn") return this.clear();
+    const isSameRing = ring === this.#ring;
+    if (!isSameRing) this.clear();
     this.#ring = ring;
-    const before = this.#cards;
-    this.#cards = new Map();
-    this.labels = [];
-    this.#layer.replaceChildren(...clients.flatMap((client) => {
-      const look = JSON.stringify(client);
-      const previous = before.get(client.id);
-      // A client that pauses between attempts stays where it was.
-      const server = client.server ?? previous?.server ?? Object.keys(state.servers)[0];
-      this.#cards.set(client.id, { look, server });
-      return this.#draw(client, server, ring, taken, !vm.calm && look !== previous?.look) ?? [];
-    }));
+    // Each server has one wire, which shows its latest request.
+    const latest = new Map(
+      clientsOnShow(vm, state).filter(({ kind }) => kind !== "unk").map((one) => [one.server, one]),
+    );
+    const wanted = new Map([...latest.values()].map((client) => [JSON.stringify(client), client]));
+    for (const [key, wire] of this.#wires) {
+      if (wanted.has(key)) continue;
+      wire.remove();
+      this.#wires.delete(key);
+    }
+    for (const [key, client] of wanted) {
+      const spot = ring.spots.get(client.server ?? "");
+      if (!spot || this.#wires.has(key)) continue;
+      const wire = drawWire(client, routeWire(figure, spot, labels, ring), ring.scale, isSameRing && !vm.calm);
+      this.#wires.set(key, this.#layer.appendChild(wire));
+    }
   }
 
-  /** Remove the cards while the servers move, because finding their places is slow. */
+  /** Remove the wires, as while the servers move, because finding their routes is slow. */
   clear() {
     this.#ring = null;
-    this.labels = [];
+    this.#wires.clear();
     if (this.#layer.firstChild) this.#layer.replaceChildren();
-  }
-
-  /**
-   * Draw a client and add its boxes to `taken`. A client without a free place is left out; the client's card still
-   * lists it.
-   * @param {ActiveClient} client
-   * @param {string} server
-   * @param {Ring} ring
-   * @param {Box[]} taken
-   * @param {boolean} isNew
-   */
-  #draw(client, server, ring, taken, isNew) {
-    const size = ring.fonts.label;
-    const name = ring.width < MIN_WIDTH_FOR_NAMES ? client.id : t("client {id}", { id: client.id });
-    const lines = [
-      whole(`${name}: ${client.request}`, whole(`${client.id}: ${client.request}`, name)),
-      whole(client.status, t("answered")),
-    ];
-    const leading = size + 3;
-    const card = {
-      width: Math.max(...lines.map((line) => textWidth(line, size, 620))) + 2 * PADDING,
-      height: 2 * leading + 6,
-    };
-    const spot = ring.spots.get(server);
-    const place = spot && placeClient(spot, card, taken, ring);
-    if (!place) return null;
-    taken.push(place.box, arrowBox(place));
-    this.labels.push(place.box);
-    const { left, top } = place.box;
-    return svg(
-      "g",
-      {
-        class: "stage-client",
-        "data-client": client.id,
-        "data-kind": client.kind,
-        "data-answered": client.isAnswered,
-        "font-size": size,
-        "aria-hidden": "true",
-      },
-      client.server !== null && drawArrow(place, client.isAnswered, isNew && client.kind !== "unk"),
-      svg("rect", { x: left, y: top, ...card, rx: 6 }),
-      ...lines.map((line, i) => svg("text", { x: left + PADDING, y: top + (i + 1) * leading }, line)),
-    );
   }
 }

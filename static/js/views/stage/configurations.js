@@ -1,5 +1,5 @@
-// While servers disagree about the membership, outlines a majority of each configuration. Majorities that do not overlap can each elect
-// a leader.
+// Outlines the voters if they are a subject. The general picture instead outlines a majority of each configuration while
+// servers disagree about the membership, because majorities that do not overlap can each elect a leader.
 
 /** @import { State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
@@ -12,9 +12,11 @@ import { rivalConfigurations } from "../../raft/members.js";
 import { reachOf } from "../../raft/partitions.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { list } from "../../words/punctuation.js";
-import { hidesCounts, isInventing } from "../../state/view_model.js";
+import { hidesCounts, isAsking, isInventing } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
-import { hull } from "./geometry.js";
+import { distanceToHull, hull } from "./geometry.js";
+import { followsRun, subjectsOf } from "./subjects.js";
+import { placeLabel, voterGroups } from "./voter_groups.js";
 
 /** The maximum number of outlines. There are only two line styles. */
 const MAX_OUTLINES = 2;
@@ -73,6 +75,31 @@ function outlinePath(points, radius) {
   return `M${edges[0][0]}${parts.join("")}Z`;
 }
 
+/**
+ * Return an outline's distance from its servers. The second lies outside the first, so that a shared server shows both.
+ * @param {Ring} ring
+ * @param {number} rank
+ */
+const radiusOf = (ring, rank) => ring.timer + 3 + 6 * rank;
+
+/**
+ * @param {string[]} ids
+ * @param {Ring} ring
+ * @param {number} rank
+ */
+function drawOutline(ids, ring, rank) {
+  const [spots, radius] = [[...ring.spots.values()], radiusOf(ring, rank)];
+  const members = spots.filter(({ id }) => ids.includes(id));
+  if (members.length === 0) return svg("g", { class: "rival" });
+  // In a partition, a server that is no member can stand between those that are.
+  const holes = spots.filter((spot) =>
+    members.length > 1 && !members.includes(spot) && distanceToHull(spot, members) < ring.body / 2
+  );
+  const d = [outlinePath(members, radius), ...holes.map((spot) => outlinePath([spot], radius))].join("");
+  const edge = svg("path", { class: "rival-edge", d, mask: `url(#${MASK_ID})` });
+  return svg("g", { class: "rival" }, svg("path", { class: "rival-area", d }), edge);
+}
+
 export class Configurations {
   /** The key to the outlines, for a corner of the stage. */
   key = el("ul", { class: "majority-key", hidden: true });
@@ -83,9 +110,22 @@ export class Configurations {
   /** @type {unknown[]} */
   #shown = [];
 
-  /** @param {SVGGElement} layer */
-  constructor(layer) {
+  #labelLayer;
+  /** @type {import("./voter_groups.js").VoterGroup[]} */
+  #groups = [];
+  /**
+   * The boxes of the groups' labels, and the values from which they were computed.
+   * @type {{key: string, boxes: Box[]}|null}
+   */
+  #placed = null;
+
+  /**
+   * @param {SVGGElement} layer
+   * @param {SVGGElement} labelLayer
+   */
+  constructor(layer, labelLayer) {
     this.#layer = layer;
+    this.#labelLayer = labelLayer;
   }
 
   /**
@@ -95,26 +135,82 @@ export class Configurations {
    */
   update(vm, state, ring) {
     const isHidden = hidesCounts(vm) || Boolean(vm.recorded?.imported);
-    const now = [changeMarker(state.servers), state.links, ring, isHidden, isInventing(vm)];
+    const subjects = subjectsOf(vm);
+    const now = [
+      ring,
+      changeMarker(state.servers),
+      state.links,
+      isHidden,
+      isAsking(vm),
+      isInventing(vm),
+      String(subjects),
+    ];
     if (now.every((one, i) => one === this.#shown[i])) return;
+    const groups = subjects?.includes("members") ? voterGroups(state, isHidden) : [];
+    // Many questions ask which of two configurations counts.
+    this.#groups = groups.length > 1 && isAsking(vm) ? [] : groups;
+    if (this.#placed && (ring !== this.#shown[0] || this.#groups.length === 0)) {
+      this.#placed = null;
+      this.#labelLayer.replaceChildren();
+    }
     this.#shown = now;
+    if (this.#groups.length === 0) {
+      return this.#drawMajorities(vm, state, ring, isHidden || (subjects !== null && !followsRun(vm)));
+    }
+    setHidden(this.key, true);
+    this.#layer.replaceChildren(...this.#groups.map(({ ids }, i) => drawOutline(ids, ring, i)), this.#mask);
+  }
+
+  /**
+   * Label the groups of voters, and return the labels' boxes.
+   * @param {Box[]} taken
+   * @param {Ring} ring
+   */
+  label(taken, ring) {
+    if (this.#groups.length === 0) return [];
+    const key = JSON.stringify([this.#groups, taken]);
+    if (key === this.#placed?.key) return this.#placed.boxes;
+    /** @type {Box[]} */
+    const boxes = [];
+    this.#labelLayer.replaceChildren(...this.#groups.map((group, i) => {
+      const place = placeLabel(group, radiusOf(ring, i), [...taken, ...boxes], ring);
+      if (!place) return svg("g", {});
+      boxes.push(place.box);
+      const { left, right, top, bottom } = place.box;
+      return svg(
+        "g",
+        { class: "group-label", "aria-hidden": "true" },
+        svg("rect", { x: left, y: top, width: right - left, height: bottom - top, rx: (bottom - top) / 2 }),
+        svg("text", { x: (left + right) / 2, y: (top + bottom) / 2 + 0.36 * ring.fonts.line }, place.text),
+      );
+    }));
+    this.#placed = { key, boxes };
+    return boxes;
+  }
+
+  /** Describe the groups of voters for screen readers. */
+  describe() {
+    return this.#groups.map(({ ids, wordings }) => `${wordings[0]} (${list(ids)}).`).join(" ");
+  }
+
+  /**
+   * @param {ViewModel} vm
+   * @param {State} state
+   * @param {Ring} ring
+   * @param {boolean} isHidden
+   */
+  #drawMajorities(vm, state, ring, isHidden) {
     const rivals = isHidden ? [] : rivalMajorities(state);
     // Every change makes the servers disagree for a moment. Outside a lesson, that is worth showing only if the cluster is split.
     const majorities = vm.lesson || anythingToHeal(state) ? rivals : [];
-    if (majorities.length === 0 && this.key.hidden) return;
+    if (majorities.length === 0 && this.#layer.childElementCount <= 1) return;
     setHidden(this.key, majorities.length === 0);
     // A majority that cannot communicate is outlined only to show that the two have no server in common.
     const all = majorities.flatMap(({ ids }) => ids);
     const isDrawn = majorities.map(({ isReached }) => isReached || new Set(all).size === all.length);
     const lines = majorities.map(({ says, brief }) => isInventing(vm) ? brief : says);
     this.key.replaceChildren(...lines.map((says, i) => el("li", { class: isDrawn[i] ? "" : "plain" }, says)));
-    const outlines = majorities.map(({ ids }, i) => {
-      if (!isDrawn[i]) return svg("g", { class: "rival" });
-      // The second outline lies a little outside the first, so that a shared server shows both.
-      const d = outlinePath(ids.flatMap((id) => ring.spots.get(id) ?? []), ring.timer + 2 + 4 * i);
-      const edge = svg("path", { class: "rival-edge", d, mask: `url(#${MASK_ID})` });
-      return svg("g", { class: "rival" }, svg("path", { class: "rival-area", d }), edge);
-    });
+    const outlines = majorities.map(({ ids }, i) => drawOutline(isDrawn[i] ? ids : [], ring, i));
     this.#layer.replaceChildren(...outlines, this.#mask);
   }
 
@@ -124,7 +220,7 @@ export class Configurations {
    * @param {Ring} ring
    */
   avoid(labels, { width, height }) {
-    if (this.key.hidden) return;
+    if (this.key.hidden && this.#groups.length === 0) return;
     const gaps = JSON.stringify([labels, width, height]);
     if (gaps === this.#gaps) return;
     this.#gaps = gaps;

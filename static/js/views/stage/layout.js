@@ -18,6 +18,7 @@ import { captionLines, captionWidth, LEADING, sizesFor } from "./sizes.js";
  * @property {Audience} [audience]
  * @property {number} [lines] the number of lines that a tag has for its meter and notes
  * @property {boolean} [hasStrip]
+ * @property {number} [room] the height that the subjects need in a tag, which then replaces its lines and strip
  * @property {ReadonlyMap<string, Point>} [dropped] where the user dropped servers, as fractions of the stage's size
  */
 
@@ -151,7 +152,7 @@ function seatGroup(group, arrangements, part, home, size, obstacles) {
         best = found;
       }
     }
-    if (best && trimmed === part && (isSide || size.hasStrip)) break;
+    if (best && trimmed === part && (isSide || size.hasStrip || size.room > 0)) break;
   }
   return best;
 }
@@ -244,7 +245,7 @@ export const isMainSide = (side, sides) => sides.every((other) => other === side
  */
 export function ringLayout(ids, sides, space) {
   const { width, height, top = 0, obstacles = [], audience = "normal", dropped = new Map() } = space;
-  const { lines = 2, hasStrip = true } = space;
+  const { lines = 2, hasStrip = true, room = 0 } = space;
   const home = evenly(ids);
   const area = grown({ left: 0, right: width, top, bottom: height }, -MARGIN);
   const groups = sides.map((side) => {
@@ -259,7 +260,7 @@ export function ringLayout(ids, sides, space) {
   });
   // The main side stays between the servers that were dragged away from it.
   if (groups.some(({ near }) => near)) { for (const group of groups) if (group.isMain) group.anchor = { x: 0, y: 0 }; }
-  const sizes = sizesFor(ids.length, { lines, hasStrip }, audience);
+  const sizes = sizesFor(ids.length, { lines, hasStrip, room }, audience);
   /**
    * @param {Size} size
    * @param {Spot[]} spots

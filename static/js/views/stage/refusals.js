@@ -3,34 +3,43 @@
 /** @import { Step } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 
+import { refusalReason } from "../../raft/refusals.js";
 import { createFold } from "../fold.js";
 
 /**
  * The refusals by server and term, such as "S2 4".
- * @typedef {Map<string, {position: number, candidate: string}[]>} Refusals
+ * @typedef {Map<string, {position: number, candidate: string, reason?: string|null}[]>} Refusals
  */
 
 /**
  * @param {Refusals} refusals
  * @param {Step} step
  */
-function take(refusals, { events, position }) {
+function take(refusals, { events, position, delta }) {
   for (const event of events) {
     if (event.kind !== "VoteRefused") continue;
     const key = `${event.server} ${event.term}`;
     refusals.set(key, [...refusals.get(key) ?? [], { position, candidate: event.candidate }]);
+  }
+  // The reason is on the reply, which may have waited for the disk.
+  for (const reply of delta.messages?.add ?? []) {
+    if (reply.type !== "RequestVoteReply" || reply.vote_granted) continue;
+    const refusal = refusals.get(`${reply.from} ${reply.term}`)?.findLast(({ candidate }) => candidate === reply.to);
+    if (refusal) refusal.reason ??= refusalReason(reply);
   }
 }
 
 const fold = createFold(() => /** @type {Refusals} */ (new Map()), take);
 
 /**
- * Return the candidates that a server has refused in a term.
+ * Return the candidates that a server has refused in a term, and the reason if it is the same for all.
  * @param {ViewModel} vm
  * @param {string} id
  * @param {number} term
  */
 export function refusedBy(vm, id, term) {
   const all = fold.sync(vm.branch, vm.steps).get(`${id} ${term}`) ?? [];
-  return [...new Set(all.filter(({ position }) => position <= vm.position).map(({ candidate }) => candidate))];
+  const past = all.filter(({ position }) => position <= vm.position);
+  const [reason, ...others] = new Set(past.map((refusal) => refusal.reason));
+  return { ids: [...new Set(past.map(({ candidate }) => candidate))], reason: others.length === 0 ? reason : null };
 }

@@ -6,6 +6,8 @@
 /** @import { Box } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
 
+import { wrongServers } from "../harm.js";
+import { subjectsOf } from "./subjects.js";
 import { createJoin } from "../keyed.js";
 import { changeInProgress, membershipStatus } from "../../raft/members.js";
 import { describeVotes, pickLook, votesFor } from "../../raft/picking.js";
@@ -29,9 +31,13 @@ import { election } from "../../raft/quorum.js";
 import { describeTally } from "../../raft/quorum_sentences.js";
 import { isUnknown, termLabel } from "../../raft/unknown.js";
 
+/** The lines of a tag whose facts the accessible label would otherwise lack. */
+const SPOKEN_LOOKS = ["figure", "culprit", "fault"];
 const LOW = 0.2;
 /** An arc is redrawn after moving this many degrees, or a quarter turn with reduced motion. */
 const ARC_STEP = 1.5;
+/** How often the tags that show time are redrawn within one election timeout. */
+const TICKS_PER_TIMEOUT = 40;
 const LABEL_EVERY_MS = 1000;
 
 /**
@@ -270,6 +276,9 @@ function ariaLabel(id, server, state, vm) {
     `${subjectWordings(tally, state)[0]}: ${countWordings(tally, hidesCounts(vm))[0]}`,
     valueTexts(server, newestKey(state))[0],
     vm.viewpoint && vm.viewpoint !== id && describeHeard(vm.heard?.[id], vm.time_us),
+    ...tagOf(id, vm, state).lines.map((line) =>
+      line.look !== "meter" && SPOKEN_LOOKS.includes(line.look) && line.wordings[0]
+    ),
     server.paused && t("paused"),
     server.up && !learner && part !== null && t("timer {percent} percent", { percent: tenth(part) * 10 }),
     flying > 0 && t("{n:message|messages} in flight", { n: flying }),
@@ -288,6 +297,7 @@ export class Servers {
   #join;
   /** @type {import("./strips.js").Column[]} */
   #columns = [];
+  #lastTick = 0;
   #labelled_ms = 0;
   #labelsStale = false;
   /** @type {{messages: State["messages"]|null, tenths: string}} */
@@ -333,6 +343,7 @@ export class Servers {
    */
   update(vm, state, ring) {
     const { selection, hover, names, picking, shown, awaitsAnswer } = vm;
+    const subjects = subjectsOf(vm);
     /** @type {unknown[]} */
     const now = [changeMarker(state.servers), state.links, state.settings, ring.fonts, selection, hover];
     now.push(
@@ -342,14 +353,17 @@ export class Servers {
       shown,
       awaitsAnswer,
       hidesAnswer(vm),
-      `${vm.targets} ${vm.culprits}`,
+      `${vm.targets} ${subjects} ${JSON.stringify(wrongServers(vm))}`,
     );
     now.push(state.clients, activeClients(state, state.time_us).length, vm.actedAt);
     const same = now.every((one, i) => one === this.#shown[i]);
     this.#shown = now;
+    const tick = Math.floor(TICKS_PER_TIMEOUT * vm.time_us / state.settings.election_timeout[0]);
+    const hasTicked = tick !== this.#lastTick || !vm.playing;
+    this.#lastTick = tick;
     if (!same) {
       this.#join(Object.keys(state.servers));
-      this.#columns = ring.hasStrip ? stripColumns(state, ring) : [];
+      this.#columns = ring.hasStrip && !subjects ? stripColumns(state, ring) : [];
     }
     for (const [id, drawn] of this.#all) {
       const [server, spot] = [state.servers[id], ring.spots.get(id)];
@@ -360,8 +374,11 @@ export class Servers {
       }
       Object.assign(drawn, { server, ring });
       if (!same) this.#updateServer(drawn, id, state, ring, vm);
-      // The time left on a lease, and the time since a message, change between steps too.
-      if (!same || vm.viewpoint || server.lease_until_us !== null) {
+      // Clocks, leases, disk writes and the time since a message change between steps too.
+      const isTimed = subjects
+        ? subjects.includes("clocks") || (subjects.includes("disk") && server.writes.length > 0)
+        : vm.viewpoint || server.lease_until_us !== null;
+      if (!same || (isTimed && hasTicked)) {
         drawn.rows = drawTag(drawn.tag, tagOf(id, vm, state), this.#columns, spot, ring);
         setVotes(drawn, ring, votesFor(vm.pickVotes, id));
       }
@@ -395,7 +412,7 @@ export class Servers {
       standing,
       termClass(server.term),
       selected && "selected",
-      vm.culprits?.includes(id) && "culprit",
+      id in wrongServers(vm) && "culprit",
       vm.viewpoint && vm.viewpoint !== id && "imagined",
       (vm.hover?.kind === "entry" ? vm.hover.server : vm.hover?.id) === id && "pointed",
       change && [...change.added, ...change.removed].includes(id) && "changing",

@@ -8,6 +8,7 @@ import { clamp } from "./geometry.js";
  * @property {number} timer the radius of its timer arc
  * @property {number} lines the number of lines for the meter and notes in its tag; -1 if no space is reserved for a tag
  * @property {boolean} hasStrip whether the tag has room for the end of the log
+ * @property {number} room the height for subjects in its tag, relative to the font size; 0 if lines and strip decide
  * @property {number} tagWidth
  * @property {number} scale the scale of dots and marks
  * @property {number} gap the minimum length of a link
@@ -36,6 +37,14 @@ const LEVELS = [
   { width: ROLE_ONLY, hasStrip: false, lines: 0, bodies: [22, 19, 16], projected: [25] },
   { width: ROLE_ONLY, hasStrip: false, lines: -1, bodies: [19, 16, 13, 10, 8], projected: [25, 19, 16, 13] },
 ];
+/** The levels that come first if the stage has subjects. Their figures keep their room while the servers shrink. */
+const SUBJECT_LEVELS = [
+  { width: WIDE, room: Infinity, bodies: [42, 37, 32, 28], projected: [42, 37, 32] },
+  { width: WIDE, room: 6.8, bodies: [28, 25], projected: [32, 28] },
+  { width: WIDE, room: 5.3, bodies: [28, 25], projected: [32, 28] },
+  { width: NARROW, room: 5.3, bodies: [28, 25, 22, 19], projected: [32, 28, 25] },
+  { width: NARROW, room: 3.3, bodies: [22, 19, 16], projected: [28, 25] },
+].map((level) => ({ ...level, hasStrip: false, lines: 2 }));
 /** The radius of a server that has the stage to itself. */
 const ALONE = 56;
 const MIN_FONT = 11;
@@ -44,35 +53,41 @@ const MIN_PROJECTED_FONT = 18;
 /**
  * @param {number} body
  * @param {Audience} audience
+ * @param {boolean} hasSubjects
  * @returns {Size["fonts"]}
  */
-function fontsFor(body, audience) {
+function fontsFor(body, audience, hasSubjects) {
   if (audience === "projector") {
     const size = MIN_PROJECTED_FONT;
     return { id: Math.max(size, body * 0.82), term: size, role: body >= 28 ? 19 : size, line: size, label: size };
   }
-  const line = clamp(Math.round(body * 0.41), MIN_FONT, audience === "beginner" ? 15 : 13);
+  const line = hasSubjects
+    ? clamp(Math.round(body * 0.48), MIN_FONT, 16)
+    : clamp(Math.round(body * 0.41), MIN_FONT, audience === "beginner" ? 15 : 13);
   const [id, term] = [0.56, 0.33].map((share) => Math.max(MIN_FONT, body * share));
   return { id, term, role: line + (body >= 32 ? 2 : body >= 25 ? 1 : 0), line, label: Math.min(line, 13) };
 }
 
 /**
  * @param {number} servers
- * @param {{lines: number, hasStrip: boolean}} wanted the most that the tags have to show
+ * @param {{lines: number, hasStrip: boolean, room?: number}} wanted the most that the tags have to show
  * @param {Audience} audience
  * @returns {Size[]}
  */
 export function sizesFor(servers, wanted, audience) {
   const isProjected = audience === "projector";
-  const alone = servers === 1 ? [{ ...LEVELS[0], bodies: [ALONE], projected: [ALONE] }] : [];
-  const sizes = [...alone, ...LEVELS].flatMap(({ width, hasStrip, lines, bodies, projected }) =>
+  const general = LEVELS.map((level) => ({ ...level, room: 0 }));
+  const levels = wanted.room ? [...SUBJECT_LEVELS, ...general.filter(({ hasStrip }) => !hasStrip)] : general;
+  const alone = servers === 1 ? [{ ...levels[0], bodies: [ALONE], projected: [ALONE] }] : [];
+  const sizes = [...alone, ...levels].flatMap(({ width, hasStrip, lines, room, bodies, projected }) =>
     (isProjected ? projected : bodies).map((body) => {
-      const fonts = fontsFor(body, audience);
+      const fonts = fontsFor(body, audience, room > 0);
       return {
         body,
         timer: Math.round(body * 1.2 + 3),
         lines: Math.min(lines, wanted.lines),
         hasStrip: hasStrip && wanted.hasStrip,
+        room: Math.min(room, wanted.room ?? 0),
         tagWidth: Math.ceil(width * fonts.line),
         scale: isProjected ? 1.5 : clamp(body / 30, 0.85, 1.2),
         // A link must be long enough for a message's words to travel on it.
@@ -109,6 +124,7 @@ export const rowHeights = ({ fonts, lines }) => ({
  */
 export function tagHeight(size) {
   const { role, strip, meter, line } = rowHeights(size);
+  if (size.room > 0) return role + size.room * size.fonts.line;
   return size.lines < 0 ? 0 : role + (size.hasStrip ? strip : 0) + meter + Math.max(0, size.lines - 1) * line;
 }
 

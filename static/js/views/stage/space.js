@@ -2,6 +2,8 @@
 
 /** @import { Box } from "./geometry.js" */
 
+import { setAttribute } from "../../page/elements.js";
+import { isProjecting } from "../../page/projector.js";
 import { union } from "./geometry.js";
 
 /**
@@ -11,9 +13,25 @@ import { union } from "./geometry.js";
 const MIN_WIDTH = 720;
 const MIN_HEIGHT = 480;
 
+/**
+ * Return the form of the client's figure that a stage has room for. client.css has their sizes.
+ * @param {number} width
+ * @param {number} height
+ */
+function clientForm(width, height) {
+  if (isProjecting()) return height >= 600 ? "medium" : height >= 330 ? "small" : "strip";
+  if (width >= 820 && height >= 440) return "corner";
+  return height >= 700 ? "large" : height >= 520 ? "medium" : height >= (width < 480 ? 290 : 400) ? "small" : "strip";
+}
+
 export class StageSpace {
   /** The latest measurement. It is replaced only when it changes. */
   current = { width: 0, height: 0, top: 0, obstacles: /** @type {Box[]} */ ([]) };
+  /**
+   * The box of the client's figure, if it has one.
+   * @type {Box|null}
+   */
+  client = null;
   #root;
   #observer;
   /** @type {WeakSet<Element>} */
@@ -41,6 +59,8 @@ export class StageSpace {
     const { clientWidth: width, clientHeight: height } = this.#root;
     this.#root.toggleAttribute("data-narrow", width < MIN_WIDTH);
     this.#root.toggleAttribute("data-small", width < MIN_WIDTH || height < MIN_HEIGHT);
+    setAttribute(this.#root, "data-client-form", clientForm(width, height));
+    this.client = null;
     const top = parseFloat(getComputedStyle(this.#root).getPropertyValue("--stage-top")) || 0;
     const before = this.current;
     if (width !== before.width || height !== before.height || top !== before.top) this.#boxes.clear();
@@ -55,6 +75,7 @@ export class StageSpace {
       const { left, right, top, bottom } = node.getBoundingClientRect();
       if (right === left || bottom === top) return [];
       const now = { left: x(left), right: x(right), top: y(top), bottom: y(bottom) };
+      if (node.id === "client") this.client = now;
       const box = union([now, this.#boxes.get(node) ?? now]);
       this.#boxes.set(node, box);
       return [box];

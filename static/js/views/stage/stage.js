@@ -1,4 +1,4 @@
-// The cluster stage. Its layers, from bottom to top, are the partitions, majorities, links, messages, clients, servers and labels.
+// The cluster stage. Its layers, from bottom to top, are the partitions, majorities, clients' wires, links, messages, servers and labels.
 
 /** @import { State } from "../../types/state.js" */
 /** @import { Anchor, Send, ViewModel } from "../../types/view.js" */
@@ -9,7 +9,9 @@ import { canSend } from "../../input/gestures.js";
 import { el, setAttribute, setHidden, setProperty, setText, svg } from "../../page/elements.js";
 import { describe } from "../../raft/describe.js";
 import { groupsOf } from "../../raft/links.js";
+import { isInventing } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
+import { currentHarm } from "../harm.js";
 import { showNoRoom } from "../no_room.js";
 import { markTargets } from "../pointing.js";
 import { Clients } from "./clients.js";
@@ -39,12 +41,13 @@ import { Zoom } from "./zoom.js";
 const LAYERS = /** @type {const} */ ([
   "regions",
   "rivals",
+  "clients",
   "links",
   "flows",
+  "groups",
   "dots",
   "losses",
   "messages",
-  "clients",
   "nodes",
   "labels",
 ]);
@@ -55,7 +58,7 @@ class Stage {
   #loading = createLoading();
   #description = el("p", { class: "vh" });
   #regions = new Regions(this.#layers.regions);
-  #configurations = new Configurations(this.#layers.rivals);
+  #configurations = new Configurations(this.#layers.rivals, this.#layers.groups);
   #links = new Links(this.#layers.links, this.#layers.labels);
   #flow = new Flow(this.#layers.flows);
   #messages = new Messages(this.#layers.dots, this.#layers.messages);
@@ -274,7 +277,7 @@ class Stage {
     this.#setTabStop(vm);
     markTargets(this.#drawing, vm);
     if (focused) this.#moveFocusToReceiver(focused);
-    if (!vm.playing) setText(this.#description, vm.viewpoint ? "" : describe(vm.state));
+    if (!vm.playing) setText(this.#description, vm.viewpoint ? "" : this.#describe(vm, vm.state));
     if (ring !== layout && !this.#drag) this.#redraw();
     return this.#messages.needsEveryFrame;
   }
@@ -298,8 +301,8 @@ class Stage {
       this.#clients.clear();
     } else {
       const reserved = ring.lines < 0 ? tags : [...ring.spots.values()].map((spot) => shifted(spot.tag, spot));
-      this.#clients.update(vm, state, ring, [...labels, ...reserved]);
-      labels.push(...this.#clients.labels);
+      labels.push(...this.#configurations.label([...labels, ...reserved], ring));
+      this.#clients.update(vm, state, ring, this.#space.client, [...labels, ...reserved]);
       this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
     }
     this.#configurations.avoid([...labels, ...tags, ...this.#losses.labels], ring);
@@ -308,6 +311,17 @@ class Stage {
     else this.#messages.update(vm, state, ring, [...labels, ...tags, ...this.#losses.labels]);
     this.#flow.update(vm, ring, flow);
     this.#trail.record(vm, ring, vm.playing && !flow && state.settings.network === "auto");
+  }
+
+  /**
+   * Describe the picture for screen readers. Each server's own label has its figures.
+   * @param {ViewModel} vm
+   * @param {State} state
+   */
+  #describe(vm, state) {
+    // A round begins with a broken rule, which is no news until it does harm.
+    const cluster = describe(isInventing(vm) ? { ...state, violations: [] } : state);
+    return [currentHarm(vm)?.says, cluster, this.#configurations.describe()].filter(Boolean).join(" ");
   }
 
   /**

@@ -35,20 +35,21 @@ function labelOf(state, server, index, { tagWidth, fonts }) {
   const { text } = captionOf(state, server, entry);
   const value = entry.kind === "command" && /** @type {Command|null} */ (entry.data)?.value;
   const wordings = [text, (text && value) || "", `T${entry.term}`].filter(Boolean);
-  return longestFitting(wordings, MAX_SHARE * tagWidth - 2 * PADDING, fonts.line, WEIGHT);
+  return longestFitting(wordings, Math.max(MAX_SHARE * tagWidth - 2 * PADDING, 3 * fonts.line), fonts.line, WEIGHT);
 }
 
 /**
  * Return the last indices of the longest log, as many as fit.
  * @param {State} state
  * @param {Size} size
+ * @param {{last?: number, most?: number}} [limits] the last index, and the maximum number of columns
  * @returns {Column[]}
  */
-export function stripColumns(state, size) {
+export function stripColumns(state, size, { last, most = MAX_COLUMNS } = {}) {
   const servers = Object.values(state.servers);
   const columns = [];
   let left = GAP;
-  for (let index = Math.max(...servers.map(lastIndex)); index > 0 && columns.length < MAX_COLUMNS; index--) {
+  for (let index = last ?? Math.max(...servers.map(lastIndex)); index > 0 && columns.length < most; index--) {
     const isHeld = servers.some((server) => heldEntry(server, index));
     const labels = Object.entries(state.servers).map(([id, server]) => [id, labelOf(state, server, index, size)]);
     const widths = labels.map(([, label]) => textWidth(label, size.fonts.line, WEIGHT));
@@ -61,7 +62,7 @@ export function stripColumns(state, size) {
   }
   // A few boxes alone would not look like a log, so a whole log is captioned if there is room.
   const caption = textWidth(tc("strip", "log"), size.fonts.line, NOTE_WEIGHT) + PADDING;
-  if (columns[0]?.index === 1 && caption - left <= size.tagWidth) left -= caption;
+  if (most === MAX_COLUMNS && columns[0]?.index === 1 && caption - left <= size.tagWidth) left -= caption;
   return columns.map((column) => ({ ...column, left: column.left - left }));
 }
 
@@ -106,8 +107,9 @@ function drawCell(id, server, { index, left, width, labels }, size, height) {
  * @param {Server} server
  * @param {Column[]} columns
  * @param {Size} size
+ * @param {"none"|"bar"|{label: string}} [mark] the mark under the committed entries
  */
-export function drawStrip(id, server, columns, size) {
+export function drawStrip(id, server, columns, size, mark = "bar") {
   const font = size.fonts.line;
   const height = 1.45 * font;
   const held = columns.filter(({ index }) => index <= lastIndex(server));
@@ -122,13 +124,18 @@ export function drawStrip(id, server, columns, size) {
   }
   const [{ left }] = held;
   const committed = Math.max(0, rightEdge(held.filter(({ index }) => index <= knownCommit(server))) - left);
+  const label = typeof mark === "object" ? mark.label : "";
+  const bar = mark !== "none" &&
+    svg`<rect class="strip-commit" x="${left}" y="${height + 1.5}" width="${committed}" height="${
+      0.22 * font
+    }" rx="1.5" />`;
   const content = svg`
     <g class="log-strip" transform="translate(0,1.5)">
       <text class="note" y="${height / 2 + 0.36 * font}">${left > 0 ? tc("strip", "log") : ""}</text>
       ${held.map((column) => drawCell(id, server, column, size, height))}
-      <rect class="strip-commit" x="${left}" y="${height + 1.5}" width="${committed}" height="${0.22 *
-        font}" rx="1.5" />
+      ${bar}
+      <text class="strip-commit" x="${left}" y="${height + 1.25 * font}">${label}</text>
     </g>
   `;
-  return { width: rightEdge(columns), content };
+  return { width: Math.max(rightEdge(columns), textWidth(label, font, WEIGHT)), content };
 }

@@ -1,9 +1,9 @@
 // Draws a server's tag into the space that the layout has reserved for it. From the server outwards, the rows are the role with the
-// value, the strip, and the lines for the meter and notes.
+// value, the strip or the subjects' figures, and the lines for the meter and notes.
 
 /** @import { Box } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
-/** @import { Spot } from "./seating.js" */
+/** @import { Side, Spot } from "./seating.js" */
 /** @import { Column } from "./strips.js" */
 /** @import { Line, Tag } from "./tags.js" */
 
@@ -11,13 +11,15 @@ import { render, svg } from "../../page/html.js";
 import { clamp } from "./geometry.js";
 import { longestFitting, textWidth } from "./measure.js";
 import { drawMeter } from "./meter.js";
-import { BASELINE, rowHeights } from "./sizes.js";
+import { BASELINE, rowHeights, tagHeight } from "./sizes.js";
 import { drawStrip } from "./strips.js";
 
-/** @typedef {{width: number, height: number, content: unknown}} Row */
+/** @typedef {{width: number, height: number, content: unknown, isFigure?: boolean}} Row */
 
 const BOLD = 650;
 const PLAIN = 500;
+/** The tolerance for rows that fill their space exactly, in pixels. */
+const ROUNDING = 0.01;
 
 /**
  * Return the row with the role, and whether the value fits into it too. "Follower" gives way to the value.
@@ -55,28 +57,34 @@ function breaksOf(text) {
  * Return the rows of as many lines as fit. A text that is too wide in all its wordings takes two.
  * @param {Line[]} lines
  * @param {Ring} ring
- * @param {number} free
+ * @param {number} free the height that they may take
+ * @param {Side} side
  */
-function lineRows(lines, ring, free) {
+function lineRows(lines, ring, free, side) {
   const [heights, size] = [rowHeights(ring), ring.fonts.line];
   /** @type {Row[]} */
   const rows = [];
   for (const line of lines) {
+    const left = free + ROUNDING - heightOf(rows);
     if (line.look === "meter") {
-      if (free <= 0 && rows.length > 0) continue;
-      const count = clamp(free, 1, line.tally.circles.length);
-      const height = heights.meter + (count - 1) * heights.line;
+      if (left < heights.line && rows.length > 0) continue;
+      const wanted = heights.meter + (line.tally.circles.length - 1) * heights.line;
+      const height = ring.lines < 0 ? heights.meter : Math.min(wanted, left);
       rows.push({ height, ...drawMeter(line, ring, height) });
-      free -= count;
       continue;
     }
-    const widthOf = (/** @type {string} */ text) => textWidth(text, size, line.look === "value" ? BOLD : PLAIN);
+    const figure = line.look === "figure" && line.draw(ring, left, side);
+    if (figure) {
+      rows.push({ ...figure, isFigure: true });
+      continue;
+    }
+    const weight = line.look === "value" || line.look === "culprit" ? BOLD : PLAIN;
+    const widthOf = (/** @type {string} */ text) => textWidth(text, size, weight);
     const fitting = [...line.wordings.map((wording) => [wording]), ...line.wordings.flatMap(breaksOf)]
-      .find((texts) => texts.length <= free && texts.every((text) => widthOf(text) <= ring.tagWidth));
+      .find((texts) => texts.length * heights.line <= left && texts.every((text) => widthOf(text) <= ring.tagWidth));
     for (const text of fitting ?? []) {
       const content = svg`<text class="tag-line ${line.look}" y="${BASELINE * size}">${text}</text>`;
       rows.push({ width: widthOf(text), height: heights.line, content });
-      free -= 1;
     }
   }
   return rows;
@@ -97,22 +105,24 @@ function arrange(tag, columns, { id, side, tag: space }, ring) {
   if (ring.lines < 0) {
     const rows = tag.isLeader
       ? [roleRow({ ...tag, values: [] }, ring)]
-      : lineRows(tag.lines, { ...ring, tagWidth: 2.2 * ring.timer }, 0);
+      : lineRows(tag.lines, { ...ring, tagWidth: 2.2 * ring.timer }, 0, side);
     return { rows, top: 0.9 * ring.body };
   }
-  const role = roleRow(tag, ring);
+  // As a subject, the values take a line of their own before any of them is left out.
+  const role = roleRow(ring.room > 0 && tag.values[0]?.includes(",") ? { ...tag, values: [] } : tag, ring);
   const head = tag.role.length > 0 ? [role] : [];
   const strip = tag.log && columns.length > 0
     ? [{ height: rowHeights(ring).strip, ...drawStrip(id, tag.log, columns, ring) }]
     : [];
   const wanted = tag.lines.filter(({ look }) => look !== "value" || !role.hasValue);
-  // A row that a tag does not need has room for another line.
-  const lines = lineRows(wanted, ring, Math.max(1, ring.lines) + 1 - head.length);
+  const all = lineRows(wanted, ring, tagHeight(ring) - heightOf([...head, ...strip]), side);
+  const near = [...head, ...strip, ...all.filter(({ isFigure }) => isFigure)];
+  const lines = all.filter(({ isFigure }) => !isFigure);
   if (side === "above") {
-    const rows = [...lines, ...strip, ...head];
+    const rows = [...lines, ...near.toReversed()];
     return { rows, top: space.bottom - heightOf(rows) };
   }
-  return { rows: [...head, ...strip, ...lines], top: space.top };
+  return { rows: [...near, ...lines], top: space.top };
 }
 
 /**
@@ -134,6 +144,7 @@ export function drawTag(node, tag, columns, spot, ring) {
   const placed = boxes.map(({ left, top }, i) =>
     svg`<g transform="translate(${left.toFixed(1)},${top.toFixed(1)})">${rows[i].content}</g>`
   );
-  render(placed, node);
+  // Rows come and go at the far end, so starting at the server keeps the elements and animations of the others.
+  render(spot.side === "above" ? placed.reverse() : placed, node);
   return boxes.filter(({ left, right }) => right > left);
 }

@@ -1,10 +1,12 @@
 // The text of a server's tag: its role, and what else matters about it now.
 
 /** @import { Server, Settings, State } from "../../types/state.js" */
-/** @import { ViewModel } from "../../types/view.js" */
+/** @import { Subject, ViewModel } from "../../types/view.js" */
 /** @import { Membership } from "../../raft/members.js" */
+/** @import { Side } from "./seating.js" */
+/** @import { Row } from "./tag_drawing.js" */
 /** @import { Meter } from "./meter.js" */
-/** @import { Audience } from "./sizes.js" */
+/** @import { Audience, Size } from "./sizes.js" */
 
 import {
   changeInProgress,
@@ -17,15 +19,30 @@ import { shortReach } from "../../raft/partitions.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
 import { hidesCounts, isAsking, isInventing, usesPlainWords } from "../../state/view_model.js";
-import { t } from "../../words/translate.js";
+import { t, tc } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
+import { wrongServers } from "../harm.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
+import { clockFigure } from "./figures/clock.js";
+import { diskFigure, memoryFigures } from "./figures/disk.js";
+import { logFigure } from "./figures/log.js";
+import { snapshotFigures } from "./figures/snapshot.js";
 import { countWordings, subjectWordings, tallyAt } from "./meter_model.js";
 import { refusedBy } from "./refusals.js";
+import { followsRun, reservedRoom, subjectsOf } from "./subjects.js";
 import { newestKey, valueTexts } from "./values.js";
+import { beliefWordings } from "./voter_groups.js";
 
 /** @typedef {"fault"|"culprit"|"note"|"name"|"count"|"value"} Look */
-/** @typedef {{look: Look, wordings: string[]}|({look: "meter"} & Meter)} Line */
+/** @typedef {{look: Look, wordings: string[]}|({look: "meter"} & Meter)|Figure} Line */
+
+/**
+ * A subject's drawing at one server.
+ * @typedef {object} Figure
+ * @property {"figure"} look
+ * @property {(size: Size, free: number, side: Side) => Row|null} draw returns null if the free height is too small
+ * @property {string[]} wordings the same facts as text, for a small stage and for screen readers
+ */
 
 /**
  * Each list of wordings has the longest one first.
@@ -57,7 +74,7 @@ export const isBeginner = ({ shown }) => Boolean(shown && !shown.has("tools"));
 export function tagNeeds(vm) {
   // A beginner gets one picture of the logs at a time.
   const hasTable = isBeginner(vm) && vm.lesson !== null && !vm.layout?.folded.includes("logs");
-  return { lines: vm.full ? 3 : 2, hasStrip: vm.shown?.has("logs") !== false && !hasTable };
+  return { lines: vm.full ? 3 : 2, hasStrip: vm.shown?.has("logs") !== false && !hasTable, room: reservedRoom(vm) };
 }
 
 /**
@@ -110,11 +127,12 @@ const describeTimeout = ({ election_timeout_us: range }) =>
  * Describe clock drift, and a slow, hanging, full or lost disk.
  * @param {Server} server
  * @param {Settings} settings
+ * @param {boolean} [hasClock] whether a clock is drawn, which shows its own drift
  */
-function hardwareFaults(server, settings) {
+function hardwareFaults(server, settings, hasClock = false) {
   const faults = [];
   if (!server.up && server.wiped) faults.push(t("lost its disk"));
-  if (server.clock_rate_percent !== 100) {
+  if (server.clock_rate_percent !== 100 && !hasClock) {
     faults.push(t("clock ×{percent}", { percent: Number((server.clock_rate_percent / 100).toFixed(2)) }));
   }
   if (server.disk === "hangs") faults.push(t("disk hangs"));
@@ -153,7 +171,7 @@ function meterLines(id, vm, state) {
   const wordings = countWordings(tally, isAsked || usesPlainWords(vm));
   /** @type {Line[]} */
   const count = tally.circles.length > 1 ? [] : [{ look: "count", wordings }];
-  return { meter, count, comesFirst: !tally.decided || vm.targets?.includes("majority") };
+  return { meter, count, kind: tally.kind, comesFirst: !tally.decided || vm.targets?.includes("majority") };
 }
 
 /**
@@ -195,7 +213,7 @@ function describeReach(id, state) {
  */
 function describeVote(id, { voted_for, term }, vm) {
   if (voted_for) return t("voted for {who}", { who: voted_for });
-  const refused = refusedBy(vm, id, term);
+  const refused = refusedBy(vm, id, term).ids;
   return refused.length > 0 ? t("refused {who}", { who: refused.join(", ") }) : null;
 }
 
@@ -263,6 +281,75 @@ function memberLines(id, vm, state, value) {
 }
 
 /**
+ * Return the lines with a server's vote, and with whom it has refused and why.
+ * @param {string} id
+ * @param {Server} server
+ * @param {ViewModel} vm
+ */
+function voteLines(id, server, vm) {
+  const { ids, reason } = refusedBy(vm, id, server.term);
+  const who = server.voted_for;
+  if (!server.up || isUnknown(server, "vote") || usesPlainWords(vm)) return [];
+  const refusal = ids.length > 0 && t("refused {who}", { who: ids.join(", ") });
+  return [
+    ...line(
+      "count",
+      who && (who === id ? t("voted for itself") : t("voted for {who}", { who })),
+      t("voted {who}", { who: who ?? "" }),
+    ),
+    ...line("fault", refusal && (reason && !hidesCounts(vm) && !who ? `${refusal}:` : refusal)),
+    ...line("fault", refusal && !hidesCounts(vm) && !who && reason),
+  ];
+}
+
+/**
+ * Return the lines of a member on a stage that has subjects.
+ * @param {string} id
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @param {Subject[]} subjects
+ * @param {Line[]} value
+ */
+function subjectLines(id, vm, state, subjects, value) {
+  const [server, hasTerms, isFree] = [state.servers[id], !usesPlainWords(vm), followsRun(vm)];
+  const has = (/** @type {Subject} */ subject) => subjects.includes(subject);
+  const { meter, count, comesFirst, kind = "" } = meterLines(id, vm, state);
+  const isCounted = kind.endsWith("vote") ? has("votes") : has("copies") || (kind === "read" && has("client"));
+  const tally = isCounted || vm.targets?.includes("majority") || (isFree && comesFirst) ? [...meter, ...count] : [];
+  const log = (/** @type {string} */ word) =>
+    isUnknown(server, "log") || has("disk") ? [] : [logFigure(id, state, word)];
+  const [belief, ...shorter] = has("members") && !isAsking(vm) ? beliefWordings(id, state) : [];
+  /** @type {Partial<Record<Subject, () => Line[]>>} */
+  const figures = {
+    disk: () => [diskFigure(id, state, hasTerms), ...memoryFigures(server, state, hasTerms, vm.time_us)],
+    copies: () => has("snapshots") ? [] : log(hasTerms ? tc("strip", "committed") : tc("strip", "confirmed")),
+    snapshots: () => [...snapshotFigures(server), ...server.log.entries.length > 0 ? log("") : []],
+    clocks: () => [clockFigure(server, state.settings, vm.time_us, isAsking(vm))],
+    values: () => isFree ? [] : value,
+  };
+  const isLeading = server.up && server.role === "leader";
+  const faults = [
+    isFree && isLeading && !isUnknown(server, "quorum") && describeReach(id, state),
+    ...hardwareFaults(server, state.settings, has("clocks")),
+  ];
+  return [
+    ...subjects.flatMap((subject) => figures[subject]?.() ?? []),
+    ...comesFirst ? tally : [],
+    ...isFree ? value : [],
+    ...line("note", (has("members") || isFree) && describeMembership(id, vm, state)),
+    ...line("fault", belief, ...shorter),
+    ...faults.flatMap((fault) => line("fault", fault)),
+    ...line("note", server.up && (server.transfer || (has("snapshots") && server.receiving)) && activityOf(server, vm)),
+    ...comesFirst ? [] : tally,
+    ...has("votes") && tally.length === 0 ? voteLines(id, server, vm) : [],
+    ...line("note", has("disk") && !server.up && !server.wiped && t("only its disk is left")),
+    ...line("note", (has("votes") || has("clocks") || isFree) && !isLeading && describeTimeout(server)),
+    ...line("name", !isBeginner(vm) && vm.names[id]),
+    ...has("votes") || isFree ? ringLine(id, vm, state) : [],
+  ];
+}
+
+/**
  * Return the wordings of a member's role.
  * @param {string} id
  * @param {ViewModel} vm
@@ -285,16 +372,18 @@ function roleWordings(id, vm, state) {
  */
 export function tagOf(id, vm, state) {
   const server = state.servers[id];
-  const values = valueTexts(server, newestKey(state));
+  const subjects = subjectsOf(vm);
+  const values = subjects?.includes("values") === false ? [] : valueTexts(server, newestKey(state));
   const isLeader = server.up && server.role === "leader";
-  const tag = { isLeader, isPlain: false, values, log: isUnknown(server, "log") ? null : server };
+  const tag = { isLeader, isPlain: false, values, log: subjects || isUnknown(server, "log") ? null : server };
   if (vm.viewpoint && vm.viewpoint !== id) {
     const notes = [describeHeard(vm.heard?.[id], vm.time_us), describeStanding(membershipStatus(state, id))];
     return { ...tag, role: isLeader ? [t("Leader")] : [], lines: notes.flatMap((note) => line("note", note)) };
   }
   const name = line("name", vm.names[id]);
   if (isUnknown(server, "role")) return { ...tag, role: ["?"], lines: [...line("note", t("not in the log")), ...name] };
-  const culprit = line("culprit", vm.culprits?.includes(id) && t("broke the rule"));
+  const [wrong, ...shorter] = wrongServers(vm)[id] ?? [];
+  const culprit = line("culprit", wrong, ...shorter);
   if (!isBeginner(vm) && server.role !== "leader" && !isUnknown(server, "members") && isRemoved(state, id)) {
     const status = server.up && server.role !== "follower"
       ? line("fault", t("still asks for votes"))
@@ -302,6 +391,7 @@ export function tagOf(id, vm, state) {
     return { ...tag, role: [t("Removed")], lines: [...culprit, ...status, ...name] };
   }
   const role = roleWordings(id, vm, state);
-  const lines = memberLines(id, vm, state, line("value", values[0], ...values.slice(1)));
+  const value = line("value", values[0], ...values.slice(1));
+  const lines = subjects ? subjectLines(id, vm, state, subjects, value) : memberLines(id, vm, state, value);
   return { ...tag, role, isPlain: role[0] === ROLE_LABELS.follower, lines: [...culprit, ...lines] };
 }

@@ -17,6 +17,27 @@ export function newestKey({ servers, clients }) {
   return /** @type {Command|undefined} */ (write?.data)?.key ?? Object.keys(ahead.kv).at(-1);
 }
 
+const MAX_PAIRS = 4;
+
+/**
+ * Return whether a client wrote a pair. Entries that were given only by their terms have made-up commands, such as e3=t2.
+ * @param {string[]} pair
+ */
+const isReal = ([key, value]) => !/^e\d+$/.test(key) || !/^t\d+$/.test(value);
+
+/**
+ * Return the wordings of some keys and values, with fewer and fewer of them.
+ * @param {string[][]} pairs
+ */
+export function dataWordings(pairs) {
+  const real = pairs.filter(isReal);
+  return real.slice(0, MAX_PAIRS).flatMap((_, i) =>
+    ["=", " = "].map((sign) =>
+      real.slice(0, i + 1).map((pair) => pair.join(sign)).join(", ") + (i + 1 < real.length ? ", …" : "")
+    )
+  ).reverse();
+}
+
 /**
  * Return the wordings of a server's value, the most complete one first.
  * @param {Server} server
@@ -24,11 +45,10 @@ export function newestKey({ servers, clients }) {
  */
 export function valueTexts({ up, kv, unknown }, key) {
   const pair = (/** @type {string} */ name) => `${name} = ${kv[name]}`;
-  // Entries that were given only by their terms have made-up commands, such as e3=t2.
-  const keys = Object.keys(kv).filter((name) => !/^e\d+$/.test(name) || !/^t\d+$/.test(kv[name]));
+  const keys = Object.entries(kv).filter(isReal).map(([name]) => name);
   if (!up || unknown || keys.length === 0) return [];
   return [
-    ...keys.length <= 2 ? [keys.map(pair).join(", ")] : [],
+    ...keys.length <= MAX_PAIRS ? dataWordings(Object.entries(kv)).slice(0, 2) : [],
     ...key !== undefined && key in kv ? [pair(key), `${key}=${kv[key]}`] : [`${key} = –`],
   ];
 }

@@ -9,6 +9,7 @@ import { captionOf } from "../logs/captions.js";
 import { entryAt, shortText } from "../logs/model.js";
 import { isHeartbeat, isRoutine } from "./motion.js";
 import { answerOf, snapshotReplyWordings } from "./shapes.js";
+import { dataWordings } from "./values.js";
 
 /** The maximum number of characters of a command, in the long and in the short wording. */
 const MAX_LONG = 16;
@@ -84,7 +85,12 @@ function plainWordings(message, state, isAsked) {
       // Another implementation's reply may not tell whether it answers entries or a heartbeat.
       return [message.prev_log_index === undefined ? tc("message", "OK") : tc("message", "Stored")];
     case "InstallSnapshot":
-      return [tc("message", "Snapshot")];
+      return [
+        ...dataWordings(message.pairs ?? []).filter((data) => data.length <= MAX_LONG).slice(0, 1).map((data) =>
+          t("Snapshot: {data}", { data })
+        ),
+        tc("message", "Snapshot"),
+      ];
     case "TimeoutNow":
       return [t("Start an election now"), t("Your turn")];
     case "ReadIndex":

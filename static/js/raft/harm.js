@@ -1,0 +1,146 @@
+// The harm that a run has done to its clients: which answer was wrong, where in the logs, and at which servers.
+
+/** @import { State } from "../types/state.js" */
+/** @import { Outcome } from "./outcomes.js" */
+
+import { list } from "../words/punctuation.js";
+import { t } from "../words/translate.js";
+import { leadersOf } from "./members.js";
+import { describeWrite, isHarmed, outcomesOf, placesOf, secondRun } from "./outcomes.js";
+
+/**
+ * @typedef {object} Harm
+ * @property {string} says the harm in the client's terms
+ * @property {Outcome} outcome the answer that was wrong
+ * @property {Record<string, string[]>} wrong the servers that are wrong, each with the wordings of why
+ * @property {{indices: number[], text: string, label: string, isLost: boolean}|null} trace its places in the logs
+ */
+
+/**
+ * @param {string[]} ids
+ * @param {...string} wordings
+ */
+const blame = (ids, ...wordings) => Object.fromEntries(ids.map((id) => [id, wordings]));
+
+/**
+ * @param {Outcome|undefined} write
+ * @param {string} label
+ * @param {boolean} [isLost]
+ */
+const traceOf = (write, label, isLost = false) =>
+  write?.index ? { indices: [write.index], text: write.what, label, isLost } : null;
+
+/**
+ * @param {Outcome} outcome
+ * @param {State} state
+ * @returns {Harm}
+ */
+function lostWrite(outcome, state) {
+  const { client, operation, index, kind, what } = outcome;
+  const write = describeWrite(operation);
+  const places = placesOf(client, operation.serial, index ?? 0, state);
+  const ids = places.filter(({ isTaken }) => isTaken).map(({ id }) => id);
+  // A follower that copies its leader's log does nothing wrong.
+  const leaders = kind === "gone" ? leadersOf(state).map(([id]) => id).filter((id) => ids.includes(id)) : [];
+  const lacks = [t("lacks {write}", { write }), t("no {write}", { write: what })];
+  const fate = ids.length > 0 && places.some(({ has }) => has)
+    ? t("{ids} put another entry in its place.", { ids: list(leaders.length > 0 ? leaders : ids) })
+    : t("It is gone.");
+  return {
+    outcome,
+    says: `${t("The client was told that {write} was stored.", { write })} ${fate}`,
+    wrong: leaders.length > 0
+      ? blame(leaders, t("leads without {write}", { write }), ...lacks)
+      : blame(ids.length < places.length ? ids : [], ...lacks),
+    trace: traceOf(outcome, t("Lost"), true),
+  };
+}
+
+/**
+ * Return the last write to a read's key that was confirmed before the read began.
+ * @param {Outcome} read
+ * @param {Outcome[]} outcomes the newest first
+ */
+export const missedWrite = ({ operation: read }, outcomes) =>
+  outcomes.find(({ operation: { op, key, outcome, result, completed_at_us } }) =>
+    op !== "get" && key === read.key && outcome === "ok" && result !== false &&
+    (completed_at_us ?? Infinity) <= read.invoked_at_us
+  );
+
+/**
+ * @param {Outcome} outcome
+ * @param {Outcome[]} outcomes
+ * @returns {Harm}
+ */
+function staleRead(outcome, outcomes) {
+  const { key, result, server } = outcome.operation;
+  const read = `${key} = ${result ?? t("none")}`;
+  const last = missedWrite(outcome, outcomes);
+  const missed = last?.operation.value === result ? undefined : last;
+  return {
+    outcome,
+    says: missed
+      ? t("A client read {read} after {write} was confirmed.", { read, write: describeWrite(missed.operation) })
+      : t("A client read {read}, which was out of date.", { read }),
+    wrong: blame(server ? [server] : [], t("gave a stale answer"), t("stale answer"), t("stale")),
+    trace: traceOf(missed, t("Missed")),
+  };
+}
+
+/**
+ * @param {Outcome} outcome
+ * @param {State} state
+ * @returns {Harm}
+ */
+function repeatedWrite(outcome, state) {
+  const { servers = [], said } = secondRun(outcome.client, outcome.operation, state) ?? {};
+  const indices = [said?.values.earlier, said?.values.index].map(Number);
+  return {
+    outcome,
+    says: t("The client asked for {write} once. It ran twice.", { write: describeWrite(outcome.operation) }),
+    wrong: blame(servers, t("ran it twice")),
+    trace: { indices, text: outcome.what, label: t("Twice"), isLost: false },
+  };
+}
+
+/**
+ * @param {Outcome} outcome
+ * @returns {Harm}
+ */
+const falseRefusal = (outcome) => ({
+  outcome,
+  says: t("The client was told that {write} had failed. It took effect.", { write: describeWrite(outcome.operation) }),
+  wrong: {},
+  trace: traceOf(outcome, t("Refused")),
+});
+
+/**
+ * @param {State} state
+ * @returns {Harm[]}
+ */
+function findHarms(state) {
+  const hasStaleRead = Object.values(state.clients).some(({ recent }) => recent.some(({ stale }) => stale));
+  if (state.violations.length === 0 && !hasStaleRead) return [];
+  const outcomes = outcomesOf(state, Infinity);
+  return outcomes.filter(isHarmed).map((outcome) => {
+    if (outcome.kind === "twice") return repeatedWrite(outcome, state);
+    if (outcome.kind === "denied") return falseRefusal(outcome);
+    if (outcome.kind !== "stale") return lostWrite(outcome, state);
+    // A read that misses a lost write only shows that loss.
+    const missed = missedWrite(outcome, outcomes);
+    return missed?.kind === "gone" ? { ...lostWrite(missed, state), outcome } : staleRead(outcome, outcomes);
+  });
+}
+
+/** @type {WeakMap<State, Harm[]>} */
+const cache = new WeakMap();
+
+/**
+ * Return the harm to each of the clients' recent requests, the newest first.
+ * @param {State} state
+ */
+export function harmsIn(state) {
+  const harms = cache.get(state) ?? findHarms(state);
+  cache.set(state, harms);
+  return harms;
+}

@@ -1,0 +1,44 @@
+// The harm that the headline, the stage and the logs point at. It stays until the learner goes on.
+
+/** @import { ViewModel } from "../types/view.js" */
+
+import { harmsIn } from "../raft/harm.js";
+import { isInventing } from "../state/view_model.js";
+import { t } from "../words/translate.js";
+import { stepStart } from "./stage/client_model.js";
+
+/**
+ * Return the state from which the learner last went on: by starting a lesson step's actions, or by a move of their own.
+ * @param {ViewModel} vm
+ */
+function acknowledgedState(vm) {
+  // All steps of a round are about the same harm.
+  if (isInventing(vm)) return null;
+  if (vm.lesson) return stepStart(vm);
+  return vm.movedAt && vm.movedAt <= vm.position ? vm.stateAt?.(vm.movedAt - 1) : null;
+}
+
+/**
+ * Return the harm to show, or null if there is none or it could answer the step's question.
+ * @param {ViewModel} vm
+ */
+export function currentHarm(vm) {
+  const harms = vm.state && !vm.awaitsAnswer ? harmsIn(vm.state) : [];
+  if (harms.length === 0) return null;
+  const earlier = acknowledgedState(vm);
+  const known = earlier ? harmsIn(earlier).map(({ outcome }) => outcome.key) : [];
+  return harms.find(({ outcome }) => !known.includes(outcome.key)) ?? null;
+}
+
+/**
+ * Return the servers to mark as wrong, each with the wordings of why.
+ * @param {ViewModel} vm
+ * @returns {Record<string, string[]>}
+ */
+export function wrongServers(vm) {
+  if (vm.culprits?.length) return Object.fromEntries(vm.culprits.map((id) => [id, [t("broke the rule")]]));
+  const harm = currentHarm(vm);
+  if (!harm) return {};
+  const voters = vm.violations.flatMap(({ said, servers }) => said?.key === "found.voted_twice" ? servers : []);
+  return { ...harm.wrong, ...Object.fromEntries(voters.map((id) => [id, [t("voted twice")]])) };
+}

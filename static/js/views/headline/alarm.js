@@ -1,0 +1,66 @@
+// The lines above the cluster once a client is harmed or a property is broken.
+
+/** @import { State } from "../../types/state.js" */
+/** @import { ViewModel } from "../../types/view.js" */
+/** @import { News } from "./news.js" */
+
+import { harmsIn } from "../../raft/harm.js";
+import { leadersOf } from "../../raft/members.js";
+import { stepOf } from "../../raft/outcomes.js";
+import { harmOf, propertyName } from "../../raft/properties.js";
+import { isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
+import { t } from "../../words/translate.js";
+import { currentHarm } from "../harm.js";
+
+/**
+ * Return the harm as the first line, or null. Someone who steps on by single events is told those instead.
+ * @param {ViewModel} vm
+ * @returns {News|null}
+ */
+export function harmNews(vm) {
+  const harm = currentHarm(vm);
+  if (!harm || (vm.stepping && vm.previous && harmsIn(vm.previous)[0]?.says === harm.says)) return null;
+  const { position } = vm.violations.at(-1) ?? stepOf(harm.outcome, vm.steps) ?? vm;
+  return { says: harm.says, position, alarming: true, isHarm: true };
+}
+
+/**
+ * Return the wordings of the property whose violation led to the harm.
+ * @param {ViewModel} vm
+ * @param {State} state
+ */
+function describeProperty(vm, { violations }) {
+  const isPlain = isInventing(vm) || usesPlainWords(vm);
+  const violation = violations.find(({ property }) => harmOf(property)) ?? violations[0];
+  if (!violation) {
+    const isLocal = currentHarm(vm)?.outcome.operation.read === "local";
+    return isLocal && !isPlain
+      ? [t("No property of Raft is broken: it promises nothing for local reads."), t("Local reads can be stale.")]
+      : [""];
+  }
+  const [plain, property] = [harmOf(violation.property), propertyName(violation.property)];
+  if (isPlain) return [plain && !usesPlainWords(vm) ? t("Safety broken: {says}", { says: plain }) : ""];
+  return [
+    plain ? t("{property} is broken: {says}", { property, says: plain }) : [],
+    t("{property} is broken.", { property }),
+  ].flat();
+}
+
+/**
+ * Return the wordings of the second line, or null if it has nothing to say about safety.
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @param {News} news the first line
+ */
+export function describeAlarm(vm, state, news) {
+  if (news.isHarm) return describeProperty(vm, state);
+  const isBroken = news.alarming || (isInventing(vm) && state.violations.some(({ property }) => harmOf(property)));
+  if (!isBroken || vm.awaitsAnswer || vm.recorded?.imported) return null;
+  if (state.linearizable === "no" || harmsIn(state).length > 0) return null;
+  const says = news.alarming ? t("No client has noticed yet.") : t("Safety is broken, but no client has noticed yet.");
+  if (!isFreePlay(vm) && !(isInventing(vm) && vm.gestures?.includes("client"))) return [says];
+  const advice = leadersOf(state).length > 1
+    ? t("Write to one leader, and read from the other.")
+    : t("Make a read miss a confirmed write.");
+  return [`${says} ${advice}`, says];
+}

@@ -1,0 +1,27 @@
+// The row below the logs that shows where a harmed request belongs. A lost entry is struck out.
+
+/** @import { Harm } from "../../raft/harm.js" */
+
+import { classes, html, mount, render } from "../../page/html.js";
+
+/** Create the row. Screen readers get the same facts from the headline. */
+export function createTrace() {
+  const node = mount(html`<div class="mx-trace" aria-hidden="true"></div>`);
+  return {
+    /**
+     * @param {HTMLElement} matrix
+     * @param {Harm["trace"]} trace
+     * @param {{base: number, whole: [number, number], fits: (text: string) => boolean}} columns
+     */
+    update(matrix, trace, { base, whole: [first, last], fits }) {
+      const indices = trace?.indices.filter((index) => index > base && index >= first && index <= last) ?? [];
+      if (!trace || indices.length === 0) return node.remove();
+      const text = fits(trace.text) ? trace.text : "!";
+      const cells = indices.map((index) =>
+        html`<span class="${classes(trace.isLost && "lost")}" .style="--i: ${index - base - 1}">${text}</span>`
+      );
+      render(html`<b>${trace.label}</b>${cells}`, node);
+      if (!node.isConnected) matrix.append(node);
+    },
+  };
+}

@@ -1,0 +1,40 @@
+// The end of a server's log, with a mark under the entries that it knows to be committed.
+
+/** @import { State } from "../../../types/state.js" */
+/** @import { Figure } from "../tags.js" */
+
+import { leaderOf } from "../../../raft/members.js";
+import { rowHeights } from "../sizes.js";
+import { drawStrip, stripColumns } from "../strips.js";
+
+const MAX_ENTRIES = 3;
+/** The height of the mark's label, and of the meter and count that must still fit, relative to the font size. */
+const [LABEL, METER] = [1.1, 3.2];
+
+/**
+ * @param {string} id
+ * @param {State} state
+ * @param {string} word the label of the mark. One server's is enough to explain them all
+ * @returns {Figure}
+ */
+export function logFigure(id, state, word) {
+  return {
+    look: "figure",
+    // The table of logs has the same entries for screen readers.
+    wordings: [],
+    draw(size, free) {
+      const [{ strip }, font] = [rowHeights(size), size.fonts.line];
+      const columns = stripColumns(state, size, { most: MAX_ENTRIES });
+      if (columns.length === 0 || strip > free) return null;
+      const hasCommit = (/** @type {string} */ one) =>
+        state.servers[one].up && state.servers[one].commit_index >= columns[0].index;
+      const [leader] = leaderOf(state) ?? [];
+      const isRoomy = size.room >= strip / font + LABEL + METER;
+      const candidates = Object.keys(state.servers).filter(hasCommit);
+      const labelled = candidates.find((one) => (one === leader) === isRoomy) ?? (isRoomy && candidates[0]);
+      const hasLabel = word !== "" && id === labelled && free >= strip + LABEL * font;
+      const row = drawStrip(id, state.servers[id], columns, size, hasLabel ? { label: word } : "bar");
+      return { ...row, height: strip + (hasLabel ? LABEL * font : 0) };
+    },
+  };
+}

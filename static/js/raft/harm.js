@@ -46,12 +46,16 @@ function lostWrite(outcome, state) {
   const fate = ids.length > 0 && places.some(({ has }) => has)
     ? t("{ids} put another entry in its place.", { ids: list(leaders.length > 0 ? leaders : ids) })
     : t("It is gone.");
+  // If no log has it and nobody leads, the servers that had committed it and let it go are to blame.
+  const deleters = state.violations.flatMap(({ property, servers }) => property === "monotonic_commit" ? servers : []);
   return {
     outcome,
     says: `${t("The client was told that {write} was stored.", { write })} ${fate}`,
     wrong: leaders.length > 0
       ? blame(leaders, t("leads without {write}", { write }), ...lacks)
-      : blame(ids.length < places.length ? ids : [], ...lacks),
+      : ids.length < places.length
+      ? blame(ids, ...lacks)
+      : blame(deleters, t("deleted {write}", { write }), ...lacks),
     trace: traceOf(outcome, t("Lost"), true),
   };
 }

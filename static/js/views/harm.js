@@ -31,6 +31,20 @@ export function currentHarm(vm) {
 }
 
 /**
+ * Return the leaders that were elected without a committed entry, and still lead that term.
+ * @param {ViewModel} vm
+ */
+function incompleteLeaders({ state }) {
+  const found = state?.violations.filter(({ property, said, servers: [id] }) =>
+    property === "leader_completeness" && state.servers[id]?.role === "leader" &&
+    state.servers[id].term === Number(said?.values.term)
+  );
+  return Object.fromEntries(
+    found?.map(({ servers: [id] }) => [id, [t("lacks a committed entry"), t("lacks an entry")]]) ?? [],
+  );
+}
+
+/**
  * Return the servers to mark as wrong, each with the wordings of why.
  * @param {ViewModel} vm
  * @returns {Record<string, string[]>}
@@ -38,7 +52,7 @@ export function currentHarm(vm) {
 export function wrongServers(vm) {
   if (vm.culprits?.length) return Object.fromEntries(vm.culprits.map((id) => [id, [t("broke the rule")]]));
   const harm = currentHarm(vm);
-  if (!harm) return {};
+  if (!harm) return vm.awaitsAnswer ? {} : incompleteLeaders(vm);
   const voters = vm.violations.flatMap(({ said, servers }) => said?.key === "found.voted_twice" ? servers : []);
   return { ...harm.wrong, ...Object.fromEntries(voters.map((id) => [id, [t("voted twice")]])) };
 }

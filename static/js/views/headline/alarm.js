@@ -39,7 +39,8 @@ function describeProperty(vm, { violations }) {
       : [""];
   }
   const [plain, property] = [harmOf(violation.property), propertyName(violation.property)];
-  if (isPlain) return [plain && !usesPlainWords(vm) ? t("Safety broken: {says}", { says: plain }) : ""];
+  if (usesPlainWords(vm)) return [""];
+  if (isPlain) return [t("Safety broken: {says}", { says: plain ?? t("a committed entry did not last.") })];
   return [
     plain ? t("{property} is broken: {says}", { property, says: plain }) : [],
     t("{property} is broken.", { property }),

@@ -399,7 +399,7 @@ class LogMatrix {
     }));
     const { inRows, below } = placeNotes(
       // The trace of a lost write replaces the notes about it, which would also name the healthy servers.
-      rows.flatMap(notesOf).filter(({ look }) => look !== "broken" || !currentHarm(vm)?.trace?.isLost),
+      rows.flatMap(notesOf).filter(({ look }) => look === "plain" || !currentHarm(vm)?.trace?.isLost),
       ({ text, server }) => this.#window.fitsAfter(text, lastIndex(state.servers[server])),
     );
     setHidden(this.#notes, below.length === 0);

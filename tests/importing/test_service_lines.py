@@ -32,7 +32,7 @@ ETCD = {
     f"{A} [logterm: 4, index: 9] sent vote request to {B} at term 4": f"Asked {B} for its vote.",
     f"{A} {OWN} cast MsgPreVote for {THEIRS}": f"Gave its pre-vote to {B}",
     f"{A} {OWN} cast MsgVote for {THEIRS}": f"Voted for {B} in term 4.",
-    f"{A} {OWN} rejected MsgVote from {THEIRS}": f"Refused its vote to {B}.",
+    f"{A} {OWN} rejected MsgVote from {THEIRS}": f"Refused its vote to {B}, because its own last entry was more",
     f"{A} {OWN} ignored MsgVote from {THEIRS}: lease is not expired": f"Ignored the vote request of {B}",
     f"{A} received MsgVoteResp rejection from {B} at term 4": f"Was refused a vote by {B}.",
     f"{A} received vote from {B} at term 4": f"Received the vote of {B}.",
@@ -73,7 +73,14 @@ HASHICORP = {
     "no known peers, aborting election": "knew no peers",
     "not part of stable configuration, aborting election": "no voter",
 }
-KNOWN = ETCD | HASHICORP | {'["became leader at term 6"] [raft_id=11] [region_id=10]': "Became leader in term 6."}
+TIKV = {
+    '["became leader at term 6"]': "Became leader in term 6.",
+    '["starting a new election"] [term=4]': "Started an election",
+    '["broadcasting vote request"] [to="[12, 13]"] [type=MsgRequestPreVote]': "Asked 12 and 13 for pre-votes.",
+    '["received votes response"] [type=MsgRequestVoteResponse] [from=12] [vote=false]': "Was refused a vote by 12.",
+    '["received votes response"] [type=MsgRequestPreVoteResponse] [from=12] [vote=true]': "a pre-vote from 12.",
+}
+KNOWN = ETCD | HASHICORP | {f"{line} [raft_id=11] [region_id=10]": says for line, says in TIKV.items()}
 NOTABLE = ["core: leadership lost", "the election won't end", "[ERR] disk is slow", "W | overloaded", "panic: <b>"]
 OTHERS = ["updating configuration of the proxy", "# a remark", '{"level":"info","ts', '{"start":"now","term":"x"}']
 NEW_PREFIXES = ["", "May 07 21:40:06  etcd: ", "#7 0.31 ", "host.log:12:", "<14>1 from=relay term=9 - ", "节点一\t"]
@@ -141,6 +148,39 @@ def test_repeated_lines_are_folded_for_each_peer():
         "  line 5, 2024/03/01 10:00:04 (last of 3): Asked 2 for its vote.",
         "  line 6, 2024/03/01 10:00:05 (last of 3): Asked 3 for its vote.",
     ]
+
+
+@pytest.mark.parametrize(
+    ("own", "kind", "cited"),
+    [
+        ("logterm: 3, index: 7, vote: c", "MsgVote", ["5.2"]),
+        ("logterm: 3, index: 10, vote: 0", "MsgVote", ["5.4.1"]),
+        ("logterm: 4, index: 1, vote: c", "MsgVote", ["5.2", "5.4.1"]),
+        ("logterm: 2, index: 9, vote: 0", "MsgVote", []),
+        (f"logterm: 3, index: 7, vote: {B}", "MsgVote", []),
+        ("logterm: 3, index: 7, vote: c", "MsgPreVote", []),
+    ],
+)
+def test_refusal_cites_only_the_rules_that_its_line_proves(own, kind, cited):
+    [line] = lines_in(f"{A} [{own}] rejected {kind} from {THEIRS}")
+    assert re.findall(r"\(([\d.]+)\)", line.explanation) == cited
+
+
+@pytest.mark.parametrize(
+    ("then", "is_unanswered"),
+    [
+        ("1 received MsgVoteResp from 1 at term 5", True),
+        ("1 received MsgVoteResp from 2 at term 5", False),
+        ("1 received MsgVoteResp rejection from 2 at term 5", False),
+        ("1 became leader at term 5", False),
+    ],
+)
+def test_summary_says_when_attempts_repeat_without_an_answer(then, is_unanswered):
+    asks = [f"1 [logterm: 1, index: 1] sent MsgVote request to {peer} at term 5" for peer in "23"]
+    notes = [line for line in report(etcd(*[*asks, then] * 3)) if "no answer" in line]
+    assert (
+        notes == ["1 asked for votes 3 times in a row (line 1 to line 7), and the log shows no answer"] * is_unanswered
+    )
 
 
 def test_summary_counts_the_kinds_that_it_has_no_room_for():
@@ -237,6 +277,9 @@ def test_command_and_lessons_write_a_page_without_a_verdict(tmp_path, capsys):
         ("136", "higher term from node-c"),
         ("137", "its own log was more up to date"),
         ("137b", "in every role"),
+        ("181", "to 2, because it had already voted for 3 in term 6 (5.2)."),
+        ("183", "702 asked for pre-votes 3 times in a row (line 3 to line 9), and the log shows no answer"),
+        ("183", "9 lines, 9 recognised"),
         ("139", "(last of 4): Asked d5a8317f60c2e94b"),
     ],
 )

@@ -5,6 +5,7 @@ from typing import Final
 
 from raft_core.observe.panics import LOST_ENTRIES, LOST_ENTRIES_MEANING
 from raft_core.observe.services.message import Library, Message, Values, first_group
+from raft_core.phrase import listed
 
 _ID: Final = r"[0-9a-f]{1,16}\b"
 _PEER: Final = rf"(?P<peer>{_ID})"
@@ -32,21 +33,39 @@ _MESSAGES: Final = (
         "start",
     ),
     Message(r"switched to configuration voters=\(", "Took a configuration[ with the voters {voters}].", "routine"),
-    Message(r"is starting a new election", "Started an election (5.2).", "routine", is_generic=True),
-    Message(rf"sent {_VOTE} request to {_PEER} {_TERM}", "Asked {peer} for its {ballot}.", is_generic=True),
+    Message(r"(?:is )?starting a new election", "Started an election (5.2).", "routine", is_generic=True),
+    Message(r"broadcasting vote request", "Asked[ {peers}] for {ballot}s.", "request", is_generic=True),
+    Message(rf"sent {_VOTE} request to {_PEER} {_TERM}", "Asked {peer} for its {ballot}.", "request", is_generic=True),
     Message(rf"cast Msg(?:Request)?PreVote for {_PEER}", "Gave its pre-vote to {peer} (diss. 9.6).", "routine"),
     Message(rf"(?:cast {_VOTE}|voted) for {_PEER} \[log[^\]]*\] {_TERM}", "Voted for {peer} in term {term}.", "vote"),
     Message(
         rf"rejected {_VOTE} from {_PEER} (?:\[log|at term)",
-        "Refused its {ballot} to {peer}. In such a line, logterm and index describe a last entry (5.4.1).",
+        "Refused its {ballot} to {peer}[, because {reason}].",
         is_generic=True,
     ),
     Message(
         rf"ignored {_VOTE} from {_PEER} \[log.{{0,100}}lease is not expired",
         "Ignored the {ballot} request of {peer}, because its own election timeout had not passed (diss. 4.2.3).",
     ),
-    Message(rf"received {_VOTE} rejection from {_PEER} {_TERM}", "Was refused a {ballot} by {peer}.", is_generic=True),
-    Message(rf"received {_VOTE} from {_PEER} {_TERM}", "Received the {ballot} of {peer}.", is_generic=True),
+    Message(
+        rf"received {_VOTE} rejection from {_PEER} {_TERM}",
+        "Was refused a {ballot} by {peer}.",
+        "answer",
+        is_generic=True,
+    ),
+    Message(rf"received {_VOTE} from {_PEER} {_TERM}", "Received the {ballot} of {peer}.", "answer", is_generic=True),
+    Message(
+        r"received votes response(?=.{0,300}\bvote[=:] ?false)",
+        "Was refused a {ballot}[ by {peer}].",
+        "answer",
+        is_generic=True,
+    ),
+    Message(
+        r"received votes response(?=.{0,300}\bvote[=:] ?true)",
+        "Received a {ballot}[ from {peer}].",
+        "answer",
+        is_generic=True,
+    ),
     Message(r"has received \d+ (?:\w+ )?votes and \d+ vote rejections", "Counted its {ballot}s.", "routine"),
     Message(
         rf"(?:elected leader|changed leader from {_ID} to) (?P<leader>{_ID}) {_TERM}",
@@ -57,6 +76,7 @@ _MESSAGES: Final = (
     Message(
         rf"received a (?:\w+ )?message with higher term from {_PEER}(?: \[term: (?P<higher>\d+)\])?",
         "Learned of a higher term[, {higher},] from {peer} (5.1).",
+        "answer",
     ),
     Message(
         rf"ignored a (?:\w+ )?message with lower term from {_PEER}",
@@ -72,6 +92,26 @@ _MESSAGES: Final = (
     Message(rf"received MsgTimeoutNow from {_PEER}", "Was told by {peer} to start an election at once (diss. 3.10)."),
     Message(LOST_ENTRIES, LOST_ENTRIES_MEANING),
 )
+_LAST_ENTRY: Final = r"\[logterm: (\d{1,20}), index: (\d{1,20})"
+_REFUSAL: Final = re.compile(
+    rf"{_LAST_ENTRY}, vote: (?P<vote>{_ID})\] rejected {_VOTE} from {_PEER} {_LAST_ENTRY}\] {_TERM}"
+)
+
+
+def _refusal_reason(line: str) -> str:
+    """Return the reasons for a refusal that the line's own values prove, or ""."""
+    found = _REFUSAL.search(line)
+    if found is None:
+        return ""
+    reasons = []
+    # A pre-vote is for a later term, which the vote in the line does not bind.
+    if found["vote"] not in ("0", found["peer"]) and "PreVote" not in line:
+        reasons.append(f"it had already voted for {found['vote']} in term {found['term']} (5.2)")
+    own, theirs = [(int(term), int(index)) for term, index in re.findall(_LAST_ENTRY, found[0])]
+    if own > theirs:
+        entries = f"term {own[0]}, index {own[1]} against term {theirs[0]}, index {theirs[1]}"
+        reasons.append(f"its own last entry was more up to date: {entries} (5.4.1)")
+    return ", and ".join(reasons)
 
 
 def _etcd_values(found: re.Match[str]) -> Values:
@@ -80,12 +120,20 @@ def _etcd_values(found: re.Match[str]) -> Values:
     return {
         "server": first_group(_SPEAKER, found.string[: found.start()][-150:]),
         "voters": ", ".join(dict.fromkeys([f"{int(voter):x}" for voter in voters])),
+        "reason": _refusal_reason(found.string),
     }
 
 
 def _tikv_values(found: re.Match[str]) -> Values | None:
     server = first_group(r"\braft_id[=:] ?(\d+)|\[region \d+\] (\d+) ", found.string)
-    return {"server": server} if server else None
+    if not server:
+        return None
+    return {
+        "server": server,
+        "peer": first_group(r"\bfrom[=:] ?(\d+)", found.string[found.end() :]),
+        "peers": listed(re.findall(r"\d+", first_group(r'\bto[=:] ?\\?"?\[([\d, ]+)\]', found.string))),
+        "reason": _refusal_reason(found.string),
+    }
 
 
 ETCD: Final = Library("etcd", re.compile(r"\b(?:etcdserver|etcdmain|rafthttp)[:/]"), _MESSAGES, _etcd_values)

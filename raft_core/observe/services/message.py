@@ -7,7 +7,7 @@ from typing import Final, Literal, TypeAlias
 
 Values: TypeAlias = dict[str, str]
 """The values in a line by name, such as `server` (which printed it), `peer`, `leader`, `role` and `term`."""
-Kind: TypeAlias = Literal["role", "vote", "start", "event", "routine"]
+Kind: TypeAlias = Literal["role", "vote", "start", "request", "answer", "event", "routine"]
 
 _OPTIONAL: Final = re.compile(r"\[([^\]]*\{(\w+)\}[^\]]*)\]")
 

@@ -50,6 +50,7 @@ class Summary:
         voters = set(log.members).union(*map(voters_in, log.lines))
         if (missing := voters - servers.keys()) and (log.members or missing != voters):
             self.notes.append(f"no line is known to come from {', '.join(sorted(missing))}")
+        self.notes += filter(None, (_unanswered(log, lines) for name, lines in servers.items() if name))
         selected = {
             line.number for line in log.lines if not line.is_fatal and (count <= MAX_EXCERPT or line.is_notable)
         }
@@ -98,6 +99,33 @@ class Summary:
 def _could_disagree(lines: Sequence[ServiceLine]) -> bool:
     """Return whether lines about one leader or vote test each other. A leader that repeats its own name does not."""
     return len(lines) > 1 and not all(line.server == line.leader == lines[0].server for line in lines)
+
+
+def _unanswered(log: ServiceLog, lines: Sequence[ServiceLine]) -> str:
+    """Describe a server's longest series of attempts with no answer in between, or return "" if none is repeated."""
+    series: list[list[ServiceLine]] = [[]]
+    asked: set[str] = set()
+    for line in lines:
+        peer = line.values.get("peer", "")
+        if line.kind == "request":
+            # etcd prints a line for each peer, so an attempt begins when a peer is asked again.
+            if not asked or peer in asked:
+                if series[-1] and series[-1][-1].values["ballot"] != line.values["ballot"]:
+                    series.append([])
+                series[-1].append(line)
+                asked.clear()
+            asked.add(peer)
+        elif (line.kind == "answer" and peer != line.server) or line.claims_to_lead:
+            del series[-1][-1:]
+            series.append([])
+        elif line.values.get("role") == "follower":
+            series.append([])
+    attempts = max(reversed(series), key=len)
+    if len(attempts) < 2:
+        return ""
+    first, last = (log.files.place(line.number) for line in (attempts[0], attempts[-1]))
+    asks = f"{lines[0].server} asked for {attempts[0].values['ballot']}s {len(attempts):,} times in a row"
+    return f"{asks} ({first} to {last}), and the log shows no answer"
 
 
 def _overview(lines: Sequence[ServiceLine]) -> Section:

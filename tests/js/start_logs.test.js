@@ -145,7 +145,7 @@ const REFUSED = {
   "S1: 1\nAnother one holds 1 1 2": "unnamed 2  0",
   "1,1\n,\n1,": "blank 2  0",
   "S1: 1\nServer 1: 2": "twice 2 Server 1 0",
-  "index 10 11 12\nS1: 3 3 4": "header 1  0",
+  "index 10 11 12\nS1: 3 3 4": "excerpt 1  0",
   "index 1 2\nS1: 1 1 2": "beyond 2 S1 3",
   "Server | Last index | Last term\nS1 | 2 | 3": "columns 1  0",
   "index S1 S2\n1 1 1\n2 1": "columns 3  0",
@@ -156,12 +156,24 @@ const REFUSED = {
   "S1: 1 1\nS2: 1\nLeader: 1": "unnamed 3  0",
   "1 1 2\n1 1\n\n7": "unnamed 4  0",
   "S1\nS2\n1\n1\n2": "columns 2 S2 0",
-  "   10 11 12\nS1: 3 3 4": "header 1  0",
+  "   10 11 12\nS1: 3 3 4": "excerpt 1  0",
   "5 6 7\n1 1 2\n1 1": "indices 1  0",
   "S1: 1 1 2, T=3": "pair 1 S1 3",
   "S1: 1 2 → 1 3": "pair 1 S1 2",
   "S1: 1*3 2*2": "pair 1 S1 1",
   "S1: {1: 1, 2: 1}": "pair 1 S1 1",
+  "index 1 2 4\nS1: 3 3 4": "header 1  0",
+  "S1:\nindex 5 6\nterm 1 1\nS2:\nindex 6 7\nterm 1 1": "header 5  0",
+  "S1: 2 3 3    2 2 2    2\nS2: 2 5 5 or 2 5 5 or 2 5 5": "cases 1  0",
+  "S1: 1 2 or 1 3\nS2: 1": "cases 1  0",
+  "S1: [1, 2] vs. [1, 3]": "cases 1  0",
+  "S1: 1 2   S1: 1 3\nS2: 1   S2: 1": "cases 1 S1 0",
+  "Case 1  Case 2\nS1: 1 1  1 2": "cases 1  0",
+  "index 1 2 1 2\nS1: 1 1 1 2": "cases 1  0",
+  "S1 [1] 3": "brackets 1 S1 0",
+  "S1 3 [1]\nS2 3 [1]": "brackets 1 S1 0",
+  "(1,2)": "lone 1  0",
+  "S1: (1,2)\nS2: <1, 1>\nS3: -": "lone 1 S1 0",
   "Who can be elected?": "none 1  0",
   ["1 ".repeat(41)]: "long 1  0",
   ["1\n".repeat(10)]: "many 10  0",
@@ -173,6 +185,25 @@ Deno.test("a hole or an ambiguity gets a message that names the cell", () => {
     return [text, error ? `${error.kind} ${error.line} ${error.name} ${error.index}` : JSON.stringify(logs)];
   });
   assert.deepEqual(Object.fromEntries(found), REFUSED);
+});
+
+Deno.test("logs that begin above index 1 are renumbered only on request", () => {
+  const excerpts = [
+    "        20 21 22 23  <- entry no.\n    S1:  2\n    S2:  2  2  5\n    S3:  2  2  6",
+    "index,S1,S2,S3\n20,2,2,2\n21,,2,2\n22,,5,6",
+    "Server|Role|20|21|22\nS1||2||\nS2||2|2|5\nS3||2|2|6",
+    "S1: (20,2)\nS2: (20,2) (21,2) (22,5)\nS3: (20,2) (21,2) (22,6)",
+  ];
+  for (const text of excerpts) {
+    const { kind, word } = parseLogs(text).error ?? {};
+    assert.deepEqual([kind, word, parseLogs(text, 0, true).logs], ["excerpt", "20", [[2], [2, 2, 5], [2, 2, 6]]], text);
+  }
+  const reading = parseLogs("index 2000 2001\nS1: 2 2 (commit 2001)\nS2: 2 (commit 7)", 0, true);
+  assert.deepEqual(reading.error ?? reading.rows.map((row) => row.commit), [2, 0]);
+});
+
+Deno.test("a question with “or” is not a second case", () => {
+  assert.deepEqual(read("S1: 1 1 2\nS2: 1 1\nS3: 1\nIs entry 2 or 3 committed?").logs, LOGS);
 });
 
 Deno.test("known remarks take effect", () => {

@@ -162,7 +162,8 @@ def _election_document(election: Election, words: Words) -> dict[str, object]:
         }
         for each in election.candidates
     ]
-    return {**_summary_document(election, words), "candidates": candidates}
+    ranking = [[SERVER_NAMES[server] for server in group] for group in election.ranking]
+    return {**_summary_document(election, words), "candidates": candidates, "ranking": ranking}
 
 
 def _safety_document(safety: Safety, words: Words) -> dict[str, object]:

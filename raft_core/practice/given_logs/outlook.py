@@ -63,11 +63,15 @@ class Candidacy:
 
 @dataclass(frozen=True)
 class Election:
-    """The chances of every server in the next election."""
+    """The chances of every server in the next election.
+
+    `ranking` has the given logs from least to most up to date, with equally recent ones in one group.
+    """
 
     says: str
     assumptions: tuple[str, ...]
     candidates: tuple[Candidacy, ...]
+    ranking: tuple[tuple[ServerId, ...], ...] = ()
 
 
 @dataclass(frozen=True)
@@ -106,7 +110,9 @@ def find_electable(starts: Sequence[ServerStart], size: int) -> Election:
         says = OutlookTexts.winners_both(now=list_servers(now), later=list_servers(later), down=list_servers(stopped))
     else:
         says = OutlookTexts.winners_now(servers=list_servers(now), down=list_servers(stopped))
-    return Election(says, tuple(_assumptions(starts, size)), candidates)
+    ends = sorted({log_end(start.log) for start in starts})
+    ranking = tuple(tuple(start.server for start in starts if log_end(start.log) == end) for end in ends)
+    return Election(says, tuple(_assumptions(starts, size)), candidates, ranking)
 
 
 def _candidacy(candidate: ServerStart, cluster: Sequence[ServerStart]) -> Candidacy:

@@ -14,7 +14,7 @@ import { t } from "../../words/translate.js";
  * @typedef {{says: string, run: string, story: Caption[]}} Run
  * @typedef {{says: string, term?: number, cluster_size?: number}} Hint
  * @typedef {{server: string, can_win: boolean, voters: string[], can_win_now: boolean, voters_now: string[]}} Candidate
- * @typedef {Summary & {candidates: Candidate[]}} Election
+ * @typedef {Summary & {candidates: Candidate[], ranking: string[][]}} Election
  * @typedef {Summary & {index: number, places: Places, losses: (Run & {places: Places})[], undecided: Places}} Safety
  * @typedef {object} Answer
  * @property {string|null} script
@@ -113,7 +113,7 @@ function originTemplate({ verdict, says = "", run, story = [] }, act) {
 }
 
 /** @param {Election} election */
-function electionTemplate({ says, candidates }) {
+function electionTemplate({ says, candidates, ranking }) {
   const ids = candidates.map(({ server }) => server);
   const hasStopped = candidates.some(({ voters_now }) => voters_now.length === 0);
   const vote = html`<td>${icon("check")}<span class="vh">${t("vote granted")}</span></td>`;
@@ -131,6 +131,10 @@ function electionTemplate({ says, candidates }) {
   const totals = hasStopped ? [t("Votes now"), t("After a restart")] : [t("Votes")];
   return html`
     <p class="start-summary">${says}</p>
+    <p class="start-ranking">
+      ${t("From least to most up to date, by last term and then by length:")}${" "}
+      <b>${ranking.map((group) => group.join(" = ")).join(" < ")}</b>
+    </p>
     <table class="start-votes">
       <caption>${t("Each row shows who would vote for a candidate. It needs {count:vote|votes}.", {
         count: Math.floor(ids.length / 2) + 1,

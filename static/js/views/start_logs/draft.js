@@ -100,16 +100,21 @@ function rowOf(server, servers, first) {
  * Read typed or pasted logs. The result has the rows and how they were read, or else the reason why they cannot be.
  * @param {string} text
  * @param {number} [first] the place of the first row in the editor's table
+ * @param {boolean} [renumbers] whether to accept logs that begin above index 1, and number them from 1
  * @returns {Reading|{logs: null, error: Unreadable["problem"]}}
  */
-export function parseLogs(text, first = 0) {
+export function parseLogs(text, first = 0, renumbers = false) {
   try {
     if (text.length > MAX_TEXT_LENGTH) throw new Unreadable("size", { number: 0 });
     const table = readTable(text);
-    const { servers, skipped } = table;
+    const { servers, skipped, headers, firstIndex } = table;
     if (first + servers.length > MAX_SERVERS) throw new Unreadable("many", servers[MAX_SERVERS - first]);
     if (servers.length === 0 && text.trim()) throw new Unreadable("none", { number: skipped[0]?.line ?? 1 });
+    for (const { facts } of servers) {
+      if (facts.commit && firstIndex > 1) facts.commit = Math.max(0, facts.commit - firstIndex + 1);
+    }
     const rows = servers.map((server) => rowOf(server, servers, first));
+    if (firstIndex > 1 && !renumbers) throw new Unreadable("excerpt", { number: headers[0] ?? 0 }, String(firstIndex));
     return { ...table, first, rows, logs: rows.map((row) => row.log), error: null };
   } catch (error) {
     if (error instanceof Unreadable) return { logs: null, error: error.problem };

@@ -61,6 +61,11 @@ export class StartEditor {
   #error = "";
   #isTextWrong = false;
   /**
+   * Reads the refused text again with its logs numbered from 1, if that would help.
+   * @type {(() => void)|null}
+   */
+  #renumber = null;
+  /**
    * The reading of the current rows, if they come from a text.
    * @type {Reading|null}
    */
@@ -139,14 +144,30 @@ export class StartEditor {
   /**
    * @param {string} says
    * @param {boolean} [isInText] whether the text has a mistake, and so differs from the table
+   * @param {(() => void)|null} [renumber]
    */
-  #fail(says, isInText = false) {
+  #fail(says, isInText = false, renumber = null) {
+    this.#renumber = renumber;
     this.#setDraft({});
     if (isInText) this.#reading = null;
     this.#error = says;
     this.#isTextWrong = isInText;
     this.#isStarting = false;
     this.#draw();
+  }
+
+  /**
+   * Say why a text cannot be read, and offer to renumber logs that begin above index 1.
+   * @param {Parameters<typeof describeProblem>[0]} problem
+   * @param {boolean} isInText
+   * @param {() => void} readRenumbered
+   */
+  #refuse(problem, isInText, readRenumbered) {
+    const renumber = () => {
+      readRenumbered();
+      this.#find(".start-questions button")?.focus();
+    };
+    this.#fail(describeProblem(problem), isInText, problem.kind === "excerpt" ? renumber : null);
   }
 
   /** Check the draft, and ask its question. */
@@ -187,11 +208,28 @@ export class StartEditor {
   /**
    * Replace all logs with those of the text.
    * @param {string} text
+   * @param {boolean} [renumbers]
    */
-  #typeRows(text) {
-    const reading = parseLogs(text);
-    if (reading.error) return this.#fail(describeProblem(reading.error), true);
+  #typeRows(text, renumbers = false) {
+    const reading = parseLogs(text, 0, renumbers);
+    if (reading.error) return this.#refuse(reading.error, true, () => this.#typeRows(text, true));
     if (reading.rows.length > 0) this.#change({ rows: reading.rows }, reading, true);
+  }
+
+  /**
+   * Replace the logs from a row of the table on.
+   * @param {number} place
+   * @param {string} text
+   * @param {boolean} [renumbers]
+   */
+  #paste(place, text, renumbers = false) {
+    const whole = parseLogs(text, 0, true);
+    // Several rows are a whole cluster if they have names, or start at the top.
+    const isCluster = !whole.error && whole.rows.length > 1 && (place === 0 || whole.servers[0].name !== "");
+    const reading = parseLogs(text, isCluster ? 0 : place, renumbers);
+    if (reading.error) return this.#refuse(reading.error, false, () => this.#paste(place, text, true));
+    const { rows } = reading;
+    this.#change({ rows: isCluster ? rows : this.#rows.toSpliced(place, rows.length, ...rows) }, reading);
   }
 
   /** @type {AnswerActions} */
@@ -218,15 +256,7 @@ export class StartEditor {
       field?.focus();
       if (field instanceof HTMLInputElement) field.select();
     },
-    paste: (place, text) => {
-      const whole = parseLogs(text);
-      // Several rows are a whole cluster if they have names, or start at the top.
-      const isCluster = !whole.error && whole.rows.length > 1 && (place === 0 || whole.servers[0].name !== "");
-      const reading = isCluster ? whole : parseLogs(text, place);
-      if (reading.error) return this.#fail(describeProblem(reading.error));
-      const { rows } = reading;
-      this.#change({ rows: isCluster ? rows : this.#rows.toSpliced(place, rows.length, ...rows) }, reading);
-    },
+    paste: (place, text) => this.#paste(place, text),
   };
 
   #formTemplate() {
@@ -276,6 +306,8 @@ export class StartEditor {
       <div class="start-questions">${buttons}</div>
       <div class="start-verdict" role="status">
         ${this.#error !== "" && html`<p class="start-no"><b>${this.#error}</b></p>`}
+        ${this.#error !== "" && this.#renumber &&
+          html`<p>${button(t("Renumber from 1"), this.#renumber, { look: "primary" })}</p>`}
         ${this.#answer
           ? answerTemplate(this.#answer, this.#answerActions)
           : asked && html`<p class="muted">${t("Searching…")}</p>`}

@@ -29,6 +29,15 @@ export function describeProblem({ kind, line, name, index, word }) {
     conflict: t("“{word}” contradicts another remark about this server.", { word }),
     vote: t("The vote is for {word}, which has no row.", { word }),
     header: t("The indices are “{word}”, but a log begins at index 1 and leaves none out.", { word }),
+    excerpt: t("These logs begin at index {word}. If all servers agree before it, they can be numbered from 1.", {
+      word,
+    }),
+    cases: t("Several cases seem to stand side by side. Enter one case at a time."),
+    brackets: t(
+      "Is “{word}” an entry, or the server’s term? Put all entries in the brackets, or write “term {word}”.",
+      { word },
+    ),
+    lone: t("Is “{word}” two entries, or one with its index? Write only the terms, without brackets.", { word }),
     beyond: t("“{word}” comes after the last index of the header.", { word }),
     columns: t("It is unclear which column has which log. Write one row for each server, such as “S1: 1 1 2”."),
     none: t("No log was found. Write one row for each server, such as “S1: 1 1 2”."),
@@ -62,7 +71,7 @@ function describeServer({ servers, rows, first }, at) {
 
 /** @param {Reading} reading */
 export function readingTemplate(reading) {
-  const { servers, logs, headers, isFromZero, skipped } = reading;
+  const { servers, logs, headers, firstIndex, skipped } = reading;
   const unused = [...Map.groupBy(skipped, ({ line }) => line)].map(([line, pieces]) =>
     html`<li><b>${t("Line {line}", { line })}</b> ${pieces.map(({ text }) => text).join(" · ")}</li>`
   );
@@ -74,7 +83,9 @@ export function readingTemplate(reading) {
       })}</h3>
       <ul>
         ${headers.map((line) => html`<li><b>${t("Line {line}", { line })}</b> ${t("the header")}</li>`)}
-        ${isFromZero && html`<li>${t("Your indices begin at 0. Each is one higher here, as in the paper.")}</li>`}
+        ${firstIndex > 1 &&
+          html`<li>${t("Renumbered: your index {index} is index 1 here.", { index: firstIndex })}</li>`}
+        ${firstIndex === 0 && html`<li>${t("Your indices begin at 0. Each is one higher here, as in the paper.")}</li>`}
         ${servers.map((_, at) => describeServer(reading, at))}
       </ul>
     </section>

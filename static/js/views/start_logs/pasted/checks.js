@@ -88,12 +88,46 @@ function checkCells(row, indent, columns) {
 }
 
 /**
+ * Throw if a row has several logs side by side: with "or" between them, or a wide space after which the terms restart.
+ * @param {Line} row
+ */
+function checkSingleCase(row) {
+  const entries = entriesOf(row);
+  const gaps = entries.slice(1).map(({ offset }, at) => offset - entries[at].offset - entries[at].text.length);
+  const restarts = gaps.some((gap, at) =>
+    gap > 2 * Math.min(...gaps) + 1 && Number(entries[at + 1].text) < Number(entries[at].text)
+  );
+  const hasOr = piecesOf(row, "word").some(({ text }) => /^(?:(?:or|vs|versus)\b|或)(?:\W*$|.*\d)/i.test(text));
+  if (restarts || hasOr) throw new Unreadable("cases", { number: row.number });
+}
+
+/**
+ * Throw if brackets allow two readings, as in "[1] 3", or in "(1,2)" when no other row shows a whole log that way.
+ * @param {Line} row
+ * @param {Line[]} rows
+ */
+function checkBrackets(row, rows) {
+  const bracketsOf = (/** @type {Line} */ line) =>
+    entriesOf(line).filter((entry) => entry.offset >= 0 && numbersOf(entry).length === 1).map(({ offset }) =>
+      /([(\[{<⟨])[^()\[\]{}<>⟨⟩]*$/.exec(line.text.slice(0, offset))?.[1] ?? ""
+    );
+  const [entries, brackets] = [entriesOf(row), bracketsOf(row)];
+  if (brackets.includes("") && brackets.some(Boolean)) {
+    throw new Unreadable("brackets", row, entries[brackets.indexOf("")].text);
+  }
+  const [pair] = /[(<⟨] *\d+ *, *t?\d+ *[)>⟩]/i.exec(row.text) ?? [];
+  const hasList = rows.some((other) => entriesOf(other).length !== 2 && bracketsOf(other)[0] === brackets[0]);
+  if (pair && entries.length === 2 && brackets[0] === pair[0] && !hasList) throw new Unreadable("lone", row, pair);
+}
+
+/**
  * Check each row against the others and against the row of indices.
  * @param {Line[]} rows
  * @param {Line|null} header
  * @param {number} width the number of indices in the header
  */
 export function checkRows(rows, header, width) {
+  rows.forEach(checkSingleCase);
   const filled = rows.filter((row) => entriesOf(row).length > 0);
   const [longest] = filled.toSorted((one, two) => entriesOf(two).length - entriesOf(one).length);
   const indents = filled.map((row) => /: *[-–—_?]/.test(row.text) ? 0 : indentOf(row));
@@ -109,6 +143,7 @@ export function checkRows(rows, header, width) {
       );
     }
     checkNotation(row);
+    checkBrackets(row, rows);
     const extra = header && !header.text.includes("...") && entriesOf(row)[width];
     if (extra) throw new Unreadable("beyond", row, extra.text, width + 1);
   }

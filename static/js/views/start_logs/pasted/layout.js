@@ -27,6 +27,7 @@ const SPACED_CELL = new RegExp(
   raw`(?:${NUMBERED}(?! 2 3 )|${TWO_WORD_FIELD.source}|\[.*?\]|[^\s:]+)(?: \(\D*?\))?`,
   "giu",
 );
+const CASE_TITLES = /^[\s|]*(?:(?:case|scenario|example|情况) ?\(?\w\b[\s|:.)]*){2,}$/iu;
 /** A rule between the rows of a table, a code fence, or a bracket around all logs. */
 const DECORATION = /^(?:[\s|:+=_─-╿-]*[-=_─-╿]{2}[\s|:+=_─-╿-]*|\|?(?::?-:?\|)+-?| *|\s*[[\]{}]\s*|\\hline)$/u;
 
@@ -113,14 +114,17 @@ function indicesIn(text, others) {
   return mayBeName && !isHeader ? null : numbers;
 }
 
+/** @param {number[]} numbers */
+export const areConsecutive = (numbers) => numbers.every((number, at) => number === numbers[0] + at);
+
 /**
  * Return whether numbers count up from 0 or 1.
  * @param {number[]} numbers
  */
-export const countsUp = (numbers) => numbers[0] <= 1 && numbers.every((number, at) => number === numbers[0] + at);
+export const countsUp = (numbers) => numbers[0] <= 1 && areConsecutive(numbers);
 
 /**
- * Return a line for each column of a table that has a server in each column, or null for any other header.
+ * Return the indices and a line for each column of a table with a server in each column, or null for any other header.
  * @param {Source} header
  * @param {Source[]} below
  */
@@ -135,7 +139,6 @@ function transpose(header, below) {
   const rows = body.map(({ text }) => cellsOf(text, delimiter));
   const hasIndex = titles.length > names.length || rows[0].length > names.length;
   const indices = rows.map(([first]) => Number(first));
-  if (hasIndex && !countsUp(indices)) throw new Unreadable("header", header, indices.join(" "));
   const terms = rows.map((cells) => cells.slice(hasIndex ? 1 : 0));
   // Spaces do not tell which server a short row leaves out.
   const odd = terms.findIndex(({ length }) => length > names.length || (delimiter === " " && length < names.length));
@@ -144,7 +147,7 @@ function transpose(header, below) {
     ...header,
     text: `${name}: ${terms.map((row) => row[at] || "-").join("|")}`,
   }));
-  return [...lines, ...below.slice(body.length)];
+  return { lines: [...lines, ...below.slice(body.length)], indices: hasIndex ? indices : [] };
 }
 
 /**
@@ -165,8 +168,7 @@ function applyColumns(header, below) {
   if (first < 0 && titles.length === 1) return null;
   if (first < 0) throw new Unreadable("columns", header);
   const indices = titles.flatMap((title) => INDEX_CELL.exec(title)?.[1] ?? []).map(Number);
-  if (indices.length > 0 && !countsUp(indices)) throw new Unreadable("header", header, indices.join(" "));
-  return below.map((source) => {
+  const lines = below.map((source) => {
     const [name, ...cells] = cellsOf(source.text, delimiter);
     if (cells.length === 0 || name === "" || (delimiter === " " && !SERVER_CELL.test(name) && !/^\d+$/.test(name))) {
       return source;
@@ -186,6 +188,7 @@ function applyColumns(header, below) {
     const log = cells.slice(first, end).map((cell) => cell || "-").join(delimiter === " " ? " " : "|");
     return { ...source, text: `${name.replace(/:$/, "")}: ${log} ${remarks.join(" ")}` };
   });
+  return { lines, indices };
 }
 
 /**
@@ -197,17 +200,25 @@ export function readLayout(text) {
   const [sources, headers] = /** @type {Source[][]} */ ([[], []]);
   /** @type {number[]} */
   let indices = [];
+  /** @type {number|undefined} */
+  let firstIndex;
   for (let rest = sourcesOf(text), source; (source = rest.shift());) {
     const listed = indicesIn(source.text, [...sources, ...rest]);
-    if (listed && !countsUp(listed)) throw new Unreadable("header", source, listed.join(" "));
+    if (CASE_TITLES.test(source.text)) throw new Unreadable("cases", source);
     const rewritten = listed ? null : transpose(source, rest) ?? applyColumns(source, rest);
+    const numbers = listed ?? rewritten?.indices ?? [];
+    firstIndex ??= numbers[0];
+    if (numbers.length > 0 && !(areConsecutive(numbers) && numbers[0] === firstIndex)) {
+      const restarts = numbers.lastIndexOf(numbers[0]) > 1;
+      throw new Unreadable(restarts ? "cases" : "header", source, numbers.join(" "));
+    }
     (listed || rewritten ? headers : sources).push(source);
     if (listed && listed.length > indices.length) indices = listed;
-    rest = rewritten ?? rest;
+    rest = rewritten?.lines ?? rest;
     // Below a header that begins with "Server", a number in the first cell is a name.
     if (listed && /^[\s|]*(?:server|node|id)\b[^|\t,;\d]*[|\t,;]/i.test(source.text)) {
       rest = rest.map((row) => ({ ...row, text: row.text.replace(/^[ |]*(\d+) *(?=[|\t,;])/, "$1: ") }));
     }
   }
-  return { sources, headers, indices };
+  return { sources, headers, indices, firstIndex };
 }

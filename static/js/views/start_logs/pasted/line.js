@@ -21,7 +21,7 @@ import { KNOWN } from "./remarks.js";
 export class Unreadable extends Error {
   /**
    * @param {"word"|"hole"|"several"|"digits"|"pair"|"unnamed"|"indices"|"numbering"|"blank"|"twice"|"conflict"|"vote"|
-   *   "header"|"beyond"|"columns"|"size"|"long"|"many"|"none"} kind
+   *   "header"|"beyond"|"columns"|"size"|"long"|"many"|"none"|"excerpt"|"cases"|"brackets"|"lone"} kind
    * @param {{number: number, name?: string}} line
    * @param {string} [word]
    * @param {number} [index]

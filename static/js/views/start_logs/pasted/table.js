@@ -5,7 +5,7 @@
 /** @import { Facts } from "./remarks.js" */
 
 import { checkNumbers, checkRows } from "./checks.js";
-import { countsUp, readLayout } from "./layout.js";
+import { areConsecutive, countsUp, readLayout } from "./layout.js";
 import { entriesOf, numbersOf, PAIR, piecesOf, readLine, Unreadable } from "./line.js";
 import { factsIn } from "./remarks.js";
 
@@ -75,9 +75,8 @@ function takeIndices(lines) {
   if (others.length === 0 || !["none", "other"].includes(first.naming)) return null;
   const numbers = entriesOf(first).map(({ text }) => Number(text));
   const areNamed = others[0].naming !== "none" && others[0].naming !== first.naming;
-  const isExcerpt = first.naming === "none" && numbers.length > 2 && countsUp(numbers.map((each) => each - numbers[0]));
-  if (!countsUp(numbers)) {
-    if (isExcerpt && areNamed) throw new Unreadable("header", first, numbers.join(" "));
+  const isExcerpt = first.naming === "none" && numbers.length > (areNamed ? 1 : 2) && areConsecutive(numbers);
+  if (!countsUp(numbers) && !(isExcerpt && areNamed)) {
     if (!isExcerpt || others.some((line) => Number(entriesOf(line)[0]?.text) === numbers[0])) return null;
   }
   if (areNamed) return lines.splice(lines.indexOf(first), 1)[0];
@@ -103,7 +102,9 @@ function joinLines(lines, skip) {
   for (const line of lines.filter((each) => !isBlank(each))) {
     const isBare = entriesOf(line).length === 0;
     const same = line.naming !== "role" && line.name && rows.find(({ name }) => keyOf(name) === keyOf(line.name));
-    if (same && !isBare && entriesOf(same).length > 0) throw new Unreadable("twice", line);
+    if (same && !isBare && entriesOf(same).length > 0) {
+      throw new Unreadable(same.number === line.number ? "cases" : "twice", line);
+    }
     const owner = same || (line.name ? null : open);
     if (owner) {
       // Several lines of several terms each may be a wrapped log, or the logs of several servers.
@@ -160,17 +161,19 @@ function selectServers(rows, skip) {
 }
 
 /**
- * Return the terms of each row. Where entries are pairs, the number that counts up is the index.
+ * Return the terms of each row. Where entries are pairs, the number that counts up is the index, from `start`.
  * @param {Line[]} rows
  */
 function termsOf(rows) {
   const logs = rows.map((row) => entriesOf(row).map(numbersOf));
   const paired = rows.find((_, at) => logs[at].some((numbers) => numbers.length > 1));
-  if (!paired) return logs.map((log) => log.flat());
+  if (!paired) return { logs: logs.map((log) => log.flat()) };
+  const [first] = logs[rows.indexOf(paired)];
   const isIndex = (/** @type {number} */ side) =>
-    logs.every((log) => log.every((numbers, at) => numbers.length === 2 && numbers[side] === at + 1));
-  const side = logs.some((log) => log.length > 1) ? [0, 1].find(isIndex) : undefined;
-  if (side !== undefined) return logs.map((log) => log.map((numbers) => numbers[1 - side]));
+    logs.every((log) => log.every((numbers, at) => numbers.length === 2 && numbers[side] === first[side] + at));
+  const sides = logs.some((log) => log.length > 1) ? [0, 1].filter(isIndex) : [];
+  const side = sides.find((each) => first[each] === 1 || (first[each] > 1 && sides.length === 1));
+  if (side !== undefined) return { logs: logs.map((log) => log.map((pair) => pair[1 - side])), start: first[side] };
   const at = entriesOf(paired).findIndex((entry) => numbersOf(entry).length > 1);
   throw new Unreadable("pair", paired, entriesOf(paired)[at].text, at + 1);
 }
@@ -218,11 +221,11 @@ function inOrder(servers) {
 /**
  * Read the servers of a text, and list what was not used.
  * @param {string} text
- * @returns {{servers: Server[], skipped: Skipped[], headers: number[], isFromZero: boolean}} `headers` are line numbers
+ * @returns {{servers: Server[], skipped: Skipped[], headers: number[], firstIndex: number}} `headers` are line numbers
  * @throws {Unreadable}
  */
 export function readTable(text) {
-  const { sources, headers, indices } = readLayout(text);
+  const { sources, headers, indices, firstIndex } = readLayout(text);
   const all = readLines(sources);
   /** @type {Skipped[]} */
   const skipped = [];
@@ -237,7 +240,7 @@ export function readTable(text) {
   const listed = unmarked ? entriesOf(unmarked).flatMap(numbersOf) : indices;
   const rows = selectServers(joinLines(lines, skip), skip);
   checkRows(rows, unmarked ?? (indices.length > 0 ? readLine(headers[0], false) : null), listed.length);
-  const logs = termsOf(rows);
+  const { logs, start } = termsOf(rows);
   checkNumbers(rows, logs);
   const servers = rows.map((row, at) => ({
     number: row.number,
@@ -249,6 +252,6 @@ export function readTable(text) {
     servers: inOrder(servers),
     skipped: skipped.sort((one, two) => one.line - two.line),
     headers: (unmarked ? [unmarked] : headers).map(({ number }) => number),
-    isFromZero: listed[0] === 0,
+    firstIndex: firstIndex ?? listed[0] ?? start ?? 1,
   };
 }

@@ -9,6 +9,7 @@ ideas:
     - configure a custom or smaller quorum size
     - quorum is computed wrongly, dead members still count
   terms:
+    - why does a log skip a term, with a gap between the terms of its entries
     - what is a term for, and why use a logical clock
     - when is currentTerm incremented, and can it decrease or overflow
     - how is a stale leader or an outdated message detected
@@ -113,6 +114,8 @@ ideas:
     - lease-based reads on the leader, and when the lease expires
     - the effect of a system time change or a clock jump
   disruption:
+    - who refuses or rejects a pre-vote, and why
+    - partial partition, the old leader reaches one follower and no other server is elected
     - what problem does the pre-vote phase solve
     - does an isolated leader step down when it loses contact with the quorum
     - an asymmetric or partial network partition, or a flaky link, keeps the cluster from making progress

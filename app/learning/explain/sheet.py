@@ -47,6 +47,7 @@ class Headings(Texts):
     rare = Text("Rarer mistakes")
     snapshots = Text("With snapshots")
     sessions = Text("With client sessions")
+    pre_votes = Text("With PreVote")
     leases = Text("With leases")
 
 
@@ -69,7 +70,10 @@ SHEET: Final[Mapping[Text, tuple[Line, ...]]] = {
             Statements.timeout,
             "5.2",
             "equal_timeouts waits_after_refusing operator_failover",
-            {Headings.rare: "silent_to_old_pre_candidates never_gives_transfer_up"},
+            {
+                Headings.rare: "never_gives_transfer_up",
+                Headings.pre_votes: "pre_vote_ignores_log leader_grants_pre_vote silent_to_old_pre_candidates",
+            },
         ),
         Line(
             Statements.one_vote,
@@ -93,7 +97,7 @@ SHEET: Final[Mapping[Text, tuple[Line, ...]]] = {
             Statements.terms,
             "5.1",
             "accepts_old_leaders never_steps_down",
-            {Headings.rare: "silent_to_old_leaders", Headings.snapshots: "term_from_snapshot"},
+            {Headings.rare: "silent_to_old_leaders ignores_term_in_reply", Headings.snapshots: "term_from_snapshot"},
         ),
     ),
     Headings.logs: (
@@ -164,7 +168,7 @@ SHEET: Final[Mapping[Text, tuple[Line, ...]]] = {
             "8",
             "reads_without_asking reads_before_own_commit follower_reads_alone",
             {
-                Headings.rare: "reads_before_applying believes_old_heartbeats reuses_read_round",
+                Headings.rare: "reads_before_applying believes_old_heartbeats reuses_read_round forgets_waiting_reads",
                 Headings.leases: "lease_ignores_drift lease_from_answer votes_under_lease lease_outlives_transfer",
             },
         ),

@@ -26,6 +26,7 @@ PACKAGE: Final = "raft_core"
 LEFT_OUT: Final = (
     "__init__.py",
     "check/texts.py",
+    "diagnosis/",
     "earlier_names.py",
     "event/__init__.py",
     "explore/client_harm.py",
@@ -37,6 +38,7 @@ LEFT_OUT: Final = (
     "practice/",
     "protocol/reasons.py",
     "rules/objections.py",
+    "script/stalls.py",
     "script/start.py",
     "script/texts.py",
     "script/words.py",

@@ -200,7 +200,7 @@ TABLE: Final[dict[type[Any], Telling]] = {
     ),
     happened.PreVoteAnswered: Telling(
         either("granted", Events.would_vote, Events.would_not_vote),
-        line=either("granted", Events.would_vote, Events.would_not_vote),
+        line=either("granted", Events.would_vote, Text("{server} would not vote for {candidate} in term {term}{why}.")),
     ),
     happened.ClientInvoked: Telling(Events.asked),
     happened.ClientRedirected: Telling(

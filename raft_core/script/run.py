@@ -1,6 +1,6 @@
 """Execution of a script, with its monitors and a transcript."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from typing import TypeAlias
 
@@ -21,6 +21,7 @@ from raft_core.script.disk_notes import notes_on_state, notes_on_step
 from raft_core.script.error import Place
 from raft_core.script.predicate import View, operands
 from raft_core.script.show import show_cluster, show_server
+from raft_core.script.stalls import StallReporter
 from raft_core.script.telling import Moment, clock, told_briefly, told_fully, told_with_cause
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention, Refusal
@@ -127,6 +128,7 @@ class _Run:
         self._tell = tell
         self._observe = observe
         self._directive: Directive | None = None
+        self._stalls = StallReporter(session.timeline, self.branch)
 
     def to_the_end(self) -> Outcome:
         """Run every directive and return the outcome."""
@@ -136,6 +138,8 @@ class _Run:
                 self._directive = directive
                 self._say(f"[{self.branch.last_position}  {clock(self.branch.now_us)}] {directive.action.directive}")
                 self._carry_out(directive)
+                if isinstance(directive.action, (RunFor, Settle)):
+                    self._say_indented(self._stalls.after_waiting())
         except _Failed as failed:
             self.outcome.failure = failed.failure
         else:
@@ -213,7 +217,9 @@ class _Run:
 
     def _show(self, action: Show) -> None:
         world = self.session.world(self.branch)
-        lines = show_cluster(world) if action.server == NOBODY else show_server(world, action.server)
+        self._say_indented(show_cluster(world) if action.server == NOBODY else show_server(world, action.server))
+
+    def _say_indented(self, lines: Iterable[str]) -> None:
         for line in lines:
             self._say(f"    {line}")
 
@@ -226,6 +232,7 @@ class _Run:
         told = " ".join([told, *notes]).lstrip()
         if told:
             self._say(f"{step.position:>8}  {clock(step.time_us)}  {told}")
+        self._say_indented(self._stalls.after_step(step))
         self._watch(self.monitors)
         self._notice()
 
@@ -263,9 +270,9 @@ class _Run:
     def _summarize(self) -> None:
         failure, findings = self.outcome.failure, self.session.checks(self.branch).findings
         if failure is not None:
+            self._say_indented(self._stalls.after_failure())
             self._say(f"FAILED {failure.place}: '{failure.directive}' {failure.says}.")
-            for note in notes_on_state(self.session.world(self.branch)):
-                self._say(f"    {note}")
+            self._say_indented(notes_on_state(self.session.world(self.branch)))
         for finding in findings:
             when = f"position {finding.position}, {clock(finding.time_us)}"
             self._say(f"violation of {finding.property} at {when}: {finding.says}")

@@ -137,6 +137,8 @@ def _leads(server: ServerId, moment: Moment) -> bool:
 
 
 def _why(event: Event, moment: Moment) -> str:
+    if isinstance(event, happened.PreVoteAnswered):
+        return moment.refusal_by("may_grant_pre_vote")
     return moment.refusal_by("may_grant_vote" if isinstance(event, happened.VoteRefused) else "accepts_entries")
 
 
@@ -194,5 +196,7 @@ BRIEF: Final = frozenset(
 
 def _is_news(event: Event, moment: Moment) -> bool:
     """Return whether to report an event while time runs freely. A follower's commit is omitted."""
+    if isinstance(event, happened.PreVoteAnswered):
+        return not event.granted
     is_hearsay = isinstance(event, happened.CommitAdvanced) and not _leads(event.server, moment)
     return type(event) in BRIEF and not is_hearsay

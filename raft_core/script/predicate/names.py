@@ -166,7 +166,7 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
     "cuts": Field("how many links are cut, in one direction or both", lambda view: _count_cuts(view.world)),
     "idle": Field("whether nothing is scheduled", lambda view: is_idle(view.world), is_boolean=True),
     "stuck": Field(
-        "whether it is idle with a working majority, and would confirm no write even with timers",
+        "whether a majority works and is connected, yet would confirm no write with all timers running",
         lambda view: is_stuck(view.world),
         is_boolean=True,
     ),

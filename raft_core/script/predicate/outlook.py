@@ -1,14 +1,17 @@
 """Conditions about what a run has done to its clients, and about what it can still do."""
 
+from itertools import combinations
 from typing import Final
 
 from raft_core.check.history import PENDING, Call
-from raft_core.check.liveness import connected_quorum
+from raft_core.diagnosis.reach import reach_of, working_servers
+from raft_core.diagnosis.trial import AUTOMATIC, MAX_TOTAL_STEPS
 from raft_core.machine import Command
 from raft_core.node import Node
+from raft_core.quorum import majority
 from raft_core.role import NEVER
 from raft_core.script.predicate.view import View
-from raft_core.sim.intervention import InvokeClient, SetSetting, carry_out
+from raft_core.sim.intervention import InvokeClient, carry_out
 from raft_core.sim.step import advance
 from raft_core.sim.world import World
 
@@ -24,17 +27,31 @@ def is_idle(world: World) -> bool:
 
 
 def is_stuck(world: World) -> bool:
-    """Return whether an idle cluster has a working majority, but would confirm no write even if its timers ran."""
-    if not is_idle(world) or not connected_quorum(world) or any(server.disk for server in world.members()):
+    """Return whether a working majority is connected, but would confirm no write while timers and messages run."""
+    if not _has_connected_majority(world):
         return False
     future = world.copy()
-    carry_out(future, SetSetting((("timers", "auto"),)), future.time_us)
+    carry_out(future, AUTOMATIC, future.time_us)
     carry_out(future, _TEST_WRITE, future.time_us)
     until_us = future.time_us + ELECTION_ROUNDS * future.settings.election_timeout[1]
     while future.clients[_TEST_WRITE.client].pending is not None:
-        if not NEVER < future.next_us() <= until_us:
+        if not NEVER < future.next_us() <= until_us or future.position - world.position > MAX_TOTAL_STEPS:
             return True
         advance(future)
+    return False
+
+
+def _has_connected_majority(world: World) -> bool:
+    """Return whether some working servers all reach each other, and are a majority by the newest of their logs."""
+    reach = {server: set(reach_of(world, server)) for server in working_servers(world)}
+    for size in range(len(reach), 0, -1):
+        for group in combinations(reach, size):
+            if all(reach[server].issuperset(group) for server in group):
+                nodes = [world.server(server).node for server in group]
+                newest = max(nodes, key=lambda node: (node.log.last_term, node.log.last_index))
+                groups = newest.configuration.majorities
+                if all(len(set(group) & set(voters)) >= majority(len(voters)) for voters in groups):
+                    return True
     return False
 
 

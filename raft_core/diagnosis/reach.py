@@ -1,0 +1,49 @@
+"""The servers that can exchange messages, and whether they are enough under the rules of the run."""
+
+from collections.abc import Iterable
+
+from raft_core.diagnosis.texts import Stalls
+from raft_core.ids import ServerId
+from raft_core.node import Node
+from raft_core.quorum import Tally
+from raft_core.role import LEADER
+from raft_core.sim.server import Server
+from raft_core.sim.world import World
+
+
+def working_servers(world: World) -> list[ServerId]:
+    """Return the servers that run and can write to their disks."""
+    return [server.id for server in world.members() if server.runs and not server.disk]
+
+
+def reach_of(world: World, server: ServerId) -> list[ServerId]:
+    """Return the working servers that a server can exchange messages with, including itself."""
+    is_cut = world.network.is_cut
+    return [other for other in working_servers(world) if not is_cut(server, other) and not is_cut(other, server)]
+
+
+def count(world: World, node: Node, supporters: Iterable[ServerId]) -> Tally:
+    """Count some servers against the quorums of a server's configuration."""
+    rules, tally = world.rules, Tally(node.current_term, list(supporters))
+    for voters in rules.majorities.pick(node, node.configuration):
+        tally.add_group(rules.counted_servers.pick(node, voters), rules.quorum.pick(node, voters))
+    return tally
+
+
+def describe_count(tally: Tally) -> str:
+    """Return a count as a phrase, which tells the new voters from the old during joint consensus."""
+    if len(tally.counts) != 2:
+        return tally.words
+    (new, old), (new_needed, old_needed) = tally.counts, tally.needed
+    return Stalls.joint_count(new=new, new_needed=new_needed, old=old, old_needed=old_needed)
+
+
+def reaches_quorum(world: World, server: Server) -> bool:
+    """Return whether a server works, and can exchange messages with a quorum."""
+    return server.runs and not server.disk and count(world, server.node, reach_of(world, server.id)).is_reached
+
+
+def leaders_of(world: World) -> list[Server]:
+    """Return the servers that believe that they lead, the one of the latest term first."""
+    leaders = [server for server in world.members() if server.up and server.node.role.kind == LEADER]
+    return sorted(leaders, key=lambda server: -server.node.current_term)

@@ -1,0 +1,93 @@
+"""The sentences of a diagnosis."""
+
+from raft_core.phrase import Text, Texts
+
+
+class Stalls(Texts):
+    """The state of the cluster, and the chances of its servers in an election."""
+
+    commits = Text("Writes can commit. On a copy of the cluster, {server} committed one after {time}.")
+    no_leader = Text("There is no leader.")
+    cannot_commit = Text("{server} leads term {term}, but cannot commit a write.")
+    too_few = Text("The voters that still work are no majority.")
+    disconnected = Text("No server can exchange messages with a majority.")
+    held = Text("The network holds every message until you deliver it.")
+    slow_messages = Text("A request and its reply can take {time}, but an election timer can run out after {timeout}.")
+    slow_disk = Text("{server}'s disk can take {time} to write, but an election timer can run out after {timeout}.")
+    equal_timeouts = Text("The election timeouts ({timeouts}) differ too little to give one candidate a head start.")
+    joint_count = Text("{new} of the new voters ({new_needed} needed) and {old} of the old ({old_needed} needed)")
+    no_attempt = Text("No server has asked for votes recently.")
+
+    down = Text("{server} is down.")
+    paused = Text("{server} is paused.")
+    disk_stopped = Text("{server} cannot write to its disk.")
+    may_not_stand = Text("{server} may not stand: {reason} ({citation}).")
+    reaches_too_few = Text("{server} cannot win: with the working servers that it reaches, it has {count}.")
+    is_refused = Text("{server} cannot win: {servers} would refuse. {reason}")
+    leads = Text("{server} leads already.")
+    follows = Text("{server} could win, but does not stand while it hears {leader}.")
+    voters_follow = Text("{server} could win, but gets no vote from {servers} while {leader} leads.")
+    waits = Text("{server} could win, but its timer has not run out.")
+    could_win = Text("{server} could win a new term, with the votes of {servers}.")
+
+
+class Attempts(Texts):
+    """A request to the voters, and what became of it at each of them."""
+
+    votes = Text("At {time}, {server} asked {servers} for votes in term {term}. It got {count}: {who}.")
+    pre_votes = Text("At {time}, {server} asked {servers} for pre-votes for term {term}. It got {count}: {who}.")
+    write = Text("On a copy of the cluster, {server} was given a write. It counted {count}: {who}.")
+    joint = Text("During this change of members, the old voters are {old}, and the new ones are {new}.")
+    own_disk = Text("{server} was still waiting for its own disk.")
+    stepped_down = Text("{server} stepped down: {reason}.")
+    no_writes = Text("{server} takes no writes: {reason} ({citation}).")
+
+    agreed = Text("{servers} agreed")
+    counted = Text("{servers} agreed.")
+    stored = Text("{servers} stored the entry.")
+    answered = Text("{servers} replied, but had not acknowledged the entry.")
+    received = Text("{servers} got the request")
+    refused = Text("{servers} refused ({citation})")
+    ignored = Text("{servers} ignored the request ({citation})")
+    but = Text("{answer}, but {server} got no reply: {obstacle}.")
+    not_counted = Text("{servers} agreed, but too late: the reply arrived after {time}.")
+    with_reason = Text("{answer}. {reason}")
+    reason = Text("Its reason: {reason}.")
+    never_heard = Text("{servers} never heard: {obstacle}.")
+    not_yet_heard = Text("{servers} had not heard yet: {obstacle}.")
+
+    cut = Text("the link from {server} was cut")
+    down = Text("{server} was down")
+    paused = Text("{server} was paused")
+    lost = Text("the network lost the message")
+    dropped = Text("the message was dropped by hand")
+    in_flight = Text("the message was still on its way")
+    disk = Text("{server}'s disk had not finished writing")
+    unsent = Text("{server} sent nothing")
+
+
+class Cures(Texts):
+    """The actions that restore progress."""
+
+    works = Text("{actions} Then {server} commits a write after {time}.")
+    both = Text("{first} {second}")
+    waiting_fails = Text("Waiting does not help: with all timers running, nothing commits in the next {time}.")
+    none_found = Text("None of the repairs that were tried lets a write commit.")
+
+    wait = Text("Wait.")
+    restart = Text("Restart {server}.")
+    reboot = Text("Crash and restart {server}.")
+    resume = Text("Resume {server}.")
+    disk = Text("Repair {server}'s disk.")
+    clock = Text("Correct {server}'s clock.")
+    heal = Text("Heal {one}–{other}.")
+    loss = Text("Stop the loss of messages.")
+    timeouts = Text("Change the election timeout from {old} to {new}.")
+    check_quorum = Text("Turn on CheckQuorum, so that a leader without a majority steps down.")
+    pre_vote = Text("Turn on PreVote, so that a server that cannot win raises no term.")
+    variant = Text("Use Raft's own rules instead of {variant}.")
+    timeout = Text("Let {server}'s election timer run out.")
+    heartbeat = Text("Let {server} send a heartbeat.")
+    timers = Text("Let the timers run.")
+    network = Text("Let the network deliver its messages.")
+    force = Text("As a last resort, force {server} to be the only member, which can lose committed writes.")

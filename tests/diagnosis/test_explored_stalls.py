@@ -1,0 +1,87 @@
+"""Diagnoses of states from the explorer's schedules agree with their runs, and their advice works as a script."""
+
+from collections import Counter
+
+import pytest
+
+from raft_core.diagnosis.answer import diagnose
+from raft_core.diagnosis.reach import leaders_of
+from raft_core.diagnosis.texts import Attempts
+from raft_core.event import BecameLeader, CandidateIgnored, PreVoteAnswered, TransferEnded, VoteGranted, VoteRefused
+from raft_core.explore import run_schedule
+from raft_core.script import parse_directive
+from raft_core.session import Session
+from raft_core.sim.intervention import InvokeClient, Refusal
+
+FOREVER = 10**15
+SCHEDULES_PER_CASE = 10
+
+
+def replay(seed):
+    """Return the timeline of one of the explorer's schedules, and its branch."""
+    schedule = run_schedule(seed)
+    session, deeds = Session(schedule.scenario), {deed.position: deed.intervention for deed in schedule.deeds}
+    timeline, branch = session.timeline, session.main
+    for position in range(1, schedule.steps + 1):
+        timeline.intervene(branch, deeds[position]) if position in deeds else timeline.advance(branch, FOREVER)
+    return timeline, branch
+
+
+def commits_after(script, timeline, branch, position):
+    """Return whether a server applies a new write after a script, on a real branch."""
+    fork = timeline.fork(branch, position)
+    for line in filter(None, script.split("; ")):
+        assert not isinstance(timeline.intervene(fork, parse_directive(line)), Refusal), line
+    until_us = fork.now_us + 10 * timeline.edge(fork).settings.election_timeout[1]
+    leaders = [server.id for server in leaders_of(timeline.edge(fork))]
+    while not any(server.node.machine.read("new") for server in timeline.edge(fork).members()):
+        if leaders:
+            timeline.intervene(fork, InvokeClient(f"c{1000 + fork.last_position}", "put", "new", "1", to=leaders.pop()))
+        elif step := timeline.advance(fork, until_us):
+            leaders = [event.server for event in step.events if isinstance(event, (BecameLeader, TransferEnded))]
+        else:
+            return False
+    return True
+
+
+def check_election(attempt, events):
+    """Compare an attempt with the voters' own events."""
+    is_vote = attempt.says.key == Attempts.votes.key
+    kinds = (VoteGranted, VoteRefused, CandidateIgnored) if is_vote else PreVoteAnswered
+    asked = (attempt.server, attempt.says.values["term"])
+    decisions = [event for event in events if isinstance(event, kinds) and (event.candidate, event.term) == asked]
+    for response in attempt.responses:
+        own = [event for event in decisions if event.server in response.servers]
+        grants = {getattr(event, "granted", isinstance(event, VoteGranted)) for event in own}
+        if response.result != "unheard":
+            assert (response.result != "refused") in grants
+        elif is_vote:
+            assert not grants
+
+
+def check_schedule(seed):
+    """Check the stalls of a schedule, and count their kinds."""
+    (timeline, branch), seen = replay(seed), Counter()
+    for position in range(20, branch.last_position, 37):
+        world, diagnosis = timeline.world(branch, position), diagnose(timeline, branch, position)
+        if not diagnosis.is_stalled:
+            assert commits_after("set timers=auto network=auto", timeline, branch, position), (seed, position)
+            continue
+        assert diagnosis.cures, (seed, position)
+        for cure in diagnosis.cures:
+            assert commits_after(cure.script, timeline, branch, position), (seed, position, cure)
+        if diagnosis.caveats:
+            assert not commits_after("set timers=auto network=auto", timeline, branch, position), (seed, position)
+        for attempt in diagnosis.attempts:
+            if "term" in attempt.says.values:
+                check_election(attempt, [event for step in branch.steps[:position] for event in step.events])
+        changed = any(server.node.configuration_index for server in world.members())
+        seen.update(stalls=1, lasting=len(diagnosis.caveats), pre_vote=world.settings.pre_vote, changed=changed)
+    return seen
+
+
+@pytest.mark.slow
+@pytest.mark.ci_sample("0", "10")
+@pytest.mark.parametrize("first", range(0, 1_200, SCHEDULES_PER_CASE))
+def test_diagnosis_agrees_with_the_run_and_its_cures_work(first):
+    assert sum(check_schedule(seed)["stalls"] for seed in range(first, first + SCHEDULES_PER_CASE)) > 0

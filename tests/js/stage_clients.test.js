@@ -1,10 +1,12 @@
-// The clients on the stage: which ones are shown, what their cards say, and where they stand.
+// The clients on the stage: which ones are shown, what they were told, and where their wires run.
 
 import assert from "node:assert/strict";
 import { activeClients, stepStart } from "../../static/js/views/stage/client_model.js";
-import { placeClient } from "../../static/js/views/stage/client_places.js";
+import { routeWire } from "../../static/js/views/stage/client_route.js";
+import { outcomesOf } from "../../static/js/raft/outcomes.js";
+import { describeAnswer } from "../../static/js/views/client/outcomes.js";
 import { ringLayout } from "../../static/js/views/stage/layout.js";
-import { overlaps, shifted, touches } from "../../static/js/views/stage/geometry.js";
+import { distance, shifted } from "../../static/js/views/stage/geometry.js";
 import { initialState } from "./fixtures/cluster_story.js";
 
 /** @import { Operation, State } from "../../static/js/types/state.js" */
@@ -33,21 +35,24 @@ function stateWith(operations) {
   return { ...initialState(), clients: Object.fromEntries(clients) };
 }
 
-Deno.test("a card states the reply, and its arrow returns only if there was one", () => {
+/** @param {State} state */
+const answerIn = (state) => describeAnswer(outcomesOf(state, 1)[0], state);
+
+Deno.test("the list states the reply, and its arrow returns only if there was one", () => {
   /** @type {[Partial<Operation>, string, boolean][]} */
   const cases = [
     [{}, "waits for S1", false],
     [{ server: null }, "looks for the leader", false],
     [{ redirects: 1, server: "S2", index: 1 }, "waits for S2", false],
-    [{ outcome: "timeout", completed_at_us: 0 }, "timed out", false],
+    [{ outcome: "timeout", completed_at_us: 0 }, "no answer", false],
     [{ outcome: "refused", completed_at_us: 0 }, "refused", true],
     [{ outcome: "ok", completed_at_us: 0 }, "OK", true],
-    [{ outcome: "ok", completed_at_us: 0, op: "get", result: "7" }, "x is 7", true],
-    [{ outcome: "ok", completed_at_us: 0, op: "get", result: "7", stale: true }, "x is 7, stale", true],
+    [{ outcome: "ok", completed_at_us: 0, op: "get", result: "7" }, "7", true],
+    [{ outcome: "ok", completed_at_us: 0, op: "get", result: "7", stale: true }, "7, stale", true],
   ];
   for (const [operation, ...expected] of cases) {
-    const [{ status, isAnswered }] = activeClients(stateWith({ c1: operation }), 0);
-    assert.deepEqual([status, isAnswered], expected);
+    const state = stateWith({ c1: operation });
+    assert.deepEqual([answerIn(state), activeClients(state, 0)[0].isAnswered], expected);
   }
 });
 
@@ -56,7 +61,7 @@ Deno.test("old replies and the background load are not shown, and at most three 
   const state = stateWith({ c1: { outcome: "ok", completed_at_us: 0 }, c2: {}, c901: {} });
   assert.deepEqual(ids(state), ["c1", "c2"]);
   assert.deepEqual(ids(state, state.settings.election_timeout[1] + 1), ["c2"]);
-  assert.deepEqual(ids(stateWith({ c1: { invoked_at_us: 1 }, c2: {}, c3: {}, c4: {} }), 1), ["c1", "c3", "c4"]);
+  assert.deepEqual(ids(stateWith({ c1: { invoked_at_us: 1 }, c2: {}, c3: {}, c4: {} }), 1), ["c3", "c4", "c1"]);
 });
 
 Deno.test("the replies of an earlier lesson step go with the first action of the next", () => {
@@ -77,7 +82,7 @@ Deno.test("the replies of an earlier lesson step go with the first action of the
   assert.deepEqual([ids(4, 14), ids(11, 10)], [["c1", "c2", "c3"], ["c1", "c2", "c3"]]);
 });
 
-Deno.test("every server has a place for a card that covers no server and no tag", () => {
+Deno.test("a wire reaches its server without passing behind another", () => {
   for (const [width, height] of [[960, 700], [560, 540], [908, 272], [390, 380]]) {
     for (const count of [3, 5]) {
       const ids = Array.from({ length: count }, (_, i) => `S${i + 1}`);
@@ -85,10 +90,11 @@ Deno.test("every server has a place for a card that covers no server and no tag"
       const spots = [...ring.spots.values()];
       const tags = spots.map((spot) => shifted(spot.tag, spot));
       for (const spot of spots) {
-        const box = placeClient(spot, { width: 90, height: 34 }, tags, ring)?.box;
-        assert.ok(box, `${spot.id} of ${count} at ${width}x${height}`);
-        assert.ok(box.left >= 0 && box.right <= width && box.top >= ring.top && box.bottom <= height);
-        assert.ok(!spots.some((other) => touches(box, other, ring.timer)) && !tags.some((tag) => overlaps(box, tag)));
+        const figure = { left: width / 2 - 180, right: width / 2 + 180, top: height, bottom: height + 60 };
+        const route = routeWire(figure, spot, tags, ring);
+        assert.ok(distance(route[route.length - 1], spot) < ring.timer + 5);
+        const isClear = route.every((point) => spots.every((other) => distance(point, other) > ring.body));
+        assert.ok(isClear, `${spot.id} of ${count} at ${width}x${height}`);
       }
     }
   }
@@ -97,7 +103,7 @@ Deno.test("every server has a place for a card that covers no server and no tag"
 Deno.test("a client is redirected only to a server that another one takes for the leader", () => {
   const state = stateWith({ c1: { server: "S2", redirects: 1 } });
   state.servers.S2.up = false;
-  assert.equal(activeClients(state, 0)[0].status, "waits for S2");
+  assert.equal(answerIn(state), "waits for S2");
   state.servers.S1.leader_id = "S2";
-  assert.equal(activeClients(state, 0)[0].status, "redirected to S2");
+  assert.equal(answerIn(state), "redirected to S2");
 });

@@ -91,3 +91,16 @@ export function cellSize({ room, rowHeight, scale, columns, labels, size, prefer
   const inView = Math.floor(room / width - SPARE_SHARE);
   return { width: Math.floor(width > each && inView > 0 ? room / (inView + SPARE_SHARE) : width), look };
 }
+
+/**
+ * Estimate the width of the labels of all entries that a scenario's actions append, so that the panel can start wide.
+ * @param {import("../../types/frames.js").Lesson|null} lesson
+ */
+export function plannedWidth(lesson) {
+  const steps = /** @type {import("../lesson/scenario.js").Scenario|undefined} */ (lesson?.scenario)?.steps ?? [];
+  const scripts = steps.flatMap(({ html, solution }) => `${html}${solution?.html}`.match(/data-do="[^"]*/g) ?? [])
+    .join();
+  const commands = scripts.match(/\b(put|append|cas|delete|read=log)\b/g) ?? [];
+  const changes = scripts.match(/\b(add|remove|promote|reconfigure)\b/g) ?? [];
+  return commands.length * MIN_WIDTHS.command + changes.length * MIN_WIDTHS.line;
+}

@@ -22,7 +22,7 @@ import { notesOf, placeNotes } from "./notes.js";
 import { columnOf, createRow } from "./row.js";
 import { drawPointed } from "./pointed.js";
 import { textWidth } from "../stage/measure.js";
-import { cellSize, labelWidths, MIN_WIDTHS, TALL_ROW_PX, TEXT_PX } from "./cell_size.js";
+import { cellSize, labelWidths, MIN_WIDTHS, plannedWidth, TALL_ROW_PX, TEXT_PX } from "./cell_size.js";
 import { LogWindow } from "./window.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesAnswer, hidesCounts, usesPlainWords } from "../../state/view_model.js";
@@ -316,7 +316,8 @@ class LogMatrix {
     const measure = (/** @type {string} */ text) => textWidth(text, TEXT_PX * space.scale, 600) / space.scale;
     this.#labels = labelWidths(state, built, { least: this.#labels, isFull: this.#size === "full", measure });
     // The panel widens only when a lesson step begins, because the stage must not move during a run. Elsewhere it starts wide.
-    const isLong = vm.lessonStep !== this.#step && this.#columns.last * this.#labels.command > SHORT_LOG_PX;
+    const isLong = vm.lessonStep !== this.#step &&
+      Math.max(this.#columns.last * this.#labels.command, plannedWidth(vm.lesson)) > SHORT_LOG_PX;
     if (isLong || !vm.lesson) this.root.classList.add("long");
     this.#step = vm.lessonStep;
     const { width, look } = cellSize({

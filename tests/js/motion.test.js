@@ -179,7 +179,7 @@ Deno.test("outcomes are listed newest first, each with a kind and a description"
   const told = outcomesOf(state, 9).map(({ kind, what, note }) => `${kind}: ${what}, ${note}`);
   assert.deepEqual(told, [
     "pend: x=1, waits for S5",
-    "read: x is none, local read, 0.00 s",
+    "read: x is none, 0.00 s",
     "differs: x, was not 7",
     "unk: x=1, outcome unknown",
     "unk: read x, no answer",

@@ -52,7 +52,7 @@ def test_each_action_takes_two_presses_or_one_drag(touch: bool, new_context: New
     expect(stage.root.locator(".link.cut")).to_have_count(0)
 
     stage.write()
-    expect(lab.outcome("x=1")).to_be_visible()
+    expect(lab.outcome("x = 1")).to_be_visible()
     stage.press(stage.message("AppendEntries, S1 to S3"))
     stage.choose("Drop")
     expect(stage.message("AppendEntries, S1 to S3")).to_have_count(0)

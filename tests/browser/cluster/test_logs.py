@@ -44,7 +44,7 @@ def test_the_band_leaves_out_an_entry_that_will_be_overwritten(page, server):
 def test_a_repeated_request_is_marked_and_the_client_names_the_first_index(page, server):
     lab = Lab(page).enter(server.url, RETRIED)
     expect(lab.cell("S2", "x equals 1", "applied, a repeat of the request at index 2")).to_contain_text("repeat")
-    expect(lab.outcome("x=1")).to_contain_text("index 2")
+    expect(lab.outcome("x = 1")).to_contain_text("index 2")
 
 
 def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):

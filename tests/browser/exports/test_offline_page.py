@@ -202,7 +202,7 @@ def test_a_recording_is_read_only(story: Path, alone: OfflinePage) -> None:
     for name in (re.compile("^Write "), "Other requests", "Add a server", "Heal all", "Fork here"):
         expect(page.get_by_role("button", name=name)).to_have_count(0)
     expect(lab.client.get_by_role("textbox")).to_have_count(0)
-    expect(lab.outcome("x=1")).to_be_visible()
+    expect(lab.outcome("x = 1")).to_be_visible()
 
     lab.right_click(leader.id)
     expect(page.get_by_role("menuitem")).to_have_text([re.compile(f"^As {leader.id} sees it")])

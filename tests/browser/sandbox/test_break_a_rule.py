@@ -92,7 +92,7 @@ def test_a_broken_rule_loses_a_confirmed_write_on_a_timeline_that_fits(page: Pag
         page.keyboard.press("Shift+ArrowRight")
     expect(lab.headline).to_have_text("A rule is broken on purpose: Compares the length of the logs only.")
     found.get_by_role("button", name="Show the break").click()
-    expect(lab.outcome("x=3")).to_contain_text("lost")
+    expect(lab.outcome("x = 3")).to_contain_text("lost")
     expect(lab.headline).to_contain_text("the client was told that x=3 had succeeded, and now it is lost.")
     lab.settle(lab.time)
     axis, playhead = (lab.time.locator(part).first.bounding_box() for part in ("[role=slider]", ".playhead"))

@@ -75,7 +75,7 @@ def test_a_script_opens_a_new_room_and_back_returns(lab: Lab, watch: Watch) -> N
     page.get_by_role("button", name="Start it").click()
     another_room(page, before)
     expect(lab.server("S4")).to_have_count(0)
-    expect(lab.outcome(r"x=1\s*index 2")).to_be_visible()
+    expect(lab.outcome(r"x = 1.*index 2")).to_be_visible()
     page.go_back()
     expect(lab.server("S4")).to_be_visible()
     lab.expect_event(at)
@@ -103,7 +103,7 @@ def test_a_shared_link_opens_the_same_position(lab: Lab, new_context: NewContext
     other.expect_event(at)
     assert "open=" not in other.page.url
     other.page.keyboard.press("End")
-    expect(other.outcome(r"x=1\s*index 2")).to_be_visible()
+    expect(other.outcome(r"x = 1.*index 2")).to_be_visible()
     page.get_by_role("button", name="Save or share").click()
     page.get_by_role("menuitem", name="Copy as script").click()
     expect(lab.notices.get_by_text("Script copied.")).to_be_visible()

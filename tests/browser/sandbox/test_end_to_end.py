@@ -29,7 +29,7 @@ def test_by_mouse(page: Page, server: Server, tmp_path: Path) -> None:
     lab.stage.get_by_role("button", name="Heal all").click()
     expect(lab.stage.get_by_role("button", name=re.compile("cut both ways"))).to_have_count(0)
     Stage(lab).write()
-    expect(lab.outcome(r"x=1\s*index \d+")).to_be_visible()
+    expect(lab.outcome(r"x = 1.*index \d+")).to_be_visible()
     for one in ("S1", "S2", "S3", "S4", "S5"):
         expect(lab.cell(one, "x equals 1", "applied")).to_be_attached()
     expect(lab.leaders()).to_have_count(1)
@@ -83,7 +83,7 @@ def test_by_keyboard_alone(page: Page, server: Server, tmp_path: Path) -> None:
     expect(lab.client.get_by_role("textbox", name="Value")).to_be_focused()
     keys.type("1")
     keys.press("Enter")
-    expect(lab.outcome(r"x=1\s*index \d+")).to_be_visible()
+    expect(lab.outcome(r"x = 1.*index \d+")).to_be_visible()
     expect(lab.cell(second.id, "x equals 1", "applied")).to_be_attached()
 
     keys.press("Escape")

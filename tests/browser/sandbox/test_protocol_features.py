@@ -36,7 +36,7 @@ def write(lab: Lab, key: str, value: str) -> None:
     Stage(lab).open_form().get_by_role("textbox", name="Key").fill(key)
     lab.client.get_by_role("textbox", name="Value").fill(value)
     lab.client.get_by_role("button", name="Send").click()
-    expect(lab.outcome(rf"{key}={value}\s*index \d+")).to_be_visible()
+    expect(lab.outcome(rf"{key} = {value}.*index \d+")).to_be_visible()
 
 
 def press_on(lab: Lab, name: str, key: str) -> None:

@@ -297,7 +297,7 @@ function voteLines(id, server, vm) {
       who && (who === id ? t("voted for itself") : t("voted for {who}", { who })),
       t("voted {who}", { who: who ?? "" }),
     ),
-    ...line("fault", refusal && (reason && !hidesCounts(vm) && !who ? `${refusal}:` : refusal)),
+    ...line("fault", refusal),
     ...line("fault", refusal && !hidesCounts(vm) && !who && reason),
   ];
 }
@@ -316,8 +316,11 @@ function subjectLines(id, vm, state, subjects, value) {
   const { meter, count, comesFirst, kind = "" } = meterLines(id, vm, state);
   const isCounted = kind.endsWith("vote") ? has("votes") : has("copies") || (kind === "read" && has("client"));
   const tally = isCounted || vm.targets?.includes("majority") || (isFree && comesFirst) ? [...meter, ...count] : [];
+  const isLogMain = has("snapshots") || (!isFree && subjects.find((subject) => subject !== "client") === "copies");
   const log = (/** @type {string} */ word) =>
-    isUnknown(server, "log") || has("disk") ? [] : [logFigure(id, state, word)];
+    isUnknown(server, "log") || has("disk")
+      ? []
+      : [logFigure(id, state, has("votes") || has("members") ? "" : word, isLogMain)];
   const [belief, ...shorter] = has("members") && !isAsking(vm) ? beliefWordings(id, state) : [];
   /** @type {Partial<Record<Subject, () => Line[]>>} */
   const figures = {

@@ -12,6 +12,9 @@ import { clamp } from "../geometry.js";
 import { longestFitting, textWidth } from "../measure.js";
 import { drawStrip, stripColumns } from "../strips.js";
 
+/** The least height of what is only in memory, relative to the font size. */
+const MIN_MEMORY = 1.5;
+
 /**
  * Return what a restart would begin from.
  * @param {Server} server
@@ -47,15 +50,20 @@ function describeEntry(state, server, index) {
 export function diskFigure(id, state, hasTerms) {
   const server = state.servers[id];
   const saved = savedBy(server);
+  const hasUnsaved = unsavedWordings(server, state, hasTerms).length > 0;
   const ballot = hasTerms ? ballotWordings(saved) : [];
   const last = saved.last_index > 0 ? describeEntry(state, server, saved.last_index) : t("empty log");
   const says = t("disk: {contents}", { contents: [...ballot.slice(0, 1), last].join(", ") });
   return {
     look: "figure",
-    wordings: [says, t("disk: {contents}", { contents: last })],
+    wordings: [
+      says,
+      ...ballot.map((text) => t("disk: {contents}", { contents: `${text}, ${last}` })),
+      t("disk: {contents}", { contents: last }),
+    ],
     draw(size, free, side) {
       const [font, width] = [size.fonts.line, size.tagWidth];
-      const height = Math.min(free, 3.8 * font);
+      const height = Math.min(free - (hasUnsaved ? MIN_MEMORY * font : 0), 3.8 * font);
       if (height < 3.15 * font) return null;
       const left = (width > 8 * font ? 2.7 : 2.4) * font;
       const inner = { ...size, tagWidth: width - left - 3 };
@@ -124,7 +132,7 @@ export function memoryFigures(server, state, hasTerms, time_us) {
         ? [fitting([t("only in memory:"), t("memory:")]), fitting(unsaved)]
         : [fitting([...wordings, t("not on disk yet")])];
       const height = Math.min(free, (0.7 + 1.15 * texts.length) * font);
-      if (height < 1.35 * font) return null;
+      if (height < MIN_MEMORY * font - 1) return null;
       const first = height / 2 + (0.35 - 0.575 * (texts.length - 1)) * font;
       const content = svg`
         <g class="memory">

@@ -15,9 +15,10 @@ const [LABEL, METER] = [1.1, 3.2];
  * @param {string} id
  * @param {State} state
  * @param {string} word the label of the mark. One server's is enough to explain them all
+ * @param {boolean} isMain whether the log is drawn even if that leaves little room for a meter or a vote
  * @returns {Figure}
  */
-export function logFigure(id, state, word) {
+export function logFigure(id, state, word, isMain) {
   return {
     look: "figure",
     // The table of logs has the same entries for screen readers.
@@ -26,6 +27,7 @@ export function logFigure(id, state, word) {
       const [{ strip }, font] = [rowHeights(size), size.fonts.line];
       const columns = stripColumns(state, size, { most: MAX_ENTRIES });
       if (columns.length === 0 || strip > free) return null;
+      if (!isMain && !size.hasStrip && size.room < strip / font + METER) return null;
       const hasCommit = (/** @type {string} */ one) =>
         state.servers[one].up && state.servers[one].commit_index >= columns[0].index;
       const [leader] = leaderOf(state) ?? [];

@@ -22,6 +22,7 @@ COMMANDS: Final = {
     "legibility": "play random runs in the sandbox, and list the texts that cannot be read",
     "mutate": "change the protocol in many small ways, and list the changes that no test notices",
     "mutate-rafts": "put faults into Rafts of many designs, and count how many `orbital-raft test` finds and explains",
+    "explore-rules": "run the explorer against each rule that Invent Raft accepts, and count the combinations",
     "install": "set up the development environment; with --all, also the programs that test-all needs",
     "compile": "compile the simulator with mypyc, into build/compiled",
     "try-image": "run the Dockerfile's commands in a temporary folder, and use the result in a browser",
@@ -41,6 +42,7 @@ PASSED_ON: Final = {"run": ("serve",), "site": ("site", SITE), "bench": ("bench"
 """The commands that start `orbital-raft`, with its subcommand and default arguments."""
 MODULES: Final = {
     "bench-load": "bench.load",
+    "explore-rules": "accepted_rules",
     "frame-types": "frame_types",
     "manual": "manual",
     "mutate-rafts": "raft_mutation",

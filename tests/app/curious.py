@@ -17,6 +17,8 @@ MAX_WAIT_US = 120_000_000
 class Learner:
     """Sends the frames that the lab sends, but lets simulated time pass without waiting."""
 
+    catalogue = staticmethod(built_in_lessons)
+
     def __init__(self, room, choose=lambda question: question.right_choice):
         self.room, self.guide, self.choose = room, room.guide, choose
         self.viewer = room.enter("control")
@@ -25,7 +27,7 @@ class Learner:
     @classmethod
     async def open(cls, settings, lesson, scenario, **options):
         wish = OpenRoomRequest(lesson=lesson, scenario=scenario)
-        return cls(await open_room(wish, built_in_lessons(), settings, Metrics(), Workers()), **options)
+        return cls(await open_room(wish, cls.catalogue(), settings, Metrics(), Workers()), **options)
 
     @property
     def progress(self):

@@ -25,7 +25,7 @@ def edited_course(folder: Path) -> Path:
         text = path.read_text(encoding="utf-8")
         text = re.sub(r"committed\.(\w+)", r"committed.new_\1", text)
         text = re.sub(r"^(:+ goal \S+\n)(?!(?:(?:\w+:| ) .*\n)*points:)", r"\1points: 3\n", text, flags=re.MULTILINE)
-        text = re.sub(r"^(:+ repair \S+\n)", r"\1points: 3\n", text, flags=re.MULTILINE)
+        text = re.sub(r"^(:+ form \S+\n)", r"\1points: 3\n", text, flags=re.MULTILINE)
         path.write_text(text, encoding="utf-8")
         if number % 2:
             setup = path.with_name("setup.raft")

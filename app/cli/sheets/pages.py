@@ -9,6 +9,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined, select_autoes
 
 from app.common.data import data_folder
 from app.learning.lessons.model import Lesson, Scenario, Step
+from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.options import MultipleChoice
 
 
@@ -46,6 +47,8 @@ class Sheet:
 def corrections(step: Step) -> list[tuple[str, str]]:
     """Return each wrong answer with what its verdict adds. The screenshots show only the right answer."""
     question = step.question
+    if isinstance(question, RuleForm):
+        return [(attack.says, attack.instead) for attack in question.attacks]
     if isinstance(question, MultipleChoice):
         right = question.answer.split(",")
         return [(option.says, option.instead) for option in question.options if option.id not in right]

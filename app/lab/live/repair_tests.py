@@ -21,7 +21,7 @@ from app.learning.lessons.attacks import (
 from app.learning.lessons.designing import Plan
 from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import Repair
-from app.learning.lessons.repair_attacks import attack_on, before_last_read, find_decision, winning_run
+from app.learning.lessons.repair_attacks import attack_on, before_last_read, compare, find_decision
 from raft_core.check import Checks
 from raft_core.session import Session
 from raft_core.sim.intervention import Refusal
@@ -52,15 +52,13 @@ class RepairTests:
             for each in played
             if each.move is not None
         ]
-        # The attack begins after the lines that install the repair.
-        installed = len(option.do)
-        old = winning_run(repair, choice, own, world)
         self._tests[repair.id, branch.id] = RepairTest(
             phase=repair.phase(choice),
-            moves=moves[installed:],
+            # The attack begins after the lines that install the repair.
+            moves=moves[len(option.do) :],
             offered=moves_under(self._scenario, repair, option),
             ends_us=max(each.time_us for each in played if not isinstance(each.result, Refusal)),
-            difference=first_difference(old, played[installed:], start + installed, self._words),
+            difference=first_difference(compare(repair, choice, own, world, played), self._words),
             decision=_harmful_decision(repair, choice, played, self._session.checks_at(branch, start)),
         )
         return schedule_of(played)

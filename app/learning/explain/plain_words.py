@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from app.common.errors import as_sentence
 from app.learning.explain.sentences import event_sentence
 from raft_core import event as happened
 from raft_core.event import Event
@@ -14,6 +15,7 @@ from raft_core.machine import Command, in_short
 from raft_core.node import Node
 from raft_core.phrase import Text, Texts
 from raft_core.rules import Rules
+from raft_core.sim.intervention import Refusal
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
@@ -22,9 +24,11 @@ class PlainEvents(Texts):
     """What a server did."""
 
     stepped_down = Text("{server} stepped down.")
-    appended = Text("{server} added {entry} to its log.")
+    appended = Text("{server} put {entry} in place {place} of its log.")
     committed = Text("{server} committed {entry}.")
-    answered = Text("{server} answered the client.")
+    deleted = Text("{server} deleted the end of its log.")
+    answered_read = Text("{server} answered the read with {value}.")
+    change_refused = Text("The leader refuses this change, because the previous one is not finished.")
     needs = Text("{server} switched straight to the new list, where any {count} decide.")
     needs_after_one = Text("The list changed by only one server, so {server} needs {count}.")
     needs_union = Text("{server} keeps both lists, and counts them as one: it needs {count}.")
@@ -46,7 +50,9 @@ class PlainReasons(Texts):
     few_copies = Text("{server} knows of too few copies: {count}.")
     old_entry = Text("An entry from an older term is not committed by counting its copies.")
     few_replies = Text("Too few servers have confirmed that {server} still leads: {count}.")
-    quorum = Text("By this rule, it takes {needed} servers.")
+    promised = Text("{server} has promised its leader not to vote yet.")
+    few_votes = Text("{server} has too few votes: {count}.")
+    unsaved = Text("{server} sends nothing until its disk has finished.")
 
 
 _REASONS: Final = {
@@ -59,35 +65,58 @@ _REASONS: Final = {
     ("may_commit", "majority"): PlainReasons.few_copies,
     ("may_commit", "own_term"): PlainReasons.old_entry,
     ("confirms_read", "quorum"): PlainReasons.few_replies,
-    ("quorum", "quorum"): PlainReasons.quorum,
+    ("hears_candidate", "leader_gone"): PlainReasons.promised,
+    ("wins_election", "majority"): PlainReasons.few_votes,
+    ("may_answer", "vote_durable"): PlainReasons.unsaved,
+    ("may_answer", "log_durable"): PlainReasons.unsaved,
 }
 """The text for a rule and its deciding clause."""
-_FIELDS: Final = {"node.voted_for_name": "candidate", "tally.words": "count", "value": "needed"}
+_FIELDS: Final = {"node.voted_for_name": "candidate", "tally.words": "count"}
 """The field of a text that each operand of a clause fills."""
 
 
-def describe_event(step: Step, event: Event, world: World) -> str:
-    """Describe one of a step's events. `world` is the one after the step."""
+def describe_decision(step: Step, event: Event, world: World) -> str | None:
+    """Describe an event, or return None if it is routine. `world` is the one after the step."""
     match event:
+        case happened.VoteGranted() | happened.VoteRefused() | happened.BecameLeader() | happened.EntriesRejected():
+            return event_sentence(step, event)
         case happened.SteppedDown():
             # The event's reason assumes Raft's rules, and can be false without them.
             return PlainEvents.stepped_down(server_name(event.server))
-        case happened.EntriesAppended(last_index=index) | happened.CommitAdvanced(new=index):
-            node = world.server(event.server).node
-            text = PlainEvents.appended if isinstance(event, happened.EntriesAppended) else PlainEvents.committed
-            if node.log.base_index < index <= node.log.last_index:
-                return text(server=node.name, entry=_describe_entry(node.log, index))
-        case happened.ConfigurationAppended():
+        case happened.EntriesTruncated():
+            return PlainEvents.deleted(server_name(event.server))
+        case happened.EntriesAppended() | happened.CommitAdvanced():
+            return _describe_progress(event, world)
+        case happened.ConfigurationAppended() if step.cause.intervention is not None:
             return _describe_quorums(world.server(event.server).node, world.rules)
-        case happened.ClientCompleted(outcome="ok"):
-            return PlainEvents.answered(server_name(event.server))
-    return event_sentence(step, event)
+        case happened.ClientCompleted(outcome="ok", result=str(value)):
+            return PlainEvents.answered_read(server=server_name(event.server), value=value)
+    return None
+
+
+def describe_refusal(refusal: Refusal) -> str:
+    """Describe why a move is not possible."""
+    return PlainEvents.change_refused() if refusal.rule == "change_pending" else as_sentence(refusal.says)
+
+
+def _describe_progress(event: happened.EntriesAppended | happened.CommitAdvanced, world: World) -> str | None:
+    """Describe a client's request that a server stores, or an entry that no server had committed before."""
+    node = world.server(event.server).node
+    index = event.new if isinstance(event, happened.CommitAdvanced) else event.last_index
+    if not node.log.base_index < index <= node.log.last_index:
+        return None
+    entry = _describe_entry(node.log, index)
+    if isinstance(event, happened.EntriesAppended):
+        is_request = isinstance(node.log.entry(index).data, Command)
+        return PlainEvents.appended(server=node.name, entry=entry, place=index) if is_request else None
+    is_first = all(other.node.commit_index < index for other in world.members() if other.id != node.id)
+    return PlainEvents.committed(server=node.name, entry=entry) if is_first else None
 
 
 def describe_reason(verdict: Verdict) -> str | None:
-    """Return the reason for a decision, or None if it has no plain wording."""
+    """Return the reason why a rule has said no, or None if it has no plain wording."""
     clause = next((each for each in reversed(verdict.clauses) if not each.left_out), None)
-    if clause is None or (verdict.holds and verdict.rule != "quorum"):
+    if clause is None or verdict.holds:
         return None
     text = _REASONS.get((verdict.rule, clause.name))
     values = {"server": verdict.server} | {_FIELDS.get(name, name): value for name, value in clause.operands.items()}

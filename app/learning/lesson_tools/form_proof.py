@@ -47,7 +47,7 @@ class FormProof:
 
     def _does_harm(self, lines: Attack) -> bool:
         played = play(self._world, lines, explains=False)
-        return any(self._falls.holds(view) for _, view in views_of(played, self._checks))
+        return any(self._falls.holds(view) for view in views_of(played, self._checks))
 
     def _check_accepted(self, rule: str) -> Iterator[str]:
         attacks = {"the solution": solution_attack(self._scenario, self._form)}
@@ -61,7 +61,7 @@ class FormProof:
         option = self._form.option(rule)
         lines = lines_under(option, attack.lines, self._world)
         played = play(self._world, lines, explains=False)
-        end = next((view for _, view in views_of(played, self._checks) if self._falls.holds(view)), None)
+        end = next((view for view in views_of(played, self._checks) if self._falls.holds(view)), None)
         if end is None:
             return "does it no harm"
         if not predicate(HARMS[attack.harm].holds, {}).holds(end):

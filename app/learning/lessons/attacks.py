@@ -127,6 +127,12 @@ def play(world: World, attack: Sequence[str], *, explains: bool = True) -> list[
     return list(islice(_play(world, attack, explains), MAX_STEPS))
 
 
+def turns_of(played: Sequence[Played]) -> list[list[Played]]:
+    """Group the steps of a played attack, so that each group begins with a move."""
+    starts = [at for at, each in enumerate(played) if each.move is not None]
+    return [list(played[start:end]) for start, end in pairwise([*starts, len(played)])]
+
+
 def schedule_of(played: Sequence[Played]) -> Plan:
     """Return the interventions of a played attack with their times."""
     return [(each.time_us, each.move) for each in played if each.move and not isinstance(each.result, Refusal)]

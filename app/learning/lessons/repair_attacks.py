@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import product
-from typing import Final
+from typing import Final, NamedTuple
 
-from app.learning.lessons.attacks import Attack, Played, adapted, play
+from app.learning.lessons.attacks import Attack, Played, adapted, play, turns_of
 from app.learning.lessons.conditions import predicate
 from app.learning.lessons.questions.form import LAST_READER, RuleForm, beaten_rule
 from app.learning.lessons.questions.form_parts import StoredAttack
@@ -23,6 +23,17 @@ from raft_core.units import format_range
 
 MAX_ELECTIONS: Final = 2
 """The number of elections that a server may need: one to learn the current term, and one to win the next."""
+
+
+class Comparison(NamedTuple):
+    """The turns of an attack under the rule that it has beaten, if any, and under a new one.
+
+    `decision` is the lesson's sentence for where the old rule went wrong.
+    """
+
+    old: list[list[Played]]
+    new: list[list[Played]]
+    decision: str = ""
 
 
 def lines_under(option: Option, attack: Attack, world: World) -> Attack:
@@ -45,14 +56,21 @@ def attack_on(repair: Repair, choice: str, own: Attack, world: World) -> Attack:
     return with_last_read(option, attack, world) or with_last_read(option, repair.attacks[0].lines, world) or option.do
 
 
-def winning_run(repair: Repair, choice: str, own: Attack, world: World) -> list[Played]:
-    """Play an answer's attack on the rule that it has beaten before, for comparison. Return [] if there is none."""
-    phase = repair.phase(choice)
-    if not isinstance(repair, RuleForm):
-        return play(world, own) if phase == "replay" else []
-    if beaten := beaten_rule(choice):
-        return play(world, attack_on(repair, beaten, own, world))[len(repair.option(beaten).do) :]
-    return play(world, own) if phase == "attack" and repair.is_accepted(choice) else []
+def compare(repair: Repair, choice: str, own: Attack, world: World, played: Sequence[Played]) -> Comparison:
+    """Pair the test of an answer, as it is `played`, with the run in which its attack has won."""
+    option, phase = repair.option(choice), repair.phase(choice)
+    if isinstance(repair, RuleForm) and (beaten := beaten_rule(choice)):
+        attack, old = repair.attacks_on(beaten)[0], play(world, attack_on(repair, beaten, own, world))
+        before, now = _decisive_turns(attack, repair.option(beaten), old), _decisive_turns(attack, option, played)
+        return Comparison(before, now, attack.says)
+    is_own = phase == "replay" or (isinstance(repair, RuleForm) and phase == "attack" and repair.is_accepted(choice))
+    return Comparison(turns_of(play(world, own if is_own else ())), turns_of(played)[len(option.do) :])
+
+
+def _decisive_turns(attack: StoredAttack, option: Option, played: Sequence[Played]) -> list[list[Played]]:
+    """Return the turns after those that install the rule and prepare the attack."""
+    preparation = map(parse_directive, lines_under(option, attack.do, played[0].world))
+    return turns_of(played)[sum(not isinstance(line, RunFor) for line in preparation) :]
 
 
 def before_last_read(lines: Attack) -> Attack:
@@ -94,21 +112,18 @@ def _endings(world: World, read: str) -> Iterator[Attack]:
         yield (*moves, *[f"timeout {name}"] * elections, f"client {LAST_READER} get x read={read} to={name}")
 
 
-def views_of(played: Sequence[Played], checks: Checks) -> Iterator[tuple[int, View]]:
-    """Yield the number of moves made and the run's view after each step. `checks` are those before the first."""
-    checks, moves = checks.copy(), 0
+def views_of(played: Sequence[Played], checks: Checks) -> Iterator[View]:
+    """Yield the run's view after each step, valid until the next. `checks` are those before the first."""
+    checks = checks.copy()
     for each in played:
-        moves += each.move is not None
         if isinstance(each.result, Step):
             checks.fold(each.world, each.result)
-            yield moves, View(each.world, checks)
+            yield View(each.world, checks)
 
 
 def find_decision(attack: StoredAttack, option: Option, played: Sequence[Played], checks: Checks) -> int | None:
     """Return the position at which a rule makes the decision that an attack relies on, or None if it does not."""
-    preparation = lines_under(option, attack.do, played[0].world)
-    prepared = sum(not isinstance(parse_directive(line), RunFor) for line in preparation)
+    watched = {each.world.position for turn in _decisive_turns(attack, option, played) for each in turn}
     at = predicate(attack.at, {})
-    return next(
-        (view.world.position for moves, view in views_of(played, checks) if moves > prepared and at.holds(view)), None
-    )
+    views = (view for view in views_of(played, checks) if view.world.position in watched)
+    return next((view.world.position for view in views if at.holds(view)), None)

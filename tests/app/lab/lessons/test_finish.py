@@ -24,7 +24,7 @@ def test_a_design_has_the_chosen_repairs_and_the_first_rules_of_open_rounds():
     assert variants(RAFT) == []
     assert variants(SILENT) == ["silent_to_old_leaders"]
     assert variants({key: each for key, each in RAFT.items() if key != "whose-log/rule"}) == ["votes_for_any_log"]
-    assert [option for each in LESSON.rounds for option in departures(*each)] == ["ignore"]
+    assert [option for each in LESSON.rounds for option in departures(*each)] == ["ignores+steps-down", "ignore"]
 
 
 def test_a_finished_design_survives(client):
@@ -41,8 +41,8 @@ def test_the_only_open_round_is_broken_within_one_attack_of_the_page(key):
 
 def test_a_break_is_blamed_on_the_round_that_causes_it(client):
     assert attack(client, {}).json()["broken"]["scenario"] == "the-ok"
-    # The first open round is the fourth, whose rule takes hundreds of schedules to break.
-    choices = {key: each for key, each in RAFT.items() if key not in ("the-old-leader/rule", "the-older-entry/rule")}
+    # The first open round is the second, whose rule takes more schedules to break.
+    choices = {key: each for key, each in RAFT.items() if key not in ("the-vote/rule", "the-older-entry/rule")}
     assert attack(client, choices).json()["broken"]["scenario"] == "the-older-entry"
 
 

@@ -1,9 +1,7 @@
-"""The rounds of Invent Raft in a room: turns, and the tests of a repair."""
+"""Turns, and repairs with options. Invent Raft had those in release 88d0f181, whose saved runs must keep working."""
 
-import asyncio
 import json
 import re
-from functools import wraps
 from random import Random
 
 import pytest
@@ -12,76 +10,33 @@ from app.common.data import data_folder
 from app.common.errors import RequestError
 from app.common.languages import ENGLISH
 from app.lab.offline.recording import recording_of_trace
-from app.learning.lessons.attacks import play, schedule_of, solution_attack
+from app.learning.judging.compile import assignment_of
+from app.learning.lessons import Catalogue
+from app.learning.lessons.attacks import play, schedule_of
+from app.learning.lessons.history import LessonHistory
 from app.storage import MemoryJournal
 from app.teaching.classroom.forking import fork_room
+from app.teaching.grading.judge import Grader
 from raft_core.script import parse
 from raft_core.session import Session
 from raft_core.trace.read import read_trace
-from raft_core.trace.record import write_trace
-from tests.app import persistence
-from tests.app.curious import Learner
+from tests.app import persistence, round_player
 from tests.app.lesson_rooms import opened
-from tests.app.watching import ask
+from tests.app.round_player import LESSON, story
 from tests.catalogue import built_in_lessons
-from tests.grading.sessions import changed, graded, signed
+from tests.grading.sessions import KEY, changed, signed
 
-LESSON = "invent-raft"
-ROUNDS = built_in_lessons().lesson(LESSON).scenarios
+RELEASED = LessonHistory(built_in_lessons).find(LESSON, "59ae06f50b13")
+ROUNDS = RELEASED.scenarios
 each_round = pytest.mark.parametrize("round_", ROUNDS, ids=lambda round_: round_.id)
-HOUR_US = 3_600_000_000
 
 
-class Player(Learner):
-    """A learner whose turns take no real time."""
-
-    @classmethod
-    async def at_the_attack(cls, make_settings, scenario="whose-log"):
-        player = await cls.open(make_settings(max_rate=10_000), LESSON, scenario)
-        await player.follow(0)
-        return player
-
-    @classmethod
-    async def at_the_repair(cls, make_settings, scenario="whose-log"):
-        player = await cls.at_the_attack(make_settings, scenario)
-        await player.move(*solution_attack(player.guide.scenario, player.guide.scenario.question("rule")))
-        return player
-
-    @property
-    def repair(self):
-        return self.frame_of("rule")
-
-    @property
-    def trace(self):
-        room = self.room
-        return write_trace(room.session, room.branch, room.header(room.branch), self.guide.extras(room.branch))
-
-    def watch(self):
-        if self.room.clock.playing:
-            self.room.clock.fast_forward(self.room.branch.now_us + HOUR_US)
-
-    async def move(self, *lines):
-        for line in lines:
-            await self.do(line)
-            self.watch()
-
-    async def choose_repair(self, choice):
-        await self.answer("rule", choice)
-        self.watch()
-
-    async def go_on(self):
-        await ask(self.room, self.viewer, type="play", speed=1, pauses=True)
-        self.watch()
+class Player(round_player.Player):
+    catalogue = staticmethod(lambda: Catalogue((RELEASED,)))
 
 
-def story(test):
-    """Run an asynchronous test in an event loop of its own."""
-
-    @wraps(test)
-    def run(*args, **kwargs):
-        asyncio.run(test(*args, **kwargs))
-
-    return run
+def graded(trace):
+    return Grader({LESSON: assignment_of(RELEASED)}, KEY).grade("run.trace.jsonl", trace)
 
 
 @each_round
@@ -96,7 +51,7 @@ async def test_a_wrong_repair_falls_with_a_reason_and_a_right_one_ends_the_round
         assert (player.repair.state, player.progress.is_complete) == ("right" if is_right else "wrong", is_right)
         assert player.repair.feedback == (option.because if is_right else option.instead)
     assert set(player.repair.repair.failed) == {option.id for option in question.options} - set(right)
-    result = graded(signed(player.trace), lesson=LESSON)
+    result = graded(signed(player.trace))
     assert (result.status, result.claims, result.would_score) == ("verified", (), 1)
 
 
@@ -141,13 +96,6 @@ async def test_each_way_to_change_the_cluster_says_whom_the_leader_needs(make_se
         difference = player.repair.repair.test.difference
         assert difference.before == "S1 switched straight to the new list, where any 3 of 5 decide."
         assert difference.now == now
-
-
-@pytest.mark.parametrize(
-    ("word", "number"), [("client", 1), ("index", 1), ("heartbeats", 1), ("candidate", 2), ("configuration", 9)]
-)
-def test_a_word_of_the_lab_is_introduced_in_the_round_that_first_shows_it(word, number):
-    assert any(f"<strong>{word}</strong>" in step.html + step.reveal for step in ROUNDS[number - 1].steps)
 
 
 @each_round
@@ -259,7 +207,7 @@ async def test_a_trace_that_names_another_repair_than_it_ran_earns_nothing(make_
     player = await Player.at_the_repair(make_settings)
     await player.choose_repair("length/attack")
     forged = changed(player.trace, "answer", choice="term-then-length/attack", correct=True)
-    result = graded(signed(forged), lesson=LESSON)
+    result = graded(signed(forged))
     assert result.would_score == 0
     assert "The trace claims a design for rule that its run did not use." in result.claims
 
@@ -298,6 +246,7 @@ async def test_a_test_goes_on_after_a_restart_of_the_server(make_settings, monke
     monkeypatch.setattr(persistence, "KINDS", data_folder("lessons"))
     settings, journal = make_settings(max_rate=10_000), MemoryJournal()
     rooms = persistence.rooms_of(persistence.store_of(settings, journal))
+    monkeypatch.setattr(persistence, "load", lambda _: Player.catalogue())
     room, _ = await persistence.opened(rooms, settings, lesson=LESSON, scenario="the-ok")
     player = Player(room)
     await player.follow(0)

@@ -14,6 +14,7 @@ from raft_core import event as happened
 from raft_core.rules import RAFT
 from raft_core.rules.objections import ShortObjections
 from raft_core.variant import VARIANTS
+from raft_core.variant.choices import CHOICES
 from tests.app.telling import broadcast_of, told
 from tests.variants.scripts import SCRIPTS
 
@@ -25,6 +26,7 @@ CHANGED = [
     for name, variant in VARIANTS.items()
     if any(getattr(variant.rules(RAFT), rule) is not getattr(RAFT, rule) for rule in REFUSING + RELATED)
 ]
+BUILT = ["refuses_same_longer", "votes_for_older_longer"]
 DISAGREEMENTS = """
 cluster S1 S2 S3 S4 S5 timers=manual latency=5ms fsync=1ms {options}
 server S1 term=3 log=1,3
@@ -50,6 +52,7 @@ AGREES = {
     ),
     "log is shorter": (("up_to_date",), r"index (\d+), S\d's at index (\d+)", r"index (is )?{0}\b.*(index|'s) {1}\b"),
     "logs are equal": (("up_to_date",), "logs are equal", r"(\(.*?\)), no newer than S\d's \1"),
+    "not this log": (("up_to_date",), r"By its rule, (S\d) refuses", r"\), {0}'s is"),
     "not a member": (("current_term",), "is not in S.'s configuration", "not one of|who the members are"),
     "leader is alive": (("leader_gone",), "(heard) from a leader|is the (lead)er", "it {0} its leader|{1}s itself"),
     "entries missing": (("prev_log_index",), r"no entry (\d+)\.", "prevLogIndex {0} >"),
@@ -81,7 +84,7 @@ def refusals(session, texts):
 
 @pytest.mark.slow
 def test_the_shown_reason_agrees_with_why_under_each_variant_that_changes_voting_or_appending():
-    options = ["", "pre_vote=on", *(f"variant={name}" for name in CHANGED)]
+    options = ["", "pre_vote=on", *(f"variant={name}" for name in CHANGED + BUILT)]
     scripts = [DISAGREEMENTS.format(options=each) for each in options]
     scripts += [SCRIPTS[name].read_text() for name in CHANGED]
     sessions, broadcasts = zip(*map(broadcast_of, scripts), strict=True)
@@ -95,14 +98,14 @@ def test_the_shown_reason_agrees_with_why_under_each_variant_that_changes_voting
             assert values, (variant, short, sentence)
             assert re.search(explained.format(*values.groups()), clause.says), (variant, sentence, clause.says)
             seen[variant].add(short)
-    assert set(seen) == {"", *CHANGED}
+    assert set(seen) == {"", *CHANGED, *BUILT}
     assert set().union(*seen.values()) == {text.english for text in ShortObjections.all()}
     assert "log is behind" not in seen["compares_log_length_only"]
     assert "already voted" not in seen["votes_twice"]
 
 
 def test_every_clause_that_can_refuse_has_an_objection():
-    for variant in VARIANTS.values():
+    for variant in (*VARIANTS.values(), *CHOICES.values()):
         for rule in REFUSING:
             assert all(each.objection or each.left_out for each in getattr(variant.rules(RAFT), rule).clauses)
 

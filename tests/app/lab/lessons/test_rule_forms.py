@@ -1,0 +1,185 @@
+"""The rules that a learner builds in Invent Raft, in a room. `lessons check` runs every combination without one."""
+
+import json
+import re
+from itertools import cycle
+
+import pytest
+
+from app.common.data import data_folder
+from app.common.errors import RequestError
+from app.common.languages import ENGLISH
+from app.lab.offline.recording import recording_of_trace
+from app.learning.lessons.attacks import solution_attack
+from app.learning.lessons.document import sheet_document
+from app.storage import MemoryJournal
+from app.teaching.classroom.forking import fork_room
+from raft_core.script import parse, parse_directive
+from raft_core.sim import settings as cluster
+from raft_core.trace.read import read_trace
+from tests.app import persistence
+from tests.app.lesson_rooms import opened
+from tests.app.round_player import LESSON, Player, story
+from tests.catalogue import built_in_lessons
+from tests.grading.sessions import changed, graded, signed
+
+ROUNDS = built_in_lessons().lesson(LESSON).scenarios
+each_round = pytest.mark.parametrize("round_", ROUNDS, ids=lambda round_: round_.id)
+RAFT = "refuse+refuse+refuse+refuse+vote+vote+vote+vote+vote"
+BY_LENGTH = "refuse+vote+vote+refuse+vote+vote+refuse+vote+vote"
+
+
+def moves_of(player):
+    return [move.directive for move in player.repair.repair.test.moves]
+
+
+async def finish(player):
+    if player.repair.state == "locked":
+        await player.go_on()
+
+
+@each_round
+@story
+async def test_each_attack_pauses_at_its_decision_and_then_fails_against_an_accepted_rule(make_settings, round_):
+    player = await Player.at_the_repair(make_settings, round_.id)
+    (form,) = round_.questions
+    victims = {form.attacks_on(rule)[0]: rule for rule in form.rules() if not form.is_accepted(rule)}
+    for (attack, rule), right in zip(victims.items(), cycle(form.options)):
+        await player.choose_repair(rule)
+        decision, faults = player.repair.repair.test.decision, moves_of(player)
+        assert (decision.position, decision.blank) == (player.room.branch.last_position, attack.blank)
+        assert (player.repair.repair.verdict is None) == (player.repair.state == "locked")
+        await finish(player)
+        verdict = player.repair.repair.verdict
+        assert (player.repair.state, verdict.blank, verdict.decision) == ("wrong", attack.blank, attack.says)
+
+        await player.choose_repair(right.id)
+        difference = player.repair.repair.test.difference
+        assert difference.position == player.room.branch.last_position
+        assert not re.search(r"ind(ex|ices)|configuration|c1|[a-z][A-Z]", f"{difference.now} {difference.why}")
+        assert right.moves or form.option(rule).moves or moves_of(player)[: len(faults)] == faults
+        await finish(player)
+        assert (player.repair.feedback, player.progress.is_complete) == (right.because, True)
+    assert set(player.repair.repair.failed) == set(victims.values())
+    result = graded(signed(player.trace), lesson=LESSON)
+    assert (result.status, result.claims, result.would_score) == ("verified", (), 1)
+
+
+@story
+async def test_a_rule_that_is_right_at_once_meets_the_learners_own_attack(make_settings):
+    player = await Player.at_the_attack(make_settings)
+    moves = ["crash S2", "client c1 put x 7 to=S1", "restart S2", "crash S1", "timeout S2", "client c1 put x 8 to=S2"]
+    await player.move(*moves)
+    await player.choose_repair(RAFT)
+    assert moves_of(player) == [*moves, "timeout S3", "client c2 get x read=log to=S3"]
+    await finish(player)
+    reopened = Player(await opened(make_settings(), player.trace))
+    assert (reopened.repair.state, moves_of(reopened)) == ("right", moves_of(player))
+
+
+@pytest.mark.parametrize(
+    ("scenario", "now", "why"),
+    [
+        ("the-ok", "That does not happen.", "S1 knows of too few copies: 1 of the 2 needed."),
+        ("the-vote", "S1 refused to vote for S3 in term 2.", "S1 has already given its vote to S2."),
+        ("the-crash", "S2 refused to vote for S3 in term 2.", "S2 has already given its vote to S1."),
+    ],
+)
+@story
+async def test_a_decision_that_only_comes_later_is_no_difference(make_settings, scenario, now, why):
+    player = await Player.at_the_repair(make_settings, scenario)
+    await player.choose_repair(player.guide.scenario.question("rule").right_choice)
+    difference = player.repair.repair.test.difference
+    assert (difference.now, difference.why) == (now, why)
+
+
+@story
+async def test_the_learners_own_attack_on_a_rule_is_not_explained_by_the_labs(make_settings):
+    player = await Player.at_the_repair(make_settings, "the-ok")
+    await player.choose_repair("all+received/search")
+    assert player.repair.repair.test.decision is None
+    await player.move("timeout S3", "client c1 put x 2 to=S3")
+    assert (player.repair.state, player.repair.feedback, player.repair.repair.verdict) == ("wrong", None, None)
+
+
+@story
+async def test_two_votes_elect_a_leader_but_two_copies_commit_nothing(make_settings):
+    player = await Player.at_the_repair(make_settings, "the-vote")
+    await player.choose_repair("per-term+two/search")
+    await player.move("partition S1 S2 | S3 S4", "timeout S3", "client c1 put x 2 to=S3")
+    node = player.room.session.world(player.room.branch).server(3).node
+    assert (node.role_name, node.log.last_index, node.commit_index < 2) == ("leader", 2, True)
+
+
+@story
+async def test_a_wrong_rule_earns_nothing_by_a_read_or_by_another_name(make_settings):
+    player = await Player.at_the_repair(make_settings)
+    await player.choose_repair(f"{BY_LENGTH}/search")
+    await player.move("client c2 get x read=log")
+    assert (player.repair.disturbed, player.progress.points) == (True, 0)
+    forged = graded(signed(changed(player.trace, "answer", choice=RAFT, correct=True)), lesson=LESSON)
+    assert "The trace claims a design for rule that its run did not use." in forged.claims
+
+
+@story
+async def test_an_answer_that_is_no_rule_of_the_form_is_refused(make_settings):
+    player = await Player.at_the_repair(make_settings)
+    suffixes = ("+vote", "/replay", "/attack/", f"/attack/{RAFT}")
+    for choice in ("vote", "length", f"{BY_LENGTH}/attack/{BY_LENGTH}", *(RAFT + suffix for suffix in suffixes)):
+        with pytest.raises(RequestError):
+            await player.choose_repair(choice)
+    assert len(player.room.session.timeline.branches) == 1
+
+
+@story
+async def test_a_test_goes_on_after_a_restart_in_a_copy_and_in_its_trace(make_settings, monkeypatch):
+    monkeypatch.setattr(persistence, "KINDS", data_folder("lessons"))
+    settings, journal = make_settings(max_rate=10_000), MemoryJournal()
+    rooms = persistence.rooms_of(persistence.store_of(settings, journal))
+    room, _ = await persistence.opened(rooms, settings, lesson=LESSON, scenario="the-older-entry")
+    player, form = Player(room), room.guide.scenario.question("rule")
+    await player.follow(0)
+    await player.move(*solution_attack(room.guide.scenario, form))
+    await player.choose_repair("majority+all+nothing")
+    await finish(player)
+    await player.choose_repair(form.right_choice)
+    async with room.writing():
+        room.log.mark(room.branch)
+    copies = [
+        await persistence.again(room, settings, journal),
+        await fork_room(room, room.branch, None, {}, ENGLISH),
+        await opened(make_settings(), player.trace),
+    ]
+    await finish(player)
+    for copy in map(Player, copies):
+        await finish(copy)
+        assert (copy.repair.state, moves_of(copy)) == ("right", moves_of(player))
+    recording = recording_of_trace(read_trace(player.trace), "", (room.guide.lesson, room.guide.scenario))
+    assert json.loads(recording.notices[-1])["repair"]["form"]["start"] == form.start
+
+
+@each_round
+def test_a_form_starts_as_the_rule_that_the_learner_has_broken(round_):
+    (form,) = round_.questions
+    broken = parse(round_.setup).scenario.settings
+    start = cluster.changed(broken, parse_directive(*form.option(form.start).do).pairs)
+    assert start == broken or (broken.variant, set(form.chosen(form.start).values())) == (
+        ("votes_for_any_log",),
+        {"vote"},
+    )
+
+
+def test_the_sheet_and_the_mistakes_are_in_the_words_of_the_choices():
+    (form,) = ROUNDS[0].questions
+    says = "Say OK when the write is on two servers. A server counts once it has saved the write."
+    rules = sheet_document(built_in_lessons().lesson(LESSON))[0]["rules"]
+    # Browsers have stored the second key since release 88d0f181.
+    assert {key: rule["says"] for key, rule in rules.items()} == {"two+saved": says, "disks": says}
+    assert form.mistakes("two+received") == ["A server counts once it has received the write."]
+
+
+@pytest.mark.parametrize(
+    ("word", "number"), [("client", 1), ("index", 1), ("Heartbeats", 1), ("candidate", 2), ("configuration", 9)]
+)
+def test_a_word_of_the_lab_is_introduced_in_the_round_that_first_shows_it(word, number):
+    assert any(f"<strong>{word}</strong>" in step.html + step.reveal for step in ROUNDS[number - 1].steps)

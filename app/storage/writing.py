@@ -8,7 +8,7 @@ from typing import Final
 
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
-from app.storage.record import JournalError, JournalFull, JournalUnreachableError
+from app.storage.record import Journal, JournalError, JournalFull, JournalUnreachableError, Record
 
 RETRY_S: Final = 2
 
@@ -33,3 +33,8 @@ def is_outage(error: Exception) -> bool:
     if isinstance(error, RequestError):
         return error.code in {"disk_full", "journal"}
     return isinstance(error, JournalUnreachableError)
+
+
+async def copy_stream(journal: Journal, source: str, target: str) -> None:
+    """Replace the records of one stream with those of another. Raises RequestError."""
+    await durably(journal.replace(target, *(Record(target, each.kind, each.data) for each in journal.read(source))))

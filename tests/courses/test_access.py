@@ -210,6 +210,7 @@ ROUTES = {
     f"POST {C}/students/{{}}/request": (OWNERS, {"kind": "release"}),
     f"DELETE {C}/students/{{}}/request": (STAFF,),
     f"POST {C}/me/release": (STUDENTS,),
+    f"POST {C}/students/{{}}/merge": (OWNERS, {"into": "nobody"}),
     f"POST {C}/students/{{}}/release": (STAFF,),
     f"DELETE {C}/students/{{}}/work": (OWNERS,),
     f"DELETE {C}/students/{{}}": (OWNERS,),

@@ -2,6 +2,8 @@
 
 import pytest
 
+from app.teaching.courses.export_columns import share_correction
+from app.teaching.courses.kind import Marks
 from tests.app.classmates import instructor, person, presenter, student
 from tests.app.homework import begin, enter, grades, hand_in, set_homework, work
 from tests.courses.term import ROSTER, Term, in_days, move
@@ -236,3 +238,45 @@ def test_an_interrupted_deletion_is_finished(serve):
     term = term.again(serve())
     term.tick()
     assert stored_text(term.served) == "{}"
+
+
+@pytest.mark.parametrize("route", ["list", "roster"])
+def test_a_link_takes_effect_when_its_id_joins_the_class_list(homework, route):
+    homework, term, _ = homework
+    path = f"/api/homework/{homework['homework']}"
+    (benny,) = term.owner.ask("GET", f"{path}/list")["members"]
+    term.owner.ask("PUT", f"{path}/members/{benny['member']}/entry", {"entry": "S9"})
+    text = f"{ROSTER}Benedict Late,S9,late@example.edu\n"
+    term.owner.ask("PUT", f"{path}/list" if route == "list" else f"{term.path}/roster", {"text": text})
+    assert (term.column()["Benedict Late"], term.column().get("Benny")) == (2, None)
+
+
+def test_each_lesson_of_a_lecture_is_exported_with_corrections_excuses_and_feedback(serve):
+    owner = presenter(serve(), students=ROSTER)
+    owner.ask("PUT", f"{owner.path}/weights", {})
+    for who in (student(owner, name) for name in ("Ada Lovelace", "Ben Stone")):
+        work(who.enter(who.ask("POST", f"{who.path}/explore", {}, 201)["seat"]))
+    owner.ask("POST", f"{owner.path}/room", {"lesson": "capstone"})
+    term = Term.of(owner, owner.path)
+    adjust(term, "Ben Stone", "correction", points=10, comment="Well argued.")
+    adjust(term, "Wei Wang (S3)", "excuse", reason="Ill")
+    (lecture,) = owner.ask("GET", term.path)["assignments"]
+    (first, notes), (second, _) = (
+        term.export("moodle-csv", lessons={lecture["id"]: lesson}, feedback=True, missing="all")
+        for lesson in lecture["lessons"]
+    )
+    assert second[0][4:] == [f"Tuesday group: {lecture['lessons']['capstone']}", "Feedback comments"]
+    assert (first[1][4], second[1][4]) == ("2", "0")
+    assert first[1][5].endswith(": 2 of 15.")
+    assert float(first[2][4]) + float(second[2][4]) == pytest.approx(10)
+    assert first[2][5].startswith("Well argued. ")
+    assert [row[4:] for row in first[3:]] == [["", "Excused"], ["0", "Nothing was submitted."]]
+    assert any("correction for Ben Stone" in note for note in notes)
+    assert first[1][5] in term.export("moodle-csv", feedback=True)[0][1][5]
+    body = {"form": "csv", "lessons": {lecture["id"]: "other"}}
+    assert owner.refused("POST", f"{term.path}/export", body) == (422, "unknown_lesson")
+
+
+@pytest.mark.parametrize(("corrected", "parts"), [(0, [0, 0]), (2, [1.5, 0.5]), (5, [3, 2]), (8, [4, 4])])
+def test_a_correction_is_shared_between_the_lessons(corrected, parts):
+    assert [share_correction(corrected, Marks(4, 6), Marks(points, 3)) for points in (3, 1)] == parts

@@ -55,6 +55,7 @@ Action = Literal[
     "excuse_removed",
     "scores_imported",
     "work_linked",
+    "students_merged",
 ]
 
 Time = Annotated[int, Field(ge=0, le=LATEST)]
@@ -206,6 +207,12 @@ class StudentChange(CourseRequest):
     dropped: bool | None = None
 
 
+class StudentMerge(PreviewedChange):
+    """A request to merge a roster entry `into` another one, which keeps its name."""
+
+    into: Line
+
+
 class Identify(CourseRequest):
     """A student's name, ID or e-mail address. `sure` confirms one that is not on the roster."""
 
@@ -299,15 +306,20 @@ class Export(CourseRequest):
     `gradebook` is a Canvas export to fill in, and scores are scaled to its columns. `columns` has column names by
     assignment ID; the default is the title. `maximums` has other maximums to scale to. Missing work is exported as 0 or
     left blank. With `keep_higher`, a grade in the `gradebook` stays if the score would lower it.
+
+    With `missing` as "all", work that is not due yet is 0 too. `lessons` limits lectures, by assignment ID, to one of
+    their lessons. With `feedback`, Moodle's file has the points of each part beside every grade.
     """
 
     form: Literal["csv", "canvas-csv", "moodle-csv"]
     assignments: list[Line] | None = None
     columns: dict[str, Line] = Field(default_factory=dict)
-    missing: Literal["zero", "blank"] = "zero"
+    missing: Literal["zero", "blank", "all"] = "zero"
     gradebook: str | None = None
     maximums: dict[str, Annotated[float, Field(gt=0, le=MAX_POINTS)]] = Field(default_factory=dict)
     keep_higher: bool = False
+    lessons: dict[str, Line] = Field(default_factory=dict)
+    feedback: bool = False
 
 
 class CourseSummary(TypedDict):
@@ -377,7 +389,8 @@ class AssignmentDocument(TypedDict):
     """An assignment. `target` is the ID of its class or homework; a lecture has none until it is first presented.
 
     Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
-    its lesson. A lecture is `open` while its class runs.
+    its lesson. A lecture is `open` while its class runs. `problem_share` is the percentage of a homework's points that
+    generated problems give, which is 0 whatever its weights if its scenarios have none.
     """
 
     id: str
@@ -393,12 +406,14 @@ class AssignmentDocument(TypedDict):
     revision: str
     target: str
     possible: float
+    problem_share: float | None
 
 
 class AssignmentSummary(AssignmentDocument):
     """An assignment with the number of students who have a score, are missing, excused, or being graded.
 
-    `left_out` is the reason why an export omits it unless it is chosen.
+    `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
+    were taught in a lecture, by ID.
     """
 
     graded: int
@@ -407,6 +422,7 @@ class AssignmentSummary(AssignmentDocument):
     grading: int
     mean: float | None
     left_out: LeftOut | None
+    lessons: dict[str, str]
     version: str
 
 

@@ -16,7 +16,7 @@ from typing import Final
 from app.learning.practice.attempts import Attempt
 from app.learning.practice.exercises import Outcome
 from app.storage import Journal, JournalError, JournalUnreachableError, Record
-from app.storage.writing import durably
+from app.storage.writing import copy_stream, durably
 from raft_core.practice import ProblemKey
 from raft_core.practice.catalogue import VERSION
 
@@ -151,6 +151,13 @@ class AttemptStore:
             Record(self._prefix + student, "outcome", place | {"outcome": asdict(outcome)}),
             Record(self._attempts_prefix + student, "attempt", place | {"attempt": attempt.to_json()}),
         )
+
+    async def copy(self, source: str, target: str) -> None:
+        """Replace a student's attempts with another's."""
+        async with self.lock(source), self.lock(target):
+            for prefix in (self._attempts_prefix, self._prefix):
+                await copy_stream(self._journal, prefix + source, prefix + target)
+            self._cache[target] = _Work.from_records(self._journal.read(self._prefix + target))
 
     async def forget(self, student: str) -> None:
         """Delete a student's attempts."""

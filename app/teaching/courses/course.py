@@ -116,6 +116,11 @@ class Course(EventSourced):
         self.history: list[Change] = []
         self.on_sign_out: Callable[[Staff | Student], None] = lambda _person: None
         """Called when a user's link and cookies become invalid."""
+        self.known_as: dict[str, set[str]] = {}
+        """By student, every name and identifier that they have had."""
+        self.stored_logins: set[str] = set()
+        """The staff members, present or removed, whose login or platform account is in a record."""
+        self._staff_changes: dict[str, list[Change]] = {}
         self._ends_set_at = 0
         self._roster = Roster()
         self._is_roster_current = True
@@ -253,6 +258,8 @@ class Course(EventSourced):
     def _on_invited(self, data: Mapping[str, Any]) -> None:
         self._make_ordinary(data["at"])
         staff = self.staff[data["staff"]["id"]] = Staff(**data["staff"])
+        if staff.login or staff.account:
+            self.stored_logins.add(staff.id)
         self._remember(data, "staff_invited", after={"name": staff.name, "role": staff.role})
 
     def _on_staff_joined(self, data: Mapping[str, Any]) -> None:
@@ -263,6 +270,9 @@ class Course(EventSourced):
         staff = self.staff[data["staff"]]
         before = {"name": staff.name} | _update(staff, data["changes"])
         self._remember(data, "staff_changed", before, {"name": staff.name} | data["changes"])
+        self._staff_changes.setdefault(staff.id, []).append(self.history[-1])
+        if staff.login:
+            self.stored_logins.add(staff.id)
 
     def _on_reinvited(self, data: Mapping[str, Any]) -> None:
         staff = self.staff[data["staff"]]
@@ -274,6 +284,12 @@ class Course(EventSourced):
         staff = self.staff.pop(data["staff"])
         self.on_sign_out(staff)
         self._remember(data, "staff_revoked", before={"name": staff.name, "role": staff.role})
+
+    def _on_login_erased(self, data: Mapping[str, Any]) -> None:
+        self.stored_logins.discard(data["staff"])
+        for change in self._staff_changes.pop(data["staff"], ()):
+            change.before.pop("login", None)
+            change.after.pop("login", None)
 
     # Students
 
@@ -307,6 +323,7 @@ class Course(EventSourced):
         student = self.students.setdefault(values["id"], Student(values["id"], values["person"]))
         was_dropped = student.dropped
         _update(student, values)
+        self.known_as.setdefault(student.id, set()).update(filter(None, fields["person"].values()))
         if student.dropped and not was_dropped:
             self.on_sign_out(student)
         if student.account:
@@ -357,7 +374,9 @@ class Course(EventSourced):
     def _on_erased(self, data: Mapping[str, Any]) -> None:
         if (student := self.students.pop(data["student"], None)) is None:
             return
-        self._accounts.pop(student.account, None)
+        if self._accounts.get(student.account) is student:
+            del self._accounts[student.account]
+        del self.known_as[student.id]
         self._is_roster_current = False
         self.history = [each for each in self.history if each.student != student.id]
         for change in self.history:
@@ -367,6 +386,10 @@ class Course(EventSourced):
             assignment.extensions.pop(student.id, None)
             assignment.corrections.pop(student.id, None)
             assignment.excuses.pop(student.id, None)
+
+    def _on_merged(self, data: Mapping[str, Any]) -> None:
+        self._put(data["fields"])
+        self._remember(data, "students_merged", before={"name": data["name"]})
 
     def _on_student_deleted(self, data: Mapping[str, Any]) -> None:
         self._remember(data, "student_deleted")

@@ -10,9 +10,10 @@ from typing import Any
 
 from app.common.errors import RequestError
 from app.common.wire.courses import RequestKind
-from app.teaching.courses import enrolment
+from app.teaching.courses import enrolment, erasure
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
+from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.registry import Courses, Deletion
 from app.teaching.grading.formats.telling import number
 from app.teaching.roster.texts import RosterErrors
@@ -100,8 +101,15 @@ async def delete_student(courses: Courses, course: Course, student: Student, *, 
     """Delete a student's work and roster entry. The record of changes keeps only that `by` deleted somebody."""
     await courses.announce_deletion(Deletion(course, student=student))
     await delete_work(courses, course, student, by=by or "")
+    await course.log.save()
+    await courses.erase_unused_data(course)
+    # A student who gives up a mistyped name must not affect other members.
+    for session in courses.sessions(course) if by is not None else ():
+        await erasure.erase_mentions(session, student)
     async with course.lock:
         await course.log.erase(course.find_student(student.id).id)
+    for session in courses.sessions(course):
+        ownership_of(session.state).share_class_list()
     if by is not None:
         await course.log.write("student_deleted", by=by)
 

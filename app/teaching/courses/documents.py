@@ -71,6 +71,7 @@ class Documents:
             "revision": assignment.revision,
             "target": assignment.target,
             "possible": number(self._gradebook.possible(assignment)),
+            "problem_share": self._courses.homework.problem_share(assignment),
         }
 
     def assignment_summary(self, assignment: Assignment) -> wire.AssignmentSummary:
@@ -183,6 +184,7 @@ class Documents:
             "grading": sum(each.status == "grading" for each in grades),
             "mean": number(sum(points) / len(points)) if points else None,
             "left_out": self._gradebook.left_out(assignment),
+            "lessons": self._courses.lecture.lessons(assignment),
             "version": assignment.version,
         }
 

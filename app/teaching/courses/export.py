@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from typing import Final
 
 from app.common.texts import Parts
@@ -11,6 +12,7 @@ from app.teaching.class_lists.people import plain
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.documents import sorted_students
+from app.teaching.courses.export_columns import build_column
 from app.teaching.courses.gradebook import FinalGrade
 from app.teaching.courses.registry import Courses
 from app.teaching.courses.texts import CourseNotes
@@ -35,13 +37,16 @@ class ExportNotes(Texts):
     excused_in_moodle = Text(
         "{title}: the grade of {names} is empty, because Moodle cannot import an excuse; mark it as “Excluded” there"
     )
+    shared_correction = Text(
+        "{title}: the correction for {names} is for the whole lecture, so this lesson gets its share"
+    )
     above_maximum = Text("{title}: the score of {names} is above the maximum of {possible}, which Moodle may refuse")
 
 
 LEFT_OUT: Final = {"not_begun": ExportNotes.not_begun_left_out, "open_quiz": ExportNotes.open_quiz_left_out}
 
 
-def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> Export:
+async def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> Export:
     """Export the enrolled students' final grades. Raises RequestError, ExportError and GradebookError."""
     gradebook = courses.gradebook(course)
     people = {student.id: student.person for student in sorted_students(course) if not student.dropped}
@@ -65,8 +70,12 @@ def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> E
             grades = {student: each for student, each in grades.items() if student not in extended}
             if extended:
                 notes.append(ExportNotes.extended(title=assignment.title, names=_names(course, extended)))
-        title = _distinct_title(wanted.columns.get(assignment.id, "").strip() or assignment.title, titles)
-        column = _column(title, gradebook.possible(assignment), assignment, grades, wanted)
+        column = await build_column(courses, course, assignment, grades, wanted)
+        title = wanted.columns.get(assignment.id, "").strip() or column.title
+        column = replace(column, title=_distinct_title(title, titles))
+        corrected = [each for each in column.points if gradebook.corrected(assignment, each) is not None]
+        if corrected and wanted.lessons.get(assignment.id):
+            notes.append(ExportNotes.shared_correction(title=assignment.title, names=_names(course, corrected)))
         is_too_large = wanted.form == "moodle-csv" and exceeds_moodle(column.possible or 0)
         columns.append(column.scaled(wanted.maximums.get(assignment.id, MOODLE_MAX_POINTS if is_too_large else None)))
         if wanted.form == "moodle-csv" and column.excused:
@@ -94,20 +103,8 @@ def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> E
     return Export(exported.text, (*notes, *remarks))
 
 
-def _column(
-    title: str, possible: float, assignment: Assignment, grades: Mapping[str, FinalGrade], wanted: wire.Export
-) -> Column:
-    points = {student: each.points for student, each in grades.items() if each.points is not None}
-    if wanted.missing == "zero":
-        points |= {student: 0 for student, each in grades.items() if each.status == "missing"}
-    corrections = assignment.corrections.items()
-    comments = {student: each.comment for student, each in corrections if each.comment and student in grades}
-    excused = [student for student, each in grades.items() if each.status == "excused"]
-    return Column(title, possible, points, comments, excused)
-
-
 def _names(course: Course, students: Iterable[str]) -> str:
-    return ", ".join(course.label(course.students[each]) for each in students)
+    return ", ".join(course.label(course.students[each]) for each in students if each in course.students)
 
 
 def _points_notes(course: Course, assignment: Assignment, column: Column, scaled: Column) -> Iterator[str]:

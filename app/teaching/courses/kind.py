@@ -127,6 +127,10 @@ class Kind(ABC):
     async def delete(self, course: Course, assignment: Assignment) -> None:
         """Delete everything that is stored for the assignment."""
 
+    async def copy_work(self, course: Course, assignment: Assignment, source: str, target: str) -> None:
+        """Replace a student's work with another's. The members of a class or homework are linked instead."""
+        raise NotImplementedError
+
     def may_change_scores(self, assignment: Assignment, updated: Assignment, student: str) -> bool:
         """Return whether new settings could change a student's score. If not, their preview needs no grading."""
         before, after = assignment.lateness(student), updated.lateness(student)

@@ -18,6 +18,7 @@ from app.teaching.courses.course import Course, Student
 from app.teaching.courses.effects import check_accepted
 from app.teaching.courses.gradebook import Gradebook
 from app.teaching.courses.ownership import Ownership, ownership_of
+from app.teaching.roster.entries import key_of
 from app.teaching.roster.registry import Session
 
 ADJUSTMENT_RECORDS: Final = ("extended", "corrected", "excused", "excuse_removed")
@@ -38,7 +39,7 @@ async def link_members(
     async with course.lock:
         if not (course.is_implicit and course.assignments):
             return
-        links = _find_links(owner, rematch)
+        links = _find_links(owner, {*rematch, *_newly_listed(owner)})
         students, merged = course.students | {each.id: each for each in links.values()}, _merged_students(owner, links)
         if changed := [
             {**enrolment.entry_fields(students[student]), "members": members}
@@ -104,6 +105,18 @@ def _unlisted(owner: Ownership, student: Student) -> Student:
     members = [*filter(None, map(owner.roster.members.get, owner.assignment.members.get(student.id, ())))]
     was_typed = members and not any(each.picked or each.entry for each in members)
     return replace(student, listed=False, person=members[0].person if was_typed else student.person)
+
+
+def _newly_listed(owner: Ownership) -> Iterator[str]:
+    """Yield the members who were linked to an identifier before the class list had it.
+
+    If their student once had the identifier, the link has taken effect, and the identifier is now somebody else's.
+    """
+    listed = {key_of(each.person) for each in owner.course.enrolled if each.listed}
+    for member in owner.roster.members.values():
+        student = owner.student(member.id) if member.entry in listed else None
+        if student is not None and member.entry not in owner.course.known_as[student.id]:
+            yield member.id
 
 
 def _find_links(owner: Ownership, rematch: Collection[str]) -> Links:

@@ -22,7 +22,7 @@ from app.learning.lessons import Library
 from app.learning.practice.service import Practice
 from app.storage import Journal
 from app.teaching.classroom.classes import Classes
-from app.teaching.courses import linking
+from app.teaching.courses import erasure, linking
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.enrolment import check_identifiable
@@ -37,6 +37,7 @@ from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.storage import PREFIX, unknown_course
 from app.teaching.homework.registry import HomeworkRegistry
 from app.teaching.roster.names import read_title
+from app.teaching.roster.registry import Session
 from app.teaching.roster.retention import Retention
 from app.teaching.roster.state import RosterState
 
@@ -247,6 +248,18 @@ class Courses:
         with suppress(RequestError):
             await asyncio.gather(*(each.log.save() for each in new))
 
+    def sessions(self, course: Course) -> list[Session]:
+        """Return a course's classes and homework."""
+        found = (self.lecture.session(each) or self.homework.session(each) for each in course.assignments.values())
+        return [each for each in found if each is not None]
+
+    async def erase_unused_data(self, course: Course) -> None:
+        """Erase the logins of removed staff, and the class lists that a course has taken over. Raises RequestError."""
+        await erasure.erase_former_logins(course)
+        for session in self.sessions(course):
+            if session.state.has_stored_list and not course.log.staged:
+                await erasure.erase_stored_list(session)
+
     def unload(self, identity: str) -> None:
         """Remove a course from memory. Its data stays in the journal."""
         gradebook = self._gradebooks.pop(identity, None)
@@ -276,7 +289,7 @@ class Courses:
             self.work_arrived(course, assignment, None)
 
     async def tick(self) -> None:
-        """Act on dates that have passed, resume grading, and delete the courses that have expired."""
+        """Act on dates that have passed, resume grading, and delete expired courses and unused personal data."""
         await self.save_new()
         for course in self.all:
             try:
@@ -286,6 +299,7 @@ class Courses:
                     self.gradebook(course).resume()
                     for assignment in list(course.assignments.values()):
                         await self._act_on_dates(course, assignment)
+                    await self.erase_unused_data(course)
             except RequestError:
                 # The disk is full, or the course was just deleted. The next tick tries again.
                 continue

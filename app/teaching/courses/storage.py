@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
@@ -11,6 +11,7 @@ from app.common.errors import RequestError
 from app.storage import Journal, Record
 from app.storage.writing import durably
 from app.teaching.courses.texts import CourseErrors
+from app.teaching.roster.event_log import Edit
 from app.teaching.roster.event_sourced import EventSourced
 
 PREFIX: Final = "course:"
@@ -76,15 +77,22 @@ class CourseLog:
 
     async def erase(self, *students: str) -> None:
         """Remove students from every record, and from the course."""
+        erased = set(students)
+
+        def edit(records: Sequence[Record]) -> Iterable[Record]:
+            kept = (each for each in records if each.data.get("student") not in erased)
+            return (replace(each, data=_without(each.data, erased)) for each in kept)
+
+        await self.rewrite(edit, *(self.record("erased", student=each) for each in students))
+
+    async def rewrite(self, edit: Edit, *changes: Record) -> None:
+        """Replace the stored records with edited ones. `changes` make the same edit in memory, and are not stored."""
         await self.save()
         async with self._lock:
-            erased = set(students)
-            kept = (each for each in self.read() if each.data.get("student") not in erased)
-            records = [replace(each, data=_without(each.data, erased)) for each in kept]
-            await durably(self._journal.replace(self._stream, *records))
-            self._apply([self.record("erased", student=each) for each in students])
+            await durably(self._journal.replace(self._stream, *edit(self.read())))
+            self._apply(changes)
             # Replaced records stay in SQLite's write-ahead log until a stream is deleted.
-            await durably(self._journal.forget(f"{self._stream}:{students[0]}"))
+            await durably(self._journal.forget(f"{self._stream}:erased"))
 
     async def delete(self) -> None:
         """Delete the stream, and refuse later records."""

@@ -22,6 +22,11 @@ class CourseErrors(Texts):
     login_taken = Text("Another staff member has this login.")
     not_on_roster = Text("{identity} is not on the roster of this course. Ask your instructor to add you.")
     on_roster_already = Text("{identity} is on the roster already.")
+    merge_needs_other = Text("Choose another student, who has not dropped the course.")
+    merge_of_accounts = Text("These are two accounts on the learning platform, so they cannot be merged here.")
+    merge_with_request = Text("One of the two has an open request. Approve or decline it first.")
+    merge_outdated = Text("New work has just arrived from this student. Try again.")
+    no_such_lesson_taught = Text("This assignment is not a lecture in which that lesson was taught.")
     identity_taken = Text(
         "Somebody has already joined as {identity}. If that was you, open your personal link, or ask your instructor "
         "for it."

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from app.common.errors import RequestError
@@ -11,6 +11,8 @@ from app.common.texts import Errors
 from app.storage import Journal, Record
 from app.storage.writing import durably
 from app.teaching.roster.event_sourced import EventSourced
+
+Edit = Callable[[Sequence[Record]], Iterable[Record]]
 
 
 class EventLog:
@@ -61,22 +63,31 @@ class EventLog:
     async def forget_member(self, member: str, fingerprints: Sequence[str] = ()) -> None:
         """Erase a member's records. With `fingerprints`, leave a note that an attempt was deleted."""
         notes = [self.record("attempt_deleted", fingerprints=list(fingerprints))] if fingerprints else []
+        await self.rewrite(
+            lambda records: (each for each in records if each.data.get("member") != member), *notes, erased=member
+        )
+
+    async def rewrite(self, edit: Edit, *notes: Record, erased: str | None = None) -> None:
+        """Replace the stored records with edited ones, and append and apply `notes` in the same transaction.
+
+        The edit must not change the state, except by removing the `erased` member.
+        """
         async with self._erasing:
             self._delayed_notes = []
             try:
                 # This write flushes earlier records, so that they are read below.
                 await durably(self._journal.write(self.record("tidied")))
-                kept = [record for record in self._journal.read(self._stream) if record.data.get("member") != member]
-                await durably(self._journal.replace(self._stream, *kept, *notes))
-                self._erased.add(member)
+                await durably(self._journal.replace(self._stream, *edit(self._journal.read(self._stream)), *notes))
                 for note in notes:
                     self._fold.apply(note.kind, note.data)
-                self._fold.apply("forgotten", {"member": member})
+                if erased is not None:
+                    self._erased.add(erased)
+                    self._fold.apply("forgotten", {"member": erased})
             finally:
                 delayed, self._delayed_notes = self._delayed_notes, None
                 self._journal.write_soon(*(record for record in delayed if not self._is_erased(record)))
         # Replaced records can remain in SQLite's write-ahead log, which is truncated whenever a stream is deleted.
-        await durably(self._journal.forget(f"{self._stream}:{member}"))
+        await durably(self._journal.forget(f"{self._stream}:erased"))
 
     async def forget(self) -> None:
         """Delete the stream."""

@@ -40,6 +40,10 @@ class RosterState(EventSourced, ABC):
         """The times at which students deleted their work."""
         self.stored_requests: set[str] = set()
         """The members whose requests for deletion an earlier version stored here. The course takes them over."""
+        self.has_stored_list = False
+        """Whether an earlier version stored a class list in this stream. The course takes it over."""
+        self.former_entries: dict[str, str] = {}
+        """By student or member, the ID of their entry in that list. Earlier fingerprints were made from these."""
         self._deletions_by_fingerprint: dict[str, list[int]] = {}
 
     @property
@@ -104,7 +108,8 @@ class RosterState(EventSourced, ABC):
             return [f"account {member.account}"]
         entry = self.roster.matching.entries.get(member_id)
         ids = (entry.id, self.roster.stored_ids.get(key_of(entry.person))) if entry is not None else ()
-        return [*(f"entry {each}" for each in ids if each), f"name {plain(member.identity)}"]
+        former = self.former_entries.get(member_id) or (entry and self.former_entries.get(entry.id))
+        return [*(f"entry {each}" for each in (*ids, former) if each), f"name {plain(member.identity)}"]
 
     def _hash(self, identifier: str) -> str:
         return sha256(f"{self.id}\n{identifier}".encode()).hexdigest()[:32]
@@ -115,6 +120,10 @@ class RosterState(EventSourced, ABC):
 
     def _on_listed(self, data: Mapping[str, Any]) -> None:
         self.roster.update([Person(**person) for person in data["people"]])
+        self.has_stored_list = True
+
+    def _on_list_removed(self, data: Mapping[str, Any]) -> None:
+        self.has_stored_list, self.former_entries, self.roster.stored_ids = False, data["entries"], {}
 
     def _on_adopted(self, data: Mapping[str, Any]) -> None:
         self.course = data["course"]

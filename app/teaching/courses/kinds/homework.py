@@ -97,6 +97,16 @@ class HomeworkKind(SessionKind[HomeworkSession]):
             return None
         return gradebook.assignment_of(homework, _points(assignment), use_saved=False).possible_score
 
+    def problem_share(self, assignment: Assignment) -> float | None:
+        """Return the percentage of the points that generated problems give, or None if this is no homework."""
+        homework = self.session(assignment)
+        if homework is None:
+            return None
+        weights = assignment.weights
+        percent = weights.get("problems", 0) if homework.state.exercises else 0
+        has_other_points = weights.get("goals") != 0 or weights.get("questions") != 0 or weights.get("participation")
+        return 100 if percent and not has_other_points else percent
+
     async def grade(self, course: Course, assignment: Assignment, students: Sequence[str]) -> Mapping[str, Marks]:
         """Replay what the students have handed in."""
         groups = self.groups(self.registry.find(assignment.target), assignment, students)

@@ -164,12 +164,19 @@ class LectureKind(SessionKind[ClassSession]):
 
     async def grade(self, course: Course, assignment: Assignment, students: Sequence[str]) -> Mapping[str, Marks]:
         """Replay the students' votes and private rooms."""
-        session = self.registry.find(assignment.target)
-        groups = self.groups(session, assignment, students)
-        names = {session.state.members[members[0]].pseudonym: student for student, members in groups.items()}
-        points, total = _scaling(assignment)
-        graded = await self._replay(session, GradeRequest(MARKS, names=True, points=points, use_saved=False), groups)
-        return marks_by_student(graded, names, total)
+        return marks_by_student(*await self._replay_marks(assignment, students), _scaling(assignment)[1])
+
+    async def grade_lesson(self, assignment: Assignment, lesson: str, students: Sequence[str]) -> Mapping[str, Marks]:
+        """Return the part of the attendees' marks that they earned in one lesson. Raises RequestError."""
+        if lesson not in self.lessons(assignment):
+            raise RequestError("unknown_lesson", CourseErrors.no_such_lesson_taught(), where="lessons", status=422)
+        return marks_by_student(*await self._replay_marks(assignment, students), _scaling(assignment)[1], lesson)
+
+    def lessons(self, assignment: Assignment) -> dict[str, str]:
+        """Return the titles of the lessons that were taught, by ID."""
+        session, history = self.session(assignment), self.services.library.history
+        taught = {each.lesson: each for each in session.state.rounds if each.lesson} if session is not None else {}
+        return {name: (history.find(name, each.revision) or each).title for name, each in taught.items()}
 
     async def report(self, course: Course, assignment: Assignment, student: str) -> str | None:
         """Replay a student's work, and return one report for all lessons of the lecture."""
@@ -255,6 +262,14 @@ class LectureKind(SessionKind[ClassSession]):
             return "ended"
         polls = [poll for each in state.rounds for poll in each.polls.values()]
         return f"{len(state.rounds)} {sum(poll.closed + (poll.came_true is not None) for poll in polls)}"
+
+    async def _replay_marks(self, assignment: Assignment, students: Sequence[str]) -> tuple[Graded, dict[str, str]]:
+        """Return the grader's marks, and the students by the names that it uses."""
+        session = self.registry.find(assignment.target)
+        groups = self.groups(session, assignment, students)
+        names = {session.state.members[members[0]].pseudonym: student for student, members in groups.items()}
+        wanted = GradeRequest(MARKS, names=True, points=_scaling(assignment)[0], use_saved=False)
+        return await self._replay(session, wanted, groups), names
 
     async def _replay(self, session: ClassSession, wanted: GradeRequest, groups: Mapping[str, Sequence[str]]) -> Graded:
         services, history = self.services, self.services.library.history

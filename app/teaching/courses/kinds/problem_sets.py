@@ -115,6 +115,10 @@ class ProblemSetKind(Kind):
         """Return the path of the page of the problems."""
         return f"/courses/{course.id}/me/assignments/{assignment.id}/problems"
 
+    async def copy_work(self, course: Course, assignment: Assignment, source: str, target: str) -> None:
+        """Replace a student's attempts with another's."""
+        await self.store(course, assignment).copy(source, target)
+
     async def delete_work(self, course: Course, assignment: Assignment, student: str) -> None:
         """Delete a student's attempts."""
         await self.store(course, assignment).forget(student)

@@ -20,7 +20,7 @@ from app.common.wire.courses import CourseRequest, ImportedScores, PreviewedChan
 from app.learning.judging.assignment import GradedLesson as Stages
 from app.learning.judging.rubric import Rubric
 from app.storage import Record
-from app.storage.writing import durably
+from app.storage.writing import copy_stream, durably
 from app.teaching.autograders.hand_ins import HandIn
 from app.teaching.autograders.toolchains import report_commands
 from app.teaching.courses.assignment import Assignment
@@ -212,6 +212,15 @@ class ProjectKind(Kind):
             corrected = [course.label(student) for student in course.students.values() if student.id in hidden]
         result: ImportedScores = {"imported": count, "unknown": unknown}
         return {**result, "corrected": corrected} if corrected else result
+
+    async def copy_work(self, course: Course, assignment: Assignment, source: str, target: str) -> None:
+        """Replace a student's uploads or imported score with another's."""
+        async with self._lock:
+            for prefix in (SOURCE, PREFIX):
+                old, new = (_stream(course, assignment, each, prefix) for each in (source, target))
+                await copy_stream(self.services.journal, old, new)
+            versions = self._versions_of(course, assignment)
+            versions[target] = versions[source]
 
     async def delete_work(self, course: Course, assignment: Assignment, student: str) -> None:
         """Delete a student's uploads or imported score."""

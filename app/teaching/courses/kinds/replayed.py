@@ -10,22 +10,28 @@ from app.teaching.grading.formats.dashboard import Graded
 from app.teaching.grading.formats.marks import SheetMarks
 
 
-def marks_by_student(graded: Graded, students: Mapping[str, str], total: float | None = None) -> dict[str, Marks]:
+def marks_by_student(
+    graded: Graded, students: Mapping[str, str], total: float | None = None, lesson: str | None = None
+) -> dict[str, Marks]:
     """Read the grader's `marks` format. `students` maps the names on its sheets to student IDs."""
     sheets: dict[str, list[SheetMarks]] = {student: [] for student in students.values()}
     for sheet in json.loads(graded.content):
         if sheet["student"] in students:
             sheets[students[sheet["student"]]].append(sheet)
-    return {student: combine_marks(found, total) for student, found in sheets.items()}
+    return {student: combine_marks(found, total, lesson) for student, found in sheets.items()}
 
 
-def combine_marks(sheets: Sequence[SheetMarks], total: float | None = None) -> Marks:
-    """Add up a student's sheets, one for each lesson, and scale them to `total` if it is given."""
+def combine_marks(sheets: Sequence[SheetMarks], total: float | None = None, lesson: str | None = None) -> Marks:
+    """Add up a student's sheets, one for each lesson, and scale them to `total` if it is given.
+
+    With a `lesson`, return only its part of that sum.
+    """
     possible = sum(sheet["possible"] for sheet in sheets)
     scale = total / possible if total and possible else 1
+    sheets = [sheet for sheet in sheets if lesson in (None, sheet["lesson"])]
     return Marks(
         sum(sheet["points"] for sheet in sheets) * scale,
-        possible * scale,
+        sum(sheet["possible"] for sheet in sheets) * scale,
         max((sheet["submitted_at"] for sheet in sheets), default=0) or None,
         max((sheet["days_late"] for sheet in sheets), default=0),
         reasons=[

@@ -36,7 +36,7 @@ class SessionKind(Kind, Generic[S]):
             if (session := self.session(assignment)) is not None:
                 state = session.state
                 state.course = course.id
-                state.owner = owner = Ownership(course, assignment, state.roster, self.services.clock)
+                state.owner = owner = Ownership(course, assignment, state, self.services.clock)
                 if course.is_implicit:
                     course.implicit_session = state
                 owner.share_class_list()
@@ -62,7 +62,7 @@ class SessionKind(Kind, Generic[S]):
         roster = session.state.roster
         admitted = roster.by_account(student)
         earlier = [member for member in assignment.members.get(student, ()) if member in roster.members]
-        return [*earlier, admitted.id] if admitted is not None else earlier
+        return [*earlier, admitted.id] if admitted is not None and admitted.id not in earlier else earlier
 
     def groups(self, session: S, assignment: Assignment, students: Iterable[str]) -> dict[str, list[str]]:
         """Return the graded members of each student who has any."""

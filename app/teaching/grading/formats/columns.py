@@ -22,6 +22,8 @@ class Column:
     points: Mapping[str, float]
     comments: Mapping[str, str] = field(default_factory=dict)
     excused: Collection[str] = ()
+    feedback: Mapping[str, str] | None = None
+    """The explanation of each score, if it was asked for."""
 
     def cell(self, student: str, excused: str = EXCUSED) -> float | str:
         """Return a student's rounded points, the text for an `excused` student, or ""."""

@@ -14,6 +14,7 @@ class SheetMarks(TypedDict):
     """A sheet's result. `points` are after penalties, and those of the `reasons` before them."""
 
     student: str
+    lesson: str
     points: float
     possible: float
     submitted_at: int
@@ -41,6 +42,7 @@ def sheet_marks(sheet: Sheet) -> SheetMarks:
     ]
     return {
         "student": sheet.student,
+        "lesson": sheet.assignment.lesson,
         "points": sheet.score,
         "possible": sheet.possible,
         "submitted_at": sheet.created,

@@ -27,6 +27,7 @@ FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")
 """Prefixes that make a spreadsheet evaluate a cell. They are escaped because students choose their own names."""
 MOODLE_MAX_POINTS: Final = 100
 """The default maximum of a grade item in Moodle, which refuses a whole file if one grade is above the maximum."""
+MOODLE_FEEDBACK: Final = "Feedback comments"
 MOODLE_IDENTITY: Final = ("Full name", "Username", "ID number", "Email address")
 NUMBERED: Final = ("student", "lesson", "scenario", "kind", "item", "title", "points", "worth", "state")
 COLUMNS: Final = (*NUMBERED, "position", "time", "says", "trace", "signature", "days_late")
@@ -172,7 +173,7 @@ def moodle_csv(book: Book, naming: Naming, title: str | None = None) -> str:
     student in the previous row. Grades are scaled to at most 100 points, or Moodle would reject the file.
     """
     scale = MOODLE_MAX_POINTS / book.possible if exceeds_moodle(book.possible) else 1
-    columns = (*MOODLE_IDENTITY, column_of(book, title).title, "Maximum grade", "Feedback comments")
+    columns = (*MOODLE_IDENTITY, column_of(book, title).title, "Maximum grade", MOODLE_FEEDBACK)
     rows = []
     for sheet in book.sheets:
         person = naming.person(sheet.student)
@@ -188,13 +189,15 @@ def moodle_table(people: Mapping[str, Person], columns: Sequence[Column]) -> str
 
     Moodle cannot import an excuse, so the grade is empty. A second column has the comments, and says who is excused.
     """
-    commented = [column for column in columns if column.comments or column.excused]
-    titles = (*(column.title for column in columns), *(f"{column.title} (feedback)" for column in commented))
+    commented = [column for column in columns if column.comments or column.excused or column.feedback is not None]
+    is_single = len(columns) == 1 and columns[0].feedback is not None
+    feedback_titles = [MOODLE_FEEDBACK] if is_single else [f"{column.title} (feedback)" for column in commented]
+    titles = (*(column.title for column in columns), *feedback_titles)
     rows: list[Sequence[object]] = [(*MOODLE_IDENTITY, *titles)]
     for student, person in people.items():
         if is_in_moodle(person):
             points = (column.cell(student, excused="") for column in columns)
-            comments = ("Excused" if student in each.excused else each.comments.get(student, "") for each in commented)
+            comments = (_comment(each, student) for each in commented)
             rows.append((person.name, person.login, person.id, person.email, *points, *comments))
     return csv_text(rows)
 
@@ -225,6 +228,12 @@ def is_in_moodle(person: Person) -> bool:
 def exceeds_moodle(possible: float) -> bool:
     """Return whether a maximum is above Moodle's default. It is rounded, because a sum of weights may be inexact."""
     return number(possible) > MOODLE_MAX_POINTS
+
+
+def _comment(column: Column, student: str) -> str:
+    if student in column.excused:
+        return "Excused"
+    return " ".join(texts[student] for texts in (column.comments, column.feedback) if texts and texts.get(student))
 
 
 def _feedback(sheet: Sheet) -> str:

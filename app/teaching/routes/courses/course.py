@@ -120,7 +120,7 @@ def course_router(context: Context) -> APIRouter:
             await auth.link_members(course)
             await courses.gradebook(course).settle()
         try:
-            exported = export_gradebook(courses, course, body)
+            exported = await export_gradebook(courses, course, body)
         except (ExportError, GradebookError) as error:
             raise RequestError("bad_grades", as_sentence(message_of(error)), where="form", status=422) from None
         name = f"orbital-raft-course-with-names-{FILE_SUFFIXES[body.form]}.csv"
@@ -195,6 +195,7 @@ def staff_router(context: Context) -> APIRouter:
         auth.check_origin(request)
         course, owner = auth.owner(request, identity)
         await staff.revoke(course, member, by=owner.name)
+        await context.courses.erase_unused_data(course)
         return _course(context, course, owner)
 
     return router

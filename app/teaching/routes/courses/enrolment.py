@@ -10,6 +10,7 @@ from app.teaching.class_lists.people import Person
 from app.teaching.context import Context
 from app.teaching.courses import deletion, enrolment
 from app.teaching.courses.course import Course
+from app.teaching.courses.merging import Merge
 from app.teaching.courses.roster_upload import upload_roster
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.requests import MAX_TABLE_BYTES
@@ -56,6 +57,15 @@ def roster_router(context: Context) -> APIRouter:
         course, staff = auth.staff(request, identity)
         await enrolment.change_student(course, student, body.model_dump(exclude_none=True), by=staff.name)
         return await page(course, student)
+
+    @router.post("/students/{student}/merge")
+    async def merge(request: Request, identity: str, student: str) -> JSONResponse:
+        """Move a student's work to another entry, and erase theirs."""
+        body = await auth.body(request, wire.StudentMerge)
+        course, owner = auth.owner(request, identity)
+        duplicate, kept = course.find_student(student), course.find_student(body.into)
+        await Merge(courses, course, duplicate, kept).apply(body, by=owner.name)
+        return await page(course, kept.id)
 
     @router.post("/students/{student}/link")
     async def link(request: Request, identity: str, student: str) -> JSONResponse:

@@ -72,24 +72,44 @@ export function describeLateWork({ due, closes, late_per_day }) {
 }
 
 /**
+ * Return why a lecture that was held has no points, or "" if it has some.
+ * @param {AssignmentDocument} assignment
+ */
+export function explainNoPoints({ kind, state, possible, weights }) {
+  if (kind !== "lecture" || state === "scheduled" || possible > 0) return "";
+  return weights.questions === 0 ? t("This lecture has no points, because its questions have the weight 0.") : t(
+    "This lecture has no points so far. They come from graded problems, and from lesson questions that the class voted on and the run decided. Votes on a rule or a design, and the presenter's own questions, earn none.",
+  );
+}
+
+/** @param {AssignmentDocument} assignment */
+function describeSource({ kind, weights, problem_share: percent }) {
+  if (kind === "lecture" && weights.questions === 0) return t("Right answers earn no points.");
+  if (kind === "lecture" && !weights.asked_only) {
+    return t("The points come from all questions of the scenarios that were opened.");
+  }
+  if (kind !== "homework") return SOURCES[kind];
+  if (!percent) return t("The points come from the lesson's scenarios.");
+  if (percent === 100) return t("The points come from generated problems.");
+  return t("Generated problems give {percent}% of the points, and the lesson's scenarios the rest.", {
+    percent: count(percent),
+  });
+}
+
+/**
  * Describe where an assignment's points come from.
  * @param {AssignmentDocument} assignment
  */
 export function describeWeights(assignment) {
-  const { kind, weights } = assignment;
-  const source = kind === "homework"
-    ? t("Generated problems give {percent}% of the points, and the lesson's goals and questions the rest.", {
-      percent: count(weights.problems ?? 0),
-    })
-    : kind === "lecture" && !weights.asked_only
-    ? t("The points come from all questions of the scenarios that were opened.")
-    : SOURCES[kind];
-  const each = [
+  const { weights } = assignment;
+  const each = assignment.problem_share === 100 ? [] : [
     weights.questions > 0 && t("Each right answer has the weight {n}.", { n: shownPoints(weights.questions) }),
     weights.goals > 0 && t("Each goal has the weight {n}.", { n: shownPoints(weights.goals) }),
     weights.participation > 0 && t("Participation has the weight {n}.", { n: shownPoints(weights.participation) }),
   ];
-  return [source, ...each, describeLateWork(assignment)].filter(Boolean).join(" ");
+  return [explainNoPoints(assignment) || describeSource(assignment), ...each, describeLateWork(assignment)].filter(
+    Boolean,
+  ).join(" ");
 }
 
 /** @param {Reason} reason */

@@ -4,7 +4,7 @@
 
 /** @typedef {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"|"handed_in"} Status */
 
-/** @typedef {"course_created"|"course_changed"|"staff_invited"|"staff_changed"|"staff_revoked"|"roster_updated"|"student_added"|"student_changed"|"student_released"|"student_deleted"|"link_issued"|"work_deleted"|"deletion_requested"|"release_requested"|"request_declined"|"request_withdrawn"|"assignment_added"|"assignment_changed"|"assignment_deleted"|"extended"|"corrected"|"excused"|"excuse_removed"|"scores_imported"|"work_linked"} Action */
+/** @typedef {"course_created"|"course_changed"|"staff_invited"|"staff_changed"|"staff_revoked"|"roster_updated"|"student_added"|"student_changed"|"student_released"|"student_deleted"|"link_issued"|"work_deleted"|"deletion_requested"|"release_requested"|"request_declined"|"request_withdrawn"|"assignment_added"|"assignment_changed"|"assignment_deleted"|"extended"|"corrected"|"excused"|"excuse_removed"|"scores_imported"|"work_linked"|"students_merged"} Action */
 
 /**
  * A request that can change students' scores or places. Without `accepted_effects`, it has no preview.
@@ -143,6 +143,14 @@
  */
 
 /**
+ * A request to merge a roster entry `into` another one, which keeps its name.
+ * @typedef {object} StudentMerge
+ * @property {string|null} [accepted_effects]
+ * @property {string|null} [accepted_losses]
+ * @property {string} into
+ */
+
+/**
  * A student's name, ID or e-mail address. `sure` confirms one that is not on the roster.
  * @typedef {object} Identify
  * @property {string} identity
@@ -251,14 +259,19 @@
  * `gradebook` is a Canvas export to fill in, and scores are scaled to its columns. `columns` has column names by
  * assignment ID; the default is the title. `maximums` has other maximums to scale to. Missing work is exported as 0 or
  * left blank. With `keep_higher`, a grade in the `gradebook` stays if the score would lower it.
+ *
+ * With `missing` as "all", work that is not due yet is 0 too. `lessons` limits lectures, by assignment ID, to one of
+ * their lessons. With `feedback`, Moodle's file has the points of each part beside every grade.
  * @typedef {object} Export
  * @property {"csv"|"canvas-csv"|"moodle-csv"} form
  * @property {string[]|null} [assignments]
  * @property {{[key: string]: string}} [columns]
- * @property {"zero"|"blank"} [missing]
+ * @property {"zero"|"blank"|"all"} [missing]
  * @property {string|null} [gradebook]
  * @property {{[key: string]: number}} [maximums]
  * @property {boolean} [keep_higher]
+ * @property {{[key: string]: string}} [lessons]
+ * @property {boolean} [feedback]
  */
 
 /**
@@ -337,7 +350,8 @@
  * An assignment. `target` is the ID of its class or homework; a lecture has none until it is first presented.
  *
  * Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
- * its lesson. A lecture is `open` while its class runs.
+ * its lesson. A lecture is `open` while its class runs. `problem_share` is the percentage of a homework's points that
+ * generated problems give, which is 0 whatever its weights if its scenarios have none.
  * @typedef {object} AssignmentDocument
  * @property {string} id
  * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
@@ -352,12 +366,14 @@
  * @property {string} revision
  * @property {string} target
  * @property {number} possible
+ * @property {number|null} problem_share
  */
 
 /**
  * An assignment with the number of students who have a score, are missing, excused, or being graded.
  *
- * `left_out` is the reason why an export omits it unless it is chosen.
+ * `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
+ * were taught in a lecture, by ID.
  * @typedef {object} AssignmentSummary
  * @property {string} id
  * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
@@ -372,12 +388,14 @@
  * @property {string} revision
  * @property {string} target
  * @property {number} possible
+ * @property {number|null} problem_share
  * @property {number} graded
  * @property {number} missing
  * @property {number} excused
  * @property {number} grading
  * @property {number|null} mean
  * @property {"not_begun"|"open_quiz"|null} left_out
+ * @property {{[key: string]: string}} lessons
  * @property {string} version
  */
 
@@ -753,7 +771,7 @@
  * @typedef {object} Change
  * @property {number} at
  * @property {string} by
- * @property {"course_created"|"course_changed"|"staff_invited"|"staff_changed"|"staff_revoked"|"roster_updated"|"student_added"|"student_changed"|"student_released"|"student_deleted"|"link_issued"|"work_deleted"|"deletion_requested"|"release_requested"|"request_declined"|"request_withdrawn"|"assignment_added"|"assignment_changed"|"assignment_deleted"|"extended"|"corrected"|"excused"|"excuse_removed"|"scores_imported"|"work_linked"} action
+ * @property {"course_created"|"course_changed"|"staff_invited"|"staff_changed"|"staff_revoked"|"roster_updated"|"student_added"|"student_changed"|"student_released"|"student_deleted"|"link_issued"|"work_deleted"|"deletion_requested"|"release_requested"|"request_declined"|"request_withdrawn"|"assignment_added"|"assignment_changed"|"assignment_deleted"|"extended"|"corrected"|"excused"|"excuse_removed"|"scores_imported"|"work_linked"|"students_merged"} action
  * @property {string} student
  * @property {string} assignment
  * @property {{[key: string]: unknown}} before

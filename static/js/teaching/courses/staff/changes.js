@@ -42,6 +42,7 @@ const ACTIONS = {
   excused: t("Excused a student"),
   excuse_removed: t("Removed an excuse"),
   scores_imported: t("Imported scores"),
+  students_merged: t("Merged two students"),
   work_linked: t("Matched a name"),
 };
 /** @type {Record<string, string>} */

@@ -12,28 +12,38 @@ import { readTable, TABLE_TYPES } from "../../shared/table_files.js";
 import { hint } from "../../shared/templates.js";
 import { api, say } from "../page.js";
 
-/** @typedef {AssignmentSummary & {isChosen: boolean, name: string, maximum: string}} Column */
+/** @typedef {AssignmentSummary & {isChosen: boolean, name: string, maximum: string, lesson: string}} Column */
 /** @typedef {{form: string, missing: string, higher: string, gradebook: File|null, columns: Column[]}} State */
 
 /** @param {Column} column */
 function columnControls(column) {
-  const { title, possible, left_out } = column;
+  const { title, possible, left_out, lesson, lessons } = column;
   const reasons = { not_begun: t("{title} (not begun)", { title }), open_quiz: t("{title} (still open)", { title }) };
   return [
     checkbox(left_out ? reasons[left_out] : title, column, "isChosen"),
     control(column, "name", {
-      placeholder: title,
+      placeholder: lesson ? `${title}: ${lessons[lesson]}` : title,
       maxlength: 200,
       "aria-label": t("Column name for {title}", { title }),
     }),
     control(column, "maximum", {
       type: "number",
       min: 0.01,
-      placeholder: shownPoints(possible),
+      placeholder: lesson ? "" : shownPoints(possible),
       "aria-label": t("Maximum for {title}", { title }),
     }),
   ];
 }
+
+/**
+ * Return the choice between a whole lecture and one of its lessons, if it had several.
+ * @param {Column} column
+ */
+const lessonField = (column) =>
+  column.isChosen && Object.keys(column.lessons).length > 1 &&
+  field(t("Lesson of {title}", { title: column.title }), column, "lesson", {
+    choices: { "": t("All lessons together"), ...column.lessons },
+  });
 
 /** @param {State} state */
 function exportFields(state) {
@@ -44,8 +54,11 @@ function exportFields(state) {
         choices: { csv: t("A spreadsheet"), "canvas-csv": t("Canvas"), "moodle-csv": t("Moodle") },
         onInput: () => state.form === "canvas-csv" || (state.gradebook = null),
       }),
-      field(t("Missing work"), state, "missing", { choices: { zero: t("counts as 0"), blank: t("is left blank") } }),
+      field(t("Missing work"), state, "missing", {
+        choices: { zero: t("counts as 0"), all: t("counts as 0, even if not due"), blank: t("is left blank") },
+      }),
     ),
+    state.columns.map(lessonField),
     state.form === "canvas-csv" &&
     field(t("Gradebook that Canvas exported (recommended for Canvas)"), state, "gradebook", {
       type: "file",
@@ -78,6 +91,8 @@ async function fetchFile({ form, missing, higher, gradebook, columns }) {
   return api("POST", "/export", {
     form,
     missing,
+    feedback: true,
+    lessons: Object.fromEntries(columns.map(({ id, lesson }) => [id, lesson])),
     keep_higher: higher === "keep",
     assignments: columns.filter(({ isChosen }) => isChosen).map(({ id }) => id),
     columns: Object.fromEntries(columns.map(({ id, name }) => [id, name])),
@@ -91,7 +106,7 @@ const noteList = (notes) => html`<b>${t("Please check:")}</b><ul>${notes.map((no
 
 /** @param {AssignmentSummary[]} assignments */
 export function openExport(assignments) {
-  const columns = assignments.map((each) => ({ ...each, isChosen: !each.left_out, name: "", maximum: "" }));
+  const columns = assignments.map((each) => ({ ...each, isChosen: !each.left_out, name: "", maximum: "", lesson: "" }));
   /** @type {State} */
   const state = { form: "csv", missing: "zero", higher: "keep", gradebook: null, columns };
   /** @type {string[]} */

@@ -9,7 +9,7 @@ import { html } from "../../../page/html.js";
 import { GRADE_STATUSES } from "../labels.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
-import { remarksOn } from "../grade_card.js";
+import { explainNoPoints, remarksOn } from "../grade_card.js";
 import { api } from "../page.js";
 import { emptyList } from "../templates.js";
 import { openExport } from "./export.js";
@@ -99,6 +99,12 @@ function columnsOf({ assignments, students, possible }) {
   ];
 }
 
+/** @param {AssignmentSummary} assignment */
+function noPointsNote(assignment) {
+  const reason = assignment.graded > 0 && assignment.grading === 0 && explainNoPoints(assignment);
+  return reason && html`<p class="view-lead"><b>${assignment.title}:</b> ${reason}</p>`;
+}
+
 /** @param {Context} context */
 export async function gradebookView(context) {
   const { course, refreshSoon } = context;
@@ -113,6 +119,7 @@ export async function gradebookView(context) {
   const more = course.is_implicit && html`${await matchButton(context)}${detailButtons(course)}`;
   return html`
     ${viewHead(t("Gradebook"), course.assignments.length > 0 && html`${more}${exportButton}`)}
+    ${gradebook.assignments.map(noPointsNote)}
     ${table(gradebook.students, course.is_implicit ? columns : [total, ...columns])}
   `;
 }

@@ -18,6 +18,7 @@ import { gradeCard } from "../grade_card.js";
 import { api, reporting, say, showPath } from "../page.js";
 import { backLink, factLine } from "../templates.js";
 import { sendWithPreview } from "./effects.js";
+import { openMerge } from "./merge.js";
 import { standingOf, studentFields, studentState } from "./roster.js";
 import { viewHead } from "./view.js";
 import { workOf } from "./work.js";
@@ -43,7 +44,7 @@ const DELETE_WORK_DIALOG = {
 const ERASE_DIALOG = {
   title: t("Erase this student?"),
   text: t(
-    "Their roster entry and all their work are deleted for good. To keep the work, mark them as dropped instead.",
+    "Their roster entry and all their work are deleted for good. Their name stays only where somebody else typed it, such as in a comment, and on changes that they made as a presenter. To keep the work, mark them as dropped instead.",
   ),
   submit: t("Erase the student"),
 };
@@ -208,7 +209,8 @@ function edit(student, onDone) {
  * @param {Context} context
  * @param {Student} student
  */
-function rareActions({ course, isOwner, refresh }, { id, joined }) {
+function rareActions({ course, isOwner, refresh }, student) {
+  const { id, joined } = student;
   const path = `/students/${id}`;
   const action = (
     /** @type {typeof RELEASE_DIALOG} */ texts,
@@ -220,6 +222,7 @@ function rareActions({ course, isOwner, refresh }, { id, joined }) {
     <div class="course-actions course-foot">
       ${linkButton(t("Changes for this student"), `#changes/${id}`, { look: "ghost" })}
       ${joined && !course.is_implicit && action(RELEASE_DIALOG, "POST", `${path}/release`)}
+      ${isOwner && button(t("Merge into another student"), reporting(() => openMerge(student)), { look: "ghost" })}
       ${isOwner && action(DELETE_WORK_DIALOG, "DELETE", `${path}/work`)}
       ${isOwner && action(ERASE_DIALOG, "DELETE", path, () => location.replace("#students"))}
     </div>

@@ -1,0 +1,87 @@
+"""Erasing the personal data that is stored outside a student's own records. Failures raise RequestError."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from app.storage import Record
+from app.teaching.class_lists.people import plain
+from app.teaching.classroom.forgetting import forget_member
+from app.teaching.classroom.session import ClassSession
+from app.teaching.courses.course import Course, Student
+from app.teaching.courses.enrolment import find_entries
+from app.teaching.courses.ownership import ownership_of
+from app.teaching.roster.entries import key_of
+from app.teaching.roster.registry import Session
+
+
+async def erase_stored_list(session: Session) -> None:
+    """Erase the class lists that an earlier version stored in a class or homework. Its course must be stored."""
+    state, roster = session.state, session.state.roster
+    async with session.lock:
+        if not state.has_stored_list:
+            return
+        owner = ownership_of(state)
+        students = find_entries(owner.course, roster.class_list)
+        entries = {student.id: roster.listed[at] for at, student in students.items()} | roster.matching.entries
+        ids = {name: old for name, each in entries.items() if (old := roster.stored_ids.get(key_of(each.person)))}
+        await session.log.rewrite(
+            lambda records: (each for each in _without_old_links(records) if each.kind != "listed"),
+            session.log.record("list_removed", entries=ids),
+        )
+        owner.share_class_list()
+
+
+async def erase_mentions(session: Session, student: Student) -> None:
+    """Erase a student's name and identifiers from the records of members whose work does not count for them."""
+    state, owner = session.state, ownership_of(session.state)
+    course = owner.course
+    shared = {plain(value) for other, values in course.known_as.items() if other != student.id for value in values}
+    own = {plain(value) for value in (student.label, *course.known_as.get(student.id, ())) if value} - shared
+    if isinstance(session, ClassSession):
+        # A student who was removed from a lecture, or made a presenter, is no longer linked to their member.
+        for member in list(session.state.members.values()):
+            if member.role != "owner" and plain(member.name) in own and owner.student(member.id) is None:
+                await forget_member(session, member)
+    async with session.lock:
+        for each in list(state.roster.members.values()):
+            if plain(each.entry or "") in own:
+                await session.log.write("identified", member=each.id, entry=None)
+        # The signed work of a member who began under this name has the name too, so that it has to stay.
+        await session.log.rewrite(
+            lambda records: _without_old_names(list(_without_old_links(records)), state.former_identities)
+        )
+
+
+async def erase_former_logins(course: Course) -> None:
+    """Erase the logins and platform accounts of removed staff. The record of changes keeps their names."""
+
+    def edit(record: Record) -> Record:
+        data = dict(record.data)
+        if record.kind == "invited" and data["staff"]["id"] in removed:
+            data["staff"] = {**data["staff"], "login": "", "account": ""}
+        elif record.kind == "staff_changed" and data["staff"] in removed:
+            data["changes"] = {name: value for name, value in data["changes"].items() if name != "login"}
+        return replace(record, data=data)
+
+    if removed := course.stored_logins - course.staff.keys():
+        changes = (course.log.record("login_erased", staff=each) for each in removed)
+        await course.log.rewrite(lambda records: map(edit, records), *changes)
+
+
+def _without_old_links(records: Sequence[Record]) -> Iterator[Record]:
+    """Keep only each member's latest link to the class list, because a link contains a student's identifier."""
+    latest = {each.data["member"]: each for each in records if each.kind == "identified"}
+    return (each for each in records if each.kind != "identified" or each is latest[each.data["member"]])
+
+
+def _without_old_names(records: Sequence[Record], except_for: Collection[str]) -> Iterator[Record]:
+    """Give the members who have changed their name the latest one from the start."""
+    latest = {each.data["member"]: each.data for each in records if each.kind == "renamed"}
+    for record in records:
+        member = record.data.get("member")
+        if record.kind in ("came", "renamed") and member in latest and member not in except_for:
+            yield replace(record, data={**record.data, **latest[member], "at": record.data["at"]})
+        else:
+            yield record

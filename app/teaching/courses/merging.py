@@ -1,0 +1,187 @@
+"""Merging two roster entries that are one student.
+
+The work of both in a lecture or homework is graded together, as for a student who joined twice. Other work cannot be
+combined, so the one with the higher score is kept. The duplicate is erased last, so a failed merge can be repeated.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict, dataclass, replace
+from typing import TypeVar
+
+from app.common.errors import RequestError
+from app.common.wire.courses import Effect, PreviewedChange
+from app.storage import Record
+from app.teaching.class_lists.people import merged
+from app.teaching.courses.assignment import Assignment
+from app.teaching.courses.course import Course, Student
+from app.teaching.courses.deletion import note_deletion
+from app.teaching.courses.effects import ROUNDING, Scores, check_accepted
+from app.teaching.courses.enrolment import entry_fields
+from app.teaching.courses.kind import Marks
+from app.teaching.courses.kinds.session_kind import SessionKind
+from app.teaching.courses.registry import Courses, Deletion
+from app.teaching.courses.texts import CourseErrors
+from app.teaching.grading.formats.telling import number
+
+T = TypeVar("T")
+
+
+@dataclass(slots=True, frozen=True)
+class _Plan:
+    """The result of a merge in one assignment. `chosen` is the entry whose work is kept, unless both are combined."""
+
+    assignment: Assignment
+    updated: Assignment
+    chosen: Student | None
+    before: Scores
+    after: Scores
+
+
+@dataclass(slots=True, frozen=True)
+class Merge:
+    """A merge of the entry `duplicate` into the entry `kept`."""
+
+    courses: Courses
+    course: Course
+    duplicate: Student
+    kept: Student
+
+    async def apply(self, request: PreviewedChange, *, by: str) -> None:
+        """Merge the entries, if the request accepts the effects. Raises RequestError."""
+        courses, course, duplicate = self.courses, self.course, self.duplicate
+        gradebook = courses.gradebook(course)
+        self._check()
+        versions = self._versions()
+        # Grading takes too long to hold the lock, which signing in needs.
+        plans = [await self._plan(each) for each in list(course.assignments.values())]
+        effects = self._effects(plans)
+        check_accepted(course, effects, request)
+        async with course.lock:
+            self._check()
+            if self._versions() != versions:
+                raise RequestError("work_changed", CourseErrors.merge_outdated(), where="student", status=409)
+            await course.log.write("released", student=duplicate.id, by=by)
+            for plan in plans:
+                await self._keep_chosen_work(plan, by)
+            await course.log.commit(*self._records(plans, effects, by))
+            await courses.announce_deletion(Deletion(course, student=duplicate))
+            for plan in plans:
+                if plan.chosen is not None:
+                    await courses.kinds[plan.assignment.kind].delete_work(course, plan.assignment, duplicate.id)
+                await gradebook.delete(plan.assignment, duplicate.id)
+            await course.log.erase(duplicate.id)
+        for plan in plans:
+            courses.work_arrived(course, plan.assignment, self.kept.id)
+            gradebook.announce(plan.assignment, self.kept.id)
+
+    def _check(self) -> None:
+        one, other = self.course.find_student(self.duplicate.id), self.course.find_student(self.kept.id)
+        for is_refused, says in (
+            (one is other or other.dropped, CourseErrors.merge_needs_other),
+            (one.account and other.account not in ("", one.account), CourseErrors.merge_of_accounts),
+            (one.request or other.request, CourseErrors.merge_with_request),
+        ):
+            if is_refused:
+                raise RequestError("cannot_merge", says(), where="into", status=409)
+
+    def _versions(self) -> list[object]:
+        """Return values that change with the work of either entry."""
+        course, kinds = self.course, self.courses.kinds
+        return [
+            (kinds[each.kind].version(course, each, student), kinds[each.kind].has_started(course, each, student))
+            for each in course.assignments.values()
+            for student in (self.duplicate.id, self.kept.id)
+        ]
+
+    async def _plan(self, assignment: Assignment) -> _Plan:
+        kind, kept, both = self.courses.kinds[assignment.kind], self.kept.id, (self.kept, self.duplicate)
+        updated = replace(
+            assignment,
+            extensions=self._shared(assignment.extensions),
+            corrections=self._shared(assignment.corrections),
+            excuses=self._shared(assignment.excuses),
+        )
+        chosen = None
+        if isinstance(kind, SessionKind):
+            if (session := kind.session(assignment)) is not None:
+                members = (member for each in both for member in kind.members(session, assignment, each.id))
+                updated.members = {**assignment.members, kept: list(dict.fromkeys(members))}
+            marks = await self._grade(updated, self.kept)
+        else:
+            graded = [(each, await self._grade(updated, each)) for each in both]
+            chosen, marks = max(graded, key=lambda pair: _rank(pair[1]))
+        gradebook = self.courses.gradebook(self.course)
+        before = gradebook.scores(assignment, {each.id: await self._grade(assignment, each) for each in both})
+        return _Plan(assignment, updated, chosen, before, gradebook.scores(updated, {kept: marks}))
+
+    async def _grade(self, assignment: Assignment, student: Student) -> Marks | None:
+        kind = self.courses.kinds[assignment.kind]
+        if kind.version(self.course, assignment, student.id) is None:
+            return None
+        return (await kind.grade(self.course, assignment, [student.id]))[student.id]
+
+    def _shared(self, values: dict[str, T]) -> dict[str, T]:
+        """Give both entries the value of the kept one, or else that of the duplicate."""
+        value = values.get(self.kept.id, values.get(self.duplicate.id))
+        return values if value is None else {**values, self.kept.id: value, self.duplicate.id: value}
+
+    def _effects(self, plans: Sequence[_Plan]) -> list[Effect]:
+        """Return the change of the kept entry's total, and the duplicate's scores that would be higher."""
+        kept, duplicate = self.kept.id, self.duplicate.id
+        lowered = [
+            each for each in plans if each.before.points.get(duplicate, 0) > each.after.points.get(kept, 0) + ROUNDING
+        ]
+        return [
+            {
+                "id": student,
+                "before": _total([each.before for each in counted], student),
+                "after": _total([each.after for each in counted], kept),
+            }
+            for student, counted in ((kept, plans), (duplicate, lowered))
+            if any(each.before.shown(student) != each.after.shown(kept) for each in counted)
+        ]
+
+    async def _keep_chosen_work(self, plan: _Plan, by: str) -> None:
+        if plan.chosen is None:
+            return
+        other = self.kept if plan.chosen is self.duplicate else self.duplicate
+        await note_deletion(self.courses, self.course, other, plan.assignment, by=by)
+        if plan.chosen is self.duplicate:
+            kind = self.courses.kinds[plan.assignment.kind]
+            await kind.copy_work(self.course, plan.assignment, self.duplicate.id, self.kept.id)
+
+    def _records(self, plans: Sequence[_Plan], effects: list[Effect], by: str) -> Iterator[Record]:
+        """Yield the records that give the kept entry the duplicate's identifiers, members and adjustments."""
+        old, new, record = self.duplicate, self.kept, self.course.log.record
+        person, account = merged(old.person, new.person), new.account or old.account
+        fields = entry_fields(replace(new, person=person, account=account, listed=new.listed or old.listed))
+        for plan in plans:
+            assignment = plan.assignment
+            if members := plan.updated.members.get(new.id):
+                yield record("linked", assignment=assignment.id, students=[{**fields, "members": members}])
+            about = {"assignment": assignment.id, "student": new.id}
+            if new.id not in assignment.extensions and (extension := assignment.extensions.get(old.id)):
+                yield record("extended", **about, **asdict(extension))
+            if new.id not in assignment.corrections and (correction := assignment.corrections.get(old.id)):
+                yield record("corrected", **about, **asdict(correction), previous=None)
+            if new.id not in assignment.excuses and (excuse := assignment.excuses.get(old.id)):
+                yield record("excused", **about, **asdict(excuse))
+        for past in self.course.log.read():
+            if past.kind == "work_deleted" and past.data["student"] == old.id:
+                yield replace(past, data={**past.data, "student": new.id})
+        if old.joined:
+            # Otherwise anybody could pick the name, and see the work.
+            yield record("joined", student=new.id)
+        yield record("merged", student=new.id, fields=fields, name=old.person.name, effects=effects, by=by)
+
+
+def _rank(marks: Marks | None) -> tuple[float, int]:
+    """Order work by its points, and then by its time, which decides between projects that are not tested yet."""
+    return (marks.points, marks.submitted_at or 0) if marks is not None else (-1, 0)
+
+
+def _total(scores: Sequence[Scores], student: str) -> list[float] | None:
+    points = [each.points[student] for each in scores if student in each.points]
+    return [number(sum(points)), number(sum(each.possible for each in scores))] if points else None

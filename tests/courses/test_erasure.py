@@ -1,0 +1,177 @@
+"""Nothing that the server stores identifies a person who was erased, whichever release wrote the data."""
+
+import re
+import time
+from contextlib import ExitStack
+from dataclasses import asdict
+
+import psycopg
+import pytest
+
+from app.storage import SqliteJournal
+from app.teaching.courses.registry import Courses
+from tests.app.classmates import instructor, person, presenter, student
+from tests.app.homework import begin, set_homework
+from tests.app.released_data import FOREVER, RELEASES, unpack
+from tests.cluster.servers import two_servers
+from tests.cluster.test_transfer import copy
+from tests.courses.term import DAY, ROSTER, Term
+from tests.courses.test_migration import append, sign_in
+
+pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="searches the data folder, or starts its own servers")]
+
+PEOPLE = [
+    {"name": f"student {each}", "id": f"ID-700{each}", "login": f"login-{each}", "email": f"{each}@example.edu"}
+    for each in "abcz"
+]
+"""The students of the releases' data, and one who never came."""
+
+
+def files_in(folder):
+    return b"".join(path.read_bytes() for path in folder.rglob("*") if path.is_file())
+
+
+def tables_in(database):
+    with psycopg.connect(database) as connection:
+        tables = connection.execute("SELECT relid::regclass::text FROM pg_stat_user_tables").fetchall()
+        return repr([connection.execute(f"TABLE {name}").fetchall() for (name,) in tables]).encode()
+
+
+def found_in(stored, values):
+    return [each for each in values if re.search(re.escape(each.encode()) + b"(?![a-z])", stored)]
+
+
+def add_class_lists(folder):
+    """Give each class and homework that has no course a class list, as versions before 0.5.0 stored it."""
+    journal = SqliteJournal(folder)
+    streams = journal.read_streams("class:") | journal.read_streams("homework:")
+    journal.close()
+    for stream, records in streams.items():
+        if not any(each.data.get("course") for each in records):
+            append(folder, stream, ("listed", {"people": PEOPLE[::-1]}), ("listed", {"people": PEOPLE}))
+
+
+def tick(served):
+    for server in getattr(served, "servers", [served]):
+        server.run(server.context.courses.tick())
+
+
+@pytest.fixture(params=["sqlite", "postgres"])
+def installation(request, release, tmp_path, serve, make_settings):
+    """Serve a release's data. Yield its courses, and a function that returns every stored byte."""
+    expected, folder = unpack(release, tmp_path), tmp_path / "data"
+    add_class_lists(folder)
+    served = serve(**FOREVER)
+    courses = [each.id for each in served.context.courses.all]
+    with ExitStack() as stack:
+        if request.param == "postgres":
+            database = request.getfixturevalue("database")
+            unpack(release, tmp_path / "copy")
+            add_class_lists(tmp_path / "copy/data")
+            assert copy("import", tmp_path / "copy/data", database) == 0
+            sessions = [f"classes/{each.state.id}" for each in served.context.classes.sessions]
+            sessions += [f"homework/{each.state.id}" for each in served.context.homework.sessions]
+            served = stack.enter_context(two_servers(make_settings(database=database, **FOREVER)))
+            for each in sessions:
+                person(served).client.get(f"/api/{each}/retention")
+        admin = sign_in(served, expected)
+        terms = [Term(served, each, admin, admin) for each in courses]
+        yield terms, lambda: files_in(folder) if request.param == "sqlite" else tables_in(database)
+
+
+def students_of(term):
+    return term.owner.ask("GET", f"{term.path}/gradebook")["students"]
+
+
+@pytest.mark.ci_sample("sqlite-74b33157", "postgres-736d5e8")
+@pytest.mark.parametrize("release", RELEASES)
+def test_each_person_is_erased_in_turn(installation):
+    terms, stored = installation
+    rows = [(term, row) for term in terms for row in students_of(term)]
+    for name in sorted({row["name"] for _, row in rows}):
+        own = [(term, row) for term, row in rows if row["name"] == name]
+        values = {row[field] for _, row in own for field in ("name", "login", "email") if row[field]}
+        # The releases' students have IDs such as S1, which is also a server's name.
+        ids = {row["sis_id"] for _, row in own if row["sis_id"]}
+        values |= {each if each.startswith("ID") else f'"id":"{each}","login"' for each in ids}
+        assert set(found_in(stored(), values)) == values
+        for term, row in own:
+            term.owner.ask("DELETE", f"{term.path}/students/{row['id']}")
+        assert found_in(stored(), values) == []
+
+    for term in terms:
+        staff = term.owner.ask("GET", term.path)["staff"]
+        term.invite("Successor", "owner")
+        for path in (f"{term.path}/staff/{each['id']}" for each in staff):
+            logins = ["first-login", "second-login"]
+            for login in logins:
+                term.owner.ask("PATCH", path, {"login": login})
+            term.owner.ask("DELETE", path)
+            assert found_in(stored() + str(term.history()).encode(), logins) == []
+
+
+@pytest.mark.ci_sample("sqlite-736d5e8")
+@pytest.mark.parametrize("release", RELEASES)
+def test_nobody_is_left_after_the_retention_period(installation):
+    terms, stored = installation
+    values = ['"instructor"', *(row["name"] for term in terms for row in students_of(term))]
+    assert found_in(stored(), values) == values
+    for context in terms[0].served.contexts:
+        context.courses.clock = lambda: time.time() + 3 * FOREVER["grade_days"] * DAY
+    tick(terms[0].served)
+    assert found_in(stored(), [*values, *(value for each in PEOPLE for value in each.values())]) == []
+
+
+def test_what_an_earlier_version_left_behind_is_erased_at_the_start(tmp_path, serve, monkeypatch):
+    async def do_nothing(*_):
+        pass
+
+    expected = unpack("736d5e8", tmp_path)
+    add_class_lists(tmp_path / "data")
+    values = [*PEOPLE[-1].values(), "former-login"]
+    with monkeypatch.context() as patch:
+        patch.setattr(Courses, "erase_unused_data", do_nothing)
+        served = serve(**FOREVER)
+        admin = sign_in(served, expected)
+        terms = [Term(served, each.id, admin, admin) for each in served.context.courses.all]
+        for term in terms:
+            admin.ask("DELETE", f"{term.path}/students/{term.rows()['student z']['id']}")
+        staff = admin.ask("POST", f"{term.path}/staff", {"name": "T", "role": "assistant", "login": values[-1]}, 201)
+        admin.ask("DELETE", f"{term.path}/staff/{staff['staff']['id']}")
+        columns = [term.column() for term in terms]
+        served.stop()
+    assert found_in(files_in(tmp_path / "data"), values) == values
+    for _ in range(2):
+        served = serve(**FOREVER)
+        assert [term.again(served).column() for term in terms] == columns
+        tick(served)
+        assert found_in(files_in(tmp_path / "data"), values) == []
+        served.stop()
+
+
+def erase_ada(term, folder):
+    ada = term.course.students[term.rows()["Ada Lovelace"]["id"]]
+    term.owner.ask("DELETE", f"{term.path}/students/{ada.id}")
+    assert found_in(files_in(folder), filter(None, asdict(ada.person).values())) == []
+
+
+@pytest.mark.parametrize(("route", "body"), [("remove", {}), ("role", {"role": "presenter"})])
+def test_a_student_who_is_no_longer_graded_is_erased_with_wrong_links_to_them(serve, tmp_path, route, body):
+    owner = presenter(serve(), students=ROSTER.replace("S1", "ID-7001"))
+    ada, benny = student(owner, "Ada Lovelace"), student(owner, "Benny")
+    for entry in ("ID-7001", "S2"):
+        owner.ask("PUT", f"{owner.path}/members/{benny.id}/entry", {"entry": entry})
+    owner.ask("POST", f"{owner.path}/members/{ada.id}/{route}", body)
+    erase_ada(term := Term.of(owner, owner.path), tmp_path / "data")
+    term.served.stop()
+    assert term.again(serve()).column()["Ben Stone"] == 0
+
+
+def test_a_name_that_another_student_picked_by_mistake_is_erased(serve, tmp_path):
+    teacher = instructor(serve())
+    homework = set_homework(teacher, students=ROSTER.replace("S1", "ID-7001"))
+    path = f"/api/homework/{homework['homework']}"
+    begin(teacher.served, homework, "Ada Lovelace").ask("PUT", f"{path}/identity", {"identity": "Ben Stone"})
+    erase_ada(term := Term.of(teacher, path), tmp_path / "data")
+    term.served.stop()
+    assert term.again(serve()).rows()["Ben Stone"]["joined"]

@@ -1,0 +1,78 @@
+"""Two roster entries that are one student become one, with the work of both."""
+
+import pytest
+
+from tests.app.classmates import person, presenter, student
+from tests.app.graded import right, spy_on_keys, wrong
+from tests.app.homework import work
+from tests.courses.term import ROSTER, Term
+from tests.courses.test_problem_sets import WHO_CAN_WIN, assign, solver
+
+pytestmark = pytest.mark.slow
+
+
+def merge(term, duplicate, kept):
+    """Merge two entries, and return the preview."""
+    rows = term.rows()
+    path, body = f"{term.path}/students/{rows[duplicate]['id']}/merge", {"into": rows[kept]["id"]}
+    preview = term.owner.ask("POST", path, {**body, "accepted_effects": ""}, 409)
+    assert term.rows() == rows
+    term.owner.ask("POST", path, {**body, "accepted_effects": preview["digest"]})
+    assert duplicate not in term.rows()
+    return {each["name"]: (each["before"], each["after"], each["is_loss"]) for each in preview["effects"]}
+
+
+def test_work_of_every_kind_moves_and_can_be_continued(serve, monkeypatch):
+    keys = spy_on_keys(monkeypatch)
+    term = Term.create(serve(), self_enrol=True)
+    homework, project = term.assign("homework"), term.assign("project")
+    quiz = assign(term, "quiz", {"exercises": [{**WHO_CAN_WIN, "count": 2}]})
+    ben, benny = term.join("Ben Stone"), term.join("Benny", sure=True)
+    term.do_homework(benny, homework)
+    term.upload(benny, project, "talk")
+    solver(term, benny, quiz, keys).solve("1", 1, right)
+    solver(term, ben, quiz, keys).solve("1", 1, wrong)
+    term.owner.ask("PUT", f"{term.grade_path(homework, benny)}/correction", {"points": 5, "comment": "Good"})
+    before = term.rows()["Benny"]
+
+    possible = before["possible"]
+    assert merge(term, "Benny", "Ben Stone") == {"Ben Stone": ([0, possible], [before["total"], possible], False)}
+    after = term.rows()["Ben Stone"]
+    assert (after["cells"], len(after["deletions"])) == (before["cells"], 1)
+    assert term.grade(ben, homework)["computed"] == 2
+    assert benny.refused("GET", f"{term.path}/me")[0] == 401
+    assert term.history()[0]["action"] == "students_merged"
+    solver(term, ben, quiz, keys).solve("2", 1, right)
+    ben.ask("POST", f"/api/homework/{homework['target']}/hand-in", {})
+    rows = term.rows()
+    assert rows["Ben Stone"]["total"] == before["total"] + 50
+
+    term.served.stop()
+    term = term.again(serve())
+    assert term.rows() == rows
+    term.owner.ask("DELETE", f"{term.path}/students/{ben.id}")
+    assert "Benny" not in str(term.served.context.journal.read_streams(""))
+
+
+@pytest.mark.parametrize("has_staff", [False, True])
+def test_a_nickname_in_a_lecture_is_merged_into_the_listed_student(serve, has_staff):
+    owner = presenter(serve(), students=ROSTER)
+    owner.ask("PUT", f"{owner.path}/weights", {})
+    benny, term = student(owner, "Benny"), Term.of(owner, owner.path)
+    work(benny.enter(benny.ask("POST", f"{benny.path}/explore", {}, 201)["seat"]))
+    owner.ask("POST", f"{owner.path}/end", {})
+    term.settle()
+    if has_staff:
+        term.invite()
+    assert merge(term, "Benny", "Ben Stone") == {"Ben Stone": (None, [2, 15], False)}
+    assert term.column()["Ben Stone"] == 2
+    assert person(term.served).refused("POST", f"{term.path}/me", {"identity": "Ben Stone"})[0] in (403, 409)
+
+
+def test_the_preview_shows_points_that_the_kept_entrys_correction_hides(term):
+    homework = term.assign("homework")
+    ada, ben = term.join("Ada Lovelace"), term.join("Ben Stone")
+    term.do_homework(ada, homework)
+    term.owner.ask("PUT", f"{term.grade_path(homework, ben)}/correction", {"points": 1, "comment": ""})
+    assert term.owner.refused("POST", f"{term.path}/students/{ada.id}/merge", {"into": ada.id}) == (409, "cannot_merge")
+    assert merge(term, "Ada Lovelace", "Ben Stone") == {"Ada Lovelace": ([2, 15], [1, 15], True)}

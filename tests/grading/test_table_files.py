@@ -92,6 +92,13 @@ def test_cover_sheet_and_hidden_sheets_are_passed_over():
     assert (table.sheet, "Ben Stone" in table.text) == ("Sheet", True)
 
 
+@pytest.mark.parametrize("row", [b'ht="12.8">', b'hidden="1">', b'><c r="A1048576" s="0"/>'])
+def test_formatted_empty_last_row_is_ignored(row):
+    last = b'<row r="1048576" ' + row + b"</row></sheetData>"
+    formatted = with_sheet(lambda sheet: sheet.replace(b"</sheetData>", last))
+    assert read_table_file(formatted) == read_table_file(with_sheet(lambda sheet: sheet))
+
+
 @pytest.mark.parametrize(
     "change",
     [lambda sheet: sheet + b" " * 17_000_000, lambda sheet: sheet.replace(b'<row r="4"', b'<row r="99999999"')],

@@ -18,6 +18,8 @@ if TYPE_CHECKING:
     from openpyxl.worksheet._read_only import ReadOnlyWorksheet
 
 MAX_UNPACKED_MIB: Final = 16
+MAX_ROWS: Final = 2**20
+"""The number of rows that a sheet has in Excel."""
 MAX_CELLS: Final = 1_000_000
 MAX_TEXT_LENGTH: Final = 4 * 1024 * 1024
 """Many cells can refer to one long string, so a small workbook can hold a huge table."""
@@ -62,11 +64,14 @@ def read_workbook(content: bytes) -> dict[str, Sheet]:
         for sheet in (each for each in workbook.worksheets if each.sheet_state == "visible"):
             # Some programs declare a wrong size.
             sheet.reset_dimensions()
-            rows = []
-            for row in sheet.iter_rows():
-                rows.append([_text_of_cell(cell) for cell in row])
-                cells, length = cells + len(row) + 1, length + sum(map(len, rows[-1]))
-                if cells > MAX_CELLS or length > MAX_TEXT_LENGTH:
+            rows: list[list[str]] = []
+            for number, row in enumerate(sheet.iter_rows()):
+                # LibreOffice may format a sheet's very last row, so empty rows count only if text follows them.
+                if row and any(texts := [_text_of_cell(cell) for cell in row]):
+                    cells, length = cells + number + 1 - len(rows), length + sum(map(len, texts))
+                    rows += [*([] for _ in range(len(rows), number)), texts]
+                cells += len(row)
+                if cells > MAX_CELLS or length > MAX_TEXT_LENGTH or number >= MAX_ROWS:
                     raise ArchiveTooLargeError
             sheets[sheet.title] = _visible_part(sheet, rows)
     return sheets
@@ -88,7 +93,7 @@ def _visible_part(sheet: ReadOnlyWorksheet, rows: list[list[str]]) -> Sheet:
             has_hidden_columns |= is_hidden and element.tag.endswith("}col")
             if element.tag.endswith("}row"):
                 line = int(float(element.get("r", line + 1)))
-                if is_hidden and any(rows[line - 1]):
+                if is_hidden and line <= len(rows) and any(rows[line - 1]):
                     rows[line - 1] = []
                     hidden.append(line)
                 else:

@@ -113,6 +113,8 @@ class ScoreSender:
         try:
             return await self._services.fetch_grade(self._platform, self._link.column_url, score.subject)
         except PlatformError as error:
+            if error.refusal == "tool_disabled":
+                raise
             # A platform may offer the service and still deny it. That must not hold back every score.
             if error.lacks_scope or (error.refusal and error.status != UNAUTHORIZED):
                 return if_unreadable

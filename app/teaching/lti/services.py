@@ -112,7 +112,7 @@ class Services:
         try:
             return await send_request(platform, method, url, body, {**headers, "Authorization": f"Bearer {token}"})
         except PlatformError as error:
-            if error.refusal == "forbidden":
+            if error.refusal in ("forbidden", "tool_disabled"):
                 # The token may have expired or been revoked, so the next request gets a new one.
                 self._tokens.pop((platform.id, scope), None)
                 if token == cached:

@@ -19,8 +19,16 @@ from app.teaching.roster.class_list import MAX_ENTRIES, parse_class_list
 from app.teaching.roster.preview import preview_table, translate_preview
 from app.teaching.roster.texts import RosterNotes
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
+from raft_core.phrase import Text, Texts
 
 MAX_JOBS: Final = 4
+MAX_FILE_MB: Final = MAX_TABLE_BYTES * 3 // 4 // 1_000_000
+
+
+class TableLimits(Texts):
+    """The limits of an uploaded table."""
+
+    file_size = Text("a file of at most {size} MB")
 
 
 class TableUpload(Body):
@@ -45,7 +53,7 @@ def tables_router(context: Context) -> APIRouter:
     async def convert(request: Request) -> JSONResponse:
         """Return the table in a file as text, with what staff should check if it is a class list. Nothing is stored."""
         with jobs.admit(request) as address:
-            body = await auth.body(request, TableUpload, MAX_TABLE_BYTES)
+            body = await _read_upload(auth, request)
             try:
                 workers = context.workers.for_visitor(address)
                 table, notes = await workers.submit(_convert, body.content, body.encoding, body.sheets)
@@ -65,6 +73,16 @@ def tables_router(context: Context) -> APIRouter:
         return JSONResponse(translate_preview(result, context.words(request)), headers=NO_STORE)
 
     return router
+
+
+async def _read_upload(auth: Auth, request: Request) -> TableUpload:
+    """Read an upload. If it is too large, name the limit of the file, and not that of its base64."""
+    try:
+        return await auth.body(request, TableUpload, MAX_TABLE_BYTES)
+    except RequestError as error:
+        if error.code == "too_large":
+            error.legal = TableLimits.file_size(MAX_FILE_MB)
+        raise
 
 
 def _convert(content: bytes, encoding: str, sheets: list[str]) -> tuple[TableFile, list[str]]:

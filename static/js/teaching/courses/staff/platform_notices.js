@@ -13,6 +13,9 @@ const WARNING_TITLES = {
   past_due: (/** @type {string} */ title) => t("“{title}” was already due when it was added", { title }),
   copied: (/** @type {string} */ title) => t("“{title}” was copied from another course", { title }),
   invalid_due: (/** @type {string} */ title) => t("The due date in the link to “{title}” cannot be read", { title }),
+  tool_disabled: t(
+    "The lab's developer key is switched off, or the lab is not installed in this course. Ask the platform's administrator.",
+  ),
   no_column: (/** @type {string} */ title) => t("“{title}” has no column in the platform's gradebook", { title }),
 };
 

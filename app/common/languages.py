@@ -58,8 +58,13 @@ class Words:
         self.texts = texts
         self.offered = offered
         self.browser_texts = browser_texts
+        self._plural = plural
         self._form = c2py(plural)
         self._by_english = dict(texts.values())
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """Support pickling, so that a job in a worker process can translate."""
+        return Words, (self.tag, self.name, dict(self.texts), self._plural, self.offered, dict(self.browser_texts))
 
     def __call__(self, said: str) -> str:
         """Translate a phrase. A plain string, such as the title of a rule, is looked up by its English."""

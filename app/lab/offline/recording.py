@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from typing import Final
 
 from app.common.languages import ENGLISH, Words
 from app.common.wire.server import Goal, Goals, Question
@@ -22,6 +23,9 @@ from raft_core.trace.read import Trace
 from raft_core.trace.record import Declined
 from raft_core.trace.verify import verify
 
+COMPARED_STEPS: Final = 500
+"""The number of a room's latest steps that its replay is compared with. Earlier ones are no longer in memory."""
+
 
 @dataclass(slots=True, frozen=True)
 class Difference:
@@ -33,7 +37,7 @@ class Difference:
 
 @dataclass(slots=True, frozen=True)
 class BranchRecording:
-    """A branch's interventions since its fork, and its end position. `steps` holds the original steps, if known."""
+    """A branch's interventions since its fork, and its end position. `steps` has the last original steps, if known."""
 
     id: str
     name: str
@@ -48,7 +52,7 @@ class BranchRecording:
 
 @dataclass(slots=True, frozen=True)
 class Recording:
-    """An immutable recording of a session, safe to read from any thread.
+    """An immutable recording of a session, which can be sent to a worker process.
 
     `notices` are the frames that a new viewer receives in addition to the steps. `difference` is a divergence that was
     found before rendering. `words` selects the language.
@@ -72,6 +76,7 @@ class Recording:
 
 def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recording:
     """Take a snapshot of a room with all its branches."""
+    compared = max(1, COMPARED_STEPS // len(room.session.timeline.branches))
     strands = [
         BranchRecording(
             branch.id,
@@ -81,7 +86,7 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
             tuple(branch.recorded.values()),
             branch.last_position,
             branch.now_us,
-            branch.steps[:],
+            branch.steps[max(0, len(branch.steps) - compared) :],
             branch.id in room.broadcast.replacements,
         )
         for branch in room.session.timeline.branches.values()

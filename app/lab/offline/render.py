@@ -99,7 +99,8 @@ class _Renderer:
         except ReplayError as error:
             self.difference = self.difference or Difference(error.position, error.says)
         if recorded.steps is not None:
-            self.difference = self.difference or _compare(recorded.steps, branch.steps[:])
+            first = recorded.last_position - recorded.fork_position - len(recorded.steps)
+            self.difference = self.difference or _compare(recorded.steps, branch.steps[first:])
         stream.flush()
         frames += [frame.text for frame in stream.frames[len(frames) :]]
         if not stream.frames or stream.frames[-1].reached_us != stream.reached_us:

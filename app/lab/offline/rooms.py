@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Mapping
+from contextlib import nullcontext
 
 from app.common.errors import RequestError
 from app.common.languages import ENGLISH, Words
 from app.common.security import Signer
 from app.common.texts import Errors, Legal
+from app.common.workers import Workers
 from app.lab.live.room import Room
 from app.lab.offline.export import LONGEST, page_of_room
 from app.lab.offline.recording import Recording, recording_of_room
@@ -16,29 +19,36 @@ from raft_core.trace.record import Extras, Header
 
 
 class RoomPages:
-    """A generator of offline pages that builds one at a time, in a thread.
+    """A generator of offline pages, which are built in worker processes.
 
-    The latest page is cached, because a whole class tends to request the same one.
+    The latest page is cached, because a whole class tends to request the same one. Visitors have a cache of their own.
     """
 
     def __init__(self, signer: Signer) -> None:
         self._signer = signer
-        self._lock = asyncio.Lock()
-        self._newest: tuple[object, str] = (None, "")
+        # Grading shares the workers of classes, and must not wait behind a page for every student.
+        self._class_lock = asyncio.Lock()
+        self._latest: dict[bool, tuple[object, asyncio.Future[bytes]]] = {}
 
-    async def page(self, room: Room, shown: Branch, words: Words = ENGLISH) -> str:
+    async def page(self, workers: Workers, room: Room, shown: Branch, words: Words = ENGLISH) -> bytes:
         """Return a page of the room's current state, with all branches. Raises RequestError if it is too long."""
-        async with self._lock:
+        is_public = workers.visitor is not None
+        async with nullcontext() if is_public else self._class_lock:
             recording = recording_of_room(room, shown.id, words)
             if recording.steps > LONGEST:
                 says = Errors.too_long_for_page(f"{recording.steps:,}")
                 legal = Legal.most_steps_of_page(f"{LONGEST:,}")
                 raise RequestError("too_long", says, where="branch", legal=legal, status=413)
-            known = _cache_key(recording)
-            if self._newest[0] != known:
+            key, job = self._latest.get(is_public, (None, None))
+            if job is None or key != _cache_key(recording) or (job.done() and (job.cancelled() or job.exception())):
                 traces = {branch.id: _trace_header(room, branch) for branch in room.session.timeline.branches.values()}
-                self._newest = known, await asyncio.to_thread(page_of_room, recording, traces, self._signer)
-            return self._newest[1]
+                job = workers.submit(_build, recording, traces, self._signer)
+                self._latest[is_public] = _cache_key(recording), job
+            return await asyncio.shield(job)
+
+
+def _build(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer) -> bytes:
+    return page_of_room(recording, traces, signer).encode()
 
 
 def _trace_header(room: Room, branch: Branch) -> tuple[Header, Extras]:

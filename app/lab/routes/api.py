@@ -61,7 +61,7 @@ def api_router(context: LabContext) -> APIRouter:
         async with replays.queue(request) if body.script or body.trace else contextlib.nullcontext():
             await wait_for_turn()
             context.rooms.check_space()
-            workers = _public_workers(context, request)
+            workers = context.workers.for_visitor(address_of(request))
             room = await open_room(
                 body, context.catalogue, context.settings, context.metrics, workers, words, context.guest, history
             )
@@ -192,7 +192,7 @@ def downloads_router(context: LabContext) -> APIRouter:
         """Download a branch as a ZIP archive of lesson scenario files."""
         room, found = _replayable_branch(context, room_id, key, branch)
         text = await _trace_of(room, found)
-        archive = await _public_workers(context, request).submit(scenario_archive, text, RECORDED)
+        archive = await _workers_for(context, request, room).submit(scenario_archive, text, RECORDED)
         return _download(archive, f"{_stem(room, found)}.zip", "application/zip")
 
     @router.get("/api/rooms/{room_id}/offline")
@@ -203,13 +203,12 @@ def downloads_router(context: LabContext) -> APIRouter:
             # The static site's lab has no such rooms, and so need not download the readers of logs.
             from app.lab.offline.imported_log import page_of_played
 
-            page = await _public_workers(context, request).submit(
+            page = await _workers_for(context, request, room).submit(
                 page_of_played, await _log_of(room, found), room.title
             )
             return _download(page, f"{_stem(room, found)}.html", "text/html")
-        return _download(
-            await pages.page(room, found, context.words(request)), f"{_stem(room, found)}.html", "text/html"
-        )
+        content = await pages.page(_workers_for(context, request, room), room, found, context.words(request))
+        return _download(content, f"{_stem(room, found)}.html", "text/html")
 
     @router.get("/api/rooms/{room_id}/export/{form}")
     async def export(request: Request, room_id: str, form: str, key: str = "", branch: str | None = None) -> Response:
@@ -221,7 +220,7 @@ def downloads_router(context: LabContext) -> APIRouter:
         text = await _trace_of(room, found)
         ending, media_type = kind_of(form)
         return _download(
-            await _public_workers(context, request).submit(exported, text, form),
+            await _workers_for(context, request, room).submit(exported, text, form),
             _stem(room, found) + ending,
             media_type,
         )
@@ -281,8 +280,9 @@ def _replayable_branch(context: LabContext, room_id: str, key: str, branch: str 
     return room, found
 
 
-def _public_workers(context: LabContext, request: Request) -> Workers:
-    return context.workers.for_visitor(address_of(request))
+def _workers_for(context: LabContext, request: Request, room: Room) -> Workers:
+    """Return the workers for a download. Those of a lecture or homework do not wait for visitors."""
+    return context.workers.for_visitor(address_of(request) if room.owner is None else None)
 
 
 async def _trace_of(room: Room, branch: Branch, extras: Extras | None = None) -> str:

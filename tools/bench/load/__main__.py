@@ -12,6 +12,7 @@ from tools.bench.command import parse_arguments, print_measurements
 from tools.bench.load.against import compare, rooms_per_core
 from tools.bench.load.long_rooms import memory, reopening
 from tools.bench.load.measures import MEASURES, SANDBOX_EVERY_S, SESSION_EVERY_S, Options
+from tools.bench.load.stalls import stalls
 from tools.bench.load.visitor import delays
 from tools.bench.server import server
 
@@ -29,7 +30,9 @@ loads:
              batched. Repeated runs differ by up to a fifth
   visitor    one client keeps the queue of public jobs full, and waits only for
              Retry-After. The result is the longest delay that this adds for a
-             presenter, a quiz problem and a homework report
+             presenter, a quiz problem and a homework report, and how much longer
+             a lecture's offline page takes
+  stalls     the event loop's longest stall for each public route's heaviest input
   memory     the server's resident memory for each long room, with one viewer
   reopening  the processor time to open a saved room of almost 100,000 steps
 
@@ -54,7 +57,7 @@ def main() -> None:
     parser.add_argument("--auto", action="store_true", help="play at Auto, as the lab does by default, instead of 1x")
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the sandboxes with a git revision")
     parser.add_argument("--rounds", type=int, default=ROUNDS, help=f"of `rooms` and of the comparison ({ROUNDS})")
-    chosen = parse_arguments(parser, [*MEASURES, "rooms", "visitor", "memory", "reopening"])
+    chosen = parse_arguments(parser, [*MEASURES, "rooms", "visitor", "stalls", "memory", "reopening"])
     if min(chosen.viewers, chosen.sandboxes, chosen.students, chosen.seconds) < 1:
         parser.error("it takes at least one viewer, one sandbox, one student and one second")
     if chosen.every is not None and not 0 < chosen.every <= chosen.seconds:
@@ -66,6 +69,8 @@ def main() -> None:
             return rooms_per_core(options, max(1, chosen.rounds))
         if name == "visitor":
             return delays(options.seconds)
+        if name == "stalls":
+            return stalls()
         if name == "memory":
             return memory()
         if name == "reopening":

@@ -25,7 +25,9 @@ from app.common.wire import PROTOCOL
 from tools.bench.load.line import room_path
 from tools.bench.server import Server, server
 
-TARGET_MS: Final = 1_000
+TARGET_MS: Final = 300
+TARGET_FACTOR: Final = 2
+CPU: Final = "process_cpu_seconds_total"
 TIMEOUT_S: Final = 300
 QUIET_S: Final = 3.0
 PAUSE_S: Final = 0.2
@@ -73,6 +75,33 @@ def delays(seconds: float) -> Iterator[Row]:
         # Stopping cuts off the visitor's last requests, and the server would log each.
         with server(is_quiet=True) as running:
             yield from asyncio.run(_measure(running, kinds, seconds))
+    with server(is_quiet=True) as running:
+        yield from asyncio.run(_measure_download(running))
+
+
+async def _measure_download(running: Server) -> list[Row]:
+    """Compare the time for a lecture's offline page, alone and while a visitor's long one is built."""
+    async with _client(running.url) as staff, _client(running.url) as visitor:
+        _json(await staff.post("/api/instructor", json={"key": running.instructor_key}))
+
+        async def download() -> float:
+            seat = _json(await staff.post("/api/classes", json={"title": "Lecture", "name": "Presenter"}))["seat"]
+            began = monotonic()
+            (await staff.get(f"/api/rooms/{seat['room']}/offline", params={"key": seat["key"]})).raise_for_status()
+            return monotonic() - began
+
+        alone_s = median([await download() for _ in range(5)])
+        seat = _json(await visitor.post("/api/rooms", json={"script": LONG_RUN}))
+        before_s = running.figures()[CPU]
+        page = asyncio.create_task(visitor.get(f"/api/rooms/{seat['room']}/offline", params={"key": seat["control"]}))
+        await asyncio.sleep(1)
+        beside_s = await download()
+        status = (await page).status_code
+    remark = f"{beside_s:.2f} s; {alone_s:.2f} s without the visitor"
+    return [
+        Row("a lecture's offline page beside a visitor's", "{:.1f} x", beside_s / alone_s, TARGET_FACTOR, remark),
+        Row("  the server's processor time", "{:.1f} s", running.figures()[CPU] - before_s, remark=f"status {status}"),
+    ]
 
 
 async def _measure(running: Server, kinds: Sequence[str], seconds: float) -> list[Row]:
@@ -83,11 +112,13 @@ async def _measure(running: Server, kinds: Sequence[str], seconds: float) -> lis
         quiet = await _time_until(asyncio.create_task(asyncio.sleep(QUIET_S)), requests)
         # The visitor has its own process, so that its hundreds of requests do not slow down this client.
         pool = stack.enter_context(ProcessPoolExecutor(1, get_context("spawn")))
+        before_s = running.figures()[CPU]
         visit = asyncio.wrap_future(pool.submit(_visit, running.url, kinds, seconds))
         busy = await _time_until(visit, requests)
     responses = ", ".join(f"{count} x {status}" for status, count in sorted(visit.result().items()))
     name = kinds[0] if len(kinds) == 1 else "all of them"
     rows = [Row(f"a visitor sends {name}: responses", "{:.0f}", sum(visit.result().values()), remark=responses)]
+    rows.append(Row("  the server's processor time", "{:.1f} s", running.figures()[CPU] - before_s))
     for what, waits in busy.items():
         usual = median(quiet[what])
         remark = f"median {median(waits):.0f} ms in {len(waits)} requests; {usual:.0f} ms without the visitor"

@@ -11,9 +11,10 @@ import pytest
 from fastapi import FastAPI
 
 from app.cli import main
+from app.common.workers import Workers
 from app.lab.live.recording import is_signed
 from app.lab.offline import rooms
-from app.lab.offline.recording import Recording, recording_of_trace
+from app.lab.offline.recording import recording_of_trace
 from app.lab.offline.rooms import RoomPages
 from app.teaching.context import Context
 from raft_core.script import parse
@@ -174,11 +175,12 @@ def test_concurrent_downloads_share_one_generated_page(client: Browser, monkeypa
     seat = opened(client)
     made: list[str] = []
 
-    def make(recording: Recording, *_: object) -> str:
+    def submit(workers, _work, recording, *_):
+        assert workers.visitor is not None
         made.append(recording.room)
-        return "a page"
+        return asyncio.ensure_future(asyncio.sleep(0, b"a page"))
 
-    monkeypatch.setattr(rooms, "page_of_room", make)
+    monkeypatch.setattr(Workers, "submit", submit)
 
     async def together() -> list[str]:
         path = f"/api/rooms/{seat['room']}/offline?key={seat['watch']}"
@@ -197,12 +199,12 @@ def test_room_keeps_running_while_its_page_is_generated(client: Browser, app: Fa
 
     async def both() -> str:
         teacher = room.enter("control")
-        page = asyncio.create_task(RoomPages(context.signer).page(room, room.branch))
+        page = asyncio.create_task(RoomPages(context.signer).page(context.workers, room, room.branch))
         await asyncio.sleep(0)
         while not page.done():
             await ask(room, teacher, type="step", request=1, count=5)
             await asyncio.sleep(0.001)
-        return await page
+        return (await page).decode()
 
     before = room.branch.last_position
     said = about(asyncio.run(both()))

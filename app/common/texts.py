@@ -252,6 +252,7 @@ class Report(Texts):
     not_answered = Text("not answered")
     open = Text("open")
     kept_when_wrong = Text("A wrong answer still earns {points}, because it was given before the event.")
+    attack = Text("The attack, in another run")
     what_was_done = Text("Actions taken")
     by_the_lesson = Text("by the lesson")
     more = Text("{count} more")

@@ -150,6 +150,7 @@ ROUTES = {
     f"POST {H}/back": (set(), {"token": "$foreign_token"}),
     **dict.fromkeys([f"GET {H}{end}" for end in ("", "/score", "/report", "/link", "/traces")], (STUDENTS,)),
     f"PUT {H}/identity": (set(), {"identity": "Wei Wang"}),
+    f"POST {H}/hints": (STUDENTS, {"scenario": SCENARIO, "step": "x", "opened": 1}),
     f"POST {H}/room": (STUDENTS, {"scenario": SCENARIO}),
     f"POST {H}/hand-in": (STUDENTS,),
     f"POST {H}/files": (STUDENTS, {"text": ""}),

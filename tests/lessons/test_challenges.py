@@ -5,6 +5,7 @@ import pytest
 from app.learning.lesson_tools.check import check_scenario, unknown_challenge
 from app.learning.lessons import load
 from app.learning.lessons.model import Challenge
+from app.teaching.grading.exercises import exercises_for
 from raft_core.practice import TYPES, ProblemKey, pose, solve, with_topic
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import LESSON, SCENARIO, only_lesson, replaced, scenario_of, write_lesson
@@ -61,6 +62,12 @@ def test_every_built_in_scenario_has_a_challenge_that_exists():
     assert [each.id for each in scenarios if each.challenge is None or list(unknown_challenge(each))] == []
     # These are the puzzles in which a learner cuts a link, drops a message and changes the membership.
     assert {"two-leaders", "drop-a-write", "shrink"} <= {each.challenge.topic for each in scenarios}
+
+
+def test_every_round_has_an_exercise_that_only_homework_poses():
+    rounds = built_in_lessons().lesson("invent-raft").scenarios
+    assert [each.id for each in rounds if each.challenge or list(unknown_challenge(each))] == []
+    assert [each.scenario for each in exercises_for(rounds, built_in_lessons())] == [each.id for each in rounds]
 
 
 def test_a_quick_check_follows_the_scenario_whose_idea_it_applies():

@@ -6,6 +6,8 @@ from typing import Annotated, Any, Final, Literal, NotRequired, TypedDict
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from app.common.wire.understanding import RoundSummary
+
 LATEST: Final = 32_503_680_000
 """The year 3000, the latest accepted time."""
 MAX_POINTS: Final = 10_000
@@ -662,6 +664,7 @@ class Work(TypedDict):
 
     runs: list[RunSummary]
     exercises: list[AnsweredExercise]
+    rounds: list[RoundSummary]
 
 
 class StudentPage(TypedDict):

@@ -28,7 +28,7 @@ class Taken(TypedDict):
 
 
 class Shares(TypedDict):
-    """The maximum points for each part of a homework, and the number of its fixed questions."""
+    """The maximum points for each part of a homework, and the numbers of its fixed questions and its rounds."""
 
     problems: float
     questions: float
@@ -36,6 +36,7 @@ class Shares(TypedDict):
     participation: float
     total: float
     question_count: int
+    round_count: int
 
 
 class Points(TypedDict):

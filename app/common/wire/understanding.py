@@ -65,9 +65,37 @@ class MisconceptionSummary(TypedDict):
     shown_by: list[NamedStudent]
 
 
+class RoundWork(NamedStudent):
+    """A student's way through a round. `first_rule` is in words, and `tries` counts the different rules tested."""
+
+    first_rule: str
+    is_first_accepted: bool
+    is_solved: bool
+    tries: int
+    hints: int
+    saw_solution: bool
+
+
+class CommonMistake(TypedDict):
+    """A wrong choice, with the number of students whose first rule had it."""
+
+    says: str
+    students: int
+
+
+class RoundSummary(TypedDict):
+    """A round of a homework, with the students who have tested a rule or opened a hint."""
+
+    assignment: str
+    title: str
+    students: list[RoundWork]
+    mistakes: list[CommonMistake]
+
+
 class Understanding(TypedDict):
     """The summary of all graded problems. `students` have answered at least one. Misconceptions are by frequency."""
 
     students: int
     outcomes: list[OutcomeSummary]
     misconceptions: list[MisconceptionSummary]
+    rounds: list[RoundSummary]

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Protocol
 
 from app.lab.live.guide import Guide
 from app.lab.live.room import Room
+from app.learning.lessons.questions.repair import option_id
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Extras
 
@@ -40,7 +42,7 @@ def entries_of_private_room(room: Room, fork: Fork | None) -> list[Entry]:
     points = {each: own_points(guide, each, fork) for each in room.session.timeline.branches.values()}
     known: set[str] = set()
     for branch in sorted(points, key=lambda each: (points[each], each is room.branch), reverse=True):
-        goals = own_goals(guide, branch, fork)
+        goals = own_goals(guide, branch, fork) - guide.progress(branch).skipped_goals
         if not entries or goals - known:
             known |= goals
             given = given_until(branch, fork) if fork is not None else None
@@ -62,6 +64,15 @@ def own_goals(guide: Guide, branch: Branch, fork: Fork | None) -> set[str]:
     until = given_until(branch, fork) if fork is not None else -1
     marks = {goal.id: guide.progress(branch).mark(goal.id) for goal in guide.scenario.goals}
     return {goal for goal, mark in marks.items() if mark.met and not mark.is_given(until)}
+
+
+def tested_rules(room: Room) -> Iterator[tuple[str, str]]:
+    """Yield the ID of a repair and the rule for each branch that tests one, oldest first."""
+    if room.guide is not None and room.guide.scenario.is_round:
+        for branch in room.session.timeline.branches.values():
+            for answer in room.guide.progress(branch).given:
+                if answer.question.rewinds and answer.choice:
+                    yield answer.question.id, option_id(answer.choice)
 
 
 def given_until(branch: Branch, fork: Fork) -> int:

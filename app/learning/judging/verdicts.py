@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Final
 
 from app.learning.judging.assignment import GradedLesson
@@ -33,7 +34,7 @@ def _goal(
 ) -> GoalResult:
     mark = replay.progress.mark(goal.id)
     at = mark.met_at if mark.met_at is not None else mark.lost_at
-    return GoalResult(
+    result = GoalResult(
         goal.id,
         goal.title,
         assignment.rubric.goal_points(scenario.id, goal.id, goal.points),
@@ -46,6 +47,9 @@ def _goal(
         mark.lost_at,
         mark.is_given(last_given),
     )
+    if goal.id in replay.progress.skipped_goals:
+        return replace(result, position=None, time_us=None, says="Met in the attack before this run.")
+    return result
 
 
 def answers_of(

@@ -23,7 +23,7 @@ from app.learning.lesson_tools.wording import style_warnings, wording, wording_o
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.files import FOLDER
 from app.learning.lessons.load import LESSON_FILE, SCENARIO_FILE, load, misnamed
-from app.learning.lessons.model import BrokenLesson, Catalogue, Lesson, Scenario, TranslationReport
+from app.learning.lessons.model import BrokenLesson, Catalogue, Challenge, Lesson, Scenario, TranslationReport
 from raft_core.practice import LEVELS, TYPES, ProblemKey, with_topic
 from raft_core.text import printable
 
@@ -128,18 +128,22 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
 
 
 def unknown_challenge(scenario: Scenario) -> Iterator[str]:
-    """Yield a problem if the scenario's challenge names a type, level or topic that does not exist."""
-    if (challenge := scenario.challenge) is None:
-        return
+    """Yield a problem if the scenario's challenge or exercise names a type, level or topic that does not exist."""
+    for key, challenge in (("challenge", scenario.challenge), ("exercise", scenario.exercise)):
+        if challenge is not None:
+            yield from (f"{key}: {problem}" for problem in _unknown_parts(challenge))
+
+
+def _unknown_parts(challenge: Challenge) -> Iterator[str]:
     if challenge.type not in TYPES:
-        yield f"challenge: there is no problem type {challenge.type!r}; the types are {', '.join(TYPES)}"
+        yield f"there is no problem type {challenge.type!r}; the types are {', '.join(TYPES)}"
     elif challenge.level not in LEVELS:
-        yield f"challenge: there is no level {challenge.level}; the levels are {', '.join(map(str, LEVELS))}"
+        yield f"there is no level {challenge.level}; the levels are {', '.join(map(str, LEVELS))}"
     elif challenge.topic:
         try:
             with_topic(ProblemKey(challenge.type, challenge.level, 0), challenge.topic)
         except ValueError as error:
-            yield f"challenge: {error}"
+            yield str(error)
 
 
 def _as_written(report: Report) -> None:

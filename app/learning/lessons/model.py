@@ -124,7 +124,8 @@ class Scenario:
 
     `program` names the implementation that produced the recordings. Scenarios with the same `fingerprint` grade every
     run identically. In a translation, `english` has the paths of the texts that are missing or outdated in `language`.
-    A scenario that is not on the core path is listed under "Going deeper".
+    A scenario that is not on the core path is listed under "Going deeper". Homework poses the `exercise` in place of
+    the `challenge`.
     """
 
     id: str
@@ -146,6 +147,7 @@ class Scenario:
     language: str = "en"
     english: tuple[str, ...] = ()
     is_core: bool = True
+    exercise: Challenge | None = None
 
     @property
     def recordings(self) -> Mapping[str, Path]:

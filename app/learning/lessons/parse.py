@@ -49,6 +49,7 @@ SCENARIO_KEYS: Final = (
     "names",
     "program",
     "challenge",
+    "exercise",
     "path",
 )
 STEP_FIELDS: Final = (
@@ -113,7 +114,8 @@ def parse_scenario(source: Source) -> Scenario:
         source.solution,
         source.folder,
         front.text("program") if "program" in front.values else "",
-        challenge=_challenge(front),
+        challenge=_challenge(front, "challenge"),
+        exercise=_challenge(front, "exercise"),
         is_core=front.choice("path", ("core", "deeper")) == "core",
     )
 
@@ -131,16 +133,16 @@ def _check_repairs(blocks: Sequence[Block], steps: Sequence[Step]) -> None:
             raise LessonError(block.place, f"a repair after the graded goal {graded[0]}", "points: 0 for that goal")
 
 
-def _challenge(front: FrontMatter) -> Challenge | None:
-    """Parse the challenge. `lessons check` looks it up, so that a stored revision loads even if its type is gone."""
-    if "challenge" not in front.values:
+def _challenge(front: FrontMatter, key: str) -> Challenge | None:
+    """Parse a problem. `lessons check` looks it up, so that a stored revision loads even if its type is gone."""
+    if key not in front.values:
         return None
-    values = front.mapping("challenge")
+    values = front.mapping(key)
     name, level, topic = values.get("type"), values.get("level", 1), values.get("topic", "")
     is_typed = isinstance(name, str) and type(level) is int and isinstance(topic, str)
     if not is_typed or values.keys() - {"type", "level", "topic"}:
         legal = "a type with an optional level and topic, such as {type: puzzle, level: 1, topic: two-leaders}"
-        raise LessonError(front.places["challenge"], shown(str(values)), legal, "challenge")
+        raise LessonError(front.places[key], shown(str(values)), legal, key)
     return Challenge(str(name), level, topic)
 
 

@@ -178,6 +178,17 @@ class Progress:
         return self._marks.step
 
     @property
+    def skipped_goals(self) -> set[str]:
+        """The goals that count as met because a repair is tested here. The attack that met them is another branch."""
+        return {
+            goal.id
+            for first, repair in self._repairs.items()
+            if (asked := self.asked(repair.id)) is not None and asked.position <= self.began[first]
+            for step in self.scenario.steps[first : repair.step]
+            for goal in step.goals
+        }
+
+    @property
     def is_complete(self) -> bool:
         """Whether every step is done."""
         return self._marks.step == len(self.scenario.steps)

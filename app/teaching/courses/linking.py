@@ -110,12 +110,16 @@ def _unlisted(owner: Ownership, student: Student) -> Student:
 def _newly_listed(owner: Ownership) -> Iterator[str]:
     """Yield the members who were linked to an identifier before the class list had it.
 
-    If their student once had the identifier, the link has taken effect, and the identifier is now somebody else's.
+    A corrected list can also pass an identifier to somebody else. So a member stays with a student who once had the
+    identifier, and leaves a listed student only for a namesake.
     """
-    listed = {key_of(each.person) for each in owner.course.enrolled if each.listed}
+    listed = {key_of(each.person): each.person for each in owner.course.enrolled if each.listed}
     for member in owner.roster.members.values():
-        student = owner.student(member.id) if member.entry in listed else None
-        if student is not None and member.entry not in owner.course.known_as[student.id]:
+        key = member.entry or ""
+        student = owner.student(member.id) if key in listed else None
+        if student is None or key in owner.course.known_as[student.id]:
+            continue
+        if not student.listed or is_same_name(student.person, listed[key]):
             yield member.id
 
 

@@ -84,6 +84,9 @@ def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Co
         answers=tuple(_from(each, main) for each in answers),
     )
     sources = {id(each.trace) for each in counted if each.item.earned}
+    if scenario.is_round:
+        # The attack earns no points, but is part of the work.
+        sources |= {id(each.trace) for each in goals if each.item.met}
     used = tuple(trace for trace in traces if trace is main or id(trace) in sources)
     return Combined(result, main, used, sum(each.points for each in counted))
 
@@ -104,10 +107,16 @@ def _best_goal(goal: Goal, traces: Sequence[Result], rubric: Rubric) -> _Found[G
     return max(_goals(goal.id, traces, rubric), key=_by_goal)
 
 
-def _by_goal(found: _Found[GoalResult]) -> tuple[float, bool, bool, float]:
+def _by_goal(found: _Found[GoalResult]) -> tuple[float, bool, bool, bool, float]:
     goal = found.item
     holding, parts = goal.parts
-    return found.points, goal.met and not goal.given, goal.met, holding / parts if parts else 0
+    return (
+        found.points,
+        goal.met and not goal.given,
+        goal.met,
+        goal.position is not None,
+        holding / parts if parts else 0,
+    )
 
 
 def _goals(goal: str, traces: Sequence[Result], rubric: Rubric) -> Iterator[_Found[GoalResult]]:

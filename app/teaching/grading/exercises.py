@@ -27,7 +27,7 @@ def exercises_for(scenarios: Sequence[Scenario], catalogue: Catalogue) -> list[E
     taught = list(_levels_by_scenario(catalogue))
     found = []
     for scenario in scenarios:
-        challenge = scenario.challenge
+        challenge = scenario.exercise or scenario.challenge
         if challenge is None or challenge.type not in TYPES or challenge.level not in LEVELS:
             continue
         levels = [(name, level) for at, name, level in taught if at == scenario.id and name != challenge.type]

@@ -119,4 +119,5 @@ def _shares(assignment: GradedLesson) -> wire.Shares:
         "participation": round(rubric.participation * len(scenarios) * assignment.scale, 2),
         "total": round(assignment.possible_score, 2),
         "question_count": sum(bool(one.points) for each in scenarios for one in each.questions),
+        "round_count": sum(each.is_round for each in scenarios),
     }

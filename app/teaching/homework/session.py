@@ -17,12 +17,12 @@ from app.common.wire.browser import AnyBrowserFrame
 from app.common.wire.classroom import Seat
 from app.common.wire.server import Question, ServerFrame
 from app.lab.live.commands import WATCHER_FRAMES
-from app.lab.live.own_work import entries_of_private_room, own_points
+from app.lab.live.own_work import entries_of_private_room, own_points, tested_rules
 from app.lab.live.recording import sign, trace_in_slices
 from app.lab.live.room import Admitted, Room
 from app.lab.live.rooms import Rooms
 from app.lab.live.viewer import Viewer
-from app.learning.lessons import Catalogue, Lesson
+from app.learning.lessons import Catalogue, Lesson, Scenario
 from app.learning.lessons.history import LessonHistory
 from app.learning.lessons.revision import LAST_UNNAMED_EDITION
 from app.learning.practice.attempt_store import AttemptStore
@@ -151,6 +151,20 @@ class HomeworkSession:
             if self._rooms.is_awake(room):
                 expel(self._rooms.find(room), member, SignOutTexts.signed_out())
 
+    @property
+    def rounds(self) -> list[Scenario]:
+        """The assigned scenarios in which a rule is broken and repaired."""
+        scenarios = (each for lesson in self.revisions()[:1] for each in lesson.scenarios)
+        return [each for each in scenarios if each.is_round and each.id in self.state.scenarios]
+
+    async def note_hints(self, student: Student, scenario: str, step: str, opened: int) -> None:
+        """Record how many hints a student has opened in a step. Steps outside a round that has begun are ignored."""
+        steps = {each.id: each for found in self.rounds if found.id == scenario for each in found.steps}
+        if step in steps and scenario in student.attempts and self.state.is_open_for(student, self.now()):
+            opened = min(opened, len(steps[step].hints) + bool(steps[step].solution))
+            if opened > student.attempts[scenario].hints.get(step, 0):
+                await self.log.write("hinted", member=student.id, scenario=scenario, step=step, opened=opened)
+
     # The RoomOwner interface
 
     def admit(self, room: str, key: str) -> Admitted | None:
@@ -184,6 +198,9 @@ class HomeworkSession:
         met, attempt = sum(goal.met for goal in goals), student.attempts[scenario]
         if met > attempt.met or attempt.goals != len(goals):
             self.log.note("progress", member=student.id, scenario=scenario, met=met, goals=len(goals))
+        for question, rule in tested_rules(room):
+            if rule not in attempt.rules.get(question, ()):
+                self.log.note("tried", member=student.id, scenario=scenario, question=question, rule=rule)
         points, before = own_points(room.guide, room.branch, None), self._points.get(room.id)
         self._points[room.id] = max(points, before or 0)
         if before is not None and points > before and not student.has_unsubmitted_work:

@@ -27,6 +27,10 @@ class Attempt:
     rooms: list[str] = field(default_factory=list)
     met: int = 0
     goals: int = 0
+    rules: dict[str, list[str]] = field(default_factory=dict)
+    """For each repair, the different rules that the student has tested, in order."""
+    hints: dict[str, int] = field(default_factory=dict)
+    """For each step of a round, the number of opened hints. Its solution counts as the last one."""
 
 
 @dataclass(slots=True)
@@ -285,6 +289,14 @@ class HomeworkState(RosterState):
     def _on_progress(self, data: Mapping[str, Any]) -> None:
         attempt = self.students[data["member"]].attempts[data["scenario"]]
         attempt.met, attempt.goals = max(attempt.met, data["met"]), data["goals"]
+
+    def _on_tried(self, data: Mapping[str, Any]) -> None:
+        attempt = self.students[data["member"]].attempts[data["scenario"]]
+        attempt.rules.setdefault(data["question"], []).append(data["rule"])
+
+    def _on_hinted(self, data: Mapping[str, Any]) -> None:
+        hints = self.students[data["member"]].attempts[data["scenario"]].hints
+        hints[data["step"]] = max(hints.get(data["step"], 0), data["opened"])
 
     def _on_handed_in(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]

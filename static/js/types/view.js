@@ -192,6 +192,7 @@
  * @property {{title: string, href: string}[]} [parents] the pages of the course and the assignment, which replace links
  *   to the catalogue
  * @property {boolean} [gradesChallenge] the assignment has its own, graded copy of the scenario's challenge
+ * @property {(step: string, opened: number) => void} [onHint] called with the number of a step's open hints
  * @property {string} [goOnSays] the label for `goOn` when it does not lead to another scenario
  * @property {ReadonlyMap<string, Answered>} splits the class's answers by question, once the presenter reveals them
  */

@@ -71,6 +71,10 @@ class Repair(Design):
     def is_expected(self, choice: str | None, came_true: str) -> bool:
         return Design.is_expected(self, choice and option_id(choice), came_true)
 
+    def mistakes(self, choice: str) -> list[str]:
+        """Return the wrong parts of a rule in words, or nothing if it is accepted."""
+        return [] if option_id(choice) in self.answer.split(",") else [self.describe(choice)]
+
     def describe(self, choice: str) -> str:
         return Design.describe(self, option_id(choice))
 

@@ -56,6 +56,8 @@ class Part:
     bands: tuple[Mark, ...]
     ticks: tuple[Mark, ...]
     actions: tuple[ClusterAction, ...]
+    attack: tuple[ClusterAction, ...]
+    """The actions of the run in which the student broke the rule that `result` repairs."""
 
     @property
     def digest(self) -> str:
@@ -155,7 +157,17 @@ def _part(sheet: Sheet, scenario: Scenario, result: Result, replay: str) -> Part
         tuple(_bands(result)),
         tuple(Mark(_share(action.time_us, result), label=action.directive) for action in result.actions[:MAX_ACTIONS]),
         result.actions[:MAX_ACTIONS],
+        _attack(sheet, result)[:MAX_ACTIONS] if scenario.is_round else (),
     )
+
+
+def _attack(sheet: Sheet, result: Result) -> tuple[ClusterAction, ...]:
+    """Return the actions up to the last goal that was met in another run."""
+    for goal in (replace(each, elsewhere=False) for each in reversed(result.goals) if each.elsewhere):
+        for run in sheet.used:
+            if goal.position is not None and run.scenario == result.scenario and goal in run.goals:
+                return tuple(each for each in run.actions if each.position <= goal.position)
+    return ()
 
 
 def _pins(result: Result) -> list[Mark]:

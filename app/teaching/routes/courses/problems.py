@@ -18,12 +18,14 @@ from app.common.wire.understanding import MisconceptionSummary, Understanding
 from app.learning.practice.documents import translate
 from app.learning.practice.examples import Example
 from app.learning.practice.texts import GradedErrors
+from app.teaching.class_lists.people import plain
 from app.teaching.classroom import problems as lecture_problems
 from app.teaching.classroom.session import ClassSession
 from app.teaching.context import Context
 from app.teaching.courses.course import Course
 from app.teaching.courses.kind import AttemptResult
 from app.teaching.courses.kinds.problem_sets import ProblemSetKind
+from app.teaching.courses.rounds import summarize_rounds
 from app.teaching.courses.understanding import (
     Attempts,
     CommonMisconception,
@@ -92,10 +94,16 @@ def understanding_router(context: Context) -> APIRouter:
         common = common_misconceptions(attempts)[:SHOWN_MISCONCEPTIONS]
         found = await asyncio.gather(*(example_of(course, each) for each in common))
         labels = {student.id: course.label(student) for student in course.enrolled}
+        by_name, language = dict(sorted(labels.items(), key=lambda each: plain(each[1]))), context.words(request).tag
         document: Understanding = {
             "students": len(attempts),
             "outcomes": summarize_outcomes(attempts, _stored_attempts(context, course, "lecture"), labels),
             "misconceptions": [_misconception_document(*each, labels) for each in zip(common, found, strict=True)],
+            "rounds": [
+                each
+                for assignment in course.assignments.values()
+                for each in summarize_rounds(context.courses, assignment, by_name, language)
+            ],
         }
         return respond(translate(document, context.words(request)))
 

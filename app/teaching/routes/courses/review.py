@@ -16,6 +16,7 @@ from app.teaching.context import Context
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.review import find_problems, find_runs, replay_page
+from app.teaching.courses.rounds import summarize_rounds
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.requests import NO_STORE
@@ -34,10 +35,12 @@ def review_router(context: Context) -> APIRouter:
 
     @router.get("/work")
     async def list_work(request: Request, identity: str, assignment: str, student: str) -> JSONResponse:
-        """List the student's runs, and the exercises in which they have answered a problem."""
+        """List the student's rounds and runs, and the exercises in which they have answered a problem."""
         course, found = authorize(request, identity, assignment, student)
         problems = find_problems(courses, course, found, student)
+        labels = {student: course.label(course.students[student])}
         work: Work = {
+            "rounds": list(summarize_rounds(courses, found, labels, context.words(request).tag)),
             "runs": [run.summary for run in await find_runs(courses, found, student, context.signer)],
             "exercises": [
                 {"id": each["id"], "title": each["title"], "level": each["level"], "results": each["results"]}

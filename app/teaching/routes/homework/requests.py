@@ -73,6 +73,14 @@ class OpenScenarioRequest(Body):
     anew: bool = False
 
 
+class HintsRequest(Body):
+    """The number of hints that a student has opened in a step."""
+
+    scenario: str = Field(max_length=200)
+    step: str = Field(max_length=200)
+    opened: int = Field(ge=1)
+
+
 class UploadRequest(Body):
     """An uploaded trace or offline page."""
 

@@ -32,6 +32,7 @@ from app.teaching.roster.tokens import delete_cookie
 from app.teaching.routes.homework.requests import (
     MAX_FILE_BYTES,
     BeginRequest,
+    HintsRequest,
     HomeworkAuth,
     OpenScenarioRequest,
     PersonalLinkRequest,
@@ -172,6 +173,14 @@ def work_router(context: Context) -> APIRouter:
         # A client that was signed out while it waited must not get the new key.
         auth.student(request, identity)
         return JSONResponse({"seat": seat.model_dump()}, headers=NO_STORE)
+
+    @router.post("/hints")
+    async def note_hints(request: Request, identity: str) -> JSONResponse:
+        """Record the hints that the student has opened in a round. They cost no points."""
+        body = await auth.body(request, HintsRequest)
+        homework, student = auth.student(request, identity)
+        await homework.note_hints(student, body.scenario, body.step, body.opened)
+        return JSONResponse({})
 
     @router.post("/hand-in")
     async def hand_in(request: Request, identity: str) -> JSONResponse:

@@ -25,7 +25,7 @@
  */
 
 /**
- * The maximum points for each part of a homework, and the number of its fixed questions.
+ * The maximum points for each part of a homework, and the numbers of its fixed questions and its rounds.
  * @typedef {object} Shares
  * @property {number} problems
  * @property {number} questions
@@ -33,6 +33,7 @@
  * @property {number} participation
  * @property {number} total
  * @property {number} question_count
+ * @property {number} round_count
  */
 
 /**

@@ -32,12 +32,17 @@ export function drawWeights(shares) {
       }),
     )
   );
+  const rules = [
+    shares.round_count > 0 &&
+    t("Wrong rules and hints cost no points. Your instructor sees your first rule, and how many tries and hints you took."),
+    shares.problems > 0 && shares.question_count > shares.round_count && t("The first answer to a question counts."),
+    shares.problems > 0 && t("Answers to problems count at once, without handing in."),
+  ].filter(Boolean);
   return html`
     <section class="hw-w" aria-labelledby="weights-h">
       <h2 id="weights-h">${t("What counts")}</h2>
       <dl>${parts}${row(t("Total points"), shownPoints(shares.total))}</dl>
-      ${shares.problems > 0 &&
-        hint(t("The first answer to a question counts. Answers to problems count at once, without handing in."))}
+      ${rules.length > 0 && hint(rules.join(" "))}
     </section>
   `;
 }

@@ -60,6 +60,9 @@ export class Working {
       splits: new Map(),
       goOn: () => location.assign(this.#onward()),
       goOnSays: this.#exercise ? t("Solve the graded problems") : this.#next ? undefined : t("All scenarios"),
+      // Hints cost no points, so a failure to record one must not disturb the student.
+      onHint: (step, opened) =>
+        ask("POST", `/${this.own.homework}/hints`, { scenario: this.scenario, step, opened }).catch(() => {}),
       gradesChallenge: this.own.exercises.length > 0,
     };
     lab.uiState.inClass.parents = [...courseCrumbs(this.own.course, false), {

@@ -687,6 +687,7 @@
  * @typedef {object} Work
  * @property {RunSummary[]} runs
  * @property {AnsweredExercise[]} exercises
+ * @property {RoundSummary[]} rounds
  */
 
 /**
@@ -885,11 +886,41 @@
  */
 
 /**
+ * A student's way through a round. `first_rule` is in words, and `tries` counts the different rules tested.
+ * @typedef {object} RoundWork
+ * @property {string} id
+ * @property {string} label
+ * @property {string} first_rule
+ * @property {boolean} is_first_accepted
+ * @property {boolean} is_solved
+ * @property {number} tries
+ * @property {number} hints
+ * @property {boolean} saw_solution
+ */
+
+/**
+ * A wrong choice, with the number of students whose first rule had it.
+ * @typedef {object} CommonMistake
+ * @property {string} says
+ * @property {number} students
+ */
+
+/**
+ * A round of a homework, with the students who have tested a rule or opened a hint.
+ * @typedef {object} RoundSummary
+ * @property {string} assignment
+ * @property {string} title
+ * @property {RoundWork[]} students
+ * @property {CommonMistake[]} mistakes
+ */
+
+/**
  * The summary of all graded problems. `students` have answered at least one. Misconceptions are by frequency.
  * @typedef {object} Understanding
  * @property {number} students
  * @property {OutcomeSummary[]} outcomes
  * @property {MisconceptionSummary[]} misconceptions
+ * @property {RoundSummary[]} rounds
  */
 
 export {};

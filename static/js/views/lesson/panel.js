@@ -270,6 +270,7 @@ export function createLessonPanel(root, draw, send, region) {
   function openHint() {
     const { vm, step, at, moves, interventions } = status;
     const hint = text.openHint(step);
+    if (moves) vm.inClass?.onHint?.(step.id, text.hints.length);
     // A solution begins where the step does, and one that is played in turns allows no other moves before it.
     const isSolution = moves && text.hints.length > step.hints.length;
     if (isSolution && (interventions.at(-1) ?? 0) > (vm.began?.[at] ?? Infinity)) return restartStep();

@@ -10,6 +10,7 @@ import { t } from "../../../words/translate.js";
 import { api, reporting } from "../page.js";
 import { emptyList } from "../templates.js";
 import { showAnswer } from "./answer.js";
+import { roundSummary } from "./rounds.js";
 import { meter, viewHead } from "./view.js";
 
 /**
@@ -117,13 +118,18 @@ const section = (title, rows) =>
   `;
 
 export async function understandingView() {
-  const { students, outcomes, misconceptions } = /** @type {Understanding} */ (await api("GET", "/understanding"));
+  const { students, outcomes, misconceptions, rounds } =
+    /** @type {Understanding} */ (await api("GET", "/understanding"));
   const head = viewHead(t("What the class has not understood"));
+  const firstRules = rounds.length > 0 &&
+    html`<div class="understanding rounds">${
+      section(t("Common mistakes in first rules"), rounds.map(roundSummary))
+    }</div>`;
   if (students === 0) {
     const text = t(
       "Nobody has answered a graded problem yet. Lectures, homework, practice sets and quizzes fill this page.",
     );
-    return html`${head}${emptyList(text)}`;
+    return html`${head}${firstRules || emptyList(text)}`;
   }
   const mostCommon = repeat(misconceptions, ({ name }) => name, misconceptionRow);
   return html`
@@ -133,5 +139,6 @@ export async function understandingView() {
       ${section(t("Most common misconceptions"), misconceptions.length > 0 && mostCommon)}
       ${section(t("Mastery of each outcome"), outcomes.length > 0 && outcomes.map(outcomeRow))}
     </div>
+    ${firstRules}
   `;
 }

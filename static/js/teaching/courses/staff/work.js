@@ -9,6 +9,7 @@ import { t } from "../../../words/translate.js";
 import { api, pageLink, reporting } from "../page.js";
 import { factLine } from "../templates.js";
 import { showAnswer } from "./answer.js";
+import { roundRow } from "./rounds.js";
 
 const RUN_SOURCES = {
   own: t("their own run"),
@@ -79,7 +80,7 @@ function exerciseRow(path, { id, title, level, results }) {
  * @param {string} path the grade's route within the course
  */
 export async function workOf(path) {
-  const { runs, exercises } = /** @type {Work} */ (await api("GET", `${path}/work`));
+  const { rounds, runs, exercises } = /** @type {Work} */ (await api("GET", `${path}/work`));
   const list = (/** @type {string} */ title, /** @type {unknown[]} */ rows) =>
     rows.length > 0
       ? [html`
@@ -90,6 +91,7 @@ export async function workOf(path) {
   // A problem that is shown stays until its row has new results.
   const answers = exercises.map((each) => guard([each.id, ...each.results], () => exerciseRow(path, each)));
   return [
+    ...list(t("Rules tried"), rounds.map(({ title, students: [work] }) => roundRow(title, work))),
     ...list(t("Runs"), runs.map((run, index) => runRow(path, run, index + 1))),
     ...list(t("Answers to generated problems"), answers),
   ];

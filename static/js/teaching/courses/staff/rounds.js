@@ -1,0 +1,62 @@
+// The first rules, tries and hints in rounds, for one student and for the class.
+
+/** @import { RoundSummary, RoundWork } from "../../shared/documents.js" */
+
+import { classes, html } from "../../../page/html.js";
+import { count } from "../../../words/numbers.js";
+import { t } from "../../../words/translate.js";
+import { factLine } from "../templates.js";
+
+const SHOWN_MISTAKES = 3;
+
+/**
+ * @param {unknown} title
+ * @param {RoundWork} work
+ */
+export function roundRow(title, { first_rule, is_first_accepted, is_solved, tries, hints, saw_solution }) {
+  const facts = [
+    t("{n:try|tries}", { n: tries }),
+    !is_solved && t("not repaired yet"),
+    t("{n:hint|hints}", { n: hints }),
+    saw_solution && t("opened the attack's solution"),
+  ];
+  const verdict = is_first_accepted ? t("First rule held") : t("First rule failed");
+  const chip = html`<span class="${classes("chip", !is_first_accepted && "fault")}">${verdict}</span>`;
+  return html`
+    <li>
+      <b>${title}</b>
+      <span class="muted">${factLine(facts)}</span>
+      ${first_rule && html`<p class="round-rule">${chip}<span>${first_rule}</span></p>`}
+    </li>
+  `;
+}
+
+/**
+ * Return a round's common mistakes. The names are folded, because the page may be on the projector.
+ * @param {RoundSummary} round
+ */
+export function roundSummary({ assignment, title, students, mistakes }) {
+  const counted = (/** @type {keyof RoundWork} */ name) => count(students.filter((each) => each[name]).length);
+  const facts = [
+    assignment,
+    t("{n} of {all} first rules held", { n: counted("is_first_accepted"), all: counted("tries") }),
+    t("{n} opened the attack's solution", { n: counted("saw_solution") }),
+  ];
+  const common = mistakes.slice(0, SHOWN_MISTAKES).map(({ says, students: n }) =>
+    html`<p class="round-rule"><span class="chip fault">${
+      t("{n:student|students}", { n })
+    }</span><span>${says}</span></p>`
+  );
+  const rows = students.map((each) => roundRow(html`<a href="#students/${each.id}">${each.label}</a>`, each));
+  return html`
+    <li>
+      <h4>${title}</h4>
+      <p class="muted">${factLine(facts)}</p>
+      ${common}
+      <details>
+        <summary>${t("Each student's first rule, tries and hints")}</summary>
+        <ul class="work-list">${rows}</ul>
+      </details>
+    </li>
+  `;
+}

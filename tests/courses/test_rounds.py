@@ -1,0 +1,75 @@
+"""A round of Invent Raft as homework: its problems, its report, and what staff see of the tries."""
+
+import pytest
+
+from tests.app.graded import Solver, right, spy_on_keys
+from tests.app.homework import enter
+from tests.app.released_data import FOREVER, unpack
+from tests.courses.term import Term
+from tests.courses.test_homework_export import break_and_repair
+from tests.courses.test_migration import sign_in
+
+pytestmark = pytest.mark.slow
+
+RAFT = "refuse+refuse+refuse+refuse+vote+vote+vote+vote+vote"
+BY_TERM = "refuse+refuse+refuse+vote+vote+vote+vote+vote+vote"
+BY_LENGTH = "refuse+vote+vote+refuse+vote+vote+refuse+vote+vote"
+
+
+def assign_round(term):
+    return term.assign("homework", options={"lesson": "invent-raft", "scenarios": ["whose-log"]}, weights={})
+
+
+def play(term, homework, name, *rules):
+    student = term.join(name)
+    student.ask("POST", f"{term.mine(homework)}/open", {})
+    break_and_repair(enter(student, {"homework": homework["target"]}, scenario="whose-log"), *rules)
+    student.ask("POST", f"/api/homework/{homework['target']}/hand-in", {})
+    return student
+
+
+def test_tries_and_hints_are_shown_and_only_problems_decide_the_grade(serve, monkeypatch):
+    keys = spy_on_keys(monkeypatch)
+    term = Term.create(serve())
+    homework = assign_round(term)
+    path = f"/api/homework/{homework['target']}"
+    ada = play(term, homework, "Ada Lovelace", BY_TERM, BY_LENGTH, BY_TERM, RAFT)
+    ben = play(term, homework, "Ben Stone", RAFT)
+    play(term, homework, "Wei Wang (S3)", BY_TERM)
+    for step, opened in (("break", 99), ("break", 1), ("none", 1)):
+        ada.ask("POST", f"{path}/hints", {"scenario": "whose-log", "step": step, "opened": opened})
+    assert (homework["problem_share"], list(term.column().values())[:3]) == (80, [20, 20, 0])
+    for number in (1, 2):
+        Solver(ada, f"{path}/problems", keys).solve("whose-log.challenge", number, right)
+    assert term.column()["Ada Lovelace"] == 100
+
+    report = ben.client.get(f"{path}/report").text
+    assert "<code>isolate S3</code>" in report.partition("The attack, in another run")[2].partition("</section>")[0]
+    assert "Met in the attack before" not in report
+
+    term.served.stop()
+    term = term.again(serve())
+    (summary,) = term.owner.ask("GET", f"{term.path}/understanding")["rounds"]
+    names = ("is_first_accepted", "is_solved", "tries", "hints", "saw_solution")
+    assert [tuple(map(each.get, names)) for each in summary["students"]] == [
+        (False, True, 3, 2, True),
+        (True, True, 1, 0, False),
+        (False, False, 1, 0, False),
+    ]
+    (mistake,) = summary["mistakes"]
+    assert (mistake["students"], "shorter" in mistake["says"]) == (2, True)
+    (own,) = term.owner.ask("GET", f"{term.grade_path(homework, ada)}/work")["rounds"]
+    assert own["students"] == summary["students"][:1]
+
+
+@pytest.mark.one_server(reason="opens a data folder")
+def test_earlier_homework_claims_neither_problems_nor_an_event_that_did_no_harm(serve, tmp_path):
+    expected = unpack("88d0f181", tmp_path)
+    admin = sign_in(serve(**FOREVER), expected)
+    (state,) = [each.state for each in admin.served.context.homework.sessions if each.state.lesson == "invent-raft"]
+    term = Term.of(admin, f"/api/homework/{state.id}")
+    (homework,) = admin.ask("GET", term.path)["assignments"]
+    assert (homework["weights"]["problems"], homework["problem_share"]) == (80, 0)
+    best = max(term.rows().values(), key=lambda row: row["total"])
+    report = admin.client.get(f"{term.path}/assignments/{homework['id']}/students/{best['id']}/report")
+    assert "Met in the attack before this run." in report.text

@@ -11,6 +11,9 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Final, NamedTuple
 
+_RESULT_TYPE: Final = r"\s*(?:(?!(?:return|new|else|throw|assert|yield) )\w[\w.:]*(?:<[^()=]*>)?[\[\]&*]* )+"
+"""The modifiers and the type before the name of a method, in C++ or Java."""
+
 
 def _snake_case(name: str) -> str:
     return re.sub(r"(?<=[a-z])(?=[A-Z])", "_", name).lower()
@@ -77,7 +80,8 @@ TYPED_STARTERS: Final = {
     "cpp": TypedStarter(
         marker="protocol/answer.hpp",
         sources=("*.cpp", "*.hpp"),
-        definition=r"(?:\w[\w:<>,&* ]*?)??(\w+)\((?:.*\{|[^;]*$)",
+        # A definition starts in the first column, or is within a class and opens its body on the same line.
+        definition=rf"(?:(?=\w)(?:[^(=]*[ :&*])?|{_RESULT_TYPE}(?=\w+\([^()]*\)[\w ]*\{{))(\w+)\(",
         own_name=_snake_case,
         public_name=_snake_case,
         constructor="Raft::Raft",
@@ -104,7 +108,7 @@ TYPED_STARTERS: Final = {
     "java": TypedStarter(
         marker="raft/protocol/Reporter.java",
         sources=("raft/**/*.java",),
-        definition=r"\s*(?!(?:return|new|else|throw|assert|yield) )\w[\w<>\[\],.? ]*(?<=[\w>\]])(?<! new) (\w+)\(",
+        definition=rf"{_RESULT_TYPE}(\w+)\(",
         own_name=_camel_case,
         public_name=_camel_case,
         constant_name=str.upper,

@@ -1,5 +1,21 @@
-my-raft: main.cpp raft.hpp protocol.hpp json.hpp
-	$(CXX) -std=c++17 -O2 -g -Wall -o $@ main.cpp
+CXXFLAGS ?= -O1
+# With these assertions, an index outside a vector stops the program instead of reading other memory.
+ASSERTIONS = -D_GLIBCXX_ASSERTIONS -D_LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST
+COMPILE = $(CXX) -std=c++20 -Wall $(ASSERTIONS) $(CXXFLAGS)
+OBJECTS = $(patsubst %.cpp,build/%.o,$(filter-out main.cpp,$(wildcard *.cpp)))
+
+my-raft: $(OBJECTS) build/main.o
+	$(COMPILE) -o $@ $^
+
+test: $(OBJECTS) build/tests/raft_test.o
+	$(COMPILE) -o build/raft_test $^
+	build/raft_test
+
+build/%.o: %.cpp $(wildcard *.hpp *.h protocol/*.hpp)
+	@mkdir -p $(@D)
+	$(COMPILE) -c -o $@ $<
 
 clean:
-	rm -f my-raft
+	rm -rf my-raft build
+
+.PHONY: test clean

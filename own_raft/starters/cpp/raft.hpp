@@ -1,41 +1,42 @@
-// Your part: what a server does when something happens to it. Everything that follows goes into `answer`.
+// A Raft server as a deterministic state machine, without sockets, threads or clocks.
 #pragma once
 
-#include "protocol.hpp"
+#include <map>
+#include <set>
 
+#include "effects.hpp"
+#include "state.hpp"
+
+// One server. The caller passes each event to a handler, and then carries out the effects that it has queued.
 class Raft {
 public:
-    Answer answer;  // what follows from the input that is being handled; the loop sends it and empties it
+    Raft(const Config& config, const Disk& disk, Duration now);
 
-    // A new process. Set the election timer here, and report your state: term, vote, role and log.
-    explicit Raft(const Start &start) : start(start) {}
+    void on_timer(Timer timer);
+    void on_message(ServerId from, const Message& message);
+    void on_request(const std::string& command);
+    void on_snapshot(Index index, const std::string& data);
+    void on_change(const std::vector<ServerId>& servers);
 
-    // No leader was heard for as long as the election timeout: stand for election (5.2).
-    void on_election_timer() {}
-
-    // It is time for the leader's next heartbeat (5.2).
-    void on_heartbeat_timer() {}
-
-    // A timer of your own ran out. The time is in `answer.now`.
-    void on_other_timer(const std::string &name) {}
-
-    // A message of another server arrived, as it was sent (5.2, 5.3).
-    void on_message(const std::string &from, const Json &message) {}
-
-    // A client asks for something. Store the text as it is, and apply it when it is committed (5.3).
-    // If you do not lead, say who does with answer.not_leader. The client asks that server next.
-    void on_request(const std::string &command) {}
-
-    // The state after `index`, to be kept in place of the log up to there (7). Comes only if you ask for "snapshot".
-    void on_snapshot(int64_t index, const std::string &data) {}
-
-    // These servers are to be the cluster (6, dissertation 4.1). Comes only if you ask for "change". To refuse, do nothing.
-    void on_change(const std::vector<std::string> &servers) {}
+    const Config config;
+    // The term, vote, role, log and commit index, which the tests read after each handler.
+    State state;
+    // The actions that the handlers have asked for.
+    Effects effects;
+    // The time on this server's clock, which the caller sets before each handler.
+    Duration now;
 
 private:
-    Start start;
-    // Persistent state on all servers (Figure 2): save whatever changes, and find it in `start.disk`.
-    int64_t term = 0;
-    std::string vote;
-    std::vector<Json> log;
+    void on_election_timer();
+    void on_heartbeat_timer();
+    void on_request_vote(ServerId from, const RequestVote& request);
+    void on_request_vote_reply(ServerId from, const RequestVoteReply& reply);
+    void on_append_entries(ServerId from, const AppendEntries& request);
+    void on_append_entries_reply(ServerId from, const AppendEntriesReply& reply);
+    void on_install_snapshot(ServerId from, const InstallSnapshot& request);
+    void on_install_snapshot_reply(ServerId from, const InstallSnapshotReply& reply);
+
+    // The leader of the current term, if this server has heard from it.
+    std::optional<ServerId> leader_id;
+    // Add the members that you need, such as the votes or nextIndex.
 };

@@ -1,29 +1,24 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStreamWriter;
+import raft.protocol.Protocol;
+import raft.protocol.SourceLines;
 
-/** The loop: one line of JSON in, one line of JSON out. */
-public class Main {
+/** The program that {@code orbital-raft test} starts for each server. */
+public final class Main {
     public static void main(String[] arguments) throws IOException {
-        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        var out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-        Raft raft = null;
-        for (String line = in.readLine(); line != null; line = in.readLine()) {
-            Json told = Json.parse(line);
-            if (told.has("start")) raft = new Raft(new Start(told.get("start")));
-            raft.answer.now = told.get("now").number();
-            if (told.get("timer").text().equals("election")) raft.onElectionTimer();
-            else if (told.get("timer").text().equals("heartbeat")) raft.onHeartbeatTimer();
-            else if (told.has("timer")) raft.onOtherTimer(told.get("timer").text());
-            if (told.has("receive")) raft.onMessage(told.get("receive").get("from").text(), told.get("receive").get("message"));
-            if (told.has("request")) raft.onRequest(told.get("request").text());
-            if (told.has("snapshot")) raft.onSnapshot(told.get("snapshot").get("index").number(), told.get("snapshot").get("data").text());
-            if (told.has("change")) raft.onChange(told.get("change").texts());
-            out.print(raft.answer + "\n");
-            out.flush();
-            raft.answer = new Answer();
+        // The tests read stdout, so System.out.println has to write to stderr.
+        var answers = new OutputStreamWriter(System.out, UTF_8);
+        System.setOut(System.err);
+
+        try {
+            new Protocol().serve(new BufferedReader(new InputStreamReader(System.in, UTF_8)), answers);
+        } catch (RuntimeException | Error failure) {
+            SourceLines.printStackTrace(failure);
+            System.exit(1);
         }
     }
 }

@@ -1,0 +1,4 @@
+package raft;
+
+/** A server's timers. You can add your own. */
+public enum Timer { ELECTION, HEARTBEAT }

@@ -8,6 +8,7 @@ import sys
 import pytest
 
 from app.checking.own_raft.isolation import PATH
+from app.checking.own_raft.typed_starters import TYPED_STARTERS
 from app.cli import main
 from app.teaching.autograders.build_files import adapt_build_files, missing_crates
 from app.teaching.autograders.toolchains import LANGUAGES
@@ -24,7 +25,7 @@ VENDORED = {"vendor/tiny/Cargo.toml": '[package]\nname = "tiny"\nversion = "1.0.
 FROM_NEWER_TOOLS = {
     "cpp": {"my-raft": "a binary for another processor"},
     "go": {"go.mod": "module my-raft\n\ngo 1.99.1\n\ntoolchain go1.99.2\n"},
-    "java": {"Json.class": "a class for a later Java", "build/Main.class": "another"},
+    "java": {"raft/Raft.class": "a class for a later Java", "build/Main.class": "another"},
     "python": {},
     "rust": WITH_CRATE
     | VENDORED
@@ -57,6 +58,7 @@ def test_a_starter_with_the_files_of_newer_tools_is_built_with_the_systems_compi
     result = graded(source, write(new(language, tmp_path / "mine"), FROM_NEWER_TOOLS[language]))
     assert [test["name"] for test in result["tests"]] != ["build"], result["output"]
     assert "without setting a timer" in result["tests"][-1]["output"]
+    assert language == "python" or TYPED_STARTERS[language].start_timer in result["tests"][-1]["output"]
     assert "\nTested with " in result["output"]
     assert f"The tests are those of Orbital Raft {ENGINE_VERSION}." in result["output"]
 
@@ -120,6 +122,31 @@ def test_no_file_is_changed_through_a_link(tmp_path, link):
     adapt_build_files(folder, "go1.19")
     paths = [path for path in outside.rglob("*") if path.is_file()]
     assert {path.relative_to(outside).as_posix(): path.read_text(encoding="utf-8") for path in paths} == files
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not (shutil.which("cargo") and shutil.which("git")), reason="GIT CRATES NEED CARGO AND GIT")
+def test_vendored_git_crates_build_without_hidden_files_or_their_repositories(tmp_path):
+    def crate(folder, dependencies=""):
+        manifest = f'[package]\nname = "{folder.name}"\nversion = "1.0.0"\n[dependencies]\n{dependencies}'
+        return write(folder, {"Cargo.toml": manifest, "src/lib.rs": ""})
+
+    def run(commands, folder):
+        environment = os.environ | {"CARGO_HOME": str(tmp_path / "remote/cache")}
+        subprocess.run(["sh", "-ec", commands], cwd=folder, env=environment, check=True)
+
+    dependencies = ""
+    for name, reference in {"a": "", "b": ', branch = "fix/it"', "c": ', tag = "v1"', "d": ', rev = "v1"'}.items():
+        repository = crate(tmp_path / "remote" / name)
+        commit = "git -c user.name=test -c user.email=test@example.org commit -qm first"
+        run(f"git init -q; git add .; {commit}; git branch fix/it; git tag v1", repository)
+        dependencies += f'{name} = {{ git = "{repository.as_uri()}"{reference} }}\n'
+    run("cargo vendor", crate(tmp_path / "mine", dependencies))
+    shutil.rmtree(tmp_path / "remote")
+    upload = shutil.copytree(tmp_path / "mine", tmp_path / "upload", ignore=shutil.ignore_patterns(".*"))
+    adapt_build_files(upload, "")
+    run(LANGUAGES["rust"].build, upload)
+    assert missing_crates(upload) == []
 
 
 def test_a_test_run_names_the_crates_that_a_grader_lacks(tmp_path, capsys):

@@ -5,9 +5,11 @@ They are made as root, in a copy of the hand-in, so no symbolic link is followed
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 from typing import Final
+from urllib.parse import unquote
 
 VENDOR_CONFIG: Final = '[source.crates-io]\nreplace-with = "vendor"\n\n[source.vendor]\ndirectory = "vendor"\n'
 
@@ -56,12 +58,29 @@ def _restore_vendoring(folder: Path) -> None:
         return
     if "[source." not in _read(config) + _read(config.with_suffix("")):
         config.parent.mkdir(exist_ok=True)
-        config.write_text(f"{_read(config)}\n{VENDOR_CONFIG}", encoding="utf-8")
+        config.write_text(f"{_read(config)}\n{VENDOR_CONFIG}{_git_sources(_read(lock))}", encoding="utf-8")
     # The checksums cover files that an upload leaves out, too.
     for path in checksums:
         path.write_text('{"files":{}}', encoding="utf-8")
     if text := _read(lock):
         lock.write_text(re.sub(r"^checksum = .*\n", "", text, flags=re.MULTILINE), encoding="utf-8")
+
+
+def _git_sources(lock: str) -> str:
+    """Return the configuration that replaces each Git source in a lock file with the folder `vendor`."""
+    is_escaped = re.search(r"^version = (?![123]$)\d+$", lock, re.MULTILINE)
+    lines = []
+    for source in sorted(set(re.findall(r'^source = "(git\+[^"#\n]+)', lock, re.MULTILINE))):
+        url, _, query = source.removeprefix("git+").partition("?")
+        lines += ["", f"[source.{_quote(source)}]", f"git = {_quote(url)}", 'replace-with = "vendor"']
+        kind, _, reference = query.partition("=")
+        if kind in ("branch", "tag", "rev"):
+            lines.append(f"{kind} = {_quote(unquote(reference) if is_escaped else reference)}")
+    return "".join(f"{line}\n" for line in lines)
+
+
+def _quote(text: str) -> str:
+    return json.dumps(text, ensure_ascii=False)
 
 
 def _lower_go_version(path: Path, compiler: str) -> None:

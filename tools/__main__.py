@@ -25,7 +25,7 @@ COMMANDS: Final = {
     "explore-rules": "run the explorer against each rule that Invent Raft accepts, and count the combinations",
     "install": "set up the development environment; with --all, also the programs that test-all needs",
     "compile": "compile the simulator with mypyc, into build/compiled",
-    "try-image": "run the Dockerfile's commands in a temporary folder, and use the result in a browser",
+    "try-image": "build the Dockerfile's image with Buildah, as root, and use it in a browser",
     "bench": "measure the simulator, and print a table",
     "bench-lab": "measure the lab in a real browser, and print a table",
     "bench-load": "measure the server with hundreds of viewers, and print a table",
@@ -78,6 +78,7 @@ def main(arguments: list[str]) -> int:
             selection = LONG_WALK if known.command == "legibility" else ()
             return test(environment, [*selection, *rest], everything=known.command == "test-all")
         case "try-image":
+            packages.install(*(name for name in packages.missing() if name in ("buildah", "debootstrap")))
             return test(environment, [*IMAGE_TEST, *rest], everything=False)
         case "check":
             return min(1, checks.run_all(environment))

@@ -20,6 +20,8 @@ PROGRAMS: Final[Mapping[str, str]] = {
     "firefox-esr": "firefox-esr",
     "WebKitWebDriver": "webkit2gtk-driver",
     "Xvfb": "xvfb",
+    "buildah": "buildah",
+    "debootstrap": "debootstrap",
 }
 """The Debian package of each program that only `make test-all` needs."""
 CHINESE_FONT: Final = Path("/usr/share/fonts/truetype/wqy/wqy-microhei.ttc")

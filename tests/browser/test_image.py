@@ -1,63 +1,85 @@
-"""The commands of the Dockerfile, run in a temporary folder instead of a container. `make try-image` runs this file."""
+"""The image that the Dockerfile builds, in use. `make try-image` runs this file.
+
+Buildah builds and runs it in a chroot, so it needs root, but no container engine and no registry of images. Debian 12
+with its own Python 3.11 stands in for the base image.
+"""
 
 import os
 import re
 import shutil
+import ssl
 import subprocess
-import sys
+from pathlib import Path
 
 import pytest
 
 from app.cli import main
 from tests.browser.round_player import ROUNDS, RoundPlayer
 from tests.browser.site import READY
-from tests.project.deployment import DOCKERFILE, command_of, instruction
+from tests.project.deployment import command_of
+from tests.servers import require
 from tools.environment import ROOT
 
-PREFIX = "/opt/orbital-raft"
+BASE = "docker.io/library/python:3.11-slim"
+PACKAGES = "ca-certificates,python3-pip,python3-venv,libpython3-dev,python-is-python3"
+CERTIFICATES = "etc/ssl/host.pem"
 SCRIPT = ROOT / "tests" / "scenarios" / "figure_7.raft"
 IS_COMPILED = "from raft_core.sim import world; assert not world.__file__.endswith('.py')"
 
 
-def copy_the_context(source):
-    """Copy the files that .dockerignore lets into the image."""
-    source.mkdir()
-    for name in re.findall(r"^!(.+)$", (ROOT / ".dockerignore").read_text(), re.MULTILINE):
-        if (ROOT / name).is_dir():
-            shutil.copytree(ROOT / name, source / name, ignore=shutil.ignore_patterns("__pycache__"))
-        else:
-            shutil.copy(ROOT / name, source)
+def output(*command):
+    return subprocess.check_output(command, text=True).strip()
+
+
+def build_base(buildah):
+    """Store a minimal Debian with Python under the name of the official image."""
+    container = output(*buildah, "from", "scratch")
+    root = Path(output(*buildah, "mount", container))
+    output(require("debootstrap"), "--variant=minbase", f"--include={PACKAGES}", "bookworm", root)
+    # The official image lets pip install into its Python.
+    (root / "usr/lib/python3.11/EXTERNALLY-MANAGED").unlink()
+    variables = ["--env=PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "--env=LANG=C.UTF-8"]
+    # Downloads trust the same authorities as the host, which may be behind a proxy.
+    if authorities := ssl.get_default_verify_paths().cafile:
+        shutil.copy(authorities, root / CERTIFICATES)
+        variables += [f"--env={name}=/{CERTIFICATES}" for name in ("SSL_CERT_FILE", "PIP_CERT", "DENO_CERT")]
+    output(*buildah, "config", *variables, container)
+    output(*buildah, "commit", "--quiet", "--rm", "--format=docker", container, BASE)
 
 
 @pytest.fixture
-def image(tmp_path):
-    """Run the build stage, and return the environment of the resulting container."""
-    source, base, prefix = tmp_path / "source", tmp_path / "base", str(tmp_path / "opt")
-    copy_the_context(source)
-    # This environment stands for the base image's Python. The host already has the C compiler.
-    subprocess.run([sys.executable, "-m", "venv", base], check=True)
-    outside = {name: value for name, value in os.environ.items() if not name.startswith(("ORBITAL_", "PYTHON"))}
-    build = outside | {"PATH": f"{base / 'bin'}{os.pathsep}{os.environ['PATH']}"}
-    for command in re.findall(r"^RUN (?!apt-get)(.*)$", DOCKERFILE.split("\nFROM ")[1], re.MULTILINE):
-        subprocess.run(["/bin/sh", "-c", command.replace(PREFIX, prefix)], cwd=source, env=build, check=True)
-    shutil.rmtree(source)
-    variables = instruction("ENV").replace(PREFIX, prefix).replace("$PATH", os.environ["PATH"])
-    local = {"ORBITAL_HOST": "127.0.0.1", "ORBITAL_PORT": "0", "ORBITAL_DATA_DIR": str(tmp_path / "data")}
-    return outside | dict(re.findall(r"(\w+)=(\S+)", variables)) | local
+def in_container(tmp_path):
+    """Build the image, and yield the command that runs a program in a container of it."""
+    if os.geteuid() != 0:
+        pytest.skip("THE IMAGE IS NOT TESTED: only root can build it in a chroot")
+    store = tmp_path / "store"
+    buildah = [require("buildah"), f"--root={store}", f"--runroot={tmp_path / 'run'}", "--storage-driver=vfs"]
+    try:
+        build_base(buildah)
+        options = ["--format=docker", "--isolation=chroot", "--pull-never", "--tag=orbital-raft"]
+        subprocess.run([*buildah, "bud", *options, ROOT], check=True)
+        container = output(*buildah, "from", "--pull-never", "orbital-raft")
+        # A chroot shares the host's network.
+        local = ["--env=ORBITAL_HOST=127.0.0.1", "--env=ORBITAL_PORT=0"]
+        yield [*buildah, "run", "--isolation=chroot", "--terminal=false", *local, container, "--"]
+    finally:
+        # The layers take gigabytes, and pytest keeps its latest folders.
+        shutil.rmtree(store, ignore_errors=True)
 
 
 @pytest.mark.exhaustive
-@pytest.mark.timeout(3_600)
-def test_the_image_serves_a_lesson_and_the_editor_and_verifies_a_plain_trace(image, browser, tmp_path):
-    program, trace = command_of("ENTRYPOINT"), tmp_path / "plain.trace.jsonl"
-    subprocess.run(["python", "-c", IS_COMPILED], cwd=tmp_path, env=image, check=True)
+@pytest.mark.timeout(7_200)
+def test_the_image_serves_a_lesson_and_the_editor_and_verifies_a_plain_trace(in_container, browser, tmp_path):
+    program, trace = [*in_container, *command_of("ENTRYPOINT")], tmp_path / "plain.trace.jsonl"
+    assert output(*in_container, "id", "-u") == "10001"
+    output(*in_container, "python", "-c", IS_COMPILED)
     assert main(["run", str(SCRIPT), "--trace", str(trace)]) == 0
-    subprocess.run([*program, "verify", trace], cwd=tmp_path, env=image, check=True)
+    subprocess.run([*in_container, "sh", "-c", f"cat > {trace.name}"], input=trace.read_bytes(), check=True)
+    output(*program, "verify", trace.name)
 
-    serve = [*program, *command_of("CMD")]
-    with subprocess.Popen(serve, cwd=tmp_path, env=image, stdout=subprocess.PIPE, text=True) as server:
+    with subprocess.Popen([*program, *command_of("CMD")], stdout=subprocess.PIPE, text=True) as server:
         try:
-            url = re.search(r"http://127\.0\.0\.1:\d+", server.stdout.readline())[0]
+            url, port = re.search(r"(http://127\.0\.0\.1:(\d+))", server.stdout.readline()).groups()
             with browser.new_context(reduced_motion="reduce") as context:
                 context.set_default_timeout(120_000)
                 player = RoundPlayer(page := context.new_page(), f"{url}/lab", ROUNDS[0])
@@ -67,5 +89,6 @@ def test_the_image_serves_a_lesson_and_the_editor_and_verifies_a_plain_trace(ima
                 player.finish()
                 page.goto(f"{url}/own-raft")
                 page.wait_for_selector(READY)
+            output(*in_container, "env", f"ORBITAL_PORT={port}", *command_of("HEALTHCHECK"))
         finally:
             server.terminate()

@@ -17,6 +17,7 @@ from raft_core.programs.reference import Reference
 from raft_core.sim.server import Server
 from raft_core.sim.timeline import Branch, Timeline
 from raft_core.sim.world import World
+from raft_core.trace.document import operation_document
 
 STATE: Final = ("term", "role", "commit")
 
@@ -24,7 +25,8 @@ STATE: Final = ("term", "role", "commit")
 class Transcript:
     """An observer that logs the state and messages of a program's servers.
 
-    Each line's note has the program's input, answer and stderr, and the comparison with Figure 2.
+    Each line's note has the program's input, answer and stderr, and the comparison with Figure 2. Under `requests`,
+    it has the clients' requests that have begun or ended, so that the lab can draw them.
     """
 
     def __init__(self, reference: Reference) -> None:
@@ -38,6 +40,8 @@ class Transcript:
         self._cut: dict[str, set[str]] = {}
         # The number of each message, by `id()`. The message is kept too, so that its `id()` is not reused.
         self._sent: dict[int, tuple[int, Carrier]] = {}
+        self._world: World | None = None
+        self._requests: set[tuple[str, int, str, int]] = set()
 
     @property
     def text(self) -> str:
@@ -62,6 +66,7 @@ class Transcript:
         return len(self._lines) if position is None else self._count_at.get(position, len(self._lines))
 
     def _log(self, note: dict[str, Any]) -> str:
+        self._note_requests()
         lines = [{"cluster": self._servers} | note, *self._lines]
         return "".join([json.dumps(line, ensure_ascii=False) + "\n" for line in lines])
 
@@ -100,9 +105,24 @@ class Transcript:
         line["note"] = Account(moment, self._reference.latest).document
         self._lines.append(line)
         self._count_at[world.position] = len(self._lines)
+        self._note_requests(with_pending=True)
+
+    def _note_requests(self, with_pending: bool = False) -> None:
+        """Add the requests that have changed to the last line. A client gets its answer after the line that gave it."""
+        if self._world is None or not self._lines:
+            return
+        for name, client in self._world.clients.items():
+            for each in filter(None, (*client.recent[:1], client.pending if with_pending else None)):
+                key = name, each.command.serial_number, each.outcome, each.server
+                if key not in self._requests:
+                    self._requests.add(key)
+                    note = self._lines[-1].setdefault("note", {})
+                    note.setdefault("requests", []).append([name, operation_document(each)])
 
     def look(self, world: World) -> None:
         """Log newly stopped servers and changes to the cut links."""
+        self._world = world
+        self._note_requests()
         when = world.time_us / 1_000_000
         for machine in world.members():
             if not machine.up and machine.node.name in self._started:

@@ -34,6 +34,11 @@ def told(broadcasts, **view):
         }
         for broadcast in broadcasts
     ]
+    return told_of_frames(runs, **view)
+
+
+def told_of_frames(runs, **view):
+    """Return the same for runs that are given as their `keyframe` and `steps`."""
     command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", PROGRAM]
     given = json.dumps({"sentences": ENGLISH.of_events(), "runs": runs, "view": {"playing": True, **view}})
     return json.loads(subprocess.run(command, input=given, stdout=subprocess.PIPE, text=True, check=True).stdout)

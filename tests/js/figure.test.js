@@ -5,7 +5,15 @@ import { figureFragment, parseFigure, snippetOf } from "../../static/js/room/fig
 import { decodeShareLink } from "../../static/js/room/share.js";
 
 Deno.test("a fragment keeps the run and what to show", async () => {
-  const figure = { title: "Q&A: 选举", from: 3, to: 40, speed: 0.5, views: ["logs", "stage"], targets: ["S1:4..7"] };
+  const figure = {
+    title: "Q&A: 选举",
+    from: 3,
+    to: 40,
+    speed: 0.5,
+    views: ["logs", "stage"],
+    targets: ["S1:4..7"],
+    subjects: ["disk"],
+  };
   const fragment = await figureFragment("cluster S1\n", 2, figure);
   assert.deepEqual(parseFigure(fragment), figure);
   assert.deepEqual(await decodeShareLink(fragment), { script: "cluster S1\n", edition: 2, at: 3 });
@@ -19,6 +27,7 @@ Deno.test("invalid fields get their defaults", () => {
     speed: "auto",
     views: [],
     targets: [],
+    subjects: [],
   });
 });
 

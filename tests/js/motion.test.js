@@ -229,6 +229,8 @@ Deno.test("a write is lost once another entry is committed at its index", () => 
   assert.equal(outcomesOf(state, 9)[0].kind, "gone");
   assert.equal(outcomesOf(state, 9)[0].note, "was done, and is lost");
   Object.assign(older, { commit_index: 3 });
+  assert.equal(outcomesOf(state, 9)[0].kind, "gone", "the newest leader lacks it");
+  Object.assign(newer, { role: "follower" });
   assert.equal(outcomesOf(state, 9)[0].note, "was done, but logs disagree");
 });
 

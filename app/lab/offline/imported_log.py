@@ -16,6 +16,7 @@ from app.common.wire.server import Branch, PaceNow, Played, RoomLimits, Welcome
 from app.lab.live.commits import Commits, committed_document
 from app.lab.live.event_texts import described_step
 from app.lab.offline.drawn import HiddenServerFilter
+from app.lab.offline.logged_clients import LoggedClients
 from app.lab.offline.page import Imported, Origin, offline_page, recording_lines
 from app.lab.offline.recording import Difference
 from app.lab.offline.render import Progress
@@ -156,13 +157,15 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     keyframe["committed"] = server_filter.apply(committed_document([commits], start, checks))
     frames = [_welcome(observed, title), orjson.dumps(keyframe).decode()]
     rows: list[Row] = [{"headline": "The log begins.", "text": "", "verdicts": [], "led": None}]
-    writer = DeltaWriter(start)
+    writer, clients = DeltaWriter(start), LoggedClients()
     meter = Meter(start, max(1_000, observed.now_us // READINGS))
     is_played = any(_played(line.note) for line in observed.lines[:1])
     pending: list[dict[str, Any]] = []
     for seen in observed.play():
         document = described_step(seen.step, seen.world)
         delta = writer.delta(seen.world, seen.found, None)
+        if changed := clients.changes(seen.line.note):
+            delta["clients"] = changed
         document["delta"] = _with_unknown(delta, observed.unknown_state(seen.world), unknown)
         checks = seen.checks or checks
         commits.add(seen.step, checks)
@@ -272,6 +275,6 @@ def _played(note: object) -> Row | None:
     if not isinstance(note, dict) or "told" not in note:
         return None
     try:
-        return Played.model_validate(note).model_dump(mode="json")
+        return Played.model_validate({key: note[key] for key in note.keys() - {"requests"}}).model_dump(mode="json")
     except ValidationError:
         return None

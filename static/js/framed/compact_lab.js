@@ -11,6 +11,7 @@ import { fetchTrials } from "../room/election_trials.js";
 import { setTrialsLoader } from "../views/pictures/election_times.js";
 import { Socket } from "../room/socket.js";
 import { TABS } from "../state/layout.js";
+import { isSubject } from "../views/stage/subjects.js";
 import { isPicture } from "../views/pictures/pictures.js";
 import { t } from "../words/translate.js";
 
@@ -60,14 +61,14 @@ export function openCompactLab(seat, views, adapt = (frame) => frame) {
 /**
  * Show the cluster, and beside it the most important other view that needs a panel.
  * @param {Lab} lab
- * @param {{views: string[], targets: string[]}} figure
+ * @param {{views: string[], targets: string[], subjects?: string[]}} figure
  */
-export function arrange(lab, { views, targets }) {
+export function arrange(lab, { views, targets, subjects = [] }) {
   const side = views.find((view) => view === "logs" || TABS.some((tab) => tab === view) || isPicture(view)) ?? "logs";
   const stage = views.includes("spacetime") ? "spacetime" : "stage";
   const strips = views.filter((view) => view === "clients" || view === "actions");
   document.body.toggleAttribute("data-wide", side === views[0] || isPicture(side));
-  const needs = { step: "figure", views: [stage, side, ...strips], targets };
+  const needs = { step: "figure", views: [stage, side, ...strips], targets, subjects: subjects.filter(isSubject) };
   lab.send({ type: "shows", parts: null, needs });
 }
 

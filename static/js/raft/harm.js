@@ -38,13 +38,18 @@ const traceOf = (write, label, isLost = false) =>
 function lostWrite(outcome, state) {
   const { client, operation, index, kind, what } = outcome;
   const write = describeWrite(operation);
-  const places = placesOf(client, operation.serial, index ?? 0, state);
+  const places = placesOf(client, operation, index ?? 0, state);
   const ids = places.filter(({ isTaken }) => isTaken).map(({ id }) => id);
+  const holders = places.filter(({ has }) => has).map(({ id }) => id);
   // A follower that copies its leader's log does nothing wrong.
-  const leaders = kind === "gone" ? leadersOf(state).map(([id]) => id).filter((id) => ids.includes(id)) : [];
+  const leaders = kind === "gone"
+    ? leadersOf(state).map(([id]) => id).filter((id) => !holders.includes(id) && (ids.length === 0 || ids.includes(id)))
+    : [];
   const lacks = [t("lacks {write}", { write }), t("no {write}", { write: what })];
-  const fate = ids.length > 0 && places.some(({ has }) => has)
+  const fate = ids.length > 0 && holders.length > 0
     ? t("{ids} put another entry in its place.", { ids: list(leaders.length > 0 ? leaders : ids) })
+    : holders.length > 0
+    ? t("The leader does not have it.")
     : t("It is gone.");
   // If no log has it and nobody leads, the servers that had committed it and let it go are to blame.
   const deleters = state.violations.flatMap(({ property, servers }) => property === "monotonic_commit" ? servers : []);
@@ -97,12 +102,11 @@ function staleRead(outcome, outcomes) {
  * @returns {Harm}
  */
 function repeatedWrite(outcome, state) {
-  const { servers = [], said } = secondRun(outcome.client, outcome.operation, state) ?? {};
-  const indices = [said?.values.earlier, said?.values.index].map(Number);
+  const { ids = [], indices = [] } = secondRun(outcome.client, outcome.operation, state) ?? {};
   return {
     outcome,
     says: t("The client asked for {write} once. It ran twice.", { write: describeWrite(outcome.operation) }),
-    wrong: blame(servers, t("ran it twice")),
+    wrong: blame(ids, t("ran it twice")),
     trace: { indices, text: outcome.what, label: t("Twice"), isLost: false },
   };
 }

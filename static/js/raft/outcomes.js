@@ -1,7 +1,8 @@
 // The outcomes of client requests, newest first.
 
-/** @import { Client, Operation, State, Step } from "../types/state.js" */
+/** @import { Client, Command, Entry, Operation, State, Step } from "../types/state.js" */
 
+import { FULL_COMMANDS } from "./commands.js";
 import { leadersOf } from "./members.js";
 import { holding } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
@@ -123,52 +124,89 @@ function took({ invoked_at_us, completed_at_us }) {
 }
 
 /**
+ * Return whether an entry may be that of a client's request. The log of a student's program need not name the client,
+ * or even the command.
+ * @param {Entry} entry
+ * @param {string} client
+ * @param {Operation} operation
+ */
+function mayHold({ kind, data }, client, { serial, op, key, value }) {
+  const command = /** @type {Command|null} */ (data);
+  if (kind !== "command") return false;
+  if (command?.serial) return command.serial === serial && command.client === client;
+  return !command || !(command.op in FULL_COMMANDS) ||
+    (command.op === op && command.key === key && (command.value ?? null) === value);
+}
+
+/**
  * Return what each server has at the index of a client's request: that request, or another entry that has taken its place.
  * @param {string} client
- * @param {number} serial
+ * @param {Operation} operation
  * @param {number} index
  * @param {State} state
  */
-export const placesOf = (client, serial, index, state) =>
-  Object.entries(state.servers).map(([id, { commit_index, log }]) => {
+export const placesOf = (client, operation, index, state) =>
+  Object.entries(state.servers).map(([id, { commit_index, log, unknown }]) => {
     const entry = log.entries.findLast((one) => one.index === index);
-    const { data } = entry ?? {};
     const has = index <= log.snapshot.index ||
-      Boolean(data && "serial" in data && data.serial === serial && data.client === client);
+      (entry ? mayHold(entry, client, operation) : Boolean(unknown?.includes("log")));
     return { id, has, isCommitted: commit_index >= index, isTaken: entry !== undefined && !has };
   });
 
 /**
+ * @param {State} state
+ * @param {string} [id]
+ */
+const isInLatestTerm = ({ servers }, id = "") => Object.values(servers).every(({ term }) => term <= servers[id].term);
+
+/**
  * Return what went wrong with an acknowledged write, or null if nothing did. It is "gone" if another entry is committed
- * at its index, or if no server has it any more. It is only "disputed" if some servers still have it as committed, and
- * no leader of the latest term lacks it.
+ * at its index, if no server has it any more, or if the newest leader has answered a read without it. It is only
+ * "disputed" if some servers still have it as committed, and no leader of the latest term lacks it.
  * @param {string} client
  * @param {Operation} operation
  * @param {State} state
  * @returns {"gone"|"disputed"|null}
  */
-function lossOf(client, { index, serial }, state) {
+function lossOf(client, operation, state) {
+  const { index } = operation;
   if (index === null) return null;
-  const places = placesOf(client, serial, index, state);
+  const places = placesOf(client, operation, index, state);
   if (places.some(({ has, isCommitted }) => isCommitted && !has)) {
     const latest = leadersOf(state).filter(([, { term }], _, [[, first]]) => term === first.term).map(([id]) => id);
     const isKept = places.some(({ has, isCommitted }) => isCommitted && has);
     return isKept && places.every(({ id, has }) => has || !latest.includes(id)) ? "disputed" : "gone";
   }
+  const [[leader] = []] = leadersOf(state);
+  const isMissed = (/** @type {Operation} */ read) =>
+    read.stale && read.server === leader && read.key === operation.key &&
+    read.invoked_at_us >= (operation.completed_at_us ?? 0);
+  const isLacking = places.some(({ id, has }) => id === leader && !has);
+  if (isLacking && isInLatestTerm(state, leader) && recentOperations(state).some(isMissed)) return "gone";
   if (places.some(({ has }) => has)) return null;
   return places.some(({ isTaken }) => isTaken) || state.violations.length > 0 ? "gone" : null;
 }
 
 /**
- * Return the violation that reports a second execution of a request, if there is one.
+ * Return the servers that have executed a request twice and the indices of its entries, or null if none has.
  * @param {string} client
  * @param {Operation} operation
  * @param {State} state
  */
-export const secondRun = (client, { serial }, { violations = [] }) =>
-  violations.find(({ property, said }) =>
+export function secondRun(client, { serial, op, key, value, index }, { violations = [], servers }) {
+  const found = violations.find(({ property, said }) =>
     property === "exactly_once" && said?.values.client === client && Number(said.values.serial) === serial
   );
+  if (found) return { ids: found.servers, indices: [found.said?.values.earlier, found.said?.values.index].map(Number) };
+  if (op !== "append" || !value || !violations.some(({ property }) => property === "snapshot")) return null;
+  // A faulty snapshot can contain a command that the log then repeats. Only the values show that.
+  const ids = Object.keys(servers).filter((id) =>
+    Object.values(servers).some(({ kv, last_applied }) =>
+      last_applied >= servers[id].last_applied && kv[key]?.endsWith(value) && servers[id].kv[key] === kv[key] + value
+    )
+  );
+  return ids.length > 0 ? { ids, indices: [index ?? 0] } : null;
+}
 
 /**
  * Return the index at which a write took effect. The answer to a retry comes from a repeated entry, or from none.
@@ -197,6 +235,19 @@ const recentOperations = (state) => Object.values(state.clients).flatMap(({ rece
 const mayBeLateWrite = ({ key, result }, state) =>
   recentOperations(state).some((one) =>
     one.op === "put" && one.outcome === "timeout" && one.key === key && one.value === result
+  );
+
+/**
+ * Return whether a read may only look stale. A student's program does not say at which index it has read, so the value
+ * of a concurrent write cannot be told from an old one.
+ * @param {Operation} read
+ * @param {State} state
+ */
+const mayBeConcurrent = (read, state) =>
+  read.index === null && read.result !== null && state.linearizable !== "no" &&
+  Object.values(state.clients).flatMap(({ operation, recent }) => [operation, ...recent]).some((one) =>
+    one && one.op !== "get" && one.key === read.key && one.invoked_at_us <= (read.completed_at_us ?? 0) &&
+    (one.outcome !== "ok" || (one.completed_at_us ?? 0) > read.invoked_at_us)
   );
 
 /**
@@ -238,7 +289,7 @@ function classify(client, operation, state) {
   }
   if (op === "get") {
     if (isContradicted(operation, state)) return { kind: "stale", note: t("contradicts another read") };
-    if (operation.stale && !mayBeLateWrite(operation, state)) {
+    if (operation.stale && !mayBeLateWrite(operation, state) && !mayBeConcurrent(operation, state)) {
       return { kind: "stale", note: t("stale") };
     }
     return { kind: "read", note: took(operation) };

@@ -42,8 +42,16 @@ function listChoices({ uiState: { lesson, needs, began, title, pace }, playhead 
   const steps = /** @type {Scenario|undefined} */ (lesson?.scenario)?.steps ?? [];
   const index = steps.findIndex(({ id }) => id === needs?.step);
   if (index < 0 || index >= began.length) return choices;
-  const { title: stepTitle, views, targets } = steps[index];
-  const figure = { ...run, title: stepTitle || title, from: began[index], to: began[index + 1] ?? end, views, targets };
+  const { title: stepTitle, views, targets, subjects } = steps[index];
+  const figure = {
+    ...run,
+    title: stepTitle || title,
+    from: began[index],
+    to: began[index + 1] ?? end,
+    views,
+    targets,
+    subjects,
+  };
   return [{ label: t("This step: {title}", { title: figure.title }), figure }, ...choices];
 }
 

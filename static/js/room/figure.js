@@ -10,6 +10,7 @@ import { fragmentOf } from "./share.js";
  * @property {number|"auto"} speed
  * @property {string[]} views the views of a lesson step, the most important one first
  * @property {string[]} targets the things to point at
+ * @property {string[]} [subjects] what the stage is about
  */
 
 const WIDTH = 800;
@@ -22,12 +23,13 @@ const MAX_TITLE_LENGTH = 200;
  * @param {number} edition
  * @param {Figure} figure
  */
-export async function figureFragment(script, edition, { title, from, to, speed, views, targets }) {
+export async function figureFragment(script, edition, { title, from, to, speed, views, targets, subjects = [] }) {
   const fields = Object.entries({
     to: String(to),
     speed: String(speed),
     views: views.join(" "),
     targets: targets.join(" "),
+    subjects: subjects.join(" "),
     title,
   });
   return `${await fragmentOf(script, edition, from)}&${new URLSearchParams(fields.filter(([, value]) => value))}`;
@@ -51,6 +53,7 @@ export function parseFigure(fragment) {
     speed: speed >= 0.1 && speed <= 20 ? speed : "auto",
     views: names("views"),
     targets: names("targets"),
+    subjects: names("subjects"),
   };
 }
 

@@ -20,7 +20,8 @@ def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, ro
     player.attack_by_the_solution()
     player.go_to_the_repair()
     if round_.id == "the-change":
-        expect(page.locator(".majority-key li")).to_have_text(["S1 needs 3 of 5", "S2 needs 2 of 3"])
+        groups = ["For S2: 3 voters, any 2 decide", "For S1: 5 voters, any 3 decide"]
+        expect(page.locator(".group-label")).to_have_text(groups)
         expect(player.lab.stage.get_by_text("heard from")).to_have_count(0)
     player.finish()
     assert not frames.faults, frames.report()

@@ -116,14 +116,14 @@ def test_every_read_mode_returns_the_value(lab: Lab) -> None:
     write(lab, "x", "1")
     Stage(lab).open_form().get_by_role("button", name="Read").click()
     for option, says in (
-        ("index", "confirmed"),
+        ("index", "by read-index"),
         ("lease", "by lease"),
-        ("local", "local read"),
-        ("log", "through the log"),
+        ("local", "locally"),
+        ("log", "by log"),
     ):
         lab.client.get_by_role("combobox", name="How to read").select_option(option)
         lab.client.get_by_role("button", name="Send").click()
-        expect(lab.outcome(rf"x is 1.*{says}")).to_be_visible()
+        expect(lab.outcome(rf"Read x {says}.* 1\s*$")).to_be_visible()
 
 
 def test_a_disabled_menu_item_shows_its_reason(lab: Lab) -> None:

@@ -31,7 +31,7 @@ export function describeRequest(operation) {
 export function describeAnswer({ kind, note, client, operation, index }, state) {
   if (kind === "pend" || kind === "redirected") return describeWait(operation, state);
   if (kind === "disputed") {
-    const [place, other] = placesOf(client, operation.serial, index ?? 0, state).filter(({ isTaken }) => isTaken);
+    const [place, other] = placesOf(client, operation, index ?? 0, state).filter(({ isTaken }) => isTaken);
     return place && !other ? t("OK, but lost on {id}", { id: place.id }) : t("OK, but disputed");
   }
   const value = abridged(String(operation.result ?? t("none")));

@@ -20,6 +20,10 @@ import { currentHarm } from "../harm.js";
 export function harmNews(vm) {
   const harm = currentHarm(vm);
   if (!harm || (vm.stepping && vm.previous && harmsIn(vm.previous)[0]?.says === harm.says)) return null;
+  // An earlier harm must not hide that a term has two leaders.
+  const rivalry = vm.state?.violations.findLast(({ property }) => property === "election_safety");
+  const before = rivalry && !isInventing(vm) && vm.stateAt?.(rivalry.position - 1);
+  if (before && harmsIn(before).some(({ outcome }) => outcome.key === harm.outcome.key)) return null;
   const { position } = vm.violations.at(-1) ?? stepOf(harm.outcome, vm.steps) ?? vm;
   return { says: harm.says, position, alarming: true, isHarm: true };
 }

@@ -21,6 +21,13 @@ export const SUBJECTS = {
   snapshots: { label: tc("subject", "Snapshots"), room: 5.5 },
   clocks: { label: tc("subject", "Clocks"), room: 4 },
 };
+
+/**
+ * @param {string} name
+ * @returns {name is Subject}
+ */
+export const isSubject = (name) => Object.hasOwn(SUBJECTS, name);
+
 /** Every tag has room for a meter or a warning. Two subjects rarely need all their room at the same server. */
 const [MIN_ROOM, MAX_ROOM] = [3.3, 8.6];
 
@@ -47,14 +54,16 @@ const SPONTANEOUS = ["ElectionStarted", "PreVoteStarted", "SnapshotStarted"];
 /**
  * `seen` has the spontaneous events since the last election was won, so that a server that tries again and again does
  * not take the subject back each time.
- * @typedef {{changes: {step: Step, subjects: Subject[]}[], seen: Set<string>}} History
+ * @typedef {{changes: {step: Step, subjects: Subject[]}[], seen: Set<string>, hasClients: boolean}} History
  */
 
 /**
  * @param {History} history
  * @param {Step} step
  */
-function take({ changes, seen }, step) {
+function take(history, step) {
+  const { changes, seen } = history;
+  history.hasClients ||= Boolean(step.delta.clients);
   if (step.events.some(({ kind }) => kind === "BecameLeader")) seen.clear();
   const event = step.events.find(({ kind }) => kind in BROUGHT_BY);
   if (!event) return;
@@ -65,7 +74,7 @@ function take({ changes, seen }, step) {
   changes.push({ step, subjects: isLeaseRead ? ["clocks"] : BROUGHT_BY[event.kind] ?? [] });
 }
 
-const fold = createFold(() => /** @type {History} */ ({ changes: [], seen: new Set() }), take);
+const fold = createFold(() => /** @type {History} */ ({ changes: [], seen: new Set(), hasClients: false }), take);
 
 /**
  * Return the subjects of the latest events. Those of the user's action stay for at least a heartbeat interval.
@@ -86,7 +95,8 @@ function followedSubjects({ branch, steps, position, state }) {
  * @param {ViewModel} vm
  */
 export const followsRun = (vm) =>
-  !vm.lesson && !vm.lessonStep && !vm.verbs && !vm.full && !vm.pinned?.some((subject) => subject !== "client");
+  !vm.lesson && !vm.subjects?.length && !vm.shown && !vm.targets?.length && !vm.verbs && !vm.full &&
+  !vm.pinned?.some((subject) => subject !== "client");
 
 /**
  * Return the subjects to draw, the most important first, or null for the general picture.
@@ -128,8 +138,8 @@ export function reservedRoom(vm) {
  */
 export function clientPresence(vm) {
   const { subjects = [], pinned = [], layout, shown, verbs, state } = vm;
-  // Imported server logs contain no client requests.
-  if (vm.recorded?.imported) return "absent";
+  // Of imported logs, only those of a student's tests have client requests.
+  if (vm.recorded?.imported) return fold.sync(vm.branch, vm.steps).hasClients ? "drawn" : "absent";
   if ([...subjects, ...pinned].includes("client") || currentHarm(vm)) return "drawn";
   if (verbs) {
     const hasRequests = verbs.some((verb) => /^(write|read)/.test(verb)) ||

@@ -5,7 +5,7 @@
 /** @import { Ring } from "./layout.js" */
 
 import { informedOf, rivalConfigurations } from "../../raft/members.js";
-import { t } from "../../words/translate.js";
+import { t, tc } from "../../words/translate.js";
 import { boxAround, centroid, crosses, distance, distanceToHull, hull, overlaps, touches } from "./geometry.js";
 import { textWidth } from "./measure.js";
 
@@ -25,7 +25,7 @@ export function voterGroups(state, isAsked) {
   const all = owners.flatMap((id) =>
     state.servers[id].quorums.map((quorum, i, { length }) => ({
       ...quorum,
-      name: length === 1 ? t("For {id}", { id }) : i === 0 ? t("Old") : t("New"),
+      name: length === 1 ? t("For {id}", { id }) : i === 0 ? tc("voters", "Old") : tc("voters", "New"),
       key: String(quorum.voters.toSorted()),
     }))
   );

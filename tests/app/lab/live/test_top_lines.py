@@ -58,8 +58,8 @@ def test_an_earlier_lost_write_does_not_hide_two_leaders():
     script = f"""{FIVE} timers=manual variant=operator_failover
     timeout S5; settle; isolate S4; client c1 put x 1 to=S5; settle; crash S5; heal; timeout S4; settle
     crash S4; timeout S1; timeout S2; settle"""
-    alarms = [text for text in lines(script) if text.startswith("Safety broken")]
-    assert any("now it is lost" in text for text in alarms)
+    alarms = lines(script)
+    assert any("was told that x = 1 was stored" in text for text in alarms)
     assert any("both lead term 3" in text for text in alarms)
 
 

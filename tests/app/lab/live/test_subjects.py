@@ -1,0 +1,81 @@
+"""What the stage says about harm, disks, snapshots and clocks, for the frames of real runs."""
+
+from itertools import groupby
+
+import pytest
+
+from raft_core.explore.demonstration import list_scripts
+from tests.app.telling import broadcast_of, told
+
+THREE = "cluster S1 S2 S3 timing=classroom"
+WRITTEN = "\ntimeout S1; run 2s; client c1 put x 1; run 2s; "
+
+
+def pictures(script, **view):
+    [steps] = told([broadcast_of(script)[1]], names={}, **view)
+    return steps
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("harm", "headline", "answer"),
+    [
+        ("lost_write", "was stored.", "OK, but lost"),
+        ("stale_read", "A client read", ", stale"),
+        ("ran_twice", "It ran twice.", "ran twice"),
+        ("false_failure", "It took effect.", "refused, but done"),
+    ],
+)
+def test_every_demonstration_ends_with_its_harm_in_the_picture(harm, headline, answer):
+    paths = [path for path in list_scripts().values() if path.parent.name == harm]
+    runs = told([broadcast_of(path.read_text(encoding="utf-8"))[1] for path in paths])
+    ends = {path.stem: (run[-1]["first"], run[-1]["answers"]) for path, run in zip(paths, runs, strict=True)}
+    assert ends
+    assert {name: end for name, end in ends.items() if headline not in end[0] or answer not in str(end[1])} == {}
+
+
+def test_only_the_server_that_skipped_an_entry_is_marked():
+    attack = "isolate S3; client c1 put x 2; settle; heal; client c1 put x 3; settle"
+    script = f"{THREE} timers=manual variant=skips_consistency_check{WRITTEN}{attack}"
+    end = pictures(script, subjects=["client"], lessonStep="a")[-1]
+    assert end["tags"] == {"S1": [], "S2": [], "S3": ["lacks x = 2"]}
+    assert "Write x = 2: OK, but lost on S3" in end["answers"]
+    assert "was stored" not in pictures(script, awaitsAnswer=True)[-1]["first"]
+
+
+def test_a_stale_local_read_is_the_headline_until_the_next_move():
+    script = f"{THREE}{WRITTEN}isolate S3; client c1 put x 2; run 1s; client c2 get x read=local to=S3; crash S2"
+    steps = pictures(script)
+    assert steps[-1]["first"] == "A client read x = 1 after x = 2 was confirmed."
+    assert steps[-1]["second"].startswith("No property of Raft is broken")
+    assert pictures(script, movedAt=len(steps))[-1]["first"].startswith("S2 crashed")
+
+
+@pytest.mark.parametrize(
+    ("variant", "disk", "memory"),
+    [("none", "term 1, voted S1, x=1", "x=2"), ("forgets_term", "no term, no vote, x=1", "term 1, voted S1, x=2")],
+)
+def test_a_crash_leaves_what_the_disk_showed(variant, disk, memory):
+    script = f"{THREE} variant={variant}{WRITTEN}disk S2 fsync=9s; client c1 put x 2; run 1s; crash S2"
+    *_, before, after = pictures(script, pinned=["disk"])
+    assert before["tags"]["S2"][:2] == [f"disk: {disk}", f"only in memory: {memory}"]
+    assert after["tags"]["S2"][0] == f"disk: {disk}"
+    assert "memory" not in str(after["tags"]["S2"])
+
+
+def test_a_snapshot_keeps_its_data_while_the_values_move_on():
+    end = pictures(f"{THREE}{WRITTEN}snapshot S1; client c1 put x 2; run 2s", pinned=["snapshots", "values"])[-1]
+    assert end["tags"]["S1"] == ["snapshot up to 2: x = 1", "x = 2"]
+
+
+def test_a_slow_leaders_lease_outlasts_the_promises():
+    script = f"{THREE} leader_stickiness=on timers=manual{WRITTEN}clock S1 rate=0.2; heartbeat S1; run 3s; isolate S1"
+    tags = pictures(script, pinned=["clocks"])[-1]["tags"]
+    assert " left, slow clock" in tags["S1"][0]
+    assert tags["S2"] == ["promise over"]
+
+
+def test_the_sandbox_follows_events_but_not_a_candidate_that_tries_again():
+    script = f"{THREE}{WRITTEN}isolate S3; run 9s; snapshot S1; run 20s; remove S3; run 2s; crash S3"
+    subjects = [subject for subject, _ in groupby(step["subjects"][0] for step in pictures(script))]
+    assert subjects == ["votes", "copies", "votes", "snapshots", "members", "disk"]

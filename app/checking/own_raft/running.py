@@ -12,6 +12,7 @@ from multiprocessing import get_context
 from typing import Final
 
 from app.checking.own_raft.earlier_failures import EarlierFailures
+from app.checking.own_raft.explanations import Explanations
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.profile import Profile
@@ -19,7 +20,7 @@ from app.checking.own_raft.remote import in_current_folder
 from app.checking.own_raft.stage import SCHEDULES, SEEDS, STAGES, Scene, Stage, quickest_first, scenes
 from app.checking.own_raft.talk import interview
 from app.checking.own_raft.trial import Broken, Program, Tried, seed_of, try_once, try_scene, try_schedules
-from app.checking.own_raft.verdict import Check, of_scene, of_schedule, passed
+from app.checking.own_raft.verdict import Check, passed
 from app.checking.own_raft.wording import Wording
 from app.common.memory import tune_garbage_collector
 from raft_core.check import PROPERTIES
@@ -99,10 +100,9 @@ class StageRunner:
         self._pool = executor
         self._is_remote = executor is not None
         self._running: ProgramProcesses | None = None
-        self._causes: set[str] = set()
+        self._explanations = Explanations(plan.wording, plan.seed, f"{plan.schedules} {SCHEDULES}")
         self._fatal: tuple[str, Check] | None = None
         self._first_runs: dict[tuple[str, str], tuple[Tried, list[Deviation]]] = {}
-        self._explained: dict[tuple[str, str, int, bool], Check] = {}
         # Stages that have the same schedules share one run of them, which checks all properties.
         self._shared: dict[tuple[Stage, range], Tried] = {}
 
@@ -138,7 +138,7 @@ class StageRunner:
         """Repeat the earlier failures, then run each script once, and report the first failure."""
         for stage, scene, broken in self._quick_runs(stages):
             if broken is not None:
-                self._explain(stage, scene, broken, shrinks=True)
+                self._record(stage, scene, broken, self._explanations.explain(self._processes, stage, scene, broken))
                 return
 
     def _quick_runs(self, stages: Sequence[Stage]) -> Iterator[tuple[Stage, Scene | None, Broken | None]]:
@@ -232,6 +232,8 @@ class StageRunner:
             processes.witnesses = (reference,)
             self._first_runs[key] = try_once(processes, stage, scene, seed_of(self._plan.seed, 1)), reference.kinds
             processes.witnesses = ()
+            if self._first_runs[key][0].broken is None:
+                self._explanations.add_harmless(reference.kinds)
         return self._first_runs[key]
 
     def _schedules(self, stage: Stage, numbers: range) -> Tried:
@@ -271,14 +273,11 @@ class StageRunner:
         return Tried(None, coverage)
 
     def _failed(self, stage: Stage, scene: Scene | None, broken: Broken) -> Check:
-        """Explain a failure, and shrink it only if no earlier check failed for the same cause."""
+        """Explain and record a failure."""
         if not (broken.was_slow or broken.was_garbled):
             self._run_each_once(stage)
-        check = self._explanation(stage, scene, broken, shrinks=False)
-        is_new = self._causes.isdisjoint(check.causes)
-        self._causes |= check.causes
-        check = self._explain(stage, scene, broken, shrinks=is_new)
-        self._causes |= check.causes
+        check = self._explanations.explain_next(self._processes, stage, scene, broken)
+        self._record(stage, scene, broken, check)
         return check
 
     def _run_each_once(self, stage: Stage) -> None:
@@ -288,31 +287,12 @@ class StageRunner:
             if broken is not None and (broken.was_slow or broken.was_garbled):
                 return
 
-    def _harmless(self) -> set[str]:
-        """Return the kinds of difference from Figure 2 that occurred in scripts that passed."""
-        runs = self._first_runs.values()
-        return {each.kind for tried, deviations in runs if tried.broken is None for each in deviations}
-
-    def _explain(self, stage: Stage, scene: Scene | None, broken: Broken, *, shrinks: bool) -> Check:
-        """Record a failure for the next run, explain it and report it."""
+    def _record(self, stage: Stage, scene: Scene | None, broken: Broken, check: Check) -> None:
+        """Remember a failure for the next run, and report it."""
         self._earlier.record(stage.name, scene.name if scene is not None else SCHEDULES, broken.number)
-        check = self._explanation(stage, scene, broken, shrinks=shrinks)
         if broken.was_slow or broken.was_garbled:
             self._cannot_answer(stage, check, was_slow=broken.was_slow)
         self._report_failure(stage, check)
-        return check
-
-    def _explanation(self, stage: Stage, scene: Scene | None, broken: Broken, *, shrinks: bool) -> Check:
-        name = scene.name if scene is not None else f"{self._plan.schedules} {SCHEDULES}"
-        key = stage.name, name, broken.number, shrinks
-        if key not in self._explained:
-            if scene is not None:
-                check = of_scene(self._processes, stage, scene, broken, shrinks=shrinks)
-            else:
-                check = of_schedule(self._processes, name, self._plan.seed, broken, shrinks=shrinks, stage=stage)
-            self._explained[key] = self._plan.wording.failure(check, scene)
-        # Failures that share only a harmless difference have different causes.
-        return replace(self._explained[key], causes=self._explained[key].causes - self._harmless())
 
     def _report_failure(self, stage: Stage, check: Check) -> None:
         if self._fails is not None:

@@ -1,0 +1,51 @@
+"""The explanations of the failures of one test run. Each runs the program again, so they are cached."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from app.checking.own_raft.stage import Scene, Stage
+from app.checking.own_raft.trial import Broken
+from app.checking.own_raft.verdict import Check, of_scene, of_schedule
+from app.checking.own_raft.wording import Wording
+from raft_core.programs.exchange import Deviation
+from raft_core.programs.program_cluster import ProgramCluster
+
+
+class Explanations:
+    """A cache of failure reports. `schedules_name` is the name of the check that runs the fault schedules."""
+
+    def __init__(self, wording: Wording, seed: int, schedules_name: str) -> None:
+        self._wording = wording
+        self._seed = seed
+        self._schedules_name = schedules_name
+        self._checks: dict[tuple[str, str, int, bool], Check] = {}
+        self._causes: set[str] = set()
+        self._harmless: set[str] = set()
+
+    def add_harmless(self, deviations: Iterable[Deviation]) -> None:
+        """Record the differences from Figure 2 in a script that did not fail."""
+        self._harmless.update(each.kind for each in deviations)
+
+    def explain(
+        self, players: ProgramCluster, stage: Stage, scene: Scene | None, broken: Broken, *, shrinks: bool = True
+    ) -> Check:
+        """Explain the failure of a script, or of a fault schedule if `scene` is None."""
+        name = scene.name if scene is not None else self._schedules_name
+        key = stage.name, name, broken.number, shrinks
+        if key not in self._checks:
+            if scene is not None:
+                check = of_scene(players, stage, scene, broken, shrinks=shrinks)
+            else:
+                check = of_schedule(players, name, self._seed, broken, shrinks=shrinks, stage=stage)
+            self._checks[key] = self._wording.failure(check, scene)
+        # Failures that share only a harmless difference have different causes.
+        return replace(self._checks[key], causes=self._checks[key].causes - self._harmless)
+
+    def explain_next(self, players: ProgramCluster, stage: Stage, scene: Scene | None, broken: Broken) -> Check:
+        """Explain the report's next failure, and shrink it only if no earlier one had the same cause."""
+        causes = self.explain(players, stage, scene, broken, shrinks=False).causes
+        check = self.explain(players, stage, scene, broken, shrinks=self._causes.isdisjoint(causes))
+        self._causes |= causes | check.causes
+        return check

@@ -16,6 +16,8 @@ from raft_core.messages import (
     InstallSnapshot,
     InstallSnapshotReply,
     Message,
+    PreVote,
+    PreVoteReply,
     ProgramMessage,
     RequestVote,
     RequestVoteReply,
@@ -29,6 +31,7 @@ from raft_core.programs.log_comparison import compare_logs
 from raft_core.programs.moment import Moment
 from raft_core.programs.player import Player
 from raft_core.programs.program_messages import logged_message_of
+from raft_core.programs.removed_configurations import RemovedConfigurations
 from raft_core.programs.requirements import APPLIED, SENT, compare_requirements
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
@@ -97,6 +100,7 @@ class Reference:
         self.exchanges: dict[int, Exchange] = {}
         self.duties = Duties()
         self.disks = DiskAudit()
+        self._configurations = RemovedConfigurations()
         self._explains = explains
         self._reads_disks = reads_disks
         self._listener = Listener()
@@ -155,6 +159,8 @@ class Reference:
             if isinstance(player, Player) and player.tells >= {"term", "role"}:
                 self.duties.note(exchange, player, match)
                 self._note_stray_timer(exchange)
+            if removal := self._configurations.note(exchange):
+                self.deviations.append(removal)
 
     def _note_differences(self, world: World, comparison: Comparison, exchange: Exchange) -> None:
         for row in comparison.causes:
@@ -265,6 +271,8 @@ def compare(
     elif isinstance(cause, InstallSnapshot | InstallSnapshotReply):
         rows = [Compared("currentTerm", str(after.current_term), str(max(before.current_term, cause.term)))]
         rows += _timer(before, moment, cause, exchange.sent) if player.reveals("election") else []
+    elif isinstance(cause, PreVote):
+        rows = _timer(before, moment, cause, exchange.sent) if player.reveals("election") else []
     else:
         rows, verdicts = _run_reference(world, player, before, exchange, match, listener or Listener())
     rows += compare_requirements(exchange, player)
@@ -330,6 +338,9 @@ def _timer(before: Node, moment: Moment, cause: object, sent: Sequence[Message])
     elif isinstance(cause, RequestVote) and not any(isinstance(reply, ProgramMessage) for reply in sent):
         # A reply that is not understood may or may not grant the vote.
         is_due = any(isinstance(reply, RequestVoteReply) and reply.vote_granted for reply in sent)
+    elif isinstance(cause, PreVote) and all(isinstance(each, PreVoteReply) and not each.vote_granted for each in sent):
+        # Designs differ in whether a granted pre-vote restarts the timer.
+        is_due = False
     else:
         return []
     if not is_due and before.role.kind != FOLLOWER:

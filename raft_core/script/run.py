@@ -34,6 +34,8 @@ from raft_core.variant import Variant
 Teller: TypeAlias = Callable[[Moment], str]
 Observer: TypeAlias = Callable[[Session, str], None]
 """A callback for every position, which may act on the session. It also receives the refusing rule, or ""."""
+Expander: TypeAlias = Callable[[Directive], Iterable[Directive]]
+"""A callback that yields the directives to run in place of one. Each has run before it is asked for the next."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -101,12 +103,13 @@ def run(
     players: Players | None = None,
     *,
     variant: Variant | None = None,
+    expand: Expander | None = None,
 ) -> Outcome:
     """Run a script to its end or to the first failed expectation.
 
     `tell` receives each transcript line as it is written. `variant` is applied after those that the script names.
     """
-    return _Run(script, Session(script.scenario, players=players, variant=variant), tell, observe).to_the_end()
+    return _Run(script, Session(script.scenario, players=players, variant=variant), tell, observe).to_the_end(expand)
 
 
 class _Run:
@@ -130,15 +133,14 @@ class _Run:
         self._directive: Directive | None = None
         self._stalls = StallReporter(session.timeline, self.branch)
 
-    def to_the_end(self) -> Outcome:
+    def to_the_end(self, expand: Expander | None) -> Outcome:
         """Run every directive and return the outcome."""
         try:
             self._notice()
-            for directive in self.script.directives:
-                self._directive = directive
-                self._say(f"[{self.branch.last_position}  {clock(self.branch.now_us)}] {directive.action.directive}")
-                self._carry_out(directive)
-                if isinstance(directive.action, (RunFor, Settle)):
+            for written in self.script.directives:
+                for directive in (written,) if expand is None else expand(written):
+                    self._carry_out(directive)
+                if isinstance(written.action, (RunFor, Settle)):
                     self._say_indented(self._stalls.after_waiting())
         except _Failed as failed:
             self.outcome.failure = failed.failure
@@ -148,7 +150,8 @@ class _Run:
         return self.outcome
 
     def _carry_out(self, directive: Directive) -> None:
-        action = directive.action
+        self._directive, action = directive, directive.action
+        self._say(f"[{self.branch.last_position}  {clock(self.branch.now_us)}] {action.directive}")
         if isinstance(action, Intervention):
             self._intervene(directive, action)
         elif isinstance(action, StepOn):

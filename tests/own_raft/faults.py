@@ -401,6 +401,69 @@ SUBTLE: Final = (
 )
 """Faults that random schedules find late or never, so each has a script."""
 
+ON_INSTALL: Final = "def on_install_snapshot(self, leader, asked):\n"
+AFTER_CHANGES: Final = (
+    fault(
+        "old_leader_installs_snapshot",
+        "snapshots",
+        ON_INSTALL,
+        ON_INSTALL + '        asked = {**asked, "term": self.term}\n',
+    ),
+    fault(
+        "config_not_rolled_back",
+        "membership",
+        "        return self.configuration()[1]",
+        "        return getattr(self, 'latest', None) or self.configuration()[1]",
+        "        self.save(log=self.log)\n",
+        "        self.save(log=self.log)\n        for entry in entries:\n"
+        "            self.latest = entry.get('servers') or getattr(self, 'latest', None)\n",
+    ),
+    fault("any_vote_elects_again", "safety", 'self.role == "candidate" and reply["term"] ==', 'reply["term"] =='),
+    fault("request_before_snapshot", "safety", 'entries = entries[self.snapshot["index"] - before :]', "pass"),
+)
+"""Faults that show only after a leader, a configuration or a part of the log has been replaced."""
+
+IN_FEATURES: Final = {
+    "pre-vote": (
+        fault(
+            "timer_reset_on_any_pre_vote",
+            "liveness",
+            "        would_vote =",
+            '        if self.role != "leader":\n            self.wait()\n        would_vote =',
+        ),
+        fault(
+            "pre_votes_count_as_votes",
+            "election",
+            "super().on_election_timer()",
+            "super().on_election_timer()\n            self.votes |= self.pre_votes\n            self.count_votes()",
+        ),
+        fault(
+            "pre_vote_replaces_vote",
+            "election",
+            '        self.send(sender, type="PreVoteReply"',
+            '        if granted:\n            self.vote_for(sender)\n        self.send(sender, type="PreVoteReply"',
+        ),
+        fault(
+            "old_pre_vote_starts_election",
+            "safety",
+            'elif self.role == "pre_candidate" and message["term"] == self.term + 1:',
+            "elif hasattr(self, 'pre_votes'):",
+        ),
+    ),
+    "CheckQuorum": (
+        fault("resigning_clears_vote", "election", "self.leader = None  # it resigns", "self.enter(self.term)"),
+    ),
+    "pipelining": (
+        fault(
+            "match_from_optimistic_next",
+            "replication",
+            'max(self.match.get(peer, 0), reply["match"])\n',
+            "self.next[peer] - 1\n",
+        ),
+    ),
+}
+"""The faults that need one of the features in `features.py`."""
+
 
 def source(fault: Fault) -> str:
     """Return the program's source with the fault applied."""

@@ -1,7 +1,7 @@
 """Crosses every planted fault with the designs that students choose, and tests each program as its stage would.
 
-`make mutate-rafts` runs the whole sweep. A harmful combination has to fail in the stage that teaches its
-rule. A correct or harmless one has to pass.
+`make mutate-rafts` runs the whole sweep. A harmful combination has to fail a script of the stage that teaches its
+rule. A correct or harmless one has to pass. No random schedules run.
 """
 
 from __future__ import annotations
@@ -9,15 +9,17 @@ from __future__ import annotations
 import sys
 from collections import Counter
 from collections.abc import Callable, Sequence
-from itertools import product
+from itertools import combinations, product
 from typing import Final, NamedTuple
 
-from app.checking.own_raft.stage import SCHEDULES, STAGES, Stage, quickest_first
-from app.checking.own_raft.trial import schedules_break, seed_of, try_once
-from tests.own_raft.faults import FAULTS, NO_NOOP, PROBES, SUBTLE, Fault, source
+from app.checking.own_raft.stage import STAGES, Scene, Stage, quickest_first
+from app.checking.own_raft.trial import Tried, try_once
+from tests.own_raft.faults import AFTER_CHANGES, FAULTS, IN_FEATURES, NO_NOOP, PROBES, SUBTLE, Fault, source
+from tests.own_raft.features import USUAL, WITHOUT_TIMERS, changes_for
 from tests.own_raft.in_process import InProcessCluster
 
-SCHEDULE_COUNT: Final = 20
+SEEDS: Final = range(1001, 1011)
+MAX_UNTESTED: Final = 3
 REFUSAL: Final = "match=min(before - 1, self.last_index()))"
 STEPS_BACK: Final = {
     "one": ((REFUSAL, "match=before - 1)"),),
@@ -41,7 +43,7 @@ SENDS: Final = {
     "at once": (
         (
             '        if reply["success"]:',
-            '        is_new = reply["match"] >= self.next[peer]\n        if reply["success"]:',
+            '        is_new = reply["match"] > self.match.get(peer, 0)\n        if reply["success"]:',
         ),
         (
             "            self.advance_commit()\n        elif",
@@ -68,10 +70,15 @@ class Design(NamedTuple):
     has_no_op: bool
     sends: str
     steps_back: str
+    features: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         no_op = "no-op" if self.has_no_op else "no no-op"
-        return f"batch {self.batch or 'all'}, {no_op}, {self.sends}, back by {self.steps_back}"
+        choices = f"batch {self.batch or 'all'}", no_op, self.sends, f"back by {self.steps_back}"
+        return ", ".join([*choices, *self.features])
+
+    def has(self, feature: str) -> bool:
+        return any(each.startswith(feature) for each in self.features)
 
     @property
     def reaches_stale_entries(self) -> bool:
@@ -84,6 +91,7 @@ class Design(NamedTuple):
             ("entries=entries,", f"entries=entries[:{self.batch}],"),
             *SENDS[self.sends],
             *STEPS_BACK[self.steps_back],
+            *changes_for(self.features),
         ]
         changes += [] if self.has_no_op else [NO_NOOP]
         changes += [change for change in fault.changes if change not in (NO_NOOP, PROBES)] if fault else []
@@ -93,38 +101,55 @@ class Design(NamedTuple):
         return InProcessCluster(self.source(fault))
 
 
-DESIGNS: Final = [Design(*each) for each in product((1, 8, 64, None), (True, False), SENDS, STEPS_BACK)]
-PLANTED: Final = (*FAULTS, *SUBTLE)
+LIBRARY: Final = Design(64, True, "at once", "term", USUAL)
+DESIGNS: Final = [
+    *(Design(*each) for each in product((1, 8, 64, None), (True, False), SENDS, STEPS_BACK)),
+    *(LIBRARY._replace(features=some) for count in range(1, 5) for some in combinations(USUAL, count)),
+    LIBRARY._replace(features=WITHOUT_TIMERS),
+    Design(None, True, "at once", "one", USUAL),
+    Design(8, False, "with heartbeats", "one", USUAL),
+]
+PLANTED: Final = (*FAULTS, *SUBTLE, *AFTER_CHANGES)
+NEEDED_FEATURE: Final = {fault: feature for feature, faults in IN_FEATURES.items() for fault in faults}
 HARMLESS: Final[dict[str, Callable[[Design], bool]]] = {
     # Every request that a follower can accept ends with an entry of the leader's term.
     "counts_old_terms": lambda design: design.has_no_op and design.batch is None,
-    # A request is empty only after the follower has acknowledged the no-op.
-    "heartbeat_skips_check": lambda design: design.has_no_op,
+    # A request is empty only after the follower has acknowledged the no-op, unless the leader pipelines.
+    "heartbeat_skips_check": lambda design: design.has_no_op and not design.has("pipelining"),
     # An accepted request replaces the stale entries, or ends where the leader's log ends.
     "trusts_leader_commit": lambda design: design.reaches_stale_entries,
     # With a no-op, that request is not empty, so it always replaces them.
     "acks_whole_log": lambda design: design.reaches_stale_entries and design.has_no_op,
     # A follower never matches beyond nextIndex, and gets a snapshot only if that includes nextIndex.
     "snapshot_drops_suffix": lambda design: design.batch == 1 and design.steps_back == "one",
+    # A server with an old log loses the pre-vote, so it cannot keep raising terms or asking for votes.
+    "waits_at_every_term": lambda design: design.has("pre-vote"),
+    "every_request_restarts_timer": lambda design: design.has("pre-vote"),
+    # The pre-vote has just restarted the timer.
+    "stands_only_once": lambda design: design.has("pre-vote"),
+    # A deposed leader stops its heartbeats within an election timeout or two.
+    "old_leader_restarts_timer": lambda design: design.has("CheckQuorum"),
 }
 """The designs in which a fault cannot do harm, each with the reason."""
 
 
-def find_failure(program: InProcessCluster, stages: Sequence[Stage], schedules: int, first: str = "") -> str:
-    """Return the name of the first check that fails, or "". The script called `first` runs before the others."""
-    for stage, scene in sorted(quickest_first(stages), key=lambda pair: pair[1].name != first):
-        if try_once(program, stage, scene, seed_of(1, 1)).broken:
+def find_failure(program: InProcessCluster, stage: Stage, first: Sequence[str]) -> str:
+    """Return the name of the first script that fails, or "". Those named in `first` run before the others."""
+    for _, scene in sorted(quickest_first([stage]), key=lambda pair: pair[1].name not in first):
+        if try_once(program, stage, scene, SEEDS[0]).broken:
             return scene.name
-    return SCHEDULES if schedules_break(program, stages[-1], 1, range(schedules)) else ""
+    return ""
 
 
-def judge_fault(fault: Fault, designs: Sequence[Design], schedules: int) -> dict[Design, str]:
+def judge_fault(fault: Fault, designs: Sequence[Design]) -> dict[Design, str]:
     """Return the outcome of a fault in each design: "caught", "harmless", "MISSED" or "NOT HARMLESS"."""
-    stages = [stage for stage in STAGES if stage.name == fault.stage]
-    outcomes, likeliest = {}, ""
+    [stage] = [stage for stage in STAGES if stage.name == fault.stage]
+    outcomes, likeliest = {}, []
     for design in designs:
-        check = find_failure(design.build(fault), stages, schedules, likeliest)
-        likeliest = check or likeliest
+        if fault in NEEDED_FEATURE and not design.has(NEEDED_FEATURE[fault]):
+            continue
+        check = find_failure(design.build(fault), stage, likeliest)
+        likeliest.append(check)
         if fault.name in HARMLESS and HARMLESS[fault.name](design):
             outcomes[design] = "NOT HARMLESS" if check else "harmless"
         else:
@@ -132,26 +157,45 @@ def judge_fault(fault: Fault, designs: Sequence[Design], schedules: int) -> dict
     return outcomes
 
 
-def judge_correct(designs: Sequence[Design], schedules: int) -> dict[Design, str]:
-    """Return the outcome of each correct design in all stages: "passed", or the check that failed."""
-    failures = {design: find_failure(design.build(), STAGES, schedules) for design in designs}
-    return {design: f"FAILED {check}" if check else "passed" for design, check in failures.items()}
+def try_until_tested(program: InProcessCluster, stage: Stage, scene: Scene) -> Tried:
+    """Run a script with as few seeds as it takes for its events to happen."""
+    for seed in SEEDS[:1] if scene.runs_once else SEEDS:
+        if not (tried := try_once(program, stage, scene, seed)).unmet:
+            break
+    return tried
+
+
+def judge_correct(design: Design) -> tuple[list[str], list[str]]:
+    """Return the names of the scripts that a correct design fails, and of those that have tested nothing."""
+    program = design.build()
+    tried = {scene.name: try_until_tested(program, stage, scene) for stage, scene in quickest_first(STAGES)}
+    return [name for name in tried if tried[name].broken], [name for name in tried if tried[name].unmet]
 
 
 def main(names: Sequence[str]) -> int:
-    """Print a row for each named fault, by default all and "correct", and return 1 if a verdict is wrong."""
-    total: Counter[str] = Counter()
-    for fault in (None, *PLANTED):
-        stage, name = (fault.stage, fault.name) if fault else ("all", "correct")
-        if names and name not in names:
-            continue
-        outcomes = judge_fault(fault, DESIGNS, SCHEDULE_COUNT) if fault else judge_correct(DESIGNS, SCHEDULE_COUNT)
-        total.update(outcomes.values())
-        wrong = [f"    {outcome}: {design}" for design, outcome in outcomes.items() if not outcome.islower()]
-        sys.stdout.write("\n".join([f"{stage:<12} {name:<34} {_summarize(Counter(outcomes.values()))}", *wrong, ""]))
-        sys.stdout.flush()
-    sys.stdout.write(f"{_summarize(total)}\n")
+    """Print a row for each named fault, and with "correct" for each design. Return 1 if a verdict is wrong."""
+    by_design: dict[Design, Counter[str]] = {design: Counter() for design in DESIGNS}
+    for fault in (*PLANTED, *NEEDED_FEATURE):
+        if not names or fault.name in names:
+            outcomes = judge_fault(fault, DESIGNS)
+            _print(f"{fault.stage:<12} {fault.name:<34} {_summarize(Counter(outcomes.values()))}")
+            for design, outcome in outcomes.items():
+                by_design[design][outcome] += 1
+                if not outcome.islower():
+                    _print(f"    {outcome}: {design}")
+    for design in DESIGNS if not names or "correct" in names else ():
+        failed, untested = judge_correct(design)
+        by_design[design].update(f"FAILED {name}" for name in failed)
+        by_design[design]["not tested" if len(untested) <= MAX_UNTESTED else "NOT TESTED"] = len(untested)
+        _print(f"{design} | {_summarize(by_design[design])} | {'; '.join(untested)}")
+    total = sum(by_design.values(), Counter())
+    _print(_summarize(total))
     return int(not all(map(str.islower, total)))
+
+
+def _print(line: str) -> None:
+    sys.stdout.write(f"{line}\n")
+    sys.stdout.flush()
 
 
 def _summarize(counts: Counter[str]) -> str:

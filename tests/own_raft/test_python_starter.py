@@ -16,7 +16,6 @@ from app.cli import main
 from app.lab.own_raft.briefs import load_briefs
 from app.learning.handbook.load import handbook
 from raft_core.programs.moment import ProgramError
-from raft_core.programs.reference import Reference
 
 FULL = (Path(__file__).parent / "programs" / "student_full.py").read_text(encoding="utf-8")
 START = {"you": "S1", "servers": ["S1"], "election_timeout": [1, 2], "heartbeat": 1, "disk": {}}
@@ -80,13 +79,17 @@ def test_two_reports_of_the_log_in_one_handler_are_merged(second, first, entries
 def test_a_program_that_only_keeps_the_attributes_passes_every_script():
     with SourceProcesses(FULL, Timeouts()) as program:
         assert interview(program, STAGES[0], scenes("talk")[0], 1).profile.lacks == set()
-        program.witnesses = (reference := Reference(),)
-        tried = {scene.name: try_once(program, stage, scene, 1001) for stage in STAGES for scene in scenes(stage.name)}
+        tried = {
+            scene.name: try_once(program, stage, scene, 1001, compares=True)
+            for stage in STAGES
+            for scene in scenes(stage.name)
+        }
     assert [name for name, each in tried.items() if each.broken] == []
-    # This leader sends its no-op together with all older entries.
-    [unmet] = [each.unmet for each in tried.values() if each.unmet]
+    # This leader sends its no-op together with all older entries. Whether a leader leaves depends on the seed.
+    [unmet] = [each.unmet for name, each in tried.items() if each.unmet and name != "the leader leaves"]
     assert "Figure 8 did not arise" in unmet
-    assert [each.says for each in reference.kinds if each.what in ("currentTerm", "votedFor", "role")] == []
+    deviations = [deviation for each in tried.values() for deviation in each.deviations]
+    assert [each.says for each in deviations if each.what in ("currentTerm", "votedFor", "role")] == []
 
 
 def test_the_terminal_speaks_of_the_starters_methods(tmp_path, capsys):
@@ -138,7 +141,7 @@ STATED = {
         *("Save it with the snapshot", "goes back to the previous one", "not a later one"),
         *("steps down once the change is committed", "for all majorities"),
     ],
-    "safety": ["A command must also be committed"],
+    "safety": ["A command must also be committed", "may arrive again"],
     "liveness": ["must not delay an election"],
 }
 """For each script of a stage, in order, the words of the brief that state its rule."""

@@ -7,8 +7,9 @@ from typing import Final
 
 import pytest
 
+from app.checking.own_raft.attempt import FoundError
 from app.checking.own_raft.stage import STAGES, Scene, Stage, scenes
-from app.checking.own_raft.trial import FoundError, play, scene_breaks
+from app.checking.own_raft.trial import play, scene_breaks
 from app.checking.own_raft.verdict import of_scene
 from raft_core.check import PROPERTIES, Finding
 from raft_core.explore.case import Case, Replay, script_of

@@ -7,10 +7,10 @@ import pytest
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import try_once
 from tests.own_raft.in_process import InProcessCluster
-from tests.own_raft.sweep import DESIGNS, PLANTED, Design, judge_correct, judge_fault
+from tests.own_raft.sweep import DESIGNS, LIBRARY, NEEDED_FEATURE, PLANTED, Design, judge_correct, judge_fault
 
 SEED = 1001
-FAULTS = {fault.name: fault for fault in PLANTED}
+FAULTS = {fault.name: fault for fault in (*PLANTED, *NEEDED_FEATURE)}
 HIDDEN_BY_A_DESIGN = [
     ("counts_old_terms", Design(8, True, "at once", "term"), "by counting"),
     ("trusts_leader_commit", Design(64, True, "with heartbeats", "term"), "long term"),
@@ -18,6 +18,14 @@ HIDDEN_BY_A_DESIGN = [
     ("saves_only_longer_logs", Design(1, True, "at once", "one"), "replaced entries"),
     ("snapshot_drops_suffix", Design(1, True, "with heartbeats", "term"), "earlier leader"),
     ("changes_before_own_commit", Design(8, False, "with heartbeats", "one"), "commits first"),
+    ("compares_snapshot_with_snapshot", LIBRARY, "undoes nothing"),
+    ("old_leader_installs_snapshot", LIBRARY, "installs nothing"),
+    ("snapshot_has_current_term", LIBRARY, "term of its last entry"),
+    ("votes_for_old_candidates", LIBRARY, "gets no vote"),
+    ("compares_last_term_only", LIBRARY, "same term loses"),
+    ("compares_log_length_only", LIBRARY, "not a newer one"),
+    ("keeps_conflicting_entries", LIBRARY, "conflicting entries"),
+    ("match_from_optimistic_next", LIBRARY, "only its request"),
 ]
 
 
@@ -31,18 +39,18 @@ def test_a_design_does_not_hide_a_fault(name, design, script):
 
 
 def test_every_fault_can_be_planted_in_every_design():
-    assert len(set(DESIGNS)) == 32
+    assert len(set(DESIGNS)) == 50
     # The size of a batch is only a number, so one size has all the changes of the source.
-    for design in DESIGNS[:8]:
+    for design in [*DESIGNS[:8], LIBRARY]:
         assert len({design.source(fault) for fault in (None, *PLANTED)}) == len(PLANTED) + 1
 
 
 @pytest.mark.slow
 def test_the_sweep_tells_harmful_from_harmless_and_correct():
     with_no_op, without = Design(1, True, "with heartbeats", "term"), Design(1, False, "with heartbeats", "term")
-    outcomes = judge_fault(FAULTS["heartbeat_skips_check"], [without, with_no_op], 0)
+    outcomes = judge_fault(FAULTS["heartbeat_skips_check"], [without, with_no_op])
     assert outcomes == {without: "caught", with_no_op: "harmless"}
-    assert judge_correct([without], 0) == {without: "passed"}
+    assert judge_correct(without)[0] == []
 
 
 @pytest.mark.parametrize("batch", [1, 8, 16])

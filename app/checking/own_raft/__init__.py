@@ -1,5 +1,6 @@
 """Testing of students' own Raft programs: processes, stages and failure reports. See docs/students/your-own-raft.md.
 
 Read `running` first: it runs each `stage` against a program. `trial` runs the scripts and schedules in `processes`,
-`verdict` explains a failure, and `console` and `report` write the results.
+each script as an `attempt` that proves its `situation`. `verdict` explains a failure, and `console` and `report` write
+the results.
 """

@@ -123,7 +123,7 @@ class Console:
         counts = [(report.coverage[key], names) for key, names in COVERAGE.items() if report.coverage[key]]
         yield f"    Covered: {', '.join(f'{count:,} {names[count > 1]}' for count, names in counts)}."
         for reason, titles in _by_reason({_title(check): check.says for check in report.skipped}).items():
-            yield f"    Skipped, because {reason}: {'; '.join(titles)}."
+            yield f"    Not tested, because {reason}: {'; '.join(titles)}."
         for reason, names in _by_reason(report.unchecked).items():
             yield f"    Not checked, or only in part, because {reason}: {', '.join(names)}."
         for kind, deviation in report.deviations.items():

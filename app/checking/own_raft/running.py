@@ -25,7 +25,6 @@ from app.checking.own_raft.wording import Wording
 from app.common.memory import tune_garbage_collector
 from raft_core.check import PROPERTIES
 from raft_core.programs.exchange import Deviation
-from raft_core.programs.reference import Reference
 
 BATCH: Final = 25
 """The number of consecutive schedules in one worker task."""
@@ -102,7 +101,7 @@ class StageRunner:
         self._running: ProgramProcesses | None = None
         self._explanations = Explanations(plan.wording, plan.seed, f"{plan.schedules} {SCHEDULES}")
         self._fatal: tuple[str, Check] | None = None
-        self._first_runs: dict[tuple[str, str], tuple[Tried, list[Deviation]]] = {}
+        self._first_runs: dict[tuple[str, str], Tried] = {}
         # Stages that have the same schedules share one run of them, which checks all properties.
         self._shared: dict[tuple[Stage, range], Tried] = {}
 
@@ -156,7 +155,7 @@ class StageRunner:
         for stage, own in groupby(scripts, key=lambda pair: pair[0]):
             self._begins(stage, "each script once")
             for _, scene in own:
-                yield stage, scene, self._first_run(stage, scene)[0].broken
+                yield stage, scene, self._first_run(stage, scene).broken
 
     def _stage(self, stage: Stage) -> StageReport:
         if self._fatal is not None:
@@ -184,12 +183,9 @@ class StageRunner:
             report.skipped.append(replace(passed(scene), state="skipped", says=says, is_lacking=True))
             return
         self._begins(stage, scene.title)
-        tried, deviations = self._first_run(stage, scene)
-        if tried.unmet:
-            report.skipped.append(replace(passed(scene), state="skipped", says=f"it assumes that {tried.unmet}"))
-            return
+        tried = first = self._first_run(stage, scene)
         report.coverage += tried.coverage
-        if tried.broken is None and not scene.runs_once:
+        if tried.broken is None and not scene.runs_once and self._plan.seeds > 1:
             seeds = tuple(seed_of(self._plan.seed, number) for number in range(2, self._plan.seeds + 1))
             middle = (len(seeds) + 1) // 2
             halves = [some for some in (seeds[:middle], seeds[middle:]) if some]
@@ -199,12 +195,21 @@ class StageRunner:
             report.checks.append(self._failed(stage, scene, tried.broken))
             return
         self._earlier.record(stage.name, scene.name, None)
-        if says := self.profile.why_not(scene.reads):
-            report.skipped.append(replace(passed(scene), state="skipped", says=says, is_lacking=True))
-        else:
-            report.checks.append(passed(scene))
-        for deviation in deviations:
+        check = self._judge_pass(scene, first if tried.unmet else tried)
+        (report.checks if check.state == "passed" else report.skipped).append(check)
+        for deviation in first.deviations:
             report.deviations.setdefault(deviation.kind, replace(deviation, place=f", in the check {scene.title!r}"))
+
+    def _judge_pass(self, scene: Scene, tried: Tried) -> Check:
+        """Return the result of a script that did not fail. It has passed only if it could have failed."""
+        skipped = replace(passed(scene), state="skipped")
+        if tried.stopped_at is not None:
+            return replace(skipped, says=tried.unmet)
+        if says := self.profile.why_not(scene.reads):
+            return replace(skipped, says=says, is_lacking=True)
+        if tried.unmet:
+            return replace(skipped, says=self.profile.why_not(scene.event_needs) or tried.unmet)
+        return passed(scene)
 
     def _run_schedules(self, report: StageReport) -> None:
         stage, name = report.stage, f"{self._plan.schedules} {SCHEDULES}"
@@ -224,16 +229,14 @@ class StageRunner:
     def _has_schedules(self, stage: Stage) -> bool:
         return bool(stage.faults) and self._plan.check in ("", SCHEDULES)
 
-    def _first_run(self, stage: Stage, scene: Scene) -> tuple[Tried, list[Deviation]]:
+    def _first_run(self, stage: Stage, scene: Scene) -> Tried:
         """Run a script with its first seed, and compare the program with Figure 2."""
         key = stage.name, scene.name
         if key not in self._first_runs:
-            reference, processes = Reference(), self._processes
-            processes.witnesses = (reference,)
-            self._first_runs[key] = try_once(processes, stage, scene, seed_of(self._plan.seed, 1)), reference.kinds
-            processes.witnesses = ()
-            if self._first_runs[key][0].broken is None:
-                self._explanations.add_harmless(reference.kinds)
+            seed = seed_of(self._plan.seed, 1)
+            tried = self._first_runs[key] = try_once(self._processes, stage, scene, seed, compares=True)
+            if tried.broken is None:
+                self._explanations.add_harmless(tried.deviations)
         return self._first_runs[key]
 
     def _schedules(self, stage: Stage, numbers: range) -> Tried:
@@ -264,13 +267,15 @@ class StageRunner:
         futures = [self._workers.submit(work, program, *part) for part in parts] if is_parallel else []
         results = (future.result() for future in futures) if futures else (work(self._program, *p) for p in parts)
         coverage: Counter[str] = Counter()
+        reasons = []
         for tried in results:
+            reasons.append(tried.unmet)
             coverage += tried.coverage
             if tried.broken is not None:
                 for future in futures:
                     future.cancel()
                 return Tried(tried.broken, coverage)
-        return Tried(None, coverage)
+        return Tried(None, coverage, reasons[0] if reasons and all(reasons) else "")
 
     def _failed(self, stage: Stage, scene: Scene | None, broken: Broken) -> Check:
         """Explain and record a failure."""
@@ -283,7 +288,7 @@ class StageRunner:
     def _run_each_once(self, stage: Stage) -> None:
         """Run a stage's scripts ahead of their turn, to learn which differences from Figure 2 are harmless."""
         for scene in self._scenes(stage):
-            broken = None if self.profile.skips_scene(scene) else self._first_run(stage, scene)[0].broken
+            broken = None if self.profile.skips_scene(scene) else self._first_run(stage, scene).broken
             if broken is not None and (broken.was_slow or broken.was_garbled):
                 return
 

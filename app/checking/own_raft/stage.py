@@ -9,10 +9,12 @@ from functools import cache
 from itertools import groupby
 from typing import Final
 
+from app.checking.own_raft.situation import Event
 from app.common.data import data_folder
 from raft_core.check import PROPERTIES
 from raft_core.script import Script, parse
-from raft_core.script.directive import Directive
+from raft_core.script.directive import Action, Directive
+from raft_core.sim.intervention import ChangeMembership, Crash, Restart, TakeSnapshot, Wipe
 
 SEEDS: Final = 30
 """The number of seeds that a script is run with, if it leaves anything to chance."""
@@ -38,6 +40,14 @@ class Stage:
     inputs: frozenset[str] = frozenset()
     crashes: bool = True
 
+    def omits(self, action: Action) -> bool:
+        """Return whether the stage leaves out an action, because the program need not handle it."""
+        if isinstance(action, Crash | Restart | Wipe):
+            return self.faults == "calm" or not self.crashes
+        if isinstance(action, TakeSnapshot):
+            return "snapshot" not in self.inputs
+        return isinstance(action, ChangeMembership) and "change" not in self.inputs
+
 
 _TALK: Final = frozenset({"program"})
 _ELECTION: Final = _TALK | {"election_safety", "one_vote_per_term", "leader_term", "monotonic_term"}
@@ -58,7 +68,8 @@ STAGES: Final = (
     Stage("liveness", "recovers when the faults are over", frozenset(PROPERTIES), "healed", inputs=_BOTH),
 )
 
-_COMMENT: Final = re.compile(r"# (title|goal|rule|symptoms|runs|reads|given|else|hint|repeat): (.*)")
+_ON_NEXT_LINE: Final = ("event", "when", "given", "else", "hint", "repeat", "messages")
+_COMMENT: Final = re.compile(rf"# (title|goal|rule|symptoms|runs|reads|optional|{'|'.join(_ON_NEXT_LINE)}): (.*)")
 _NEEDS: Final = {
     "role": r"\bleader\b|\bconverged\b|\.role\b|elections|changes_of_leader",
     "term": r"\bleader\b|\bconverged\b|\.term\b",
@@ -80,13 +91,18 @@ class Scene:
 
     Comments in the script give the other fields:
 
+    - `# event:` what the script is about, in words, and `# when:` the same as a condition (see `Event`). A script has
+      at least one of these `events`, and passes only if each happens, from the next directive on.
     - `# else:` the failure message of the next directive. `sentences` has them by line number.
     - `# hint:` the usual reason for that failure, which is added to the message unless the run shows another reason.
       `hints` has them by line number.
-    - `# given:` what the next directive assumes. Raft allows designs that never get into this situation, so the script
-      is skipped if the directive fails. `premises` has them by line number.
-    - `# repeat:` increasing numbers of times to run the next line, which is `repeated_line`. While the program does not
-      meet the script's last premise, the script runs again with the next of these `repeats`.
+    - `# given:` what the next directive assumes. If it fails, or an event does not happen, the script runs again
+      with detours, and is otherwise reported as not tested. `premises` has them by line number.
+    - `# repeat:` increasing numbers of times to run the next line, which is `repeated_line`. While an event does not
+      happen, the script runs again with the next of these `repeats`.
+    - `# messages:` a command before the next directive. `hold S1>S2` keeps such messages in flight until `release`.
+      `copy *>*` keeps a copy of each kind, and every `repeat` delivers all copies. Neither sees into a `run until`.
+    - `# optional:` the inputs that are left out for a program that does not take them.
     - `# rule:` the rule that the script tests.
     - `# symptoms:` how a violation of that rule shows, as glob patterns with commas between them. They match the kind
       of the failure's cause, or else the broken property. Other failures mention neither the rule nor a hint.
@@ -112,6 +128,13 @@ class Scene:
     hints: dict[int, str] = field(default_factory=dict)
     repeated_line: int = 0
     repeats: tuple[int, ...] = (1,)
+    events: tuple[Event, ...] = ()
+    messages: dict[int, str] = field(default_factory=dict)
+    optional: tuple[str, ...] = ()
+
+    def as_played(self, script: Script) -> Scene:
+        """Return the scene with the directives that an attempt has run, which need no further additions."""
+        return replace(self, script=script, events=(), messages={})
 
     def repeated(self, count: int) -> Scene:
         """Return the script with `count` copies of its repeated line."""
@@ -129,7 +152,12 @@ class Scene:
     def needs(self) -> list[str]:
         """The state, timers and inputs without which the script cannot judge a program."""
         text = "\n".join(directive.action.directive for directive in self.script.directives)
-        return [need for need, pattern in _NEEDS.items() if re.search(pattern, text, re.MULTILINE)]
+        return [need for need in _find_needs(text) if need not in self.optional]
+
+    @property
+    def event_needs(self) -> list[str]:
+        """The state without which nobody can tell whether the events happened."""
+        return _find_needs("\n".join(event.condition for event in self.events))
 
     @property
     def is_fixed(self) -> bool:
@@ -160,6 +188,10 @@ def quickest_first(stages: Sequence[Stage]) -> list[tuple[Stage, Scene]]:
     return sorted(ordered, key=lambda pair: pair[1].runs == "once")
 
 
+def _find_needs(text: str) -> list[str]:
+    return [need for need, pattern in _NEEDS.items() if re.search(pattern, text, re.MULTILINE)]
+
+
 def _order(name: str) -> int:
     number = name.partition("-")[0]
     return int(number) if number.isdigit() else 0
@@ -168,7 +200,7 @@ def _order(name: str) -> int:
 def _scene(file: str, text: str) -> Scene:
     name = file.lstrip("0123456789-").replace("-", " ")
     header = {"title": name, "goal": name, "rule": ""}
-    by_line: dict[str, dict[int, str]] = {"else": {}, "hint": {}, "given": {}, "repeat": {}}
+    by_line: dict[str, dict[int, str]] = {key: {} for key in _ON_NEXT_LINE}
     lines = list(enumerate(text.splitlines(), 1))
     for number, line in lines:
         if comment := _COMMENT.fullmatch(line):
@@ -178,6 +210,7 @@ def _scene(file: str, text: str) -> Scene:
             else:
                 header[key] = says
     reads = tuple(header.pop("reads", "").split())
+    optional = tuple(header.pop("optional", "").split())
     symptoms = tuple(header.pop("symptoms", "").split(", "))
     script = parse(text, f"{file}.raft")
     repeated_line, counts = next(iter(by_line["repeat"].items()), (0, "1"))
@@ -192,5 +225,8 @@ def _scene(file: str, text: str) -> Scene:
         hints=by_line["hint"],
         repeated_line=repeated_line,
         repeats=tuple(map(int, counts.split())),
+        events=tuple(Event.parse(line, says, by_line["when"][line]) for line, says in by_line["event"].items()),
+        messages=by_line["messages"],
+        optional=optional,
         **header,
     )

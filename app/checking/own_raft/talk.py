@@ -5,10 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Final
 
+from app.checking.own_raft.attempt import FoundError
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.stage import Scene, Stage
-from app.checking.own_raft.trial import FoundError, play
+from app.checking.own_raft.trial import play
 from app.checking.own_raft.verdict import Check, passed, unanswered, watch
 from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.edition import first_world

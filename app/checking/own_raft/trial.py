@@ -2,21 +2,23 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
 from dataclasses import dataclass, field, replace
-from functools import partial
 
+from app.checking.own_raft.attempt import Attempt, FoundError
+from app.checking.own_raft.detours import Way
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import Scene, Stage
 from raft_core.check import Finding
 from raft_core.explore.schedule import PORTFOLIO, Outcome, run_schedule
 from raft_core.explore.search import schedule_seed
+from raft_core.programs.exchange import Deviation
 from raft_core.programs.program_cluster import ProgramCluster
-from raft_core.script import Failure, run, with_seed
+from raft_core.programs.reference import Reference
+from raft_core.script import Failure, Script
 from raft_core.script import Outcome as Played
-from raft_core.session import Session
-from raft_core.sim.intervention import ChangeMembership, Crash, Intervention, Restart, TakeSnapshot, Wipe
 from raft_core.sim.settings import Scenario
 
 DETERMINISM_INTERVAL = 20
@@ -42,8 +44,7 @@ class Broken:
     """The first failure in a series of runs. `finding` is None if a script's expectation failed.
 
     `number` is the script's seed or the schedule's number. `was_slow` is true if the program timed out, and
-    `was_garbled` if it printed something besides its answers. `repeats` is the number of times that the script's
-    repeated line ran.
+    `was_garbled` if it printed something besides its answers. `script` has the directives that led to the failure.
     """
 
     number: int
@@ -52,28 +53,22 @@ class Broken:
     outcome: Outcome | None = None
     was_slow: bool = False
     was_garbled: bool = False
-    repeats: int = 1
+    script: Script | None = None
 
 
 @dataclass(slots=True, frozen=True)
 class Tried:
     """The result of a series of runs: its first failure, and what the runs covered.
 
-    `unmet` is the premise of a script that the program did not meet.
+    `unmet` says why a script has tested nothing, and `stopped_at` is the line of the premise that ended it, if any.
+    `deviations` has the first difference from Figure 2 of each kind, if the run was compared.
     """
 
     broken: Broken | None = None
     coverage: Counter[str] = field(default_factory=Counter)
     unmet: str = ""
-
-
-class FoundError(Exception):
-    """Raised to stop a run at the first violation of a property that the stage checks."""
-
-    def __init__(self, session: Session, finding: Finding) -> None:
-        super().__init__(finding.says)
-        self.session = session
-        self.finding = finding
+    stopped_at: int | None = None
+    deviations: tuple[Deviation, ...] = ()
 
 
 def seed_of(seed: int, number: int) -> int:
@@ -83,19 +78,13 @@ def seed_of(seed: int, number: int) -> int:
 
 def play(players: ProgramCluster, scene: Scene, seed: int, stage: Stage) -> Played:
     """Run a script. Raises FoundError if it violates a property that the stage checks."""
-
-    def watch(session: Session, _: str) -> None:
-        for finding in session.checks(session.main).findings:
-            if finding.property in stage.judges:
-                raise FoundError(session, finding)
-
-    return run(with_seed(scene.script, seed), observe=watch, players=players)
+    return Attempt(stage, scene).play(players, seed)
 
 
 def try_scene(program: Program, stage: Stage, scene: Scene, seeds: tuple[int, ...]) -> Tried:
     """Start the program, and run a script with each seed until one fails."""
     with program.start(use_cache=False) as processes:
-        return Tried(scene_breaks(processes, stage, scene, seeds), processes.coverage)
+        return replace(try_seeds(processes, stage, scene, seeds), coverage=processes.coverage)
 
 
 def try_schedules(program: Program, stage: Stage, seed: int, first: int, count: int) -> Tried:
@@ -104,43 +93,73 @@ def try_schedules(program: Program, stage: Stage, seed: int, first: int, count: 
         return Tried(schedules_break(processes, stage, seed, range(first, first + count)), processes.coverage)
 
 
-def try_once(players: ProgramCluster, stage: Stage, scene: Scene, seed: int) -> Tried:
-    """Run a script with one seed, and lengthen it until the program meets its last premise, if the script allows."""
-    tried, witnesses = Tried(), players.witnesses
+def try_once(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, *, compares: bool = False) -> Tried:
+    """Run a script with one seed, in one way after the other, until it fails or its events happen.
+
+    If it does neither, return the attempt that got furthest. A run that `compares` also returns its deviations.
+    """
+    untested, witnesses = [], players.witnesses
+    try:
+        for way in Way if "election" in scene.needs else [Way.AS_WRITTEN]:
+            reference = Reference() if compares else None
+            players.witnesses += (reference,) if reference else ()
+            tried = _try_way(players, stage, scene, seed, way)
+            tried = replace(tried, deviations=tuple(reference.kinds)) if reference else tried
+            if not tried.unmet or (tried.stopped_at is None and len(scene.repeats) > 1):
+                return tried
+            untested.append(tried)
+    finally:
+        players.witnesses = witnesses
+    return max(untested, key=lambda each: each.stopped_at or math.inf)
+
+
+def _try_way(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, way: Way) -> Tried:
+    """Run a script in one way, and lengthen it until its events happen, if the script allows."""
     for count in scene.repeats:
-        tried = _try_script(players, stage, scene.repeated(count), seed)
-        if tried.broken is not None:
-            tried = Tried(replace(tried.broken, repeats=count))
-        if not tried.unmet or tried.unmet != scene.premises[max(scene.premises)]:
-            break
-        # The longer runs are slow to observe, and show the same design again.
+        attempt = Attempt(stage, scene.repeated(count), way)
+        tried = _try_attempt(players, attempt, seed)
+        # An observer follows only one run, and the longer ones show the same design again.
         players.witnesses = ()
-    players.witnesses = witnesses
+        if not tried.unmet or tried.stopped_at is not None:
+            break
+    if tried.broken is not None and not (tried.broken.was_slow or tried.broken.was_garbled):
+        # A failure with one old message is much easier to read than one with all of them.
+        for copy in dict.fromkeys(reversed(attempt.messages.repeated)):
+            if (simpler := _try_attempt(players, Attempt(stage, scene, way, copy), seed)).broken is not None:
+                return simpler
     return tried
 
 
-def _try_script(players: ProgramCluster, stage: Stage, scene: Scene, seed: int) -> Tried:
+def _try_attempt(players: ProgramCluster, attempt: Attempt, seed: int) -> Tried:
     before = players.coverage.copy()
     players.coverage["scripts"] += 1
     try:
-        failure = play(players, scene, seed, stage).failure
+        failure = attempt.play(players, seed).failure
     except FoundError as found:
-        return Tried(_broken(players, seed, found.finding))
-    if failure is None:
-        return Tried(None, players.coverage - before)
-    premise = scene.premises.get((failure.monitor or failure.place).line)
-    return Tried(unmet=premise) if premise else Tried(Broken(seed, None, failure))
+        return Tried(replace(_broken(players, seed, found.finding), script=attempt.script))
+    if reason := attempt.why_untested(failure):
+        return Tried(unmet=reason, stopped_at=failure.place.line if failure else None)
+    if failure is not None:
+        return Tried(Broken(seed, None, failure, script=attempt.script))
+    return Tried(None, players.coverage - before)
+
+
+def try_seeds(players: ProgramCluster, stage: Stage, scene: Scene, seeds: tuple[int, ...]) -> Tried:
+    """Run a script with each seed until one fails. It has tested nothing only if that is so with every seed."""
+    reasons = []
+    for seed in seeds:
+        tried = try_once(players, stage, scene, seed)
+        if tried.broken is not None:
+            return tried
+        if seed == seeds[0] and (says := players.contradiction()):
+            return Tried(Broken(seed, Finding("program", 0, 0, (), says)))
+        reasons.append(tried.unmet)
+    return Tried(unmet=reasons[0] if all(reasons) else "")
 
 
 def scene_breaks(players: ProgramCluster, stage: Stage, scene: Scene, seeds: tuple[int, ...]) -> Broken | None:
     """Run a script with each seed and return the first failure."""
-    for seed in seeds:
-        broken = try_once(players, stage, scene, seed).broken
-        if broken is not None:
-            return broken
-        if seed == seeds[0] and (says := players.contradiction()):
-            return Broken(seed, Finding("program", 0, 0, (), says))
-    return None
+    return try_seeds(players, stage, scene, seeds).broken
 
 
 def schedules_break(players: ProgramCluster, stage: Stage, seed: int, numbers: range) -> Broken | None:
@@ -155,7 +174,7 @@ def schedules_break(players: ProgramCluster, stage: Stage, seed: int, numbers: r
             converge=stage.faults == "healed",
             wanted=stage.judges,
             players=players,
-            spares=partial(is_spared, stage),
+            spares=stage.omits,
             adapt=None if "snapshot" in stage.inputs else _without_snapshots,
         )
         found = [finding for finding in outcome.findings if finding.property in stage.judges]
@@ -170,15 +189,6 @@ def strategy_of(stage: Stage, number: int) -> str:
     """Return the strategy of one of a stage's schedules."""
     has_both = {"snapshot", "change"} <= stage.inputs
     return "compactions" if has_both and number % COMPACTIONS_INTERVAL == 1 else PORTFOLIO
-
-
-def is_spared(stage: Stage, act: Intervention) -> bool:
-    """Return whether a stage's schedules omit an intervention, because the stage does not teach how to handle it."""
-    if isinstance(act, Crash | Restart | Wipe):
-        return stage.faults == "calm" or not stage.crashes
-    if isinstance(act, TakeSnapshot):
-        return "snapshot" not in stage.inputs
-    return isinstance(act, ChangeMembership) and "change" not in stage.inputs
 
 
 def _broken(players: ProgramCluster, number: int, finding: Finding, outcome: Outcome | None = None) -> Broken:

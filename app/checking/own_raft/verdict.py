@@ -7,9 +7,10 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from typing import Final
 
+from app.checking.own_raft.attempt import FoundError
 from app.checking.own_raft.cause import Cause, can_lead_to_error, find_suspects
 from app.checking.own_raft.stage import STAGES, Scene, Stage
-from app.checking.own_raft.trial import Broken, FoundError, play
+from app.checking.own_raft.trial import Broken, play
 from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.check import Finding
 from raft_core.explore.case import Act, Case, Replay, case_of, script_of
@@ -121,7 +122,8 @@ def unanswered(
 
 def of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broken, *, shrinks: bool = True) -> Check:
     """Build the report for a failed script."""
-    check = _of_scene(players, stage, scene.repeated(broken.repeats), broken, shrinks=shrinks and not scene.runs_once)
+    played = scene if broken.script is None else scene.as_played(broken.script)
+    check = _of_scene(players, stage, played, broken, shrinks=shrinks and not scene.runs_once)
     rule = scene.rule if _breaks_own_rule(scene, broken, check) else ""
     return replace(check, title=scene.title, goal=scene.goal, rule=rule)
 

@@ -27,7 +27,7 @@ _VARIABLES: Final = {
     "snapshot data": (),
     "restored index": ("answer.restore",),
     **dict.fromkeys(("role", "stepping down"), ("role", "answer.role")),
-    **dict.fromkeys(("log", "new entry"), ("log", "answer.log")),
+    **dict.fromkeys(("log", "new entry", "configuration"), ("log", "answer.log")),
     **dict.fromkeys((APPLIED, "lastApplied", "applying"), ("answer.apply",)),
     **dict.fromkeys(("election timer", "heartbeat timer"), ("answer.timers",)),
 }

@@ -1,0 +1,127 @@
+"""One run of a test script, which adds directives for detours and late messages, and watches for the events."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Final
+
+from app.checking.own_raft.detours import Detours, Way
+from app.checking.own_raft.late_messages import Kind, LateMessages
+from app.checking.own_raft.situation import EventWatcher
+from app.checking.own_raft.stage import Scene, Stage
+from raft_core.check import Finding
+from raft_core.programs.program_cluster import ProgramCluster
+from raft_core.script import Failure, Outcome, Script, run, with_seed
+from raft_core.script.directive import Action, Directive, RunFor, RunUntil
+from raft_core.script.predicate import View
+from raft_core.session import Session
+from raft_core.sim.intervention import ExpireElectionTimer
+from raft_core.sim.world import World
+
+SLICE_US: Final = 1_000
+"""The time between two looks for messages to keep. No script has a shorter latency, so none arrives unseen."""
+
+
+class FoundError(Exception):
+    """Raised to stop a run at the first violation of a property that the stage checks."""
+
+    def __init__(self, session: Session, finding: Finding) -> None:
+        super().__init__(finding.says)
+        self.session = session
+        self.finding = finding
+
+
+class Attempt:
+    """A run of a script in one way. With `only_copy`, the script repeats no other old message."""
+
+    _session: Session
+
+    def __init__(
+        self, stage: Stage, scene: Scene, way: Way = Way.AS_WRITTEN, only_copy: tuple[int, Kind] | None = None
+    ) -> None:
+        self.messages = LateMessages(self._world, only_copy)
+        self._stage = stage
+        self._scene = scene
+        self._detours = Detours(self._world, way)
+        self._watcher = EventWatcher(scene.events)
+        self._played: list[Directive] = []
+        self._line = 0
+
+    @property
+    def script(self) -> Script:
+        """The directives that have run, as an ordinary script."""
+        return replace(self._scene.script, directives=tuple(self._played))
+
+    def play(self, players: ProgramCluster, seed: int) -> Outcome:
+        """Run the script. Raises FoundError if it violates a property that the stage checks."""
+        return run(with_seed(self._scene.script, seed), observe=self._observe, players=players, expand=self._expand)
+
+    def why_untested(self, failure: Failure | None) -> str:
+        """Return the premise that failed or the event that did not happen, or "" if the run is a verdict."""
+        if failure is not None:
+            premise = self._scene.premises.get((failure.monitor or failure.place).line)
+            refusals = self._watcher.refusals if ".role" in failure.directive else []
+            state = failure.says.partition(": ")[2].replace("quiet is true", "no message is in flight")
+            facts = ", and ".join(dict.fromkeys([*refusals, state]))
+            return f"it assumes that {premise}, but {facts}" if premise else ""
+        if not self._watcher.missing:
+            return ""
+        event = self._watcher.missing[0]
+        if event.messages is not None and event.messages.type_name and self._watcher.has_unknown_messages:
+            return f"some messages lack the names of Figure 2, so the tests cannot tell whether {event.says}"
+        return f"it never happened that {event.says}"
+
+    def _world(self) -> World:
+        return self._session.world(self._session.main)
+
+    def _observe(self, session: Session, _: str = "") -> None:
+        self._session, checks = session, session.checks(session.main)
+        for finding in checks.findings:
+            if finding.property in self._stage.judges:
+                raise FoundError(session, finding)
+        self._watcher.observe(View(self._world(), checks), self._line)
+
+    def _expand(self, directive: Directive) -> Iterator[Directive]:
+        """Yield and record the directives that run in place of one of the script's."""
+        start = len(self._played)
+        for action in self._actions(directive):
+            recorded = action
+            last = self._played[-1].action if len(self._played) > start else None
+            if isinstance(action, RunFor) and isinstance(last, RunFor):
+                self._played.pop()
+                recorded = RunFor(last.duration_us + action.duration_us)
+            self._played.append(Directive(recorded, directive.place))
+            yield Directive(action, directive.place)
+
+    def _actions(self, directive: Directive) -> Iterator[Action]:
+        action = directive.action
+        if directive.place.line != self._line:
+            yield from self._begin_line(directive.place.line)
+        if self._scene.optional and self._stage.omits(action):
+            return
+        if isinstance(action, RunFor | RunUntil):
+            yield from self._detours.set_clocks(action.duration_us if isinstance(action, RunFor) else action.within_us)
+        if isinstance(action, ExpireElectionTimer):
+            self._watcher.refusals.clear()
+            yield from self._detours.stand(action.server)
+        elif isinstance(action, RunFor) and self.messages.is_collecting:
+            yield from self._run_in_slices(action.duration_us)
+        else:
+            yield action
+        yield from self.messages.collect()
+
+    def _begin_line(self, line: int) -> Iterator[Action]:
+        self._line = line
+        self._observe(self._session)
+        command = self._scene.messages.get(line)
+        if command == "release":
+            held = [flight.message for flight in self.messages.flights]
+            yield from self._detours.forget_leaders(each.target for each in held if each.type_name == "RequestVote")
+        if command is not None:
+            yield from self.messages.execute(command)
+
+    def _run_in_slices(self, duration_us: int) -> Iterator[Action]:
+        for start_us in range(0, duration_us, SLICE_US):
+            yield RunFor(min(SLICE_US, duration_us - start_us))
+            yield from self.messages.collect()

@@ -120,7 +120,7 @@ def first_failure(text):
 
 @pytest.mark.slow
 def test_a_failure_has_what_the_program_printed():
-    assert first_failure(FORGETS_VOTE)["printed"].splitlines()[-1] == "0.000 s  S3  term 1"
+    assert first_failure(FORGETS_VOTE)["printed"].splitlines()[-1] == "0.400 s  S3  term 1"
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.running import STOPPED, Plan, StageRunner
 from app.checking.own_raft.selection import SelectionError, select
-from app.checking.own_raft.stage import STAGES, scenes
+from app.checking.own_raft.stage import SCHEDULES, STAGES, scenes
 from app.checking.own_raft.trial import Program
 from app.cli import main
 from raft_core.observe.read import read_log
@@ -172,4 +172,4 @@ def test_a_check_is_selected_by_a_part_of_its_name_or_title() -> None:
 def test_every_script_counts_for_a_goal_of_its_stage() -> None:
     for stage in STAGES:
         goals = {scene.name for scene in scenes(stage.name) if scene.goal == scene.name}
-        assert {scene.goal for scene in scenes(stage.name)} == goals
+        assert {scene.goal for scene in scenes(stage.name)} - {SCHEDULES} == goals

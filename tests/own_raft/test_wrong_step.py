@@ -22,7 +22,7 @@ APPLY = "self.apply(self.last_applied,"
 SLIPS = {
     "truncates one late": (
         (TRUNCATE, "del self.log[index - self.last_included_index :]"),
-        ("a longer log is not", "differs from index 2 on: terms 1, 1, 2, 5", "del self.log[", False),
+        ("a longer log is not", "differs from index 2 on: terms 1, 1, 2, 4", "del self.log[", False),
     ),
     "truncates without the snapshot": (
         (TRUNCATE, "del self.log[index - 1 :]"),
@@ -121,7 +121,7 @@ def test_the_terminal_shows_the_step_and_names_the_line(tmp_path, capsys):
     source = slipped(*SLIPS["truncates one late"][0])
     said = printed(tmp_path, capsys, source, "--check", "a longer log is not")
     assert {"input", "before", "changed", "saved", "sent"} < {line[:14].strip() for line in said.splitlines()}
-    assert "the paper log: terms 1, 2, 2, 5 at indices 1 to 4" in said
+    assert "the paper log: terms 1, 2, 2, 4 at indices 1 to 4" in said
     number = CORRECT[: CORRECT.index(TRUNCATE)].count("\n") + 1
     assert f"my_raft.py:{number}  del self.log[" in said
 

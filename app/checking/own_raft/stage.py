@@ -157,7 +157,8 @@ class Scene:
     @property
     def event_needs(self) -> list[str]:
         """The state without which nobody can tell whether the events happened."""
-        return _find_needs("\n".join(event.condition for event in self.events))
+        text = "\n".join(event.condition for event in self.events)
+        return _find_needs(text) + (["log", "commit"] if re.search(r"\.(commit|log)\b", text) else [])
 
     @property
     def is_fixed(self) -> bool:

@@ -1,0 +1,108 @@
+"""Tests that a check passes only if its situation arose, and that it gets there in the designs of real libraries."""
+
+from __future__ import annotations
+
+import pytest
+
+from app.checking.own_raft.attempt import Attempt
+from app.checking.own_raft.detours import Way
+from app.checking.own_raft.profile import Profile
+from app.checking.own_raft.report import document
+from app.checking.own_raft.stage import STAGES, quickest_first
+from app.checking.own_raft.trial import try_once
+from app.checking.own_raft.verdict import of_scene
+from raft_core.script import parse, run
+from tests.own_raft.designs import OWN_MESSAGES, hides
+from tests.own_raft.faults import fault, on_starter
+from tests.own_raft.features import USUAL, WITHOUT_TIMERS
+from tests.own_raft.sweep import LIBRARY, judge_correct
+from tests.own_raft.test_causes import run as run_check
+from tests.own_raft.test_sweep import FAULTS, SEED
+
+SCRIPTS = quickest_first(STAGES)
+PLAIN = LIBRARY._replace(features=())
+
+
+def script(words):
+    [found] = [(stage, scene) for stage, scene in SCRIPTS if words in scene.name]
+    return found
+
+
+def failure(program, words):
+    return of_scene(program, *script(words), try_once(program, *script(words), SEED).broken)
+
+
+def test_every_script_names_its_event():
+    assert [scene.name for _, scene in SCRIPTS if not scene.events] == []
+
+
+@pytest.mark.slow
+@pytest.mark.ci_sample("usual")
+@pytest.mark.parametrize("features", [USUAL, WITHOUT_TIMERS], ids=["usual", "without_timers"])
+def test_every_script_tests_a_program_with_all_features(features):
+    assert judge_correct(LIBRARY._replace(features=features)) == ([], [])
+
+
+def test_a_check_whose_snapshot_never_arrives_has_not_passed():
+    stage, scene = script("undoes nothing")
+    silent = fault("", "", 'self.send(peer, type="InstallSnapshot", last=self.snapshot)', "pass")
+    reports = run_check(on_starter(PLAIN.source(silent)), stage.name, scene.name)
+    [reported] = document(["raft"], 1, reports)["stages"]
+    reason = "it never happened that S3 has no snapshot, and receives one that is older than its commitIndex"
+    assert (reported["checks"], [each["says"] for each in reported["skipped"]]) == ([], [reason])
+
+
+def test_an_event_that_the_program_hides_is_not_said_to_be_absent():
+    stage, scene = script("undoes nothing")
+    tried = try_once(PLAIN.build(fault("", "", *OWN_MESSAGES)), stage, scene, SEED)
+    assert tried.unmet.startswith("some messages lack the names of Figure 2")
+    assert '"log"' in Profile(frozenset({"log"})).why_not(scene.event_needs)
+
+
+def test_a_lost_election_names_who_refused_and_a_detour_wins_it():
+    program = LIBRARY._replace(features=WITHOUT_TIMERS).build()
+    attempt = Attempt(*script("conflicting entries"), Way.AS_WRITTEN)
+    assert "but S3 refused its pre-vote" in attempt.why_untested(attempt.play(program, SEED).failure)
+    assert try_once(program, *script("conflicting entries"), SEED).unmet == ""
+
+
+@pytest.mark.parametrize(
+    ("name", "words"), [("compares_last_term_only", "same term loses"), ("snapshot_has_current_term", "its last entry")]
+)
+def test_a_failure_on_a_detour_is_reported_as_an_ordinary_script(name, words):
+    program = LIBRARY.build(FAULTS[name])
+    check = failure(program, words)
+    outcome = run(parse(check.script, "found"), players=program)
+    assert "PreVote" in check.script
+    assert check.says in [finding.says for finding in outcome.session.checks(outcome.branch).findings]
+
+
+@pytest.mark.parametrize("name", ["installs_old_snapshot", "old_leader_installs_snapshot", "heartbeat_truncates"])
+def test_old_messages_find_a_fault_in_any_format_and_the_report_keeps_one(name):
+    hidden = FAULTS[name]._replace(changes=FAULTS[name].changes + fault("", "", *OWN_MESSAGES).changes)
+    check = failure(LIBRARY.build(hidden), "old messages")
+    assert check.script.count("\ndelay ") == 1
+    outcome = run(parse(check.script, "found"), players=LIBRARY.build(hidden))
+    assert outcome.failure or outcome.session.checks(outcome.branch).findings
+
+
+def test_old_messages_also_test_a_program_without_a_disk_snapshots_or_changes():
+    stage, scene = script("old messages")
+    profile = Profile(frozenset({"snapshot", "change", "crashes"}))
+    tried = try_once(PLAIN.build(fault("", "", *hides("write", "wants"))), profile.fit(stage), scene, SEED)
+    assert (profile.skips_scene(scene), tried.broken, tried.unmet) == ("", None, "")
+
+
+def test_a_configuration_that_stays_in_use_is_blamed_on_the_step_that_removed_it():
+    check = failure(LIBRARY.build(FAULTS["config_not_rolled_back"]), "overwritten change")
+    assert "S1 received AppendEntries of term 2 from S2" in check.cause.says
+    assert "removed the configuration S1, S2, S3 at index 3" in check.cause.says
+    other = failure(LIBRARY.build(FAULTS["snapshot_has_latest_configuration"]), "no later configuration")
+    assert "removed the configuration" not in other.figure_2
+
+
+def test_a_refused_pre_vote_that_restarts_the_timer_is_blamed():
+    check = failure(LIBRARY.build(FAULTS["timer_reset_on_any_pre_vote"]), "holds nobody up")
+    assert "received PreVote" in check.cause.says
+    assert "Your program restarted the election timer" in check.cause.says
+    assert check.step.what == "election timer"

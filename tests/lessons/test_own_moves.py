@@ -71,7 +71,7 @@ def test_other_ways_to_the_same_fault_are_expected(scenario, step, moves, unexpe
             "only-your-own-term",
             "timeout S5; play until idle, crash S3; crash S4; client c1 put x 1 to=S5; play until idle",
         ),
-        ("a-leader-that-does-not-know", "cut S1-S2; cut S1-S3; cut S1-S4; play until leaders = 2"),
+        ("a-leader-that-does-not-know", "cut S5-S2; cut S5-S3; cut S5-S4; play until leaders = 3"),
         (
             "the-hasty-disk",
             "crash S2; restart S2; disk S2 fsync=1s; partition S1 | S2 S3; timeout S2; play 5s",

@@ -78,8 +78,7 @@ def test_the_core_scenarios_leave_plans_to_the_learner_and_ask_on_the_picture() 
             "what-another-server-buys",
             "remove S2, remove S3, crash S1, client c1 put x 6 to=S1, client c1 put x 7 to={leader}",
         ),
-        ("one-server-at-a-time", "remove S3, crash S3, wait, add S5 as=learner, wait, wait, promote S5"),
-        ("one-server-at-a-time", "crash S3, wait, add S5 as=learner, wait, wait, promote S5, remove S3"),
+        ("one-server-at-a-time", "add S5 as=learner, wait, wait, promote S5, wait, remove S3, crash S3"),
         (
             "compaction",
             "crash S2, client c1 put x 1, client c1 put x 2, client c1 put x 3, snapshot S1, restart S2, wait",
@@ -92,13 +91,30 @@ def test_the_core_scenarios_leave_plans_to_the_learner_and_ask_on_the_picture() 
     ],
 )
 def test_a_plan_other_than_the_solution_counts_and_the_scenario_goes_on(name: str, moves: str) -> None:
+    assert problems_of_plan(name, moves) == []
+
+
+@pytest.mark.parametrize(
+    "moves",
+    [
+        "add S5 as=learner, wait, wait, remove S3, crash S3, promote S5",
+        "remove S3, crash S3, wait, add S5 as=learner, wait, wait, promote S5",
+        "crash S3, wait, add S5 as=learner, wait, wait, promote S5, remove S3",
+        "add S5 as=learner, wait, wait, promote S5, crash S3, remove S3",
+    ],
+)
+def test_a_replacement_that_one_crash_could_stop_does_not_count(moves):
+    assert "one-to-spare" in str(problems_of_plan("one-server-at-a-time", moves))
+
+
+def problems_of_plan(name, moves):
     def in_turns(step: Step) -> Step:
         lines = ["" if move == "wait" else f"{move}; " for move in moves.split(", ")]
         return replace(step, acts=tuple(read_act(f"{line}play {step.turn_us}us") for line in lines))
 
     scenario = lesson("raft-in-practice").scenario(name)
     steps = tuple(in_turns(step) if step.moves else step for step in scenario.steps)
-    assert list(rehearse(replace(scenario, steps=steps), seeds=1)) == []
+    return list(rehearse(replace(scenario, steps=steps), seeds=1))
 
 
 def test_the_elections_are_predicted_before_the_metrics_count_them() -> None:

@@ -228,8 +228,11 @@ def test_leader_can_be_deposed_by_isolation_or_partition(cut: str, seed: int) ->
     old = room.leader()
     friend, *others = [name for name in SERVERS if name != old]
     room.do(cut.format(old=old, friend=friend, rest=" ".join(others)))
+    room.until_step(2)
+    room.do("heal", f"isolate {old}", f"isolate {room.leader()}")
     room.until_step(3)
-    room.run(SECOND)
+    room.do("heal", f"isolate {old}")
+    room.run(8 * SECOND)
     new = room.leader()
     room.do(f"client c1 put y 1 to={old}", f"client c2 put x 2 to={new}")
     room.until_step(4)

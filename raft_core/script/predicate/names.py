@@ -11,7 +11,7 @@ from raft_core.machine import Result
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
 from raft_core.role import Leader, Progress
 from raft_core.script.predicate.outlook import count_lost_writes, is_idle, is_stuck
-from raft_core.script.predicate.view import View, converged, leader, leaders
+from raft_core.script.predicate.view import View, converged, count_spare_voters, leader, leaders
 from raft_core.sim.client import Client
 from raft_core.sim.intervention import REFUSAL_RULES
 from raft_core.sim.server import Server
@@ -162,6 +162,7 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
     "leader": Field("the up leader of the highest term", lambda view: _name(leader(view.world))),
     "leaders": Field("how many up servers believe they lead", lambda view: len(leaders(view.world))),
     "converged": Field("whether all members agree", lambda view: converged(view.world), is_boolean=True),
+    "spare_voters": Field("how many more of the leader's voters may fail", lambda view: count_spare_voters(view.world)),
     "quiet": Field("whether no message is in flight", lambda view: not view.world.flights(), is_boolean=True),
     "cuts": Field("how many links are cut, in one direction or both", lambda view: _count_cuts(view.world)),
     "idle": Field("whether nothing is scheduled", lambda view: is_idle(view.world), is_boolean=True),

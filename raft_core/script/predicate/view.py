@@ -33,6 +33,16 @@ def leader(world: World) -> ServerId:
     return best
 
 
+def count_spare_voters(world: World) -> int | None:
+    """Return how many more of the leader's voters can fail before it has no majority, or None without a leader."""
+    chief = leader(world)
+    if chief == NOBODY:
+        return None
+    running = {server.id for server in world.members() if server.runs}
+    groups = world.server(chief).node.configuration.majorities
+    return min(len(running.intersection(voters)) - (len(voters) // 2 + 1) for voters in groups)
+
+
 def converged(world: World) -> bool:
     """Return whether the leader's running members agree on log, commit index, state and configuration.
 

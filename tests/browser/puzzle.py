@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from itertools import count
 
 from playwright.sync_api import Locator, Page, expect
@@ -36,6 +37,7 @@ class PuzzlePage(ProblemPage):
         """Make a move with its labelled control."""
         verb, target, *rest = line.split()
         label = target.replace("-", " \N{EN DASH} ").replace(">", " → ") + (f" {rest[0]}," if rest else "")
+        label = re.compile(label.replace("AppendEntries,", "(AppendEntries|Heartbeat),"))
         before = self.score.inner_text()
         self.button(verb).click()
         self.lab.get_by_role("menuitem").filter(has_text=label).first.click()

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { completions } from "../../static/js/input/completions.js";
 import { menuFor, scriptTime } from "../../static/js/input/menus.js";
+import { moveItems } from "../../static/js/input/move_menus.js";
 import { Playhead } from "../../static/js/state/playhead.js";
 import { Store } from "../../static/js/state/store.js";
 import { electionStory } from "./fixtures/cluster_story.js";
@@ -175,4 +176,18 @@ Deno.test("the reconfiguration presets differ from the current voters", () => {
   const last = items(state, { kind: "server", id: "S5" });
   assert.equal(last.get("⇧V")?.why, "S5 is the last voter");
   assert.ok(last.get("J")?.prompt?.presets.every(({ says }) => says.length > 2));
+});
+
+Deno.test("a lesson offers no request while its client waits for an answer", () => {
+  /** @param {string} last */
+  const after = (last) => model({ ...leading, clients: /** @type {any} */ ({ c1: { last, recent: [] } }) });
+  for (const move of /** @type {const} */ (["write", "read=local"])) {
+    assert.deepEqual([moveItems(move, after("timeout")).length, moveItems(move, after("pending")).length], [1, 0]);
+  }
+});
+
+Deno.test("the menu of a move calls an empty AppendEntries a heartbeat", () => {
+  const [message] = states.flatMap(({ messages }) => messages).filter(({ type }) => type === "AppendEntries");
+  const [item] = moveItems("drop", model({ ...leading, messages: [{ ...message, entries: [] }] }));
+  assert.match(item.says, /^S5 → S\d Heartbeat, T\d$/);
 });

@@ -29,10 +29,11 @@ from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Refused, ServerFrame
 from app.lab.live import branching
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
-from app.lab.live.directives import check_due, count_steps, run_directive, sentence
+from app.lab.live.directives import check_due, count_steps, run_directive
 from app.lab.live.lesson_actions import act_of, end_of_test, line_now, moment_of, play_turn
 from app.lab.live.questions import check_question, submit_answer
 from app.lab.live.read_only import check_writable
+from app.lab.live.refusal_texts import refused_frame
 from app.lab.live.room import Room
 from app.lab.live.step_restart import Restarts, restart_step
 from app.lab.live.viewer import Viewer
@@ -148,8 +149,7 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
                 if room.guide is not None:
                     room.log.refused(branch, refusal.rule, action.directive)
                 room.observe(refusal.rule, action.directive)
-            says = sentence(refusal.says, viewer.words)
-            return Refused(request=frame.request, rule=refusal.rule, says=says, section=refusal.citation or None)
+            return refused_frame(frame.request, action, refusal, viewer.words)
         if position < branch.last_position:
             if frame.shown_us is not None and branching.can_replace(room, branch, position):
                 branch = branching.replace(room, branch, position, frame.shown_us)

@@ -67,7 +67,7 @@ const onLinks = (key, says) => (vm, state) =>
 const voteNote = (isGranted) => isGranted === undefined ? "" : `, ${isGranted ? t("vote granted") : t("vote refused")}`;
 
 /** @param {Message["entries"]} entries */
-const entriesNote = (entries) => entries ? `, ${t("{n:entry|entries}", { n: entries.length })}` : "";
+const entriesNote = (entries) => entries?.length ? `, ${t("{n:entry|entries}", { n: entries.length })}` : "";
 
 /**
  * @param {string} key
@@ -77,7 +77,8 @@ const entriesNote = (entries) => entries ? `, ${t("{n:entry|entries}", { n: entr
 const onMessages = (key, adapt = (item) => item) => (vm, state) =>
   state.messages.flatMap((message) => {
     const { id, type, from, to, term, vote_granted, entries } = message;
-    const says = `${from} → ${to} ${type}, T${term}${voteNote(vote_granted)}${entriesNote(entries)}`;
+    const name = type === "AppendEntries" && !entries?.length ? t("Heartbeat") : type;
+    const says = `${from} → ${to} ${name}, T${term}${voteNote(vote_granted)}${entriesNote(entries)}`;
     return itemByShortcut(vm, { kind: "message", id: String(id) }, key, says).map((item) =>
       adapt(item, message, state)
     );
@@ -98,11 +99,12 @@ const withScripts = (move, scripts) => (_, state) =>
 const leadersOf = ({ servers }) => Object.keys(servers).filter((id) => servers[id].up && servers[id].role === "leader");
 
 /**
- * Return a request to each leader. Without one, the client may still try.
+ * Return a request to each leader. Without one, the client may still try, unless it waits for an answer.
  * @param {State} state
  * @param {string} request
  */
 function toLeaders(state, request) {
+  if (state.clients.c1?.last === "pending") return [];
   const targets = leadersOf(state).map((id) => ` to=${id}`);
   return (targets.length > 0 ? targets : [""]).map((to) => `client c1 ${request}${to}`);
 }
@@ -153,9 +155,8 @@ const ITEMS = {
   ),
   clock: withScripts("clock", ({ servers }) => Object.keys(servers).map((id) => `clock ${id} rate=0.5`)),
   wait: (_, state) => {
-    const time = longestTimeout(state);
-    const action = /** @type {const} */ ({ type: "act", text: `play ${time}`, step: "", id: "" });
-    return [{ icon: MOVE_ICONS.wait, says: t("Wait for {time}", { time }), key: "", action }];
+    const says = t("Wait for {time}", { time: longestTimeout(state) });
+    return [{ icon: MOVE_ICONS.wait, says, key: "", action: waitAction(state) }];
   },
   add: withScripts("add", (state) => growth(state, 1)),
   reconfigure: withScripts("reconfigure", (state) => growth(state, 2)),
@@ -194,6 +195,13 @@ const ITEMS = {
  * @param {State} state
  */
 const longestTimeout = ({ settings }) => scriptTime(settings.election_timeout[1]);
+
+/**
+ * Return the action that lets one election timeout pass.
+ * @param {State} state
+ * @returns {import("../types/view.js").Action}
+ */
+export const waitAction = (state) => ({ type: "act", text: `play ${longestTimeout(state)}`, step: "", id: "" });
 
 /**
  * Return whether a move needs no menu while it has only one target.

@@ -151,7 +151,7 @@ const makeViews = (send, asSeen) => [
   asSeen(createStage(landmark("stage"), send)),
   createStageSwitch(landmark("stage"), send),
   createPickHint(landmark("stage"), send),
-  createSuggestions(landmark("stage")),
+  createSuggestions(landmark("stage"), send),
   createBanner(landmark("stage"), send),
   createPictures(landmark("picture"), send),
   createClientCard(landmark("client"), send),

@@ -330,7 +330,7 @@ export function createReceive(lab) {
       if (act) Object.assign(uiState, { actedAt: position, paused: null });
       if (act?.lines) lab.acceptedActions.set(`${branch} ${position}`, act);
       if (act) lab.dismiss(UNDO);
-      if (act) lab.dismiss(REFUSAL);
+      if (act || lab.interventions.has(request)) lab.dismiss(REFUSAL);
       if (act) uiState.undoable = null;
       if (lab.interventions.has(request)) uiState.movedAt = position;
       continueIntervention(lab, { request, branch, position });
@@ -338,8 +338,8 @@ export function createReceive(lab) {
     refused: (frame) => {
       const act = lab.pendingActions.get(frame.request);
       lab.pendingActions.delete(frame.request);
-      // A `try` action is expected to be refused, so it counts as done.
-      const notice = { says: frame.says, rule: frame.section ? citation(frame.section) : undefined };
+      // A `try` action is expected to be refused, so it counts as done. Its subject is the rule, which it cites.
+      const notice = { says: frame.says, rule: act?.tries && frame.section ? citation(frame.section) : undefined };
       if (act?.tries && act.id) noteDone(lab, act.id, notice);
       reportFailure(lab, frame.request, { ...notice, about: REFUSAL });
     },

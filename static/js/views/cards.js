@@ -16,6 +16,9 @@ const COSTS = {
   "#top, #time, #stage [data-keep-clear], #logs [role=grid]": 0.001,
 };
 
+/** The controls with which a learner follows the advice of a notice. */
+const CONTROLS = "#lesson button, #time button, #stage button";
+
 /**
  * @param {string} selector
  * @param {number} cost
@@ -26,6 +29,9 @@ const measure = (selector, cost, card) =>
     .filter((node) => node !== card)
     .map((node) => ({ box: node.getBoundingClientRect(), cost }))
     .filter(({ box }) => box.width > 0);
+
+/** @param {HTMLElement} card */
+const obstacles = (card) => Object.entries(COSTS).flatMap(([selector, cost]) => measure(selector, cost, card));
 
 /**
  * @param {Anchor} anchor
@@ -49,7 +55,16 @@ export function placeCard(card, subject, servers = []) {
   const described = servers.flatMap((id) =>
     measure(`#stage .node[data-server="${CSS.escape(id)}"]`, SUBJECT_COST, card)
   );
-  const others = Object.entries(COSTS).flatMap(([selector, cost]) => measure(selector, cost, card));
+  const others = obstacles(card);
   if (described.length === 1) place(card, described[0].box, others, true);
   else place(card, subject, [...others, ...described]);
+}
+
+/**
+ * Place a notice near what the user clicked, where it covers no button.
+ * @param {HTMLElement} notice
+ * @param {Box} subject
+ */
+export function placeNotice(notice, subject) {
+  place(notice, subject, [...obstacles(notice), ...measure(CONTROLS, SUBJECT_COST, notice)]);
 }

@@ -7,7 +7,7 @@ import { t } from "../words/translate.js";
 import { button, iconButton } from "../page/buttons.js";
 import { classes, html, mount, render, repeat } from "../page/html.js";
 import { scale } from "../page/projector.js";
-import { boxOf, placeCard } from "./cards.js";
+import { boxOf, placeNotice } from "./cards.js";
 
 const STAY_MS = 6000;
 /** A toast with a button stays longer, because the effect of a fault takes some seconds to show. */
@@ -116,14 +116,14 @@ export function createToasts(root) {
    */
   function position(toast) {
     const node = /** @type {HTMLElement} */ (list.lastElementChild);
-    if (toast.at) return placeCard(node, boxOf(toast.at));
+    if (toast.at) return placeNotice(node, boxOf(toast.at));
     if (toasts.length === 1) list.classList.remove("wide");
     if (coveredHeadline(node)) list.classList.add("wide");
     const headline = coveredHeadline(node);
     if (!headline) return;
     toast.at = { x: headline.left, y: headline.bottom };
     show(toasts);
-    placeCard(node, headline);
+    placeNotice(node, headline);
   }
 
   return {

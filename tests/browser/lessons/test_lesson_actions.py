@@ -197,7 +197,7 @@ def test_the_next_action_removes_the_notice_of_a_refusal(page: Page, server: Ser
         lab.next_action.filter(has_text=action).click()
     lab.lesson.get_by_role("button", name="Skip").click()
     lab.next_action.filter(has_text="Ask S1 to promote it").click()
-    notice = lab.notices.get_by_role("listitem").filter(has_text="would hold up commits")
+    notice = lab.notices.get_by_role("listitem").filter(has_text="S4 is still catching up. Wait, then promote it.")
     # A notice under the pointer does not fade by itself.
     notice.dispatch_event("pointerenter")
     lab.next_action.filter(has_text="Play on").click()

@@ -39,7 +39,7 @@ def name_of(server: Locator) -> str:
 def test_one_suggestion_is_shown_and_another_can_be_picked_or_all_hidden(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab")
     expect(lab.suggestion).to_have_text(re.compile(r"^Try: press Play.*1 of 10$"))
-    lab.play.click()
+    lab.suggestion.click()
     expect(lab.pause).to_be_visible()
     assert "press Play" not in lab.suggestion.inner_text()
     lab.suggestion.click()
@@ -52,6 +52,16 @@ def test_one_suggestion_is_shown_and_another_can_be_picked_or_all_hidden(page: P
     expect(lab.suggestion).to_be_hidden()
     lab.view("Suggestions")
     expect(lab.suggestion).to_be_visible()
+
+
+def test_only_the_first_action_starts_time(page, server):
+    lab = Lab(page).open(f"{server.url}/lab")
+    Stage(lab).write()
+    lab.pause.click()
+    lab.expect_paused()
+    choose(lab, "S1", "Crash")
+    expect(lab.server("S1")).to_have_accessible_name(re.compile("down|crashed|stopped"))
+    lab.expect_paused()
 
 
 def test_every_suggested_task_can_be_completed(page: Page, server: Server) -> None:

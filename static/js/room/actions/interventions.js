@@ -78,6 +78,21 @@ export function continueIntervention(lab, { request, branch, position }) {
     (lab.uiState.shown?.has("timeline") ?? true);
   lab.uiState.undoable = !hasNotice && isUndoable(text) ? text : null;
   if (!hasNotice) lab.dismiss(UNDO);
+  // A typed line has no place on the screen, and may be the first of several that prepare a run.
+  if (first === 1 && intervention.at && isNewSandbox(lab)) lab.send({ type: "play" });
+}
+
+/**
+ * Return whether a cluster has no history and waits for Play, without which a first action would seem to do nothing.
+ * @param {Lab} lab
+ */
+function isNewSandbox({ store, playhead, uiState }) {
+  const start = store.stateAt(playhead.branch, 0);
+  if (!start || uiState.lesson || uiState.pace.playing || playhead.branch !== "main" || playhead.time_us > 0) {
+    return false;
+  }
+  const { timers, network } = start.settings;
+  return timers !== "manual" && network !== "manual" && Object.values(start.servers).every(({ term }) => term === 0);
 }
 
 /**

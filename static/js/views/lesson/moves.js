@@ -1,6 +1,6 @@
 // The moves of a step that is played in turns: a button for each kind, and the list of those that were made.
 
-import { isDirect, MOVE_ICONS, moveItems } from "../../input/move_menus.js";
+import { isDirect, MOVE_ICONS, moveItems, waitAction } from "../../input/move_menus.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon } from "../../page/html.js";
 import { describeMove } from "../../raft/move_sentences.js";
@@ -99,7 +99,11 @@ export function moveButtons(moves, { vm, start, restart, send }) {
   // After an undo or a reload, messages can be in flight although no turn is unfinished.
   const isManual = vm.state?.settings.timers === "manual";
   const canResume = !isManual || vm.rests || Boolean(vm.state?.messages.length);
-  const resume = () => send(isManual ? { type: "act", text: "play until idle", step: "", id: "" } : { type: "play" });
+  const resume = () => {
+    if (isManual) return send({ type: "act", text: "play until idle", step: "", id: "" });
+    // Between two turns, Play would never stop.
+    send(vm.rests || !vm.live || !vm.state ? { type: "play" } : waitAction(vm.state));
+  };
   return html`
     <div class="moves" role="group" aria-label="${t("Allowed moves")}">
       ${moves.map((move) => moveButton(move, vm, send))}

@@ -132,7 +132,9 @@ export function blockingReason({ vm, step, at, farthest, goals, question, isReac
   if (at === farthest && acts.begun && isUnderWay(vm)) {
     return t("The last action is still running. Press again when time has stopped.");
   }
-  return vm.edge.position === 0 && acts.next ? t("First: {act}", { act: acts.next }) : "";
+  // A step without goals may still have a question that only its actions can decide.
+  const isOpen = at === farthest && !hasRequired(goals) && question?.state === "locked" && !acts.begun;
+  return (vm.edge.position === 0 || isOpen) && acts.next ? t("First: {act}", { act: acts.next }) : "";
 }
 
 /**

@@ -1,7 +1,7 @@
 // One suggestion at a time in a corner of the sandbox. A click lists all of them, to pick another or to hide them.
 
 /** @import { State } from "../../types/state.js" */
-/** @import { View, ViewModel } from "../../types/view.js" */
+/** @import { Send, View, ViewModel } from "../../types/view.js" */
 
 import { classes, html, icon, mount, render } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";
@@ -105,13 +105,14 @@ function menu(tried, pick, hide) {
 
 /**
  * @param {HTMLElement} stage
+ * @param {Send} send
  * @returns {View}
  */
-export function createSuggestions(stage) {
+export function createSuggestions(stage, send) {
   const findTried = createTriedFinder();
   const look = classes("suggestion", areSuggestionsHidden() && "off");
   const root = mount(
-    html`<button class="${look}" type="button" hidden aria-haspopup="menu" data-keep-clear></button>`,
+    html`<button class="${look}" type="button" hidden data-keep-clear></button>`,
     stage,
   );
   const popup = createPopup(root, "suggestions", document.getElementById("overlay") ?? stage);
@@ -124,6 +125,8 @@ export function createSuggestions(stage) {
   let drawn = [];
   /** The suggestion that the user picked from the list, and the number carried out at that time. */
   let picked = { at: -1, tried: 0 };
+  /** Whether a click starts time. The first suggestion is to press Play, and looks like the button for that. */
+  let plays = false;
 
   function draw() {
     const { vm: { state, playing }, met, begun } = last;
@@ -132,6 +135,8 @@ export function createSuggestions(stage) {
     const says = next && state
       ? instruction(next, state, Boolean(begun[next.id]) && !met.has(next.id), playing)
       : t("You have tried everything on the list.");
+    plays = says === SUGGESTIONS[0].how;
+    root.setAttribute("aria-haspopup", plays ? "false" : "menu");
     const of = SUGGESTIONS.length;
     const number = next && tc("suggestion", "{number} of {of}", { number: Math.min(met.size + 1, of), of });
     render(html`<span>${says}</span><span class="faint">${number}</span>`, root);
@@ -150,7 +155,7 @@ export function createSuggestions(stage) {
   }
 
   popup.onopen = () => popup.fill(t("Things to try"), menu(last.met, pick, hide));
-  root.addEventListener("click", () => popup.toggle());
+  root.addEventListener("click", () => plays ? send({ type: "play" }) : popup.toggle());
 
   return {
     update(vm) {

@@ -63,6 +63,10 @@ def record_round(page: Page, path: Path) -> None:
     def go_on() -> None:
         panel.locator(".btn.next.ready").click()
 
+    def watch_until(end: Locator) -> None:
+        while not end.is_visible():
+            keep(0.5, settle_ms=1_200)
+
     page.goto(ROUND)
     for action in ("Elect S1", "Write x = 1"):
         panel.locator("button.act.next", has_text=action).filter(visible=True).click()
@@ -77,18 +81,16 @@ def record_round(page: Page, path: Path) -> None:
         keep(1.1)
     keep(2)
     go_on()
-    panel.locator('input[value="length"]').check()
-    keep(3)
-    press("Test this repair")
-    panel.get_by_text("Here the repair makes a difference").wait_for()
-    keep(3)
-    press("Go on")
-    panel.get_by_text("It survived your attack").wait_for()
     keep(2)
-    press("Watch the lab attack")
-    (running := panel.get_by_text("The lab attacks")).wait_for()
-    while running.is_visible():
-        keep(0.5, settle_ms=1_200)
+    # The usual mistake: only a shorter log is refused.
+    for case in panel.locator("td:first-of-type > [role=switch]").all():
+        case.click()
+        keep(0.7)
+    press("Test this rule")
+    watch_until(panel.locator(".marked"))
+    keep(3.5)
+    press("Go on")
+    watch_until(panel.locator(".predict.wrong"))
     keep(0)
     _save(frames, path)
 

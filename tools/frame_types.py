@@ -72,6 +72,7 @@ BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
     server.Question: (
         "{boolean} [missed] the class continued before this member answered",
         "{boolean} [polled] the class answers by voting",
+        '{import("./view.js").OwnVote} [ballot] the vote of a student, if `chosen` is the design that the class tests',
     ),
 }
 """Properties that the browser adds to a frame after it has received it."""
@@ -83,6 +84,8 @@ NOT_RELIED_ON: Final[Mapping[type, Sequence[str]]] = {
     server.Why: ("played",),
     server.Goal: ("late", "missed_at_position", "missed_at_us"),
     server.Question: ("decided_on",),
+    classroom.Ballot: ("marked",),
+    classroom.ClassQuestion: ("form", "graded"),
     classroom.Head: ("refused", "low_limits", "problem", "demonstration", "course"),
     EVENT_MODELS["EntriesApplied"]: ("repeated",),
     EVENT_MODELS["ClientCompleted"]: ("server",),

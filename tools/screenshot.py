@@ -131,7 +131,7 @@ def repair(site: Site, path: Path) -> None:
 
 
 def invent(site: Site, path: Path) -> None:
-    """Record a round of Invent Raft: an attack, a repair that survives it, and the lab's attack on that."""
+    """Record a round of Invent Raft: an attack, a rule that is meant to stop it, and the lab's attack on that."""
     animation.record_round(site.new_user(1180, 680), path.with_suffix(".gif"))
 
 

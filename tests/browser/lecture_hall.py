@@ -6,8 +6,9 @@ import json
 from contextlib import ExitStack
 from typing import Any, Final
 
+import httpx
 from playwright.sync_api import Page, expect
-from websockets.sync.client import connect
+from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Subprotocol
 
 from app.cli.sheets.reader import Reader
@@ -15,9 +16,12 @@ from app.common.wire import PROTOCOL
 from app.common.wire.browser import MAX_SPEED
 from app.learning.lessons import Scenario
 from app.learning.lessons.questions.design import Design
+from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.order import Order
 from app.learning.lessons.questions.pick import Pick
 from app.learning.lessons.questions.prediction import Prediction
+from tests.app.classmates import vote
+from tests.app.line import NO_CERTIFICATES, Line
 from tests.browser.class_states import ask
 from tests.browser.conftest import TIMEOUT_MS, NewContext, Server
 from tests.browser.lab import Lab
@@ -40,7 +44,7 @@ STATE: Final = """() => {
 PROBLEMS: Final = """({ asked, minVerdictPx }) => {
   const plain = (text) => text.replace(/\\s+/g, " ").trim();
   const slide = document.querySelector("[data-slide] .slide-body");
-  const ASKED = "#question, .predict :is(.opt, .pickchip, .numberf, [data-item])";
+  const ASKED = "#question, .predict :is(.opt, .pickchip, .numberf, [data-item], .rule-form)";
   const parts = [...document.querySelectorAll(slide ? ".slide-body > *, .slide li" : ASKED)];
   const shown = parts.filter((part) => part.checkVisibility());
   const problems = asked.filter((text) => !shown.some((part) => plain(part.textContent).includes(plain(text))))
@@ -91,26 +95,23 @@ class LectureHall(ExitStack):
         ask(laptop.request, server.url, "/api/instructor", {"key": server.instructor_key})
         wanted = {"title": "Tuesday group", "name": "Dr. Okafor", "lesson": lesson, "scenario": scenario.id}
         opened = ask(laptop.request, server.url, "/api/classes", wanted)
-        self.id = opened["class"]
+        self.id, self.code = opened["class"], opened["code"]
         self.lab, self.projector = laptop.new_page(), laptop.new_page()
         self.phone = new_context(390, 844, has_touch=True, is_mobile=True, device_scale_factor=scale).new_page()
         ask(self.phone.request, server.url, "/api/classes/join", {"code": opened["code"], "name": "Ada"})
         for page in self.pages:
             page.add_init_script(SKIP_TIME)
             page.goto(f"{server.url}/lab?class={self.id}{'&mode=projector' if page is self.projector else ''}")
-        address = "{}/ws/rooms/{room}?key={key}".format(server.url.replace("http", "ws", 1), **opened["seat"])
-        self._room = self.enter_context(
-            connect(
-                address,
-                subprotocols=[Subprotocol(PROTOCOL)],
-                max_size=None,
-                max_queue=None,
-                compression=None,
-                open_timeout=120,
-            )
-        )
+        self._room = self.enter_context(self._connect(opened["seat"]))
         for page in self.pages:
             Lab(page).ready()
+
+    def _connect(self, seat: dict[str, str]) -> ClientConnection:
+        address = "{}/ws/rooms/{room}?key={key}".format(self.url.replace("http", "ws", 1), **seat)
+        protocols = [Subprotocol(PROTOCOL)]
+        return connect(
+            address, subprotocols=protocols, max_size=None, max_queue=None, compression=None, open_timeout=120
+        )
 
     @property
     def pages(self) -> tuple[Page, Page, Page]:
@@ -154,6 +155,12 @@ class LectureHall(ExitStack):
             asked = [split["prompt"]]
             if isinstance(question, Order):
                 asked += [item.says for item in question.items if "{" not in item.says]
+            elif isinstance(question, RuleForm):
+                asked += (
+                    question.table.rows
+                    if question.table
+                    else [each.says for blank in question.blanks for each in blank.options]
+                )
             elif isinstance(question, Prediction | Design):
                 asked += [bar["says"] for bar in split["bars"] if bar["choice"]]
         wanted = {
@@ -181,6 +188,21 @@ class LectureHall(ExitStack):
             Reader(self.phone, speed_keys="").choose(nth=option)
             self.phone.locator(".predict-f > .primary").click()
             self.phone.locator(".predict.open").wait_for(state="detached")
+
+    def vote_as_classmates(self, *choices: str) -> None:
+        """Let one more student join and vote for each choice, without a browser."""
+        head = self.document()["head"]
+        for number, choice in enumerate(choices, head["members"]):
+            body = {"code": self.code, "name": f"Student {number}"}
+            joined = httpx.post(f"{self.url}/api/classes/join", json=body, verify=NO_CERTIFICATES, timeout=120).json()
+            with self._connect(joined["seat"]) as connection:
+                assert vote(Line(connection), choice, head["voting"]["question"])["type"] == "accepted"
+
+    def advance_to(self, move: str) -> None:
+        """Press PageDown until the next press would make a kind of move."""
+        while (state := self.check(self.projector))["move"] != move:
+            assert state["move"] != "leave"
+            self.press(self.projector)
 
     def present(self, page: Page, frames: Frames | None = None) -> list[str]:
         """Press PageDown until the scenario is over, and return the kinds of move that were made."""

@@ -10,9 +10,12 @@ from app.learning.lessons import Scenario
 from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
 from tests.catalogue import built_in_lessons
+from tools.rule_forms import controls_to_change
 
 LESSON = "invent-raft"
 ROUNDS = built_in_lessons().lesson(LESSON).scenarios
+BY_LENGTH = "+".join(["refuse", "vote", "vote"] * 3)
+"""The usual mistake in the round `whose-log`: only a shorter log is refused."""
 IS_DONE = "(button) => button.matches('.done') || !button.checkVisibility()"
 MAX_TABS = 80
 SPEEDS = 8
@@ -26,6 +29,7 @@ class RoundPlayer:
         self.lab = Lab(page).open(f"{address}?lesson={LESSON}&scenario={scenario.id}")
         self.panel = page.locator("#lesson")
         (self.repair,) = scenario.questions
+        self.attack_steps = range(self.repair.first_step, self.repair.step)
         for _ in range(SPEEDS):
             page.keyboard.press("+")
 
@@ -69,36 +73,47 @@ class RoundPlayer:
         self.use(item)
 
     def attack_by_the_solution(self) -> None:
-        for _ in self.scenario.steps[1].hints:
-            self.press(re.compile("^Hint"))
-        self.press("Show a solution")
-        self.follow_the_actions(1)
+        for step in self.attack_steps:
+            if step != self.repair.first_step:
+                self.next()
+            for _ in self.scenario.steps[step].hints:
+                self.press(re.compile("^Hint"))
+            self.press("Show a solution")
+            self.follow_the_actions(step)
 
     def go_to_the_repair(self) -> None:
         self.panel.locator(".attack-goal.met").wait_for()
-        self.see(self.scenario.steps[1].goals[0].title)
+        self.see(self.scenario.steps[self.attack_steps[-1]].goals[0].title)
         self.next()
         self.see(self.repair.prompt)
 
-    def test(self, option: str) -> None:
-        self.choose_option(self.panel.locator(f'input[value="{option}"]'))
-        self.press("Test this repair")
+    def build(self, rule: str) -> None:
+        for control in controls_to_change(self.panel, self.repair, rule):
+            (self.use if self.repair.table else self.choose_option)(control)
+
+    def test(self, rule: str) -> None:
+        self.build(rule)
+        expect(self.panel.get_by_role("button", name="Test this rule")).to_be_in_viewport(ratio=1)
+        self.press("Test this rule")
 
     def choose_option(self, radio: Locator) -> None:
         self.use(radio)
 
-    def watch_the_replay(self) -> None:
-        self.see("Here the repair makes a difference")
-        self.press("Go on")
-        self.see("It survived your attack")
+    def watch_it_fall(self, rule: str) -> None:
+        verdict = self.repair.verdict(rule)
+        self.see(verdict.decision)
+        expect(self.panel.locator(".marked")).to_have_attribute("data-blank", verdict.blank)
+        if not self.panel.locator(".predict.wrong").count():
+            self.press("Go on")
+        self.see(verdict.heading)
 
     def finish(self) -> None:
-        """Test Raft's repair, and find its rule on the sheet."""
+        """Test Raft's rule, and find it on the sheet."""
         option = self.repair.option(self.repair.right_choice)
         self.test(option.id)
-        self.watch_the_replay()
-        self.press("Watch the lab attack")
-        self.see("It holds")
+        self.see("Here the repair makes a difference")
+        self.press("Go on")
+        self.see("The rule holds.")
         self.next()
         self.see(self.scenario.steps[-1].title)
         expect(self.page.get_by_text(option.rule).filter(visible=True).first).to_be_visible()
@@ -119,7 +134,7 @@ class KeyboardPlayer(RoundPlayer):
         self.page.keyboard.press("Enter")
 
     def choose_option(self, radio: Locator) -> None:
-        self._reach(self.panel.get_by_role("radio"), "Tab")
+        self._reach(self.panel.locator(f'[name="{radio.get_attribute("name")}"]'), "Tab")
         self._reach(radio, "ArrowDown")
         self.page.keyboard.press("Space")
 

@@ -7,7 +7,7 @@ from typing import Annotated, Final, Literal, TypeAlias
 from pydantic import Field, TypeAdapter
 
 from app.common.wire.browser import BranchId, BrowserFrame, Position
-from app.common.wire.server import Option, ServerFrame
+from app.common.wire.server import Option, RuleForm, ServerFrame
 from app.common.wire.state import Document
 
 Role = Literal["owner", "presenter", "learner", "viewer"]
@@ -41,6 +41,8 @@ class ClassQuestion(Document):
     step: int
     kind: str
     options: list[Option]
+    form: RuleForm | None = None
+    graded: bool = True
 
 
 class Note(Document):
@@ -143,6 +145,7 @@ class Ballot(Document):
     choice: str | None
     right: bool | None
     feedback: str | None
+    marked: str | None = Field(None, description="the blank whose choice makes the member's rule fail")
 
 
 class Me(Document):
@@ -243,7 +246,7 @@ class Bar(Document):
     """The number of students who chose an answer.
 
     `choice` is null for those who skipped. `right` is null until the run decides it. After a second round of votes,
-    `first_count` is the number in the first.
+    `first_count` is the number in the first. A form has a bar for each option of each blank, named `BLANK=OPTION`.
     """
 
     choice: str | None

@@ -28,7 +28,9 @@ from app.common.wire.classroom import (
     Voting,
 )
 from app.common.wire.server import Option
+from app.common.wire.server import RuleForm as FormDocument
 from app.learning.lessons import Scenario
+from app.learning.lessons.questions.form import RuleForm
 from app.teaching.classroom.asked import grades_problems
 from app.teaching.classroom.capacity import low_limits
 from app.teaching.classroom.snapshot import ClassSnapshot
@@ -140,6 +142,8 @@ def lesson(snapshot: ClassSnapshot) -> ClassLesson:
                 step=question.step,
                 kind=question.kind,
                 options=[Option(id=id_, says=says) for id_, says in question.labels()],
+                form=FormDocument(**question.document()) if isinstance(question, RuleForm) else None,
+                graded=not (question.is_per_branch and snapshot.live.state.settings.weights.get("asked_only")),
             )
             for question in (scenario.questions if scenario is not None else ())
         ],
@@ -172,7 +176,7 @@ def me(snapshot: ClassSnapshot, member: Member) -> Me:
         own=live.seat(member, own) if own is not None else None,
         earlier=live.seat(member, before) if before is not None and member.own is None else None,
         ballots=[
-            Ballot(question=poll.id, choice=vote.choice, right=vote.right, feedback=vote.feedback)
+            Ballot(question=poll.id, choice=vote.choice, right=vote.right, feedback=vote.feedback, marked=vote.marked)
             for poll in state.round.polls.values()
             if (vote := poll.votes.get(member.id)) is not None and not poll.awaits(member.id)
         ],
@@ -272,11 +276,11 @@ def split(snapshot: ClassSnapshot, poll: Poll) -> Split:
     students = snapshot.live.state.students
     known = {member.id for member in students}
     votes = [vote for voter, vote in poll.round_votes.items() if voter in known]
-    first = Counter(vote.choice for voter, vote in (poll.first_votes or {}).items() if voter in known)
+    first_votes = [vote for voter, vote in (poll.first_votes or {}).items() if voter in known]
     is_repeated = poll.first_votes is not None
     missed = Counter(missed_by(poll, each) for each in students if poll.closed and each.id not in poll.votes)
-    counts = Counter(vote.choice for vote in votes)
-    right = {vote.choice: vote.right for vote in poll.votes.values()}
+    counts, first = poll.count(votes), poll.count(first_votes)
+    right = {vote.choice: vote.right for vote in poll.votes.values()} | dict.fromkeys(poll.right_options, True)
     both = counts + first
     says = dict(poll.options)
     # The options of an ordering question are the items to sort, not answers.
@@ -304,7 +308,7 @@ def split(snapshot: ClassSnapshot, poll: Poll) -> Split:
         revealed=poll.revealed,
         own=poll.own,
         missed=dict(missed),
-        first_answered=first.total() if is_repeated else None,
+        first_answered=len(first_votes) if is_repeated else None,
     )
 
 

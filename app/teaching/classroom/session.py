@@ -21,7 +21,9 @@ from app.lab.live.own_work import given_until
 from app.lab.live.room import Admitted, Room
 from app.lab.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.lab.live.viewer import Role, Viewer
+from app.learning.lessons.questions.repair import Repair
 from app.storage import Journal
+from app.teaching.classroom.designs import judge_repairs, poll_options
 from app.teaching.classroom.live_class import LiveClass
 from app.teaching.classroom.snapshot import snapshot_of
 from app.teaching.classroom.state import ClassState, Member, Poll
@@ -174,14 +176,13 @@ class ClassSession(LiveClass, Lecture):
         is_open = question.state == "open"
         before = (poll.closed, poll.is_held, poll.came_true) if poll is not None else None
         if poll is None or (is_open and poll.closed and not poll.is_held):
-            options = [[option.id, option.says] for option in question.options]
             self.log.note(
                 "asked",
                 room=room.id,
                 question=question.id,
                 prompt=question.prompt,
                 step=question.stage,
-                options=options,
+                **poll_options(question),
             )
             poll = self.state.round.polls[question.id]
             self._take_over_answers(poll)
@@ -280,5 +281,8 @@ class ClassSession(LiveClass, Lecture):
         if guide is None:
             return
         choices = {vote.choice for vote in poll.votes.values()}
-        verdicts = {choice or "": guide.as_if(room.branch, poll.id, choice) for choice in choices}
-        self.log.note("decided", question=poll.id, came_true=came_true, verdicts=verdicts)
+        if isinstance(question := guide.scenario.question(poll.id), Repair):
+            results = judge_repairs(question, filter(None, choices), room.words)
+        else:
+            results = {"verdicts": {choice or "": guide.as_if(room.branch, poll.id, choice) for choice in choices}}
+        self.log.note("decided", question=poll.id, came_true=came_true, **results)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from app.common.wire.classroom import Cell, Demonstration, Given, Role
+from app.learning.lessons.questions.repair import option_id
 from app.learning.practice.attempts import Attempt
 from app.teaching.class_lists.people import Person
 from app.teaching.roster.entries import RosterMember, offered_names
@@ -91,6 +93,8 @@ class Vote:
     right: bool | None = None
     feedback: str | None = None
     alone: bool = False
+    marked: str | None = None
+    """The blank whose choice makes the rule fail, if the vote is for a rule."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -146,6 +150,21 @@ class Poll:
     """The members who have voted in the second round."""
     answered_alone: set[str] = field(default_factory=set)
     """The members who may have seen the outcome in a private room, and so cannot change their vote."""
+    blanks: tuple[str, ...] = ()
+    """The blanks of a form. A vote then chooses one option for each."""
+    right_options: frozenset[str | None] = frozenset()
+    """The options of the repairs that hold, once the class has tested one."""
+
+    def parts(self, choice: str | None) -> list[str | None]:
+        """Return what a vote counts for: its answer, or an option of each blank."""
+        if choice is None or not self.options:
+            return [choice]
+        answer = option_id(choice)
+        return [f"{blank}={option}" for blank, option in zip(self.blanks, answer.split("+"), strict=False)] or [answer]
+
+    def count(self, votes: Iterable[Vote]) -> Counter[str | None]:
+        """Count the votes for each answer or option."""
+        return Counter(part for vote in votes for part in self.parts(vote.choice))
 
     @property
     def round_votes(self) -> dict[str, Vote]:
@@ -363,6 +382,7 @@ class ClassState(RosterState):
         poll = Poll(data["question"], data["prompt"], data["step"], options, own=data.get("own", False))
         if known is not None:
             poll = replace(known, prompt=poll.prompt, options=options, closed=False, came_true=None)
+        poll.blanks = tuple(data.get("blanks", ()))
         polls[poll.id] = poll
         if poll.own:
             self.round.shown_problem = None
@@ -396,6 +416,8 @@ class ClassState(RosterState):
         poll.closed, poll.came_true = True, data["came_true"]
         for vote in poll.votes.values():
             vote.right, vote.feedback = data["verdicts"].get(vote.choice or "", (None, None))
+            vote.marked = data.get("marked", {}).get(vote.choice)
+        poll.right_options = frozenset(part for choice in data.get("right", ()) for part in poll.parts(choice))
 
     def _on_revealed(self, data: Mapping[str, Any]) -> None:
         self._poll(data).revealed = data["revealed"]

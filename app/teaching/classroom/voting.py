@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import secrets
-from collections import Counter
 from collections.abc import Sequence
 from functools import partial
 from typing import Final
@@ -14,6 +13,7 @@ from app.common.wire.browser import Answer
 from app.lab.live.commands import answer
 from app.lab.live.room import Room
 from app.learning.lessons import Question
+from app.teaching.classroom.designs import most_popular
 from app.teaching.classroom.session import ClassSession
 from app.teaching.classroom.state import Member, Poll
 
@@ -75,8 +75,7 @@ async def show_outcome(session: ClassSession, question: str) -> None:
         poll, held = session.state.round.polls.get(question), _held_question(room, question)
         if poll is None or held is None or not poll.is_held:
             raise RequestError("vote_not_held", Errors.vote_not_held(), where="question", status=409)
-        counts = Counter(vote.choice for vote in poll.votes.values())
-        design = max((option for option, _ in poll.options), key=counts.__getitem__) if held.is_per_branch else None
+        design = most_popular(poll) if held.is_per_branch else None
         await answer(room, Answer(type="answer", request=0, question=question, choice=design))
         await session.log.write("revealed", question=question, revealed=bool(poll.votes))
     session.subscribers.mark_all_changed()

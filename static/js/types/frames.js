@@ -443,6 +443,7 @@
  * @property {RepairStatus} [repair]
  * @property {boolean} [missed] the class continued before this member answered
  * @property {boolean} [polled] the class answers by voting
+ * @property {import("./view.js").OwnVote} [ballot] the vote of a student, if `chosen` is the design that the class tests
  */
 
 /**

@@ -201,6 +201,7 @@
  * @typedef {{answered: number, first_answered?: number|null,
  *   bars: {choice: string|null, says: string, count: number, first_count?: number|null,
  *   right: boolean|null}[]}} Answered
+ * @typedef {{choice: string|null, right: boolean|null, feedback: string|null, marked?: string|null}} OwnVote
  */
 
 /**

@@ -14,8 +14,10 @@ from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.lecture_hall import MAX_PRESSES, LectureHall
 from tests.browser.legibility import Frames
+from tests.browser.round_player import BY_LENGTH
 from tests.browser.stage import Stage
 from tests.catalogue import built_in_lessons
+from tools.rule_forms import controls_to_change
 
 RAFT = "the-raft-algorithm"
 ELECTION = f"{RAFT}/an-election"
@@ -188,16 +190,41 @@ def test_the_projector_reconnects_without_a_notice(new_context: NewContext, serv
         assert not hall.projector.locator(".banner").is_visible()
 
 
-def test_a_round_is_presented_with_the_classs_repair_first(new_context, server, frames):
-    with hall_for(new_context, server, "invent-raft/whose-log", frames.scale) as hall:
-        slide, headings = hall.projector.locator(".slide"), []
+@pytest.mark.parametrize(
+    ("scenario", "own", "popular"),
+    [
+        pytest.param("whose-log", BY_LENGTH, "refuse+refuse+refuse+vote+vote+vote+vote+vote+vote", id="table"),
+        pytest.param("the-read", "at-once+nobody", "at-once+new", id="sentences"),
+    ],
+)
+@pytest.mark.ci_sample("table")
+def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popular):
+    with hall_for(new_context, server, f"invent-raft/{scenario}", frames.scale) as hall:
+        (form,) = hall.scenario.questions
+        slide, phone = hall.projector.locator(".slide"), hall.phone.locator(".predict")
+        hall.advance_to("close")
+        for control in controls_to_change(phone, form, own):
+            control.tap()
+        expect(phone.get_by_role("button", name="Vote for this")).to_be_in_viewport(ratio=1)
+        phone.get_by_role("button", name="Vote for this").tap()
+        expect(phone).to_contain_text("Your vote is in")
+        hall.vote_as_classmates(popular, popular)
+        hall.advance_to("outcome")
+        rules = [form.chosen(rule) for rule in (own, popular, popular)]
+        counts = [sum(rule[blank.id] == option for rule in rules) for blank in form.blanks for option in blank.by_id]
+        expect(slide.locator(".rule-option > b")).to_have_text([str(count) for count in counts])
+
+        has_fallen = False
         while (state := hall.check(hall.projector))["move"] != "leave":
             frames.check_at_rest(hall.projector, f"step {state['step']} before {state['move']}")
-            headings += [each for each in ("The lab broke it", "It holds") if slide.get_by_text(each).count()]
-            if state["move"] == "close":
-                hall.vote(0)
+            if "Change the marked choice" in state["says"] and not has_fallen:
+                has_fallen = True
+                expect(slide.locator(".marked")).to_have_attribute("data-blank", form.verdict(popular).blank)
+                expect(phone.locator(".rule-status")).to_contain_text(form.verdict(popular).heading)
+                expect(phone.get_by_text("What you voted for fails")).to_be_in_viewport()
+                expect(phone.locator(".own-vote .marked")).to_have_attribute("data-blank", form.verdict(own).blank)
             hall.press(hall.projector)
-        assert list(dict.fromkeys(headings)) == ["The lab broke it", "It holds"]
+        assert has_fallen
         frames.check_at_rest(hall.projector, "sheet")
-        expect(slide).to_contain_text("Vote only for a log at least as up to date as yours")
+        expect(slide).to_contain_text(form.options[0].rule)
         assert not frames.faults, frames.report()

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.round_player import LESSON, ROUNDS, KeyboardPlayer, RoundPlayer, TouchPlayer
+from tests.browser.axe import violations_in_both_themes
+from tests.browser.round_player import BY_LENGTH, LESSON, ROUNDS, KeyboardPlayer, RoundPlayer, TouchPlayer
 
 WHOSE_LOG = next(each for each in ROUNDS if each.id == "whose-log")
 SMOKE = pytest.mark.smoke("lab", f"lesson {LESSON}")
@@ -23,11 +24,13 @@ def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, ro
         groups = ["For S2: 3 voters, any 2 decide", "For S1: 5 voters, any 3 decide"]
         expect(page.locator(".group-label")).to_have_text(groups)
         expect(player.lab.stage.get_by_text("heard from")).to_have_count(0)
+    player.test(player.repair.start)
+    player.watch_it_fall(player.repair.start)
     player.finish()
     assert not frames.faults, frames.report()
     if round_ is WHOSE_LOG:
         offline = player.lab.open_offline_page(tmp_path).lesson
-        for text in (round_.steps[1].goals[0].title, "It holds", player.repair.option("term-then-length").rule):
+        for text in (round_.steps[1].goals[0].title, "The rule holds.", player.repair.options[0].rule):
             offline.get_by_role("button", name="Next").click()
             expect(offline).to_contain_text(text)
 
@@ -52,10 +55,16 @@ def test_a_round_is_played_with_the_learners_own_moves(new_context, server, fram
         player.move(*move)
     player.go_to_the_repair()
 
-    player.test("length")
-    player.watch_the_replay()
-    player.press("Watch the lab attack")
-    player.see("The lab broke it")
-    player.press("Choose another repair")
+    player.test(BY_LENGTH)
+    player.watch_it_fall(BY_LENGTH)
+    assert not violations_in_both_themes(page)
+    verdict = player.repair.verdict(BY_LENGTH)
+    player.press("Go to the decision")
+    player.see(verdict.decision)
+    if kind is TouchPlayer:
+        player.press("Change the rule")
+        expect(player.panel.get_by_role("table")).to_be_in_viewport(ratio=1)
+    player.use(player.panel.get_by_role("switch", name="This choice led to the harm"))
+    expect(player.panel.locator(".marked")).to_have_count(0)
     player.finish()
     assert not frames.faults, frames.report()

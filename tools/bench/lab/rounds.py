@@ -10,11 +10,13 @@ from playwright.sync_api import Locator
 from app.cli.benchmarks.table import Row
 from app.common.data import data_folder
 from app.learning.lessons import Scenario, load
-from app.learning.lessons.questions.repair import Repair
+from app.learning.lessons.questions.form import RuleForm
 from tools.bench.lab.page import Bench, LabPage
+from tools.rule_forms import controls_to_change
 
 LESSON: Final = "invent-raft"
-BOUND_MS: Final = 200
+MOVE_BOUND_MS: Final = 200
+RULE_BOUND_MS: Final = 300
 SPEEDS: Final = 8
 IS_DONE: Final = "(button) => button.matches('.done') || !button.checkVisibility()"
 TIME_A_REPLY: Final = """(selector) => ({
@@ -30,7 +32,7 @@ TIME_A_REPLY: Final = """(selector) => ({
 
 
 def measure_rounds(bench: Bench) -> list[Row]:
-    """Play every round's solution, and try each of its repairs."""
+    """Play every round's solution, and test its broken rule and each accepted one."""
     moves: list[float] = []
     repairs: list[float] = []
     for scenario in load(data_folder("lessons")).lesson(LESSON).scenarios:
@@ -43,16 +45,16 @@ def measure_rounds(bench: Bench) -> list[Row]:
             f"Invent Raft, {name}: press to paint",
             "{:.0f} ms",
             max(waits),
-            BOUND_MS,
+            bound,
             f"the worst of {len(waits)}; half took {median(waits):.0f} ms",
         )
-        for name, waits in (("a move", moves), ("a repair", repairs))
+        for name, waits, bound in (("a move", moves, MOVE_BOUND_MS), ("a rule", repairs, RULE_BOUND_MS))
     ]
 
 
 def _attack(lab: LabPage, scenario: Scenario) -> list[float]:
     """Set the scene, and return the time until each move of the solution is listed."""
-    page, (scene, attack, *_) = lab.page, scenario.steps
+    page, (scene, *later) = lab.page, scenario.steps
     action, onward = page.locator("button.act.next:visible"), page.locator(".btn.next.ready")
     for _ in range(SPEEDS):
         page.keyboard.press("+")
@@ -60,28 +62,26 @@ def _attack(lab: LabPage, scenario: Scenario) -> list[float]:
         action.click()
         page.locator("button.act.done").nth(done).wait_for(state="attached")
     onward.click()
-    for _ in range(len(attack.hints) + 1):
-        page.locator(".hints > .hintb").click()
     waits = []
-    for _ in attack.acts:
-        button, made = action.element_handle(), page.locator(".move-list li").count()
-        waits.append(_time(lab, action, f".move-list li:nth-child({made + 1})"))
-        page.wait_for_function(IS_DONE, arg=button)
-    onward.click()
+    for attack in (step for step in later if step.moves):
+        for _ in range(len(attack.hints) + 1):
+            page.locator(".hints > .hintb").click()
+        for _ in attack.acts:
+            button, made = action.element_handle(), page.locator(".move-list li").count()
+            waits.append(_time(lab, action, f".move-list li:nth-child({made + 1})"))
+            page.wait_for_function(IS_DONE, arg=button)
+        onward.click()
     return waits
 
 
 def _try_repairs(lab: LabPage, scenario: Scenario) -> list[float]:
-    """Return the time until the replay against each repair has begun."""
-    page, waits = lab.page, []
-    (repair,) = (question for question in scenario.questions if isinstance(question, Repair))
-    for option in repair.options:
-        page.locator(f'input[value="{option.id}"]').check()
-        waits.append(_time(lab, page.get_by_role("button", name="Test this repair"), ".predict .move-list li"))
-        page.locator(".predict .again, .predict .primary:has-text('Go on')").first.wait_for()
-        if not page.locator(".predict .again").count():
-            page.get_by_role("button", name="Go on").first.click()
-        page.locator(".predict .again").click()
+    """Return the time until the attack on each rule has begun."""
+    box, waits = lab.page.locator(".predict"), []
+    (form,) = (question for question in scenario.questions if isinstance(question, RuleForm))
+    for rule in (form.start, *(option.id for option in form.options)):
+        for control in controls_to_change(box, form, rule):
+            control.click()
+        waits.append(_time(lab, box.get_by_role("button", name="Test this rule"), ".rule-status:not(.outdated)"))
     return waits
 
 

@@ -1,6 +1,6 @@
 // Generated from app/common/wire/classroom.py by `make frame-types`. Do not edit.
 
-/** @import { Option } from "../../types/frames.js" */
+/** @import { Option, RuleForm } from "../../types/frames.js" */
 
 /** @typedef {"owner"|"presenter"|"learner"|"viewer"} Role */
 
@@ -30,6 +30,8 @@
  * @property {number} step
  * @property {string} kind
  * @property {Option[]} options
+ * @property {RuleForm|null} [form]
+ * @property {boolean} [graded]
  */
 
 /**
@@ -131,6 +133,7 @@
  * @property {string|null} choice
  * @property {boolean|null} right
  * @property {string|null} feedback
+ * @property {string|null} [marked]
  */
 
 /**
@@ -228,7 +231,7 @@
  * The number of students who chose an answer.
  *
  * `choice` is null for those who skipped. `right` is null until the run decides it. After a second round of votes,
- * `first_count` is the number in the first.
+ * `first_count` is the number in the first. A form has a bar for each option of each blank, named `BLANK=OPTION`.
  * @typedef {object} Bar
  * @property {string|null} choice
  * @property {string} says

@@ -48,7 +48,7 @@ export function createLessonPanel(root, draw, send, region) {
   const recall = new Recall();
   const acts = new LessonActs(send);
   const text = new StepText(acts);
-  const questionBox = new QuestionBox(send);
+  const questionBox = new QuestionBox(send, () => update(status.vm));
   const conclusions = new Conclusions();
   const disturbance = new Disturbance();
   const sheet = new LessonSheet();

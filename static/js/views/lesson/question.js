@@ -23,6 +23,7 @@ const VERDICTS = { right: t("That is what happened."), wrong: t("That is not wha
 const CLOSED_HEADINGS = {
   locked: t("Your prediction is locked"),
   chosen: t("Your design is in force"),
+  voted: t("Your vote is in"),
   right: t("You were right"),
   wrong: t("It went differently"),
   skipped: t("You skipped this one"),
@@ -73,10 +74,11 @@ function drawButtons({ question, kind, vm, draft, mayAnswer, lock }, isRetry, le
   const vote = voteOn(question, vm);
   if (vm.recorded) return html`<p class="feedback">${t("Nobody had answered when this was recorded.")}</p>`;
   if (vote?.closes) return vote.controls;
+  const submit = kind.isPerBranch && vm.inClass?.votes ? t("Vote for this") : kind.submit;
   const hidden = !kind.maySkip && !isRetry;
   return html`
     <div class="predict-f">
-      ${button(kind.submit, lock, { look: "primary", disabled: draft === null || !mayAnswer })}
+      ${button(submit, lock, { look: "primary", disabled: draft === null || !mayAnswer })}
       ${button(isRetry && kind.retry ? kind.retry.cancel : t("Skip"), leave, {
         look: "ghost",
         disabled: !mayAnswer,
@@ -151,6 +153,7 @@ const drawWayBack = (moment, send) =>
 export class QuestionBox {
   node = mount(html`<div class="predict" role="group" aria-labelledby="question" hidden></div>`);
   #send;
+  #onResize;
   /**
    * The arguments of the last update.
    * @type {{question: Question, vm: ViewModel, isStepDone: boolean}|null}
@@ -174,8 +177,12 @@ export class QuestionBox {
    */
   #judgedAfter = null;
 
-  /** @param {Send} send */
-  constructor(send) {
+  /**
+   * @param {Send} send
+   * @param {() => void} onResize called when the learner opens or closes the options, which need room on a phone
+   */
+  constructor(send, onResize) {
+    this.#onResize = onResize;
     this.#send = send;
     this.node.addEventListener("keydown", (event) => this.#onKey(event));
   }
@@ -190,7 +197,10 @@ export class QuestionBox {
   update(question, vm, isUnread, isStepDone, pressed) {
     const before = this.#shown?.question;
     if (question !== before) this.#isRetry = false;
+    if (question?.chosen && question.chosen !== before?.chosen) this.#drafts.delete(question.id);
     if (pressed !== this.#judgedAfter || question?.id !== before?.id) this.#judgedAfter = null;
+    const heading = () => this.node.querySelector(".predict-h")?.textContent;
+    const oldHeading = heading();
     this.#shown = question && { question, vm, isStepDone };
     this.#draw();
     if (question?.state === "open") {
@@ -200,12 +210,12 @@ export class QuestionBox {
     } else if (question && question.id === before?.id && question.state !== before.state) {
       this.#judgedAfter = question.state === "locked" ? null : pressed;
       this.#scrollToVerdict(vm.calm);
-    }
+    } else if (question?.repair && before && heading() !== oldHeading) this.#scrollToVerdict(vm.calm);
   }
 
   /** The kind of the currently answerable question, or null. */
   get asks() {
-    return this.#asking?.open ? this.#asking.question.kind : null;
+    return this.#asking?.open ? this.#asking.kind.name : null;
   }
 
   /** The heading of a verdict that arrived after the last action and may still be unread, or null. */
@@ -253,13 +263,12 @@ export class QuestionBox {
     const box = kind.drawBox(asking, () => this.#retry(question, true));
     if (box) return this.#render(box, classes("predict tested", stage), focus);
     const vote = isJudged(question) ? null : voteOn(question, asking.vm);
-    const named = vote?.isClosed ? "closed" : stage;
+    const named = vote?.isClosed ? "closed" : stage === "chosen" && vote ? "voted" : stage;
     const title = named === "open" ? (isRetry && kind.retry || kind).heading : CLOSED_HEADINGS[named];
     const heading = html`<div class="predict-h">${icon(MARKS[stage])}<span aria-live="${
       vote && "polite"
     }">${title}</span></div>`;
-    // Until the verdict, a question with options shows the split in them.
-    const split = !isJudged(question) && !kind.hasOptions && asking.vm.inClass?.splits.get(question.id);
+    const split = !isJudged(question) && !kind.drawsVotes && asking.vm.inClass?.splits.get(question.id);
     // Place a verdict next to its explanation.
     const isVerdict = stage === "right" || stage === "wrong";
     const foot = stage === "open"
@@ -302,6 +311,9 @@ export class QuestionBox {
    * @param {boolean} calm
    */
   #scrollToVerdict(calm) {
+    // The list of a test's moves matters less than the rule above its verdict.
+    const end = this.node.querySelector(".tested > .own-vote[data-holds]") ?? this.node.querySelector(".rule-status");
+    if (end) return bringIntoView(end, calm);
     const text = this.node.parentElement;
     const next = text?.querySelector(".rest .act.next") ?? text?.querySelector(".reveal:not([hidden])");
     bringIntoView(this.node.querySelector(".predict-h"), calm, next ?? this.node.lastElementChild ?? undefined);
@@ -314,8 +326,9 @@ export class QuestionBox {
    */
   #retry({ id }, isRetry) {
     this.#isRetry = isRetry;
-    if (isRetry) this.#drafts.delete(id);
-    this.#draw(isRetry ? "input" : ".again");
+    this.#drafts.delete(id);
+    this.#draw(isRetry ? "input, [role=switch]" : ".again");
+    this.#onResize();
   }
 
   /**

@@ -11,6 +11,12 @@ import { ruleSheet } from "../rule_sheet.js";
  * @import { StepStatus } from "./status.js"
  */
 
+/**
+ * Return the rule that a student has voted for if it holds. Their sheet has that one instead of the class's.
+ * @param {Question} [question]
+ */
+const ownRule = (question) => question?.ballot?.right ? question.ballot.choice : null;
+
 export class LessonSheet {
   /**
    * The repair that has held in this run.
@@ -28,7 +34,7 @@ export class LessonSheet {
     const held = [...vm.questions?.values() ?? []].find(({ repair, state }) => repair && state === "right");
     if (held?.chosen && held !== this.#held) {
       if (!vm.recorded && !vm.replay) {
-        saveFoundRule(lesson.id, { scenario: scenario.id, question: held.id }, held.chosen);
+        saveFoundRule(lesson.id, { scenario: scenario.id, question: held.id }, ownRule(held) ?? held.chosen);
       }
       [this.#held, this.#lines] = [held, undefined];
     }
@@ -52,7 +58,7 @@ export class LessonSheet {
   #read({ id, sheet = [] }, scenario) {
     return sheet.map((round) => {
       const isHere = round.scenario === scenario && round.question === this.#held?.id;
-      return sheetLine(round, isHere ? this.#held?.chosen ?? undefined : foundRule(id, round));
+      return sheetLine(round, isHere ? ownRule(this.#held) ?? this.#held?.chosen ?? undefined : foundRule(id, round));
     });
   }
 }

@@ -6,7 +6,7 @@
 /**
  * @typedef {object} QuestionContext
  * @property {Question} question
- * @property {Required<Kind>} kind
+ * @property {Required<Kind> & {name: string}} kind
  * @property {string|null} draft the answer chosen but not yet submitted, in the format in which it is sent
  * @property {boolean} open whether the question still accepts an answer
  * @property {boolean} mayAnswer whether this viewer is allowed to answer
@@ -32,7 +32,8 @@
 
 /**
  * @typedef {object} KindTraits
- * @property {boolean} hasOptions whether the answer is one of the options, which have letters and show the class's votes
+ * @property {boolean} hasOptions whether the answer is one of the options, which have letters
+ * @property {boolean} drawsVotes whether the widget shows the class's votes itself, until the verdict
  * @property {boolean} isPerBranch whether the answer changes the run, so that only the chosen one has an outcome
  * @property {boolean} maySkip
  * @property {string} submit the label of the button that sends the answer

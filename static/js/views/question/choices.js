@@ -11,7 +11,12 @@ import { drawOptionVotes } from "./split.js";
 const LETTERS = "abcd";
 
 /** @type {Omit<Kind, "heading">} */
-export const multipleChoice = { hasOptions: true, draw: drawChoices, describe: (_, id, nameOption) => nameOption(id) };
+export const multipleChoice = {
+  hasOptions: true,
+  drawsVotes: true,
+  draw: drawChoices,
+  describe: (_, id, nameOption) => nameOption(id),
+};
 
 /** @param {QuestionContext} asking */
 function drawChoices(asking) {

@@ -2,6 +2,7 @@
 
 import { t } from "../../words/translate.js";
 import { design } from "./kinds/design.js";
+import { form } from "./kinds/form.js";
 import { number } from "./kinds/number.js";
 import { order } from "./kinds/order.js";
 import { pick } from "./kinds/pick.js";
@@ -12,11 +13,12 @@ import { repair } from "./kinds/repair.js";
 /** @import { Kind, KindTraits } from "./asking.js" */
 
 /** @type {Record<string, Kind>} */
-const KINDS = { predict, pick, order, number, design, repair };
+const KINDS = { predict, pick, order, number, design, repair, form };
 
 /** @type {KindTraits} */
 const DEFAULTS = {
   hasOptions: false,
+  drawsVotes: false,
   isPerBranch: false,
   maySkip: true,
   submit: t("Lock in answer"),
@@ -35,10 +37,11 @@ const DEFAULTS = {
 
 /** @param {Pick<Question, "kind"|"repair">} question */
 export function kindOf(question) {
-  // Frames call a repair a design.
-  const kind = KINDS[question.repair ? "repair" : question.kind];
-  if (!kind) throw new Error(`The kind of question "${question.kind}" is missing from views/question/registry.js`);
-  return { ...DEFAULTS, ...kind };
+  // Frames call both kinds of repair a design.
+  const name = question.repair ? (question.repair.form ? "form" : "repair") : question.kind;
+  const kind = KINDS[name];
+  if (!kind) throw new Error(`The kind of question "${name}" is missing from views/question/registry.js`);
+  return { ...DEFAULTS, ...kind, name };
 }
 
 /** @param {Question|null|undefined} question */

@@ -31,6 +31,23 @@ export const reachedDifference = ({ state }, { difference }, vm) =>
   state === "locked" && difference?.position === vm.position && !vm.playing ? difference : null;
 
 /**
+ * Return the harmful decision once the picture has reached it, and else null.
+ * @param {Question} question
+ * @param {ViewModel} vm
+ */
+function reachedDecision({ state, repair }, vm) {
+  const decision = repair?.test?.decision;
+  return decision && (state === "wrong" || vm.position >= decision.position) ? decision : null;
+}
+
+/**
+ * Return the ID of the blank whose choice did the harm, if that is known yet.
+ * @param {Question} question
+ * @param {ViewModel} vm
+ */
+export const markedBlank = (question, vm) => question.repair?.verdict?.blank ?? reachedDecision(question, vm)?.blank;
+
+/**
  * Return a difference as pairs of a label and a sentence.
  * @param {Difference} difference
  * @returns {[string, string][]}
@@ -49,7 +66,16 @@ export function describeDifference({ before, now, why }) {
  * @returns {{heading: string, says: string|null}}
  */
 export function describeTest(question, test, vm) {
-  const { state, feedback, disturbed } = question;
+  const { state, feedback, disturbed, repair } = question;
+  const decision = disturbed ? null : reachedDecision(question, vm);
+  if (decision?.position === vm.position && decision.position !== question.position) {
+    return { heading: t("Here the marked choice decides"), says: decision.says };
+  }
+  if (repair?.verdict) {
+    // The run had no pause of its own for a decision that does the harm at once.
+    const unread = decision?.position === question.position && decision?.says;
+    return { heading: repair.verdict.heading, says: [unread, feedback].filter(Boolean).join(" ") };
+  }
   if (state === "right") return { heading: t("It holds"), says: feedback };
   if (state === "wrong") return { heading: BROKEN[test.phase], says: feedback };
   if (disturbed) {
@@ -62,5 +88,5 @@ export function describeTest(question, test, vm) {
     return { heading: t("It survived your attack"), says: t("That was one attack. Will it survive the next?") };
   }
   const heading = reachedDifference(question, test, vm) ? t("Here the repair makes a difference") : RUNNING[test.phase];
-  return { heading, says: null };
+  return { heading, says: decision?.says ?? null };
 }

@@ -95,6 +95,8 @@ const describeMissed = ({ away = 0, late = 0, silent = 0 }) =>
  * @returns {Poll}
  */
 function pollOf(split, lesson, { closing, voting }) {
+  const { form, graded } = lesson.questions.find(({ id }) => id === split.question) ?? {};
+  const rule = split.bars.filter(({ right }) => right).map(({ choice }) => choice?.split("=")[1]).join("+");
   return {
     id: split.question,
     number: 1 + lesson.questions.findIndex(({ id }) => id === split.question),
@@ -115,6 +117,8 @@ function pollOf(split, lesson, { closing, voting }) {
     isHeld: split.closed && voting?.question === split.question,
     firstAnswered: split.first_answered,
     until_ms: closing?.question === split.question ? closing.until_ms : null,
+    form: form ? { form, rule: rule || null, votes: split } : undefined,
+    isUngraded: graded === false,
     missed: describeMissed(split.missed),
   };
 }

@@ -5,6 +5,7 @@
 import { button } from "../../../page/buttons.js";
 import { drawBar } from "../answer_bar.js";
 import { html, render } from "../../../page/html.js";
+import { ruleForm } from "../../../views/answers/rule_form.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { closedVote, openVote } from "../vote.js";
@@ -16,11 +17,14 @@ function drawChart(poll) {
     : poll
     ? t("Prediction, step {step}", { step: poll.step })
     : t("Prediction");
+  const bars = poll?.bars.map((bar) => drawBar(bar, poll.answered, poll.judged, poll.firstAnswered));
   return html`
     <h2><span>${title}</span><span class="faint">${poll &&
       t("{n} of {of} answered", { n: count(poll.answered), of: count(poll.of) })}</span></h2>
     <p class="dist-p">${poll ? poll.prompt : t("No question has been asked yet.")}</p>
-    <ul>${poll?.bars.map((bar) => drawBar(bar, poll.answered, poll.judged, poll.firstAnswered))}</ul>
+    ${poll?.form ? ruleForm(poll.form) : html`<ul>${bars}</ul>`}
+    ${poll?.form?.rule && html`<p class="faint">${t("The outlined choices make a rule that holds.")}</p>`}
+    ${poll?.isUngraded && html`<p class="faint">${t("Designs and repairs earn no points in a lecture.")}</p>`}
     <p class="faint">${poll?.missed}</p>
   `;
 }

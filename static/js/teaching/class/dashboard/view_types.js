@@ -52,6 +52,8 @@
  * @property {number|null} [firstAnswered] the number of answers in the first round, if there was a second
  * @property {boolean} own it is a custom question from the presenter
  * @property {number|null} until_ms the time at which it closes automatically
+ * @property {import("../../../views/answers/rule_form.js").FormState} [form] replaces the bars if the class builds a rule
+ * @property {boolean} [isUngraded]
  * @property {string} missed a summary of the students who did not answer
  */
 

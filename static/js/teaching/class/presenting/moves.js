@@ -5,6 +5,7 @@
 /** @import { Action, ViewModel } from "../../../types/view.js" */
 /** @import { Step } from "./script.js" */
 
+import { nextRule } from "../../../raft/rule_forms.js";
 import { t } from "../../../words/translate.js";
 import { isOver } from "../../../views/question/repair_status.js";
 import { isReached } from "./script.js";
@@ -155,7 +156,8 @@ function runVote({ vm, known: { head: { voting }, splits } }, step) {
 }
 
 /**
- * Return the next move in the test of a repair. After a broken one comes the most popular of the others.
+ * Return the next move in the test of a repair. After a broken one comes the most popular of the others, or
+ * for a form the same rule with another option at the marked choice.
  * @param {Situation} situation
  * @param {Question} question
  * @returns {Move}
@@ -173,6 +175,11 @@ function runRepair({ vm, known }, { id, state, chosen, options, repair, disturbe
     return { kind: "play", says: t("Go on"), actions: [{ type: "play" }] };
   }
   const bars = known.splits.find(({ question }) => question === id)?.bars ?? [];
+  if (repair?.form) {
+    const marked = repair.verdict?.blank;
+    const rule = nextRule(repair.form, { rule: chosen, marked, failed: repair.failed }, bars);
+    return answer(marked ? t("Change the marked choice") : t("Choose another repair"), rule);
+  }
   const votes = (/** @type {string} */ option) => bars.find(({ choice }) => choice === option)?.count ?? 0;
   const left = options.map((option) => option.id).filter((option) => !repair?.failed.includes(option));
   return answer(t("Choose another repair"), left.sort((a, b) => votes(b) - votes(a))[0]);

@@ -5,6 +5,7 @@
 /** @import { Answer, Content } from "./slide_content.js" */
 
 import { html, icon, mount, render } from "../../../page/html.js";
+import { ruleForm, ruleSummary } from "../../../views/answers/rule_form.js";
 import { Conclusions } from "../../../views/lesson/moments.js";
 import { keepEquations } from "../../../views/lesson/reading.js";
 import { count, seconds } from "../../../words/numbers.js";
@@ -61,12 +62,13 @@ const answerItem = ({ letter, says, votes, look }, split) =>
  * The server renders `text` and `conclusion` from the lesson's Markdown, with raw HTML disabled.
  * @param {Content} content
  */
-function slideBody({ text, prompt, options = [], others = [], split, explanation, conclusion }) {
+function slideBody({ text, prompt, options = [], others = [], rule, split, explanation, conclusion }) {
   const answers = (/** @type {string} */ look, /** @type {Answer[]} */ items) =>
     items.length > 0 && html`<ol class="${look}">${items.map((each) => answerItem(each, split))}</ol>`;
   return html`
     ${text && html`<div class="slide-text" .innerHTML="${text}"></div>`}
     ${prompt && html`<p class="slide-prompt">${prompt}</p>`}
+    ${rule && (rule.rule === null ? ruleForm(rule) : ruleSummary(rule))}
     ${answers("slide-options", options)}${answers("slide-others", others)}
     ${explanation && html`<p class="slide-why">${explanation}</p>`}
     ${conclusion && html`<div class="slide-text slide-point" .innerHTML="${conclusion}"></div>`}

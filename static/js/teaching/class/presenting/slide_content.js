@@ -9,7 +9,12 @@
 import { ifLeft, isUnderWay, verdictMoment } from "../../../views/lesson/moments.js";
 import { scenarioOf } from "../../../views/lesson/scenario.js";
 import { describeAnswer, isPerBranch, kindOf } from "../../../views/question/registry.js";
-import { describeDifference, describeTest, reachedDifference } from "../../../views/question/repair_status.js";
+import {
+  describeDifference,
+  describeTest,
+  markedBlank,
+  reachedDifference,
+} from "../../../views/question/repair_status.js";
 import { t } from "../../../words/translate.js";
 import { shownResults } from "./moves.js";
 import { isReached } from "./script.js";
@@ -29,6 +34,7 @@ const MAX_ANSWERS = 5;
  * @property {string} [prompt]
  * @property {Answer[]} [options] the answers that are shown in full
  * @property {Answer[]} [others] the answers that are reduced to a short label and a bar
+ * @property {import("../../../views/answers/rule_form.js").FormState} [rule] a form with its votes, or the rule under test
  * @property {Split} [split]
  * @property {string|null} [explanation]
  * @property {string} [conclusion] HTML
@@ -150,13 +156,14 @@ export function stepContent(step, vm, splits, conclusions) {
   const isJudged = question.state === "right" || question.state === "wrong";
   const isDecided = isJudged && (isEarlier || vm.position >= (question.position ?? 0));
   const answers = kindOf(question).hasOptions ? choiceAnswers : freeAnswers;
-  const test = question.repair?.test;
+  const { test, form } = question.repair ?? {};
+  const rule = form && { form, rule: question.chosen, marked: markedBlank(question, vm), votes: split };
   return {
     title,
     // A question that opens with its step would otherwise hide the text that leads to it.
     text: isOpen && done < 0 ? step.text : undefined,
     prompt: question.prompt,
-    ...answers(question, split, isDecided || Boolean(test)),
+    ...(rule ? { rule } : answers(question, split, isDecided || Boolean(test))),
     split,
     explanation: test ? explainTest(question, test, vm) : isDecided && !isEarlier ? question.feedback : null,
     conclusion,

@@ -3,12 +3,20 @@
 /** @import { Ballot } from "../frames.js" */
 /** @import { Question } from "../../../types/frames.js" */
 
+import { isPerBranch } from "../../../views/question/registry.js";
+
 /**
  * @param {Question} question as sent by the room
  * @param {Ballot|undefined} ballot
  * @returns {Question}
  */
 export function asVoted(question, ballot) {
+  // The run shows the design that the class has chosen, so the student's own must not take its place.
+  if (isPerBranch(question) && question.chosen !== null) {
+    // An answer from a private room also names the phase of its test.
+    const choice = ballot?.choice?.split("/")[0] ?? null;
+    return { ...question, again: false, ballot: { right: null, feedback: null, ...ballot, choice } };
+  }
   const mine = { ...question, again: false, chosen: ballot?.choice ?? null };
   if (!ballot) return question.state === "open" ? mine : { ...mine, feedback: null, missed: true };
   const { right, feedback } = ballot;

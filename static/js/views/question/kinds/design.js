@@ -1,7 +1,35 @@
 // Designs: the chosen option changes the cluster, which then stands or falls.
 
+import { html, icon } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { multipleChoice } from "../choices.js";
+import { describeTested, drawOwnVote } from "../own_vote.js";
+
+/** @import { Question } from "../../../types/frames.js" */
+
+/**
+ * @param {Question} question
+ * @param {{heading: string, says: string|null}} status
+ */
+export function drawStatus({ state }, { heading, says }) {
+  const mark = state === "right" ? "check" : state === "wrong" ? "cross" : "bolt";
+  return html`
+    <div class="predict-h">${icon(mark)}<span aria-live="polite">${heading}</span></div>
+    <p class="feedback" ?hidden="${!says}">${says}</p>
+  `;
+}
+
+/**
+ * Draw the option that is being tested, and how it is doing.
+ * @param {Question} question
+ * @param {{heading: string, says: string|null}} status
+ */
+export const drawTested = (question, status) =>
+  html`
+    <p id="question">${question.ballot ? describeTested(question) : question.prompt}</p>
+    <blockquote>${question.options.find(({ id }) => id === question.chosen)?.says}</blockquote>
+    ${drawStatus(question, status)}
+  `;
 
 /** @type {import("../asking.js").Kind} */
 export const design = {
@@ -10,4 +38,9 @@ export const design = {
   isPerBranch: true,
   submit: t("Choose this design"),
   retry: { heading: t("Choose another design"), cancel: t("Keep this one") },
+  drawBox({ question }) {
+    const { ballot, state, feedback } = question;
+    const heading = state === "right" ? t("It holds") : state === "wrong" ? t("It fails") : t("Now see what happens.");
+    return ballot && html`${drawTested(question, { heading, says: feedback })}${drawOwnVote(question)}`;
+  },
 };

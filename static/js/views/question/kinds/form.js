@@ -1,0 +1,118 @@
+// Repairs with a form. The learner builds a rule, the lab attacks it, and the choice that did the harm is marked.
+
+import { button } from "../../../page/buttons.js";
+import { classes, html } from "../../../page/html.js";
+import { onPhone } from "../../../page/shell.js";
+import { chosenIn, GAP } from "../../../raft/rule_forms.js";
+import { t } from "../../../words/translate.js";
+import { ruleForm, ruleSummary } from "../../answers/rule_form.js";
+import { isJudged, shownAnswer } from "../asking.js";
+import { describeTested, drawOwnVote } from "../own_vote.js";
+import { describeTest, isOver, markedBlank } from "../repair_status.js";
+import { drawDifference, drawMoves, mayAct, playButton, startPhase } from "../repair_test.js";
+import { drawStatus } from "./design.js";
+
+/**
+ * @import { Question, RepairTest, RuleForm } from "../../../types/frames.js"
+ * @import { Kind, QuestionContext } from "../asking.js"
+ */
+
+const formOf = (/** @type {Question} */ { repair }) => /** @type {RuleForm} */ (repair?.form);
+
+/**
+ * Draw the form. The mark goes away when its choice is changed, because nothing is known about the new one.
+ * @param {QuestionContext} asking
+ * @param {string|null} rule
+ * @param {boolean} isEditable
+ */
+function drawForm({ question, vm, choose }, rule, isEditable) {
+  const form = formOf(question);
+  const blank = form.blanks.find(({ id }) => id === markedBlank(question, vm));
+  const marked = blank && chosenIn(form, rule, blank) === chosenIn(form, question.chosen, blank) ? blank.id : null;
+  const votes = vm.inClass?.splits.get(question.id);
+  return ruleForm({ form, rule, marked, votes, change: isEditable ? choose : undefined });
+}
+
+/**
+ * Draw the button that shows the harmful decision, or returns from it.
+ * @param {QuestionContext} asking
+ * @param {RepairTest} test
+ */
+function decisionButton({ question: { state, position: harm }, vm, send }, { decision }) {
+  if (state !== "wrong" || !decision || harm === null || decision.position === harm || vm.inClass?.follows) return null;
+  return vm.position === decision.position
+    ? button(t("Go to the harm"), () => send({ type: "seek", position: harm }))
+    : button(t("Go to the decision"), () => send({ type: "seek", position: decision.position }));
+}
+
+/**
+ * Draw the buttons that lead on from the state of a test.
+ * @param {QuestionContext} asking
+ * @param {RepairTest} test
+ * @param {(() => void)|null} edit opens the form, if it is not shown
+ */
+function drawButtons(asking, test, edit) {
+  const { question, vm, draft, lock } = asking;
+  const change = (/** @type {string} */ look) => edit && button(t("Change the rule"), edit, { look: `again ${look}` });
+  if (!edit && draft !== question.chosen) return [button(t("Test this rule"), lock, { look: "primary" })];
+  if (question.state === "wrong") return [change("primary") ?? button(t("Test again"), lock)];
+  if (question.state === "right") {
+    return [button(t("Attack it yourself"), () => startPhase(asking, "search")), change("ghost")];
+  }
+  const isIdle = test.phase === "search" || isOver(test, vm) || question.disturbed;
+  const attack = button(t("Watch the lab attack"), () => startPhase(asking, "attack"));
+  return [isIdle ? attack : playButton(asking), change("ghost")];
+}
+
+/**
+ * @param {QuestionContext} asking
+ * @param {RepairTest} test
+ * @param {() => void} edit
+ */
+function drawTest(asking, test, edit) {
+  const { question, vm, draft } = asking;
+  const { ballot, chosen } = question;
+  // The form gives way to a phone's picture, to the learner's moves and to a student's own vote.
+  const isBrief = onPhone() || Boolean(ballot) || (test.phase === "search" && !isJudged(question));
+  const shown = isBrief
+    ? ruleSummary({ form: formOf(question), rule: chosen, marked: markedBlank(question, vm) })
+    : drawForm(asking, draft, mayAct(asking));
+  const isOutdated = !isBrief && draft !== chosen;
+  return html`
+    <p id="question" class="${isBrief && !ballot && "vh"}">${ballot ? describeTested(question) : question.prompt}</p>
+    ${shown}
+    <div class="${classes("rule-status", isOutdated && "outdated")}">
+      ${isOutdated && html`<small>${t("Before your change:")}</small>`}
+      ${drawStatus(question, describeTest(question, test, vm))}${drawDifference(asking, test)}
+    </div>
+    <div class="predict-f">
+      ${mayAct(asking) && drawButtons(asking, test, isBrief ? edit : null)}${decisionButton(asking, test)}
+    </div>
+    ${drawOwnVote(question)}
+    ${drawMoves(asking, test)}
+  `;
+}
+
+/** @type {Kind} */
+export const form = {
+  heading: t("Build a better rule"),
+  isPerBranch: true,
+  drawsVotes: true,
+  maySkip: false,
+  submit: t("Test this rule"),
+  retry: { heading: t("Change the rule"), cancel: t("Cancel") },
+  firstDraft: (question) => question.chosen ?? formOf(question).start,
+  describe(question, answer) {
+    const form = formOf(question);
+    return form.blanks.map((blank) => blank.says.replace(GAP, chosenIn(form, answer, blank)?.says ?? "")).join(" ");
+  },
+  draw(asking) {
+    const isEditable = asking.open && asking.mayAnswer && !asking.vm.recorded;
+    const how = isEditable && formOf(asking.question).table && t("Press a case to change its answer.");
+    return html`${how && html`<p class="how">${how}</p>`}${drawForm(asking, shownAnswer(asking), isEditable)}`;
+  },
+  drawBox(asking, edit) {
+    const test = asking.question.repair?.test;
+    return test && !asking.open && drawTest(asking, test, edit);
+  },
+};

@@ -69,6 +69,7 @@ from app.teaching.routes.courses import ROUTERS as COURSE_ROUTERS
 from app.teaching.routes.homework import instructor, student
 from app.teaching.routes.homework.pages import homework_pages_router
 from app.teaching.routes.homework.problems import homework_problems_router
+from app.teaching.routes.legacy import ROUTERS as LEGACY_ROUTERS
 from app.teaching.routes.lti import ROUTERS as LTI_ROUTERS
 from app.teaching.routes.tables import tables_router
 from raft_core import ENGINE_VERSION
@@ -246,7 +247,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield own_raft_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, class_socket_router):
         yield router(context, context.classes)
-    for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS):
+    for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS, *LEGACY_ROUTERS):
         yield each(context)
     yield socket_router(context)
     yield pages_router(context)

@@ -1,4 +1,4 @@
-"""The routes below a class or homework for its grades, weights and class list. They read and change its course."""
+"""The routes below a class or homework for its grades and for matching names. They use its course."""
 
 from __future__ import annotations
 
@@ -14,17 +14,16 @@ from starlette.responses import JSONResponse, RedirectResponse
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import Words
 from app.common.texts import Errors
-from app.common.wire.courses import PreviewedChange, TableChoices
+from app.common.wire.courses import PreviewedChange
 from app.teaching.classroom.state import ClassState
 from app.teaching.context import Context
-from app.teaching.courses import deletion, linking
+from app.teaching.courses import linking
 from app.teaching.courses.ownership import Ownership, ownership_of
 from app.teaching.courses.texts import CourseErrors, CourseNotes
 from app.teaching.grading.formats.canvas import GradebookError
 from app.teaching.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, GradeRequest
 from app.teaching.grading.formats.exports import ExportError
 from app.teaching.grading.texts import Grades
-from app.teaching.roster.class_list import read_replacement
 from app.teaching.roster.documents import attempt_notes, deletion_requests, list_document
 from app.teaching.roster.entries import Entry
 from app.teaching.roster.registry import Session
@@ -81,13 +80,6 @@ class GradesRequest(Body):
         return GradeRequest(self.form, True, self.lesson, points, self.gradebook, words.tag, self.column.strip(), zeros)
 
 
-class ClassListRequest(Body):
-    """A request to set the class list. Empty text removes it."""
-
-    text: str
-    choices: TableChoices | None = None
-
-
 class IdentifyRequest(PreviewedChange):
     """A request to link a member to a class list entry. With null, the member is matched by name."""
 
@@ -139,19 +131,6 @@ def roster_router(
             document = {"name": name, "content": b64encode(graded.content).decode(), "notes": [*graded.notes, *notes]}
         return JSONResponse(document, headers=NO_STORE)
 
-    @router.api_route("/weights", methods=["PUT", "PATCH"])
-    async def change_weights(request: Request, identity: str) -> JSONResponse:
-        """Replace the saved weights, or with PATCH only those that are given. Null removes a weight."""
-        body = await auth.body(request, Weights)
-        session = managed(request, identity)
-        saved, changes = session.state.settings.weights, body.model_dump(exclude_unset=True)
-        if request.method == "PUT":
-            changes = dict.fromkeys(saved) | changes
-        # The body has the weights of both kinds, and those of the other kind have no effect.
-        changes.pop("problems" if ownership_of(session.state).assignment.kind == "lecture" else "asked_only", None)
-        await auth.courses.change(request, session.state, {"weights": changes})
-        return JSONResponse(dict(session.state.settings.weights), headers=NO_STORE)
-
     @router.get("/retention")
     async def retention(request: Request, identity: str) -> JSONResponse:
         """Return when the work and its grades will be deleted."""
@@ -160,48 +139,24 @@ def roster_router(
     @router.get("/list")
     async def read_list(request: Request, identity: str) -> JSONResponse:
         """Return the class list, and the members who may need to be linked to it."""
-        return JSONResponse(list_document(_implicit_owner(managed(request, identity)).roster), headers=NO_STORE)
-
-    @router.put("/list")
-    async def replace_list(request: Request, identity: str) -> JSONResponse:
-        """Replace the class list."""
-        body = await auth.body(request, ClassListRequest, MAX_TABLE_BYTES)
-        session = managed(request, identity)
-        async with session.lock:
-            owner = _implicit_owner(session)
-            by, grades = auth.courses.require_staff(request, owner.course).name, context.courses.gradebook(owner.course)
-            people = read_replacement(body.text, session.state.roster, body.choices)
-            await linking.replace_list(owner, grades, people, by=by)
-        return JSONResponse(list_document(session.state.roster), headers=NO_STORE)
+        return JSONResponse(list_document(implicit_owner(managed(request, identity)).roster), headers=NO_STORE)
 
     @router.put("/members/{member}/entry")
     async def identify(request: Request, identity: str, member: str) -> JSONResponse:
         """Link a member to a class list entry."""
         body = await auth.body(request, IdentifyRequest)
         session = managed(request, identity)
-        course = _implicit_owner(session).course
+        course = implicit_owner(session).course
         if member not in session.state.roster.members:
             raise RequestError("unknown_member", Errors.no_such_student(), where="member", status=404)
         by = auth.courses.require_staff(request, course).name
         await linking.identify_member(session, context.courses.gradebook(course), member, body.entry, body, by)
         return JSONResponse(list_document(session.state.roster), headers=NO_STORE)
 
-    @router.delete("/members/{member}/request")
-    async def decline_request(request: Request, identity: str, member: str) -> JSONResponse:
-        """Decline a member's request to delete their work."""
-        auth.check_origin(request)
-        session = managed(request, identity)
-        owner = ownership_of(session.state)
-        if (student := owner.student(member)) is not None and owner.asks_deletion(member):
-            await deletion.close_request(
-                owner.course, student, by=auth.courses.require_staff(request, owner.course).name
-            )
-        return JSONResponse({})
-
     return router
 
 
-def _implicit_owner(session: Session) -> Ownership:
+def implicit_owner(session: Session) -> Ownership:
     """Return a session's owner. Raises RequestError if other assignments can share its roster."""
     if not session.state.admits_by_name:
         raise RequestError("in_course", CourseErrors.managed_by_course(), where="course", status=409)

@@ -60,7 +60,7 @@ def collection_router(context: Context) -> APIRouter:
         people = read_class_list(body.students)
         homework = await registry.set(fields, lesson)
         await create_implicit_course(context.courses, homework, people)
-        return _results(context, homework, 201)
+        return results_response(context, homework, 201)
 
     return router
 
@@ -75,7 +75,7 @@ def results_router(context: Context) -> APIRouter:
         """Return each student's progress and score. Scores that are out of date are null, and follow soon."""
         homework = auth.managed(request, identity)
         await context.courses.link_members(homework.state)
-        return _results(context, homework)
+        return results_response(context, homework)
 
     @router.patch("")
     async def change(request: Request, identity: str) -> JSONResponse:
@@ -87,18 +87,7 @@ def results_router(context: Context) -> APIRouter:
             changes["title"] = read_title(body.title)
         changes = {name: value for name, value in changes.items() if value is not None or name == "due"}
         await auth.courses.change(request, homework.state, _assignment_changes(homework, changes))
-        return _results(context, homework)
-
-    @router.post("/scores")
-    async def resend_scores(request: Request, identity: str) -> JSONResponse:
-        """Resend the scores that have not reached the LMS gradebook."""
-        await auth.body(request, EmptyRequest)
-        homework = auth.managed(request, identity)
-        if (linked := context.connections.find_link(homework.state.course, identity)) is not None:
-            # A grade that a teacher entered in the platform is replaced only from the course page, which says so.
-            refusals = {delivery.refusal for delivery in linked[1].deliveries.values()} - {"edited_grade"}
-            context.grade_sync.check(*linked, refusals)
-        return _results(context, homework)
+        return results_response(context, homework)
 
     @router.delete("")
     async def forget(request: Request, identity: str) -> JSONResponse:
@@ -190,7 +179,8 @@ def _assignment_changes(homework: HomeworkSession, changes: dict[str, Any]) -> d
     return translated
 
 
-def _results(context: Context, homework: HomeworkSession, status: int = 200) -> JSONResponse:
+def results_response(context: Context, homework: HomeworkSession, status: int = 200) -> JSONResponse:
+    """Return the students' progress and points."""
     document = results_document(homework, homework.catalogue, context.homework.expires_at(homework))
     apply_gradebook(document, context.courses, homework)
     if (linked := context.connections.find_link(homework.state.course, homework.state.id)) is not None:

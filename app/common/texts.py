@@ -568,6 +568,7 @@ class Legal(Texts):
 
     keep_playing = Text("one: let time run, or begin the step again")
     body_within = Text("a body that arrives within {seconds} s")
+    most_values = Text("at most {largest} JSON values")
     most_bytes = Text("at most {largest} bytes")
     larger_cluster = Text("a cluster of {servers} servers or more")
     harmful_variant = Text("a variant that violates a property")

@@ -150,6 +150,20 @@ def test_a_teachers_grade_is_not_replaced_while_it_cannot_be_read(served, school
         assert (school.scores[-1]["scoreGiven"], refusals(served, teacher)) == (90, ["edited_grade"]), (status, body)
 
 
+@pytest.mark.parametrize(
+    "says", ["Invalid Developer Key", "Access Token not linked to a Tool associated with this Context"]
+)
+def test_a_tool_that_canvas_has_disabled_is_reported_and_not_tried_again(served, school, says):
+    school.product = "canvas"
+    school.failures = {RESULTS: (401, f'{{"errors":{{"type":"unauthorized","message":"{says}"}}}}')}
+    teacher = launch(served, school, "okafor", "week-3")
+    work(open_room(served, launch(served, school, "ada", "week-3")))
+    wait_until(lambda: refusals(served, teacher) == ["tool_disabled"])
+    wait_until_sent(served)
+    assert not link_status(served, teacher)["retrying"]
+    assert school.scores == []
+
+
 def test_a_first_score_waits_for_moodles_grade_and_then_arrives(served, school):
     school.failures = {RESULTS: (401, "")}
     teacher = launch(served, school, "okafor", "week-3")

@@ -12,6 +12,8 @@ from app.common.texts import Errors, Legal
 
 MAX_UPLOAD_BYTES: Final = 32 * 1024 * 1024
 """The size of the largest body that any route accepts. Forwarding and the example proxies have the same limit."""
+MAX_JSON_VALUES: Final = 50_000
+"""Parsing blocks the event loop, and its time depends on the number of values much more than on their length."""
 BODY_S: Final = 60.0
 """The timeout for receiving a body."""
 
@@ -37,3 +39,17 @@ async def read_body(request: Request, largest: int) -> bytes:
     except ClientDisconnect:
         raise RequestError("gone", Errors.body_incomplete(), where="body") from None
     return bytes(body)
+
+
+def check_json_size(body: bytes) -> bytes:
+    """Return a JSON body without parsing it. Raises RequestError with 413 if it has too many values."""
+    if len(body) <= MAX_JSON_VALUES:
+        return body
+    # A value and its key have at most four quotation marks.
+    max_quotes = 4 * MAX_JSON_VALUES
+    parts = body.replace(b"\\\\", b"").replace(b'\\"', b"").split(b'"', max_quotes)
+    outside_strings = b"".join(parts[::2])
+    if len(parts) > max_quotes or sum(map(outside_strings.count, b",[{")) > MAX_JSON_VALUES:
+        legal = Legal.most_values(f"{MAX_JSON_VALUES:,}")
+        raise RequestError("too_large", Errors.body_too_large(), where="body", legal=legal, status=413)
+    return body

@@ -35,6 +35,8 @@ from raft_core.sim.timeline import Timeline
 SANDBOX: Final = "cluster S1 S2 S3 S4 S5 timing=classroom"
 MAX_TRACE: Final = 3 * 1024 * 1024
 """The maximum size of an uploaded trace, which allows about 20,000 interventions."""
+SMALL_TRACE: Final = 100_000
+"""The size up to which a trace is parsed without a worker, in about 15 ms."""
 MAX_SEED: Final = 1_000_000
 
 
@@ -200,7 +202,7 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
 
 async def _from_trace(text: str, builder: _Builder, history: LessonHistory) -> Room:
     """Create a room and replay a trace in it."""
-    trace = read(text)
+    trace = await builder.workers.submit(read, text) if len(text) > SMALL_TRACE else read(text)
     if trace.end["position"] > builder.settings.max_steps:
         says = Errors.trace_too_long(f"{trace.end['position']:,}")
         legal = Legal.most_steps(f"{builder.settings.max_steps:,}")

@@ -12,7 +12,7 @@ from typing import Final
 
 from app.lab.offline.imported_log import page_of_import
 from raft_core.observe.lines import lines_of
-from raft_core.observe.observation import LogError
+from raft_core.observe.observation import MAX_LINES, LogError
 from raft_core.observe.pattern import Pattern, PatternError, pattern_from
 from raft_core.observe.read import read_runs
 from raft_core.observe.verdict import Verdict, check_run, reading_notes
@@ -50,7 +50,13 @@ def read_first(content: bytes) -> ParsedLog:
         text = text_of(content)
     except TextError as error:
         return ParsedLog(line=error.line, says=error.says)
-    return _read(text, zlib.compress(text.encode(), 1), "")
+    parsed = _read(text, zlib.compress(text.encode(), 1), "")
+    # In a known format, only the servers' own lines count. Without one, any line could be theirs.
+    if parsed.wants_pattern and (extra := next(islice(lines_of(text), MAX_LINES, None), None)):
+        return ParsedLog(
+            line=extra[0], says=f"the log has more than {MAX_LINES:,} lines; run one test at a time, or cut it"
+        )
+    return parsed
 
 
 def read_again(packed: bytes, pattern: str) -> ParsedLog:

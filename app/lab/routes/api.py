@@ -13,7 +13,7 @@ from starlette.responses import JSONResponse, PlainTextResponse
 from app.common.errors import RequestError
 from app.common.http.own_pages import check_origin, check_type
 from app.common.http.rate_limits import JobLimit, TokenBucket, address_of, too_many
-from app.common.http.request_body import read_body
+from app.common.http.request_body import check_json_size, read_body
 from app.common.texts import Errors, Legal
 from app.common.wire.validation import invalid_field
 from app.common.workers import Workers
@@ -249,7 +249,7 @@ def _check_rate(openings: TokenBucket, request: Request) -> None:
 async def _parse_body(request: Request) -> OpenRoomRequest:
     """Read and validate the body of a request to create a room."""
     check_type(request)
-    body = await read_body(request, MAX_BODY_BYTES)
+    body = check_json_size(await read_body(request, MAX_BODY_BYTES))
     try:
         return OpenRoomRequest.model_validate_json(body)
     except ValidationError as error:

@@ -18,7 +18,7 @@ from starlette.types import Message, Receive, Scope, Send
 from starlette.websockets import WebSocket
 
 from app.common.errors import RequestError
-from app.common.http.request_body import MAX_UPLOAD_BYTES, read_body
+from app.common.http.request_body import MAX_UPLOAD_BYTES, check_json_size, read_body
 from app.common.monitoring.logging_json import LOGGER
 from app.common.texts import Errors
 from app.lab.routes.api import MAX_BODY_BYTES
@@ -138,7 +138,7 @@ class ClusterApplication:
         """Handle a request and return None, or return the other server that must handle it."""
         member = self.member
         path = routing.path_of(exchange.scope, member.settings.root_path)
-        body = await exchange.body(MAX_BODY_BYTES) if routing.needs_body(exchange.scope, path) else b""
+        body = check_json_size(await exchange.body(MAX_BODY_BYTES)) if routing.needs_body(exchange.scope, path) else b""
         if (imported := routing.IMPORTED.match(path)) and (holder := await member.find_server(int(imported[1]))):
             return holder
         if path.startswith("/lti"):

@@ -9,7 +9,7 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from app.common.errors import RequestError
 from app.common.http.own_pages import check_origin, check_type
-from app.common.http.request_body import read_body
+from app.common.http.request_body import check_json_size, read_body
 from app.common.texts import Errors
 from app.common.wire.validation import invalid_field
 from app.teaching.context import Context
@@ -59,7 +59,7 @@ class Auth:
         """Parse and validate the body. It must be same-origin JSON, which cross-site forms cannot send."""
         self.check_origin(request)
         check_type(request)
-        content = await read_body(request, largest)
+        content = check_json_size(await read_body(request, largest))
         try:
             return kind.model_validate_json(content or b"{}")
         except ValidationError as error:

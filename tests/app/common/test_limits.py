@@ -13,6 +13,7 @@ from starlette.requests import HTTPConnection
 import app.common.http.request_body
 import app.common.http.request_timeout
 from app.common.http.rate_limits import FORGET_AT, ConnectionCounter, TokenBucket, address_of
+from app.lab.offline import log_reading
 from app.server.application import create_app
 from tests.app.browser import Browser
 from tests.app.line import NO_CERTIFICATES
@@ -99,6 +100,23 @@ def test_log_uploads_are_rate_limited(make_settings: MakeSettings) -> None:
     log = {"content": "{}", "headers": {"content-type": "application/x-ndjson"}}
     assert [client.post("/api/imports", **log).status_code for _ in range(3)] == [201, 201, 429]
     assert client.post("/api/imports", **log).json()["legal"] == "at most 2 logs a minute"
+
+
+def test_a_log_of_an_unknown_format_has_the_limit_on_lines(monkeypatch):
+    monkeypatch.setattr(log_reading, "MAX_LINES", 5)
+    allowed, refused = (log_reading.read_first(b"node 1 became leader in term 2\n" * count) for count in (5, 6))
+    assert (allowed.wants_pattern, refused.wants_pattern, refused.line) == (True, False, 6)
+    assert "more than 5 lines" in refused.says
+
+
+def test_large_json_bodies_are_refused_in_the_senders_unit(make_settings):
+    client = Browser(create_app(make_settings()))
+    assert client.post("/api/tables", json={"content": "AAAA" * 2**20}).json()["legal"] == "a file of at most 3 MB"
+    for value in ([], "\\", '"'):
+        assert (
+            client.post("/api/rooms", json={"script": [value] * 60_000}).json()["legal"] == "at most 50,000 JSON values"
+        )
+    assert client.post("/api/rooms", json={"lesson": '\\",[{' * 60_000}).json()["legal"] == "at most 200 characters"
 
 
 def test_full_server_returns_503_with_retry_after(make_settings: MakeSettings) -> None:

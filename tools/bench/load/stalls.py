@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from base64 import b64encode
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -14,6 +13,7 @@ from typing import Any, Final
 import httpx
 
 from app.cli.benchmarks.table import Row
+from app.learning.handbook.load import handbook
 from raft_core.export.forms import FORMS
 from tools.bench.load.visitor import CPU, LOG, LONG_RUN, MANY_LINES, SLOW_PATTERN, TARGET_MS, TIMEOUT_S
 from tools.bench.server import Server, server
@@ -31,7 +31,7 @@ PAGES: Final = (
     "/handbook /handbook/all /api/handbook/corpus /api/handbook/election-times /home-cluster /api/home-cluster "
     "/api/rules /api/rule-sheet /api/lessons /api/lessons/invent-raft/attack /recap/the-raft-algorithm "
     "/challenge/the-raft-algorithm/an-election /practice /practice/self-test /api/practice "
-    "/api/practice/on-call?level=3 /api/practice/on-call/example?level=3 /api/practice/on-call/hints?level=3&seed=1 "
+    "/api/practice/on-call?level=3 /api/practice/on-call/example?level=3 "
     "/teach /join /homework /readyz"
 )
 LOG_TYPE: Final = {"content-type": "application/x-ndjson"}
@@ -66,12 +66,9 @@ def _measure(running: Server, name: str, send: Callable[[], httpx.Response]) -> 
     return Row(name, "{:.0f} ms", 1000 * longest_s, TARGET_MS, remark)
 
 
-def _pages(client: httpx.Client, latest: Callable[[], httpx.Response]) -> Iterator[Request]:
-    for path in PAGES.split():
+def _pages(client: httpx.Client, _latest: Callable[[], httpx.Response]) -> Iterator[Request]:
+    for path in (*PAGES.split(), *(f"/api/handbook/runs/{run}/without" for run in handbook().runs)):
         yield path, partial(client.get, path)
-        if path == "/handbook/all":
-            runs = sorted(set(re.findall(r"/handbook/runs/[\w-]+", latest().text)))
-            yield from ((f"/api{run}/without", partial(client.get, f"/api{run}/without")) for run in runs)
 
 
 def _uploads(client: httpx.Client, latest: Callable[[], httpx.Response]) -> Iterator[Request]:

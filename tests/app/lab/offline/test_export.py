@@ -23,6 +23,7 @@ from raft_core.trace.read import read_trace
 from raft_core.trace.record import Answered, Extras, Header, write_trace
 from raft_core.trace.verify import verify
 from tests.app.browser import Browser
+from tests.app.classmates import presenter
 from tests.app.lab.offline.reading import Line, about, lines_of, steps_of
 from tests.app.watching import ask
 from tests.catalogue import built_in_lessons
@@ -219,3 +220,14 @@ def test_overlong_room_returns_413(client: Browser, monkeypatch: pytest.MonkeyPa
     assert answer.status_code == 413
     assert answer.json()["code"] == "too_long"
     assert "at most 10 steps" in answer.json()["legal"]
+
+
+@pytest.mark.slow
+def test_a_lectures_downloads_need_none_of_the_visitors_workers(serve):
+    owner = presenter(served := serve())
+    served.context.workers._pools[1].close(wait=True)
+    seat, visitor = owner.course["seat"], served.open_room()
+    for form in ("offline", "export/jsonl"):
+        assert owner.client.get(f"/api/rooms/{visitor['room']}/{form}?key={visitor['watch']}").status_code == 503
+        path = f"/api/rooms/{seat['room']}/{form}?key={seat['key']}"
+        assert owner.client.get(path, headers={"Accept-Language": "zh-CN"}).status_code == 200

@@ -32,6 +32,7 @@ from app.common.wire import (
     browser,
     classroom,
     courses,
+    diagnosis,
     homework,
     lti,
     material,
@@ -51,7 +52,7 @@ from tools.environment import ROOT
 FOLDER: Final = ROOT / "static" / "js"
 SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "types/state.js": (state, metrics, step),
-    "types/frames.js": (server,),
+    "types/frames.js": (diagnosis, server),
     "teaching/class/frames.js": (classroom,),
     "teaching/homework/documents.js": (homework,),
     "teaching/shared/documents.js": (courses, understanding),

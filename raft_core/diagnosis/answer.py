@@ -1,21 +1,20 @@
 """The diagnosis of a run at one position."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
-from raft_core.diagnosis.chances import Chance, describe_fault, find_chance
+from raft_core.diagnosis.chances import Chance, find_chance
 from raft_core.diagnosis.cures import Cure, find_cures
 from raft_core.diagnosis.elections import Elections
 from raft_core.diagnosis.exchange import Attempt
-from raft_core.diagnosis.reach import count, leaders_of, reach_of, reaches_quorum, working_servers
+from raft_core.diagnosis.reach import leaders_of
 from raft_core.diagnosis.replication import try_write
+from raft_core.diagnosis.summary import summarize
 from raft_core.diagnosis.texts import Cures, Stalls
 from raft_core.diagnosis.trial import AUTOMATIC, Trials, format_time
-from raft_core.ids import ServerId, server_name
+from raft_core.ids import server_name
 from raft_core.phrase import Phrase
 from raft_core.sim.timeline import Branch, Timeline
-from raft_core.sim.world import World
-from raft_core.units import format_range
 
 
 @dataclass(slots=True, frozen=True)
@@ -38,51 +37,12 @@ def diagnose(timeline: Timeline, branch: Branch, position: int) -> Diagnosis:
     if commit and any((leader.id, leader.node.current_term) == (commit.leader, commit.term) for leader in leaders):
         return Diagnosis(False, [Stalls.commits(server=server_name(commit.leader), time=format_time(commit.after_us))])
     caveats = [] if commit else [Cures.waiting_fails(format_time(trials.waited_us))]
-    chances = [find_chance(world, server) for server in world.members()]
+    chances = [find_chance(world, server, recovers=commit is not None) for server in world.members()]
     attempts = [try_write(trials, leader.id) for leader in leaders if leader.runs]
     attempts += _select(Elections(timeline, branch, position).latest_attempts(), chances)
-    summary = _summarize(world) + ([] if attempts else [Stalls.no_attempt()])
+    summary = list(summarize(world, chances)) + ([] if attempts else [Stalls.no_attempt()])
     cures = find_cures(trials, commit)
     return Diagnosis(True, summary, attempts, chances, caveats if cures else [*caveats, Cures.none_found()], cures)
-
-
-def _summarize(world: World) -> list[Phrase]:
-    """Say whether there is a leader, and name any cause that rules out all servers at once."""
-    sentences = [Stalls.no_leader()]
-    if leaders := leaders_of(world):
-        node = leaders[0].node
-        sentences = [Stalls.cannot_commit(server=node.name, term=node.current_term)]
-        sentences += filter(None, [describe_fault(leaders[0])])
-    working = working_servers(world)
-    if not any(count(world, world.server(server).node, working).is_reached for server in working):
-        sentences.append(Stalls.too_few())
-    elif not any(reaches_quorum(world, server) for server in world.members()):
-        sentences.append(Stalls.disconnected())
-    elif world.settings.timers == "auto":
-        sentences += _timing_faults(world)
-    if world.held:
-        sentences.append(Stalls.held())
-    return sentences
-
-
-def _timing_faults(world: World) -> Iterator[Phrase]:
-    """Yield the violations of Raft's timing requirement (5.6), which no single refusal reveals."""
-    settings, working = world.settings, working_servers(world)
-    low, high = settings.election_timeout
-
-    def latency(source: ServerId, target: ServerId) -> int:
-        link = world.network.link(source, target)
-        return (link.effective_settings(settings)[0] if link else settings.latency)[1]
-
-    pairs = [(one, other) for one in working for other in reach_of(world, one) if one < other]
-    round_trip = max((latency(one, other) + latency(other, one) for one, other in pairs), default=0)
-    if round_trip >= low:
-        yield Stalls.slow_messages(time=format_time(round_trip), timeout=format_time(low))
-    elif high - low < settings.latency[0] and not leaders_of(world):
-        yield Stalls.equal_timeouts(format_range((low, high)))
-    for server in map(world.server, working):
-        if (fsync := (server.fsync or settings.fsync)[1]) >= low:
-            yield Stalls.slow_disk(server=server.node.name, time=format_time(fsync), timeout=format_time(low))
 
 
 def _select(attempts: Sequence[Attempt], chances: Sequence[Chance]) -> list[Attempt]:

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from raft_core.diagnosis.reach import count, describe_count, leaders_of, reach_of
-from raft_core.diagnosis.texts import Stalls
+from raft_core.diagnosis.texts import Stalls, cite
 from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.messages import RequestVote
 from raft_core.node import Node
@@ -25,8 +25,11 @@ class Chance:
     says: Phrase
 
 
-def find_chance(world: World, server: Server) -> Chance:
-    """Return who would vote for a server in a term in which nobody has voted yet."""
+def find_chance(world: World, server: Server, *, recovers: bool) -> Chance:
+    """Return who would vote for a server in a term in which nobody has voted yet.
+
+    `recovers` says whether running timers would end the stall. If not, the server's timer is not to blame.
+    """
     node, reach = server.node, reach_of(world, server.id)
     electors = [voter for voter in node.configuration.electors if world.servers[voter] is not None]
     objections = {voter: _objection(world, node, voter) for voter in electors if voter != node.id}
@@ -35,12 +38,15 @@ def find_chance(world: World, server: Server) -> Chance:
         return Chance(node.id, voters, (), False, says)
     now = tuple(voter for voter in voters if voter in reach)
     if count(world, node, now).is_reached:
-        return Chance(node.id, voters, now, True, _why_not_yet(world, node, now))
-    reached = count(world, node, reach)
-    if reached.is_reached and (refusing := {voter: why for voter in reach if (why := objections.get(voter))}):
+        return Chance(node.id, voters, now, True, _why_not_yet(world, node, now, recovers=recovers))
+    refusing = {voter: why for voter in reach if (why := objections.get(voter))}
+    if refusing and count(world, node, reach).is_reached:
         says = Stalls.is_refused(server=node.name, servers=server_names(list(refusing)), reason=refusing[min(refusing)])
+    elif others := [other for other in reach if other != node.id]:
+        votes = describe_count(count(world, node, now))
+        says = Stalls.reaches_too_few(server=node.name, servers=server_names(others), count=votes)
     else:
-        says = Stalls.reaches_too_few(server=node.name, count=describe_count(reached))
+        says = Stalls.alone(node.name)
     return Chance(node.id, voters, now, False, says)
 
 
@@ -64,10 +70,12 @@ def _why_not_stand(world: World, node: Node) -> Phrase | None:
     verdict = world.rules.may_campaign.explain(node, BY_HAND)
     if verdict.holds or verdict.deciding is None or node.role.kind == LEADER:
         return None
-    return Stalls.may_not_stand(server=node.name, reason=verdict.deciding.says, citation=verdict.deciding.citation)
+    return Stalls.may_not_stand(
+        server=node.name, reason=verdict.deciding.says, citation=cite(verdict.deciding.citation)
+    )
 
 
-def _why_not_yet(world: World, node: Node, voters: tuple[ServerId, ...]) -> Phrase:
+def _why_not_yet(world: World, node: Node, voters: tuple[ServerId, ...], *, recovers: bool) -> Phrase:
     """Say what holds back a server whose log and links would let it win."""
     if node.role.kind == LEADER:
         return Stalls.leads(node.name)
@@ -78,7 +86,7 @@ def _why_not_yet(world: World, node: Node, voters: tuple[ServerId, ...]) -> Phra
     if (settings.pre_vote or settings.leader_stickiness) and not count(world, node, {*voters} - {*loyal}).is_reached:
         name = server_name(_leader_heard(world, loyal[0]))
         return Stalls.voters_follow(server=node.name, servers=server_names(loyal), leader=name)
-    if node.role.kind == FOLLOWER:
+    if node.role.kind == FOLLOWER and recovers:
         return Stalls.waits(node.name)
     return Stalls.could_win(server=node.name, servers=server_names(voters))
 

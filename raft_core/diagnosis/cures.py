@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import reduce
-from itertools import islice
+from itertools import combinations, islice
+from math import ceil
 from typing import Final
 
 from raft_core.diagnosis.reach import leaders_of
@@ -28,6 +29,9 @@ from raft_core.sim.world import World
 from raft_core.units import format_range
 
 MAX_CURES: Final = 3
+ROUND_TIMEOUT_US: Final = 50_000
+MAX_SMALL_PLANS: Final = 100
+"""The number of single repairs, and of pairs, that are tried in place of a longer list."""
 SHORT_WAIT_TIMEOUTS: Final = 3
 """The number of election timeouts that an ordinary election may take, with a split vote."""
 
@@ -80,7 +84,9 @@ def _working_plans(trials: Trials, by_waiting: Commit | None) -> Iterator[list[_
     repairs, settings = list(_repairs(world)), list(_settings(world))
     is_repairable = bool(repairs) and helps(repairs)
     if is_repairable:
-        yield next(([repair] for repair in repairs if helps([repair])), None) or minimize(repairs)
+        small = (list(plan) for size in (1, 2) for plan in islice(combinations(repairs, size), MAX_SMALL_PLANS))
+        minimal = minimize(repairs)
+        yield next((plan for plan in small if len(plan) < len(minimal) and helps(plan)), minimal)
     helpful = [[setting] for setting in settings if helps([setting])]
     yield from helpful
     if not is_repairable and not helpful and by_waiting is None:
@@ -129,14 +135,14 @@ def _settings(world: World) -> Iterator[_Change]:
     """Yield the changes of settings that could matter."""
     settings = world.settings
     if settings.variant:
-        yield _set(Cures.variant(", ".join(settings.variant)), "variant", "none")
+        yield _set(Cures.variant(), "variant", "none")
     if not settings.check_quorum and leaders_of(world):
         yield _set(Cures.check_quorum(), "check_quorum", "on")
     low, high = settings.election_timeout
     one_way = settings.latency[1] + settings.fsync[1]
     needed = max(3 * one_way, 2 * settings.heartbeat)
     if low < needed or high - low < 2 * one_way:
-        shortest = max(low, needed)
+        shortest = max(low, ceil(needed / ROUND_TIMEOUT_US) * ROUND_TIMEOUT_US)
         timeouts = format_range((shortest, 2 * shortest))
         yield _set(Cures.timeouts(old=format_range((low, high)), new=timeouts), "election_timeout", timeouts)
     elif not settings.pre_vote:

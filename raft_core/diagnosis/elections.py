@@ -8,6 +8,7 @@ from raft_core.diagnosis.exchange import (
     Attempt,
     Response,
     Transmission,
+    describe_disk,
     find_refusal,
     list_notes,
     list_transmissions,
@@ -77,7 +78,9 @@ class Elections:
             if each.message.term == start.term:
                 requests.setdefault(each.message.target, each)
         responses = [
-            self._follow(requests[voter], step) if voter in requests else unheard((voter,), Attempts.disk(node.name))
+            self._follow(requests[voter], step)
+            if voter in requests
+            else unheard((voter,), describe_disk(world.server(node.id)))
             for voter in asked
         ]
         tally = count(world, node, [node.id, *(each.servers[0] for each in responses if each.result == "agreed")])
@@ -87,7 +90,6 @@ class Elections:
             servers=server_names(asked),
             term=start.term,
             count=describe_count(tally),
-            who=tally.who,
         )
         notes = list_notes(node, (later for later in self._steps if step.position < later.position < end))
         if tally.is_reached and not is_pre_vote:
@@ -107,7 +109,8 @@ class Elections:
             (one for one in replies if (one.message.target, one.message.term) == (candidate, message.term)), None
         )
         if reply is None or reply.delivered is None:
-            return unanswered(candidate, voter, Attempts.agreed, reply)
+            server = self._timeline.world(self._branch, arrival.position).server(voter)
+            return unanswered(candidate, server, Attempts.agreed, reply)
         node = self._timeline.world(self._branch, reply.delivered.position).server(candidate).node
         if voter in node.votes and node.current_term + isinstance(message, PreVote) == message.term:
             return Response((voter,), "agreed", Attempts.counted(server_name(voter)))

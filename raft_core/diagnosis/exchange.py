@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final, Literal, TypeAlias
 
-from raft_core.diagnosis.texts import Attempts
+from raft_core.diagnosis.texts import Attempts, cite
 from raft_core.event import (
     MessageDelivered,
     MessageDropped,
@@ -18,9 +18,11 @@ from raft_core.ids import ServerId, server_name, server_names
 from raft_core.messages import Message
 from raft_core.node import Node
 from raft_core.phrase import Phrase, Text
+from raft_core.sim.server import Server
 from raft_core.sim.step import Step
 
 Result: TypeAlias = Literal["agreed", "refused", "unheard", "unanswered", "late"]
+_TEMPORARY: Final = (Attempts.in_flight.key, Attempts.disk.key)
 _REFUSING_RULES: Final = {
     "hears_candidate": Attempts.ignored,
     "answers_pre_vote": Attempts.ignored,
@@ -96,25 +98,32 @@ def _describe_loss(event: MessageDropped) -> Phrase:
     return Attempts.lost() if event.reason == "loss" else Attempts.dropped()
 
 
+def describe_disk(server: Server) -> Phrase:
+    """Say why a server has not sent a message that must wait for its disk."""
+    return (Attempts.disk_stopped if server.disk else Attempts.disk)(server.node.name)
+
+
 def unheard(servers: tuple[ServerId, ...], obstacle: Phrase) -> Response:
     """Return the response of servers that a request did not reach."""
-    is_pending = obstacle.key in (Attempts.in_flight.key, Attempts.disk.key)
+    is_pending = obstacle.key in _TEMPORARY
     text = Attempts.not_yet_heard if is_pending else Attempts.never_heard
     return Response(servers, "unheard", text(servers=server_names(servers), obstacle=obstacle), is_pending)
 
 
-def unanswered(asker: ServerId, voter: ServerId, answer: Text, reply: Transmission | None) -> Response:
+def unanswered(asker: ServerId, voter: Server, answer: Text, reply: Transmission | None) -> Response:
     """Return the response of a server whose reply did not arrive. A reply that was not sent waits for the disk."""
-    obstacle = reply.obstacle if reply else Attempts.disk(server_name(voter))
-    says = Attempts.but(answer=answer(server_name(voter)), server=server_name(asker), obstacle=obstacle)
-    return Response((voter,), "unanswered", says, reply is None or reply.is_pending)
+    obstacle = reply.obstacle if reply else describe_disk(voter)
+    if obstacle.key == Attempts.cut.key:
+        obstacle = Attempts.cut_back()
+    says = Attempts.but(answer=answer(voter.node.name), server=server_name(asker), obstacle=obstacle)
+    return Response((voter.id,), "unanswered", says, obstacle.key in _TEMPORARY)
 
 
 def find_refusal(voter: ServerId, step: Step, verdicts: Sequence[Verdict]) -> Response | None:
     """Return the response of a server that refused the request which a step delivered, in the words of its rule."""
     for verdict in verdicts:
         if verdict.rule in _REFUSING_RULES and not verdict.holds and (clause := verdict.deciding):
-            answer = _REFUSING_RULES[verdict.rule](servers=server_name(voter), citation=clause.citation)
+            answer = _REFUSING_RULES[verdict.rule](servers=server_name(voter), citation=cite(clause.citation))
             objections = (getattr(event, "objection", None) for event in step.events)
             reason = next(filter(None, objections), None) or Attempts.reason(clause.says)
             return Response((voter,), "refused", Attempts.with_reason(answer=answer, reason=reason))

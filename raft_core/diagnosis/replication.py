@@ -12,7 +12,7 @@ from raft_core.diagnosis.exchange import (
     unheard,
 )
 from raft_core.diagnosis.reach import count, describe_count
-from raft_core.diagnosis.texts import Attempts
+from raft_core.diagnosis.texts import Attempts, cite
 from raft_core.diagnosis.trial import AUTOMATIC, MAX_TRIAL_STEPS, Trials, longest_timeout_us, send_test_write
 from raft_core.event import MatchAdvanced
 from raft_core.explain import Verdict
@@ -33,7 +33,7 @@ def try_write(trials: Trials, leader: ServerId) -> Attempt:
     verdict = trials.world.rules.accepts_command.explain(node, Command("put", "test"))
     if not verdict.holds and (clause := verdict.deciding):
         return Attempt(
-            leader, Attempts.no_writes(server=node.name, reason=clause.says, citation=clause.citation), (), ()
+            leader, Attempts.no_writes(server=node.name, reason=clause.says, citation=cite(clause.citation)), (), ()
         )
     write = _Write(trials, leader)
     responses = [write.response_of(voter) for voter in node.configuration.electors if voter != leader]
@@ -44,7 +44,7 @@ def try_write(trials: Trials, leader: ServerId) -> Attempt:
     elif not notes:
         notes.append(Attempts.own_disk(node.name))
     tally = count(trials.world, node, holders)
-    says = Attempts.write(server=node.name, count=describe_count(tally), who=tally.who)
+    says = Attempts.write(server=node.name, count=describe_count(tally))
     return Attempt(leader, says, merge_unheard(responses), tuple(notes))
 
 
@@ -81,10 +81,10 @@ class _Write:
             return unheard((voter,), request.obstacle)
         if refusal := find_refusal(voter, request.delivered, self._verdicts[request.delivered.position]):
             return refusal
-        node = self.world.server(voter).node
-        reply = None if node.waiting else self._last(voter, leader, (AppendEntriesReply, InstallSnapshotReply))
+        server = self.world.server(voter)
+        reply = None if server.node.waiting else self._last(voter, leader, (AppendEntriesReply, InstallSnapshotReply))
         if reply is None or reply.delivered is None:
-            return unanswered(leader, voter, Attempts.received, reply)
+            return unanswered(leader, server, Attempts.received, reply)
         return Response((voter,), "unanswered", Attempts.answered(name))
 
     def _last(self, source: ServerId, target: ServerId, kinds: tuple[type, ...]) -> Transmission | None:

@@ -9,34 +9,44 @@ class Stalls(Texts):
     commits = Text("Writes can commit. On a copy of the cluster, {server} committed one after {time}.")
     no_leader = Text("There is no leader.")
     cannot_commit = Text("{server} leads term {term}, but cannot commit a write.")
-    too_few = Text("The voters that still work are no majority.")
+    too_few = Text("The voters that still work are not a majority.")
+    too_few_joint = Text("A change of members needs majorities of both the old and the new voters, and too few work.")
+    leader_cut_off = Text("It cannot exchange messages with a majority in both directions.")
+    connected_lose = Text("{servers} can reach a majority, but cannot get its votes.")
+    manual_timers = Text("Timers run out only by hand.")
+    variant = Text("One of Raft's rules is changed: “{title}”.")
+    dissertation = Text("dissertation §{section}")
     disconnected = Text("No server can exchange messages with a majority.")
     held = Text("The network holds every message until you deliver it.")
     slow_messages = Text("A request and its reply can take {time}, but an election timer can run out after {timeout}.")
     slow_disk = Text("{server}'s disk can take {time} to write, but an election timer can run out after {timeout}.")
-    equal_timeouts = Text("The election timeouts ({timeouts}) differ too little to give one candidate a head start.")
+    equal_timeouts = Text("All servers have the same election timeout, {timeout}, so they can keep splitting the vote.")
+    close_timeouts = Text("The election timeouts ({timeouts}) differ too little to give one candidate a head start.")
     joint_count = Text("{new} of the new voters ({new_needed} needed) and {old} of the old ({old_needed} needed)")
     no_attempt = Text("No server has asked for votes recently.")
 
     down = Text("{server} is down.")
     paused = Text("{server} is paused.")
     disk_stopped = Text("{server} cannot write to its disk.")
-    may_not_stand = Text("{server} may not stand: {reason} ({citation}).")
-    reaches_too_few = Text("{server} cannot win: with the working servers that it reaches, it has {count}.")
+    may_not_stand = Text("{server} may not start an election: {reason} ({citation}).")
+    reaches_too_few = Text("{server} can exchange messages with {servers}, so it would get only {count}.")
     is_refused = Text("{server} cannot win: {servers} would refuse. {reason}")
     leads = Text("{server} leads already.")
-    follows = Text("{server} could win, but does not stand while it hears {leader}.")
-    voters_follow = Text("{server} could win, but gets no vote from {servers} while {leader} leads.")
+    alone = Text("{server} can exchange messages with no other working server.")
+    follows = Text("{server} could win, but starts no election while it hears {leader}.")
+    voters_follow = Text("{server} needs {servers}, who will not vote while {leader} is heard.")
     waits = Text("{server} could win, but its timer has not run out.")
-    could_win = Text("{server} could win a new term, with the votes of {servers}.")
+    could_win = Text("{server} would win if the votes of {servers} reached it in time, before any rival got them.")
 
 
 class Attempts(Texts):
     """A request to the voters, and what became of it at each of them."""
 
-    votes = Text("At {time}, {server} asked {servers} for votes in term {term}. It got {count}: {who}.")
-    pre_votes = Text("At {time}, {server} asked {servers} for pre-votes for term {term}. It got {count}: {who}.")
-    write = Text("On a copy of the cluster, {server} was given a write. It counted {count}: {who}.")
+    votes = Text("At {time}, {server} asked {servers} for votes in term {term}. Counting itself, it got {count}.")
+    pre_votes = Text(
+        "At {time}, {server} asked {servers} for pre-votes for term {term}. Counting itself, it got {count}."
+    )
+    write = Text("On a copy of the cluster, {server} was given a write. It counted copies on {count}.")
     joint = Text("During this change of members, the old voters are {old}, and the new ones are {new}.")
     own_disk = Text("{server} was still waiting for its own disk.")
     stepped_down = Text("{server} stepped down: {reason}.")
@@ -53,8 +63,8 @@ class Attempts(Texts):
     not_counted = Text("{servers} agreed, but too late: the reply arrived after {time}.")
     with_reason = Text("{answer}. {reason}")
     reason = Text("Its reason: {reason}.")
-    never_heard = Text("{servers} never heard: {obstacle}.")
-    not_yet_heard = Text("{servers} had not heard yet: {obstacle}.")
+    never_heard = Text("{servers} never heard the request: {obstacle}.")
+    not_yet_heard = Text("{servers} had not heard the request yet: {obstacle}.")
 
     cut = Text("the link from {server} was cut")
     down = Text("{server} was down")
@@ -63,13 +73,15 @@ class Attempts(Texts):
     dropped = Text("the message was dropped by hand")
     in_flight = Text("the message was still on its way")
     disk = Text("{server}'s disk had not finished writing")
+    disk_stopped = Text("{server}'s disk had stopped")
+    cut_back = Text("the way back was cut")
     unsent = Text("{server} sent nothing")
 
 
 class Cures(Texts):
     """The actions that restore progress."""
 
-    works = Text("{actions} Then {server} commits a write after {time}.")
+    works = Text("{actions} Then {server} can commit a write after {time}.")
     both = Text("{first} {second}")
     waiting_fails = Text("Waiting does not help: with all timers running, nothing commits in the next {time}.")
     none_found = Text("None of the repairs that were tried lets a write commit.")
@@ -85,9 +97,16 @@ class Cures(Texts):
     timeouts = Text("Change the election timeout from {old} to {new}.")
     check_quorum = Text("Turn on CheckQuorum, so that a leader without a majority steps down.")
     pre_vote = Text("Turn on PreVote, so that a server that cannot win raises no term.")
-    variant = Text("Use Raft's own rules instead of {variant}.")
+    variant = Text("Restore Raft's own rules.")
     timeout = Text("Let {server}'s election timer run out.")
     heartbeat = Text("Let {server} send a heartbeat.")
     timers = Text("Let the timers run.")
     network = Text("Let the network deliver its messages.")
     force = Text("As a last resort, force {server} to be the only member, which can lose committed writes.")
+
+
+def cite(citation: str) -> str:
+    """Format the citation of a clause as §5.2, dissertation §9.6 or Figure 2."""
+    if citation.startswith("diss. "):
+        return Stalls.dissertation(citation.removeprefix("diss. "))
+    return f"§{citation}" if citation[:1].isdigit() else citation

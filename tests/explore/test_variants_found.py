@@ -30,6 +30,9 @@ TAKE_LONGER: Final = {
 """The variants that need thousands of schedules for some seeds, with the reason. See docs/students/exploring.md."""
 
 NEVER: Final = {
+    "forgets_waiting_reads": "the last other voter has to be removed while a read waits, and writes still commit",
+    "leader_grants_pre_vote": "a deposed leader costs one election, and the next one succeeds",
+    "pre_vote_ignores_log": "the server with the old log has to time out first every time",
     "refuses_repeated_request": "a wasted vote costs one election, and the next one succeeds",
     "waits_for_all": "each schedule ends earlier, where the leader fails to commit what a majority has",
     "wants_term_and_length": "a long old log and a short new one have to be all that is left of a majority",
@@ -58,6 +61,7 @@ SEEN: Final = {
     "follower_reads_alone": 8,
     "forgets_sessions": 36,
     "half_is_enough": 17,
+    "ignores_term_in_reply": 12,
     "installs_old_snapshot": 179,
     "joint_union": 713,
     "keeps_conflicting_entries": 4,

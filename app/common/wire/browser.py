@@ -154,6 +154,15 @@ class Explain(BrowserFrame):
     server: str | None = Field(None, pattern=r"^S[1-9]$", description=FieldValues.server())
 
 
+class Diagnose(BrowserFrame):
+    """Ask why there is no leader at a position, or why no write can commit."""
+
+    type: Literal["diagnose"]
+    request: Request
+    branch: BranchId
+    position: Position
+
+
 class Answer(BrowserFrame):
     """Answer the open question; null skips it. Choosing another design starts a branch where it was asked."""
 
@@ -207,6 +216,7 @@ AnyBrowserFrame: TypeAlias = (
     | Seek
     | Resume
     | Explain
+    | Diagnose
     | Answer
     | FindBreak
     | CancelSearch

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias, get_args
 import orjson
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
+from app.common.wire.diagnosis import Cure, ElectionChance, QuorumAttempt
 from app.common.wire.fields import OPTIONAL, Shape
 from app.common.wire.state import Document, Said, State
 from app.common.wire.step import Committed, Step
@@ -279,6 +280,21 @@ class Arrival(Document):
     verdict: Verdict
 
 
+class Diagnosis(ServerFrame):
+    """The reason why no write commits. Unless the cluster is `stalled`, there is only a `summary`."""
+
+    type: Literal["diagnosis"] = "diagnosis"
+    request: int
+    branch: str
+    position: int
+    stalled: bool
+    summary: list[str]
+    attempts: list[QuorumAttempt]
+    chances: list[ElectionChance]
+    caveats: list[str]
+    cures: list[Cure]
+
+
 class Why(ServerFrame):
     """The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
 
@@ -538,6 +554,7 @@ AnyServerFrame: TypeAlias = (
     | Refused
     | Error
     | Why
+    | Diagnosis
     | Goals
     | Question
     | Viewers

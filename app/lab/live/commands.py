@@ -11,6 +11,7 @@ from app.common.wire.browser import (
     Answer,
     AnyBrowserFrame,
     CancelSearch,
+    Diagnose,
     Explain,
     FindBreak,
     Fork,
@@ -29,6 +30,7 @@ from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Refused, ServerFrame
 from app.lab.live import branching
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
+from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import check_due, count_steps, run_directive
 from app.lab.live.lesson_actions import act_of, end_of_test, line_now, moment_of, play_turn
 from app.lab.live.questions import check_question, submit_answer
@@ -36,6 +38,7 @@ from app.lab.live.read_only import check_writable
 from app.lab.live.refusal_texts import refused_frame
 from app.lab.live.room import Room
 from app.lab.live.step_restart import Restarts, restart_step
+from app.lab.live.turns import wait_for_turn
 from app.lab.live.viewer import Viewer
 from app.lab.saving.notes import NAMED
 from app.learning.explain.why import explain
@@ -50,7 +53,7 @@ LOOK_AHEAD_STEPS: Final = 2_000
 """The limits of `next_interesting`: ten simulated minutes or this many steps."""
 WATCHER_FRAMES: Final = (Seek, Resume, Explain)
 Asking: TypeAlias = (
-    Intervene | Act | RestartStep | StepOn | NextInteresting | Fork | Seek | Explain | Answer | FindBreak
+    Intervene | Act | RestartStep | StepOn | NextInteresting | Fork | Seek | Explain | Diagnose | Answer | FindBreak
 )
 
 
@@ -107,6 +110,8 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
             return seek(room, frame)
         case Explain():
             return explain_step(room, viewer, frame)
+        case Diagnose():
+            return await diagnose(room, viewer, frame)
         case Answer():
             return await answer(room, frame)
         case FindBreak():
@@ -327,6 +332,15 @@ def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, frame.position)
     return explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words)
+
+
+async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:
+    """Explain a stall. This looks into the future, so it is refused while a question is open."""
+    await wait_for_turn()
+    check_question(room)
+    branch = room.broadcast.stream(frame.branch).branch
+    check_position(branch, frame.position)
+    return diagnosis_frame(room, branch, frame.position, frame.request, viewer.words)
 
 
 def check_position(branch: Branch, position: int) -> None:

@@ -101,6 +101,8 @@ export function createSend(lab) {
     viewpoint: ({ server }) => showViewpoint(lab, server),
     compare: ({ branch }) => compare(lab, branch),
     explain: ({ position, server }) => explain(lab, position, server),
+    diagnose: (frame) => sendOrNotify(lab, frame),
+    draw_attempt: ({ attempt }) => void (uiState.diagnosis &&= { ...uiState.diagnosis, drawn: attempt }),
     answer: ({ question, choice }) => answer(lab, question, choice),
     menu: ({ target, at, isFull }) => lab.openMenu(target, at, isFull),
     inspect: () => {

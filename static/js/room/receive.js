@@ -345,6 +345,7 @@ export function createReceive(lab) {
     },
     error: (frame) => error(lab, frame),
     why: (frame) => void (uiState.why = frame),
+    diagnosis: (frame) => void (uiState.diagnosis = { ...frame, drawn: frame.attempts.length - 1 }),
     goals: (frame) => {
       uiState.goals = frame.goals;
       uiState.judged = frame.branch;

@@ -1,6 +1,6 @@
 // Computes the view model from the store, the playhead and the UI state. Pure functions.
 
-/** @import { Goal, Lesson, Question, Replay, Search, Standing, Why } from "../types/frames.js" */
+/** @import { Diagnosis, Goal, Lesson, Question, Replay, Search, Standing, Why } from "../types/frames.js" */
 /** @import { Connection, Needs, Recorded, Selection, Side, Tab, ViewModel } from "../types/view.js" */
 /** @import { Pace } from "./pacing.js" */
 /** @import { Playhead } from "./playhead.js" */
@@ -49,6 +49,7 @@ import { speedAfter } from "./pacing.js";
  * @property {Standing|null} standing
  * @property {string} life identifies the server's current instance of the room, and changes on a restart
  * @property {Why|null} why
+ * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {Goal[]} goals
  * @property {ReadonlyMap<string, Question>} questions the latest state of each question, by ID
  * @property {string|null} told the ID of the last question received
@@ -246,6 +247,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     edition: uiState.edition,
     standing: uiState.standing,
     why: uiState.why,
+    diagnosis: uiState.diagnosis ?? null,
     goals: uiState.goals,
     judged: uiState.judged,
     question: open ?? uiState.questions.get(uiState.told ?? "") ?? null,

@@ -1,6 +1,40 @@
-// Generated from app/common/wire/server.py by `make frame-types`. Do not edit.
+// Generated from app/common/wire/diagnosis.py and app/common/wire/server.py by `make frame-types`. Do not edit.
 
 /** @import { Committed, Said, State, Step } from "./state.js" */
+
+/**
+ * What became of a request at some servers.
+ * @typedef {object} VoterResponse
+ * @property {string[]} servers
+ * @property {"agreed"|"refused"|"unheard"|"unanswered"|"late"} result
+ * @property {string} says
+ */
+
+/**
+ * A server's request for votes, or for copies of an entry.
+ * @typedef {object} QuorumAttempt
+ * @property {string} server
+ * @property {string} says
+ * @property {VoterResponse[]} responses
+ * @property {string[]} notes
+ */
+
+/**
+ * The servers that would accept a candidate's log, and those of them that it can ask now.
+ * @typedef {object} ElectionChance
+ * @property {string} server
+ * @property {string[]} voters
+ * @property {string[]} voters_now
+ * @property {boolean} can_win_now
+ * @property {string} says
+ */
+
+/**
+ * Advice that worked on a copy of the cluster. Its script is empty if waiting is enough.
+ * @typedef {object} Cure
+ * @property {string} says
+ * @property {string} script
+ */
 
 /**
  * A branch of the run's history. One that `replaces_parent` discards only steps that were never shown.
@@ -241,6 +275,20 @@
  * @typedef {object} Arrival
  * @property {number} message
  * @property {Verdict} verdict
+ */
+
+/**
+ * The reason why no write commits. Unless the cluster is `stalled`, there is only a `summary`.
+ * @typedef {object} Diagnosis
+ * @property {number} request
+ * @property {string} branch
+ * @property {number} position
+ * @property {boolean} stalled
+ * @property {string[]} summary
+ * @property {QuorumAttempt[]} attempts
+ * @property {ElectionChance[]} chances
+ * @property {string[]} caveats
+ * @property {Cure[]} cures
  */
 
 /**
@@ -495,6 +543,7 @@
  *   ({type: "refused"} & Refused) |
  *   ({type: "error"} & Error) |
  *   ({type: "why"} & Why) |
+ *   ({type: "diagnosis"} & Diagnosis) |
  *   ({type: "goals"} & Goals) |
  *   ({type: "question"} & Question) |
  *   ({type: "viewers"} & Viewers) |
@@ -504,7 +553,7 @@
  */
 
 /** The types of the frames that the server sends. */
-export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "goals", "question", "viewers", "heartbeat", "search"]);
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "diagnosis", "goals", "question", "viewers", "heartbeat", "search"]);
 
 /**
  * A frame from the browser, before the socket adds `request`.
@@ -522,6 +571,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "seek", branch: string, position: number} |
  *   {type: "resume", branch: string, position: number} |
  *   {type: "explain", branch: string, position: number, server: string|null} |
+ *   {type: "diagnose", branch: string, position: number} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |
  *   {type: "cancel_search"} |
@@ -530,7 +580,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  */
 
 /** The types of the frames that need a `request` number, which the reply repeats. */
-export const NUMBERED = new Set(["intervene", "act", "restart_step", "step", "next_interesting", "fork", "seek", "explain", "answer", "find_break", "sync"]);
+export const NUMBERED = new Set(["intervene", "act", "restart_step", "step", "next_interesting", "fork", "seek", "explain", "diagnose", "answer", "find_break", "sync"]);
 
 /** The verbs of Raft script that disturb no lesson and need no undo. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);

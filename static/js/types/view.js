@@ -1,11 +1,11 @@
 // Types of the view model and of the actions that views send. This module has no runtime code.
 
 /**
- * @import { Branch, Goal, Lesson, Question, Replay, Search, Standing, Why } from "./frames.js"
+ * @import { Branch, Diagnosis, Goal, Lesson, Question, Replay, Search, Standing, Why } from "./frames.js"
  * @import { State, Step, Violation } from "./state.js"
  */
 
-/** @typedef {"rules"|"setup"} Side a panel that replaces the lesson panel */
+/** @typedef {"rules"|"setup"|"diagnosis"} Side a panel that replaces the lesson panel */
 
 /**
  * The selected object. A link's ID has the form "S1-S2", with the lower server first.
@@ -150,6 +150,7 @@
  * @property {{own: number, newest: number}} edition the edition of the rules for this run, and for new runs
  * @property {Standing|null} [standing] the reason why the cluster accepts no actions
  * @property {Why|null} why
+ * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {Goal[]} goals
  * @property {string} [judged] the branch that `goals` refers to
  * @property {Question|null} question the open question, or else the last one received
@@ -227,6 +228,7 @@
  *   {type: "view", view: "ring"|"spacetime"|"other"} |
  *   {type: "hold", message: string|null, stays?: boolean, time_us?: number} | {type: "inspect"} |
  *   {type: "viewpoint", server: string|null} | {type: "compare", branch: string|"previous"|null} |
+ *   {type: "diagnose", branch: string, position: number} | {type: "draw_attempt", attempt: number} |
  *   {type: "explain", position: number, server: string|null} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "menu", target: MenuTarget, at: Anchor, isFull?: boolean} | {type: "export", format: FileFormat} |

@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.lab import Lab
 from tests.browser.legibility import illegible_at_rest
 from tests.browser.stage import Stage
+from tests.diagnosis.clusters import STALLS
 
 LED = "cluster S1 S2 S3 S4 S5 seed=1\ntimeout S1; run 100ms\n"
 IS_CLEAR_OF_HEADLINE = """(toast) => {
@@ -28,7 +29,7 @@ def test_a_disruptive_removed_server_can_be_stopped_from_the_second_line(new_con
     assert not [fault for fault in illegible_at_rest(page) if "#headline" in fault]
     lab.situation.get_by_role("button", name=remedy).click()
     expect(lab.headline).to_contain_text(result)
-    expect(lab.situation.get_by_role("button")).to_have_count(0)
+    expect(lab.situation.get_by_role("button", name=remedy)).to_have_count(0)
 
 
 @pytest.mark.parametrize("size", [(1280, 720), (800, 600), (390, 844)])
@@ -40,6 +41,23 @@ def test_a_long_toast_does_not_cover_the_headline(new_context, server, size):
     toast = lab.notices.get_by_role("listitem").filter(has_text="S5 is down.")
     expect(toast).to_be_in_viewport()
     lab.page.wait_for_function(IS_CLEAR_OF_HEADLINE, arg=toast.element_handle())
+
+
+def test_the_second_line_opens_a_diagnosis_whose_advice_restores_progress(page, server):
+    lab = Lab(page).enter(server.url, STALLS["bridge"])
+    lab.situation.get_by_role("button", name="Why no progress?").click()
+    panel, arrows = page.get_by_role("region", name="Diagnosis"), lab.stage.locator("[data-result]")
+    refusals = lab.stage.locator('[data-result="refused"]')
+    expect(panel).to_contain_text("S2 has heard from a leader recently.")
+    expect(arrows).to_have_count(4)
+    expect(refusals).to_have_count(1)
+    assert not illegible_at_rest(page)
+    panel.get_by_role("button", name="Show on the cluster").first.click()
+    expect(refusals).to_have_count(0)
+    panel.get_by_role("button", name="Try that").first.click()
+    expect(lab.situation).to_have_text("Writes can commit: S1 reaches 3 of 5, and needs 3.")
+    expect(arrows).to_have_count(0)
+    expect(panel).to_have_count(0)
 
 
 def test_a_server_that_is_added_on_the_stage_joins_the_leaders_side(page, server):

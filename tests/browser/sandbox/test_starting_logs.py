@@ -168,3 +168,11 @@ def test_a_stray_escape_keeps_the_draft(page, editor):
 def test_a_lesson_has_no_editor(page, server):
     Lab(page).open(f"{server.url}/lab?lesson=first-steps")
     expect(page.get_by_role("button", name="Edit the logs", include_hidden=True)).to_have_attribute("hidden", "")
+
+
+def test_logs_from_a_later_index_are_renumbered_and_ranked(editor):
+    editor.locator("textarea").fill("    20 21 22\nS1: 2  6\nS2: 2  2  5\nS3: 2  2  5")
+    editor.get_by_role("button", name="Renumber from 1").click()
+    expect(editor).to_contain_text("your index 20 is index 1 here")
+    editor.get_by_role("button", name="Who can be elected?").click()
+    expect(editor).to_contain_text("S2 = S3 < S1")

@@ -7,6 +7,7 @@
 
 import { button } from "../../page/buttons.js";
 import { html, render } from "../../page/html.js";
+import { looksStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts, isFreePlay } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
@@ -32,17 +33,23 @@ const PROJECTOR_STAY_MS = 2000;
  * @param {Send} send
  * @param {() => void} explain
  */
-function headline({ says, hasWhy, viewpoint, verdict, remedies }, second, send, explain) {
+function headline({ says, hasWhy, viewpoint, verdict, remedies, question }, second, send, explain) {
   const showAll = () => send({ type: "viewpoint", server: null });
   const offers = remedies.map(({ label, script }) =>
     button(label, () => send({ type: "directive", text: script }), { look: "sm" })
   );
+  function diagnose() {
+    send({ type: "pause" });
+    send({ type: "side", side: "diagnosis" });
+  }
   return html`
     <p>${says}</p>
     <button type="button" ?hidden="${!hasWhy}" @click="${explain}">${t("Why?")}</button>
     <button type="button" ?hidden="${!viewpoint}" @click="${showAll}">${t("Show everything")}</button>
     <div class="situation" data-verdict="${verdict}" ?hidden="${second === null}">
-      ${second}${offers.length > 0 && html`<span class="remedies">${offers}</span>`}
+      ${second}${question !== "" &&
+        html`${" "}<button type="button" @click="${diagnose}">${question}</button>`}${offers.length > 0 &&
+        html`<span class="remedies">${offers}</span>`}
     </div>
   `;
 }
@@ -97,7 +104,7 @@ export function createHeadline(root, send, announce) {
     else delete document.body.dataset.viewpoint;
     const focused = root.querySelector(":focus");
     const { wordings, remedies } = drawn;
-    // If the buttons do not fit, the wordings are tried again without them.
+    // If the remedies do not fit, the wordings are tried again without them.
     for (const [at, second] of [...wordings, ...(remedies.length > 0 ? wordings : []), null].entries()) {
       render(headline(at < wordings.length ? drawn : { ...drawn, remedies: [] }, second, send, explain), root);
       if (shrinkToFit(root, second === null ? [...SCALES, ...LAST_SCALES] : SCALES)) break;
@@ -155,13 +162,17 @@ export function createHeadline(root, send, announce) {
       vm.viewpoint,
       vm.shown,
       hidesCounts(vm),
+      mayDiagnose(vm),
+      vm.playing,
     ];
     if (situation && (vm.acting || now.every((one, i) => one === inputs[i]))) return situation;
     inputs = now;
     const next = describeSituation(vm, state);
     const isTrouble = (/** @type {Situation} */ { verdict }) => verdict === "stuck" || verdict === "disrupted";
     if (situation && isTrouble(situation) !== isTrouble(next) && next.verdict !== "unknown") announce(next.wordings[0]);
-    return next;
+    // A frame has no room for the answer.
+    const mayAsk = vm.position > 0 && mayDiagnose(vm) && !next.remedies && document.body.matches(".lab:not(#compact)");
+    return mayAsk && looksStalled(state, vm.playing) ? { ...next, question: t("Why no progress?") } : next;
   }
 
   return {
@@ -173,6 +184,7 @@ export function createHeadline(root, send, announce) {
       /** @type {Situation} */
       const second = alarm ? { wordings: alarm, verdict: "unknown" } : situation;
       const lines = {
+        question: "",
         ...second,
         remedies: (isFreePlay(vm) && second.remedies) || [],
         says: shown.says,

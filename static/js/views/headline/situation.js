@@ -18,6 +18,7 @@ import { describeCause } from "./causes.js";
  * @property {string[]} wordings the longest first
  * @property {"commits"|"elects"|"stuck"|"disrupted"|"unknown"} verdict
  * @property {{label: string, script: string}[]} [remedies]
+ * @property {string} [question] the label of the button that opens the diagnosis
  */
 
 /**

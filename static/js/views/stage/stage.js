@@ -14,6 +14,7 @@ import { t } from "../../words/translate.js";
 import { currentHarm } from "../harm.js";
 import { showNoRoom } from "../no_room.js";
 import { markTargets } from "../pointing.js";
+import { drawAttempt } from "./attempt.js";
 import { Clients } from "./clients.js";
 import { Configurations } from "./configurations.js";
 import { dropAt } from "./drag.js";
@@ -48,6 +49,7 @@ const LAYERS = /** @type {const} */ ([
   "dots",
   "losses",
   "messages",
+  "attempt",
   "nodes",
   "labels",
 ]);
@@ -293,6 +295,7 @@ class Stage {
     this.#servers.update(vm, state, ring);
     this.#configurations.update(vm, state, ring);
     this.#regions.update(vm, state, ring);
+    drawAttempt(this.#layers.attempt, vm, ring);
     // Each layer keeps clear of those that were placed before it.
     const labels = [...ring.obstacles, ...this.#regions.labels, ...this.#links.labels];
     const tags = this.#servers.labels();

@@ -1,9 +1,10 @@
 // The editor's three questions, and the server's answers to them (docs/reference/starting-states.md).
 
 import { button } from "../../page/buttons.js";
-import { classes, html, icon } from "../../page/html.js";
+import { html, icon } from "../../page/html.js";
 import { termChip } from "../../page/symbols.js";
 import { t } from "../../words/translate.js";
+import { voteTable } from "../vote_table.js";
 
 /**
  * @typedef {keyof typeof QUESTIONS} Question
@@ -114,36 +115,17 @@ function originTemplate({ verdict, says = "", run, story = [] }, act) {
 
 /** @param {Election} election */
 function electionTemplate({ says, candidates, ranking }) {
-  const ids = candidates.map(({ server }) => server);
-  const hasStopped = candidates.some(({ voters_now }) => voters_now.length === 0);
-  const vote = html`<td>${icon("check")}<span class="vh">${t("vote granted")}</span></td>`;
-  const later = html`<td class="start-later">(${icon("check")})<span class="vh">${t("After a restart")}</span></td>`;
-  const rows = candidates.map(({ server, voters, can_win_now, voters_now }) =>
-    html`
-      <tr class="${classes(can_win_now && "wins")}">
-        <th scope="row">${server}${voters_now.length === 0 && html`<small>${t("down")}</small>`}</th>
-        ${ids.map((id) => voters_now.includes(id) ? vote : voters.includes(id) ? later : html`<td></td>`)}
-        <td class="num">${voters_now.length}</td>
-        ${hasStopped && html`<td class="num start-later">(${voters.length})</td>`}
-      </tr>
-    `
-  );
-  const totals = hasStopped ? [t("Votes now"), t("After a restart")] : [t("Votes")];
+  const down = candidates.filter(({ voters_now }) => voters_now.length === 0).map(({ server }) => server);
+  const caption = t("Each row shows who would vote for a candidate. It needs {count:vote|votes}.", {
+    count: Math.floor(candidates.length / 2) + 1,
+  });
   return html`
     <p class="start-summary">${says}</p>
-    <p class="start-ranking">
+    <p>
       ${t("From least to most up to date, by last term and then by length:")}${" "}
       <b>${ranking.map((group) => group.join(" = ")).join(" < ")}</b>
     </p>
-    <table class="start-votes">
-      <caption>${t("Each row shows who would vote for a candidate. It needs {count:vote|votes}.", {
-        count: Math.floor(ids.length / 2) + 1,
-      })}</caption>
-      <thead>
-        <tr>${[t("Candidate"), ...ids, ...totals].map((text) => html`<th scope="col">${text}</th>`)}</tr>
-      </thead>
-      <tbody>${rows}</tbody>
-    </table>
+    ${voteTable(candidates, { caption, later: t("After a restart"), down })}
   `;
 }
 

@@ -79,7 +79,9 @@ export function createStartLogs(logs, send, watch) {
 
   /** @param {boolean} resumes */
   async function open(resumes) {
-    const loaded = await Promise.all([import("./editor.js"), fetchSheet("start_logs")]).catch(() => null);
+    const loaded = await Promise.all([import("./editor.js"), fetchSheet("start_logs"), fetchSheet("vote_table")]).catch(
+      () => null,
+    );
     if (!loaded) return send({ type: "toast", says: t("The server cannot be reached.") });
     if (!vm?.state) return;
     if (vm.playing) send({ type: "pause" });

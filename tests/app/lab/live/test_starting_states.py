@@ -150,3 +150,9 @@ def test_no_state_of_a_correct_run_is_called_unreachable(seed):
     for goal in {Goal(tuple(each.log for each in starts), tuple(each.term for each in starts)) for starts in states}:
         assert not isinstance(find_plan(goal), Refutation)
     assert find_origin(starts, len(starts)).verdict == "possible"
+
+
+def test_logs_are_ranked_by_last_term_and_then_by_length(client):
+    servers = [server([1, 1, 2, 2, 3, *end], 7) for end in ([7], [3, 4], [3, 4, 4], [7, 7], [3, 4, 5])]
+    answer = check(client, *servers, find_electable=True).json()["electable"]
+    assert answer["ranking"] == [["S2"], ["S3"], ["S5"], ["S1"], ["S4"]]

@@ -1,0 +1,62 @@
+"""The reply to "Why is there no progress?"."""
+
+from app.common.errors import RequestError
+from app.common.languages import Words
+from app.common.wire import diagnosis as wire
+from app.common.wire.server import Diagnosis
+from app.lab.live.room import Room
+from raft_core.diagnosis.answer import diagnose
+from raft_core.diagnosis.chances import Chance
+from raft_core.diagnosis.exchange import Attempt
+from raft_core.ids import server_name
+from raft_core.phrase import Text, Texts
+from raft_core.sim.timeline import Branch
+
+
+class Diagnoses(Texts):
+    """The limits of a diagnosis in a room."""
+
+    own_program = Text("The lab cannot explain a stall of your own program, because it does not know its rules.")
+    graded = Text("In a class or homework, finding what helps is left to you.")
+
+
+def diagnosis_frame(room: Room, branch: Branch, position: int, request: int, words: Words) -> Diagnosis:
+    """Diagnose a position in the viewer's language. Raises RequestError if a student's program runs the servers."""
+    timeline = room.session.timeline
+    if timeline.start.external is not None:
+        raise RequestError("has_own_rules", Diagnoses.own_program())
+    found = diagnose(timeline, branch, position)
+    # A goal often is to get the cluster going again.
+    is_graded = room.owner is not None and room.guide is not None and found.is_stalled
+    return Diagnosis(
+        request=request,
+        branch=branch.id,
+        position=position,
+        stalled=found.is_stalled,
+        summary=[words(sentence) for sentence in found.summary],
+        attempts=[_attempt_document(attempt, words) for attempt in found.attempts],
+        chances=[_chance_document(chance, words) for chance in found.chances],
+        caveats=[words(caveat) for caveat in ([Diagnoses.graded()] if is_graded else found.caveats)],
+        cures=[] if is_graded else [wire.Cure(says=words(cure.says), script=cure.script) for cure in found.cures],
+    )
+
+
+def _attempt_document(attempt: Attempt, words: Words) -> wire.QuorumAttempt:
+    responses = [
+        wire.VoterResponse(servers=list(map(server_name, each.servers)), result=each.result, says=words(each.says))
+        for each in attempt.responses
+    ]
+    notes = [words(note) for note in attempt.notes]
+    return wire.QuorumAttempt(
+        server=server_name(attempt.server), says=words(attempt.says), responses=responses, notes=notes
+    )
+
+
+def _chance_document(chance: Chance, words: Words) -> wire.ElectionChance:
+    return wire.ElectionChance(
+        server=server_name(chance.server),
+        voters=list(map(server_name, chance.voters)),
+        voters_now=list(map(server_name, chance.voters_now)),
+        can_win_now=chance.can_win,
+        says=words(chance.says),
+    )

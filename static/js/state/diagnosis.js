@@ -1,0 +1,39 @@
+// When the lab offers, and when it shows, the answer to “Why is there no progress?”.
+
+/** @import { State } from "../types/state.js" */
+/** @import { ViewModel } from "../types/view.js" */
+
+import { availabilityOf, isWorking } from "../raft/availability.js";
+import { isEnough } from "../raft/partitions.js";
+import { hidesCounts, isInventing, usesPlainWords } from "./view_model.js";
+
+/**
+ * Return whether the user may ask. The answer needs a live room, and must not give away that of a question.
+ * @param {ViewModel} vm
+ */
+export const mayDiagnose = (vm) =>
+  vm.role === "control" && !vm.standing && !vm.played && !vm.viewpoint && !vm.projector &&
+  !hidesCounts(vm) && !usesPlainWords(vm) && !isInventing(vm) && (vm.shown?.has("inspector") ?? true);
+
+/**
+ * Return whether the state gives a reason to ask. Only the room can tell for certain.
+ * @param {State} state
+ * @param {boolean} isPlaying during playback, entries are uncommitted too briefly to count
+ */
+export function looksStalled(state, isPlaying) {
+  const { verdict, informed, group } = availabilityOf(state);
+  if (verdict !== "unknown") return verdict !== "commits";
+  const server = state.servers[informed];
+  if (server.role !== "leader" || !isWorking(server) || !isEnough(server.quorums, group)) return true;
+  return !isPlaying && (Boolean(server.transfer) || (server.log.entries.at(-1)?.index ?? 0) > server.commit_index);
+}
+
+/**
+ * Return the diagnosis if its panel is open and it describes the moment on the screen, or else null.
+ * @param {ViewModel} vm
+ */
+export function currentDiagnosis(vm) {
+  const { diagnosis, side, playing, branch, position } = vm;
+  if (!diagnosis || side !== "diagnosis" || playing || !mayDiagnose(vm)) return null;
+  return diagnosis.branch === branch && diagnosis.position === position ? diagnosis : null;
+}

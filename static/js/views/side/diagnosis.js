@@ -1,0 +1,118 @@
+// The panel “Why is there no progress?”. It asks the room about each moment at which playback rests.
+
+/** @import { Cure, QuorumAttempt } from "../../types/frames.js" */
+/** @import { Send, View, ViewModel } from "../../types/view.js" */
+
+import { button } from "../../page/buttons.js";
+import { html, icon, render } from "../../page/html.js";
+import { currentDiagnosis, mayDiagnose } from "../../state/diagnosis.js";
+import { isFreePlay } from "../../state/view_model.js";
+import { t } from "../../words/translate.js";
+import { RESULT_ICONS } from "../stage/attempt.js";
+import { voteTable } from "../vote_table.js";
+
+/** The wait before a request, so that scrubbing asks only about its final position. */
+const DEBOUNCE_MS = 150;
+
+/**
+ * @param {QuorumAttempt} attempt
+ * @param {unknown} control
+ */
+function attemptTemplate({ says, responses, notes }, control) {
+  const items = responses.map(({ result, says }) =>
+    html`<li><i data-result="${result}">${icon(RESULT_ICONS[result])}</i><span>${says}</span></li>`
+  );
+  return html`
+    <div class="diagnosis-attempt">
+      <p>${says}</p>
+      <ul>${items}</ul>
+      ${notes.map((note) => html`<p>${note}</p>`)}
+      ${control}
+    </div>
+  `;
+}
+
+/**
+ * @param {Cure} cure
+ * @param {ViewModel} vm
+ * @param {Send} send
+ */
+function cureTemplate({ says, script }, vm, send) {
+  const play = () => send({ type: "play" });
+  function apply() {
+    send({ type: "side", side: null });
+    if (script) send({ type: "directive", text: script, accepted: play });
+    else play();
+  }
+  return html`<li><span>${says}</span>${
+    isFreePlay(vm) && button(t("Try that"), apply, { look: "sm", subject: says })
+  }</li>`;
+}
+
+/**
+ * @param {NonNullable<ViewModel["diagnosis"]>} diagnosis
+ * @param {ViewModel} vm
+ * @param {Send} send
+ */
+function detailsTemplate({ attempts, drawn, chances, caveats, cures }, vm, send) {
+  const control = (/** @type {number} */ attempt) =>
+    attempts.length > 1 && button(t("Show on the cluster"), () => send({ type: "draw_attempt", attempt }), {
+      look: "sm",
+      icon: "eye",
+      subject: attempts[attempt].server,
+      "aria-pressed": String(attempt === drawn),
+    });
+  const caption = t("Who would accept each candidate’s log. Votes in brackets are out of reach.");
+  return html`
+    ${attempts.map((attempt, at) => attemptTemplate(attempt, control(at)))}
+    <details ?open="${attempts.length < 2}">
+      <summary>${t("Who can be elected?")}</summary>
+      <div class="diagnosis-table" tabindex="0">${voteTable(chances, { caption, later: t("out of reach") })}</div>
+      <ul>${chances.map(({ says }) => html`<li>${says}</li>`)}</ul>
+    </details>
+    <h2>${t("What would help?")}</h2>
+    ${caveats.map((caveat) => html`<p>${caveat}</p>`)}
+    <ul class="diagnosis-cures">${cures.map((cure) => cureTemplate(cure, vm, send))}</ul>
+    ${cures.length > 0 && html`<p class="muted">${t("Each was tried on a copy of the cluster.")}</p>`}
+  `;
+}
+
+/** @param {ViewModel} vm */
+function describeWait(vm) {
+  if (!mayDiagnose(vm)) return t("The answer is not available now.");
+  return vm.playing ? t("Pause the run to see the answer.") : t("Trying a write on a copy of the cluster…");
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {Send} send
+ * @returns {View}
+ */
+export function createDiagnosis(root, send) {
+  /** The moment whose answer is awaited, or "". */
+  let awaited = "";
+  /** @type {ReturnType<typeof setTimeout>|undefined} */
+  let timer;
+  return {
+    update(vm) {
+      const { branch, position, playing, connection } = vm;
+      const diagnosis = currentDiagnosis(vm);
+      const isNeeded = !diagnosis && !playing && connection.state === "open" && mayDiagnose(vm);
+      const moment = isNeeded ? `${branch} ${position}` : "";
+      if (moment !== awaited) {
+        awaited = moment;
+        clearTimeout(timer);
+        if (isNeeded) timer = setTimeout(() => send({ type: "diagnose", branch, position }), DEBOUNCE_MS);
+      }
+      const template = html`
+        <div class="diagnosis">
+          <p role="status">${diagnosis
+            ? html`<b>${diagnosis.summary[0]}</b> ${diagnosis.summary.slice(1).join(" ")}`
+            : describeWait(vm)}</p>
+          ${diagnosis?.stalled && detailsTemplate(diagnosis, vm, send)}
+        </div>
+      `;
+      render(template, root);
+    },
+  };
+}

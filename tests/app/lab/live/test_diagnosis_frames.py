@@ -1,0 +1,38 @@
+"""A room explains a stall, unless that would answer a question or solve a graded goal."""
+
+import asyncio
+from unittest.mock import Mock
+
+import pytest
+
+from app.common.errors import RequestError
+from app.lab.live.diagnosis import diagnosis_frame
+from tests.app.lesson_rooms import room_at_the_choice
+from tests.app.watching import ask, room_of
+
+
+def test_any_position_is_diagnosed_without_changing_the_run(make_settings):
+    async def story():
+        room = room_of(make_settings(), "cluster S1 S2")
+        viewer, asked = room.enter("control"), {"request": 1, "branch": "main"}
+        await ask(room, viewer, type="intervene", directive="crash S2", position=None, **asked)
+        answers = [await ask(room, viewer, type="diagnose", position=position, **asked) for position in (0, 1)]
+        assert [answer["cures"][0]["script"] for answer in answers] == ["", "restart S2"]
+        with pytest.raises(RequestError) as raised:
+            await ask(room, viewer, type="diagnose", position=2, **asked)
+        assert raised.value.code == "unknown_position"
+        room.owner, room.guide = Mock(), Mock()
+        graded = diagnosis_frame(room, room.branch, 1, 1, viewer.words)
+        assert (graded.summary, graded.cures) == (answers[1]["summary"], [])
+
+    asyncio.run(story())
+
+
+def test_a_diagnosis_is_refused_while_a_question_is_open(make_settings):
+    async def story():
+        room, viewer = await room_at_the_choice(make_settings())
+        with pytest.raises(RequestError) as raised:
+            await ask(room, viewer, type="diagnose", request=1, branch="main", position=0)
+        assert raised.value.code == "question_open"
+
+    asyncio.run(story())

@@ -1,0 +1,115 @@
+"""A stalled cluster's cause and cure are named, by the diagnosis and in transcripts. `stuck` agrees."""
+
+from pathlib import Path
+
+import pytest
+
+from raft_core import parse, run
+from raft_core.diagnosis.answer import diagnose
+from raft_core.explore.demonstration import list_scripts
+from raft_core.script.stalls import format_diagnosis
+from tests.diagnosis.clusters import FIVE, LED, STALLS, THREE
+
+REPORTS = sorted((Path(__file__).parents[3] / "shared/findings/cases/elections").glob("*.raft"))
+EXPECTED = {
+    "bridge": ("S2 refused (dissertation §9.6). S2 has heard from a leader", ["heal S1-S3", "set check_quorum=on"]),
+    "majority down": ("S4 never heard the request: S4 was paused.", ["restart S1"]),
+    "log behind": ("S3 could win, but its timer has not run out.", ["timeout S3"]),
+    "split votes": ("S1 refused (§5.2). S1 has voted for S1", ["set election_timeout=200ms..400ms"]),
+    "slow network": ("A request and its reply can take 800ms", ["set election_timeout=1250ms..2500ms"]),
+    "deaf leader": ("S1 got no reply: the way back was cut.", ["heal S1-S2", "set check_quorum=on"]),
+    "disks": ("S2's disk had stopped.", ["disk S2 fsync=1ms..2ms"]),
+    "joint": ("1 of the new voters (2 needed) and 3 of the old", ["restart S4"]),
+    "variant": ("The logs are equal, and S2 requires a newer one.", ["set variant=none"]),
+    "hub is behind": ("S3 cannot win: S2, S4 and S5 would refuse.", ["restart S1"]),
+    "leader's disk": ("S1 was still waiting for its own disk.", ["disk S1 fsync=1ms..2ms"]),
+    "wiped": ("S2 refused (§5.3). S2 has no entry 2.", ["crash S1; restart S1"]),
+    "leader crashed": ("Wait. Then S2 can commit", [""]),
+    "slow disks": ("S1 agreed, but too late", ["disk S2 fsync=1ms..2ms"]),
+    "held": ("S2 never heard the request: the message was dropped by hand.", ["set network=auto"]),
+    "loss": ("the network lost the message", ["set loss=0%"]),
+}
+
+
+def diagnose_end(script):
+    outcome = run(parse(script))
+    return diagnose(outcome.session.timeline, outcome.branch, outcome.branch.last_position)
+
+
+@pytest.mark.parametrize("name", STALLS)
+def test_cause_and_cures_are_named(name):
+    diagnosis, (cause, scripts) = diagnose_end(STALLS[name]), EXPECTED[name]
+    assert cause in "\n".join(format_diagnosis(diagnosis))
+    assert [cure.script for cure in diagnosis.cures] == scripts
+    for script in scripts:
+        assert run(parse(f"{STALLS[name]}\n{script}\nclient c9 put z 1; run until c9.last = ok")).passed
+
+
+def test_a_cure_has_no_needless_repair():
+    [cure] = diagnose_end(f"{FIVE}; partition S1 | S2 | S3 | S4 | S5; crash S1; crash S5; run 1s").cures
+    assert cure.script == "heal S2-S3; heal S2-S4"
+
+
+def test_a_leader_with_a_majority_is_not_stalled():
+    assert not diagnose_end(f"{THREE}; {LED}; crash S3; run 1s").is_stalled
+
+
+@pytest.mark.slow
+def test_a_stall_that_a_variant_causes_has_a_cure():
+    paths = [path for path in list_scripts().values() if path.parent.name == "no_answer"]
+    found = {path.stem: diagnose_end(path.read_text(encoding="utf-8")) for path in paths}
+    # That variant stops only a read.
+    assert [name for name, diagnosis in found.items() if not diagnosis.cures] == ["forgets_waiting_reads"]
+
+
+@pytest.mark.parametrize(
+    ("script", "count"),
+    [
+        (f"{THREE}; {LED}; crash S1; run 3s", 0),
+        (f"{STALLS['bridge']}; run 3s", 1),
+        (f"{STALLS['bridge']}; expect leader = S3", 1),
+        (f"{STALLS['bridge']}; heal; run 1s; isolate S1; isolate S2; isolate S3; run 2s", 2),
+        (STALLS["log behind"], 1),
+    ],
+)
+def test_a_transcript_explains_each_stall_once(script, count):
+    assert sum("Why is there no progress?" in line for line in run(parse(script)).transcript) == count
+
+
+@pytest.mark.parametrize(
+    ("script", "says"),
+    [
+        (f"{LED}; timeout S3", "S1 would not vote for S3 in term 2: S1 leads itself (diss. 9.6)."),
+        (f"{LED}; timeout S3", "S2 would not vote for S3 in term 2: it heard its leader"),
+        ("server S2 term=1 log=1; server S3 term=1; timeout S3", "older than S2's (term 1, index 1) (5.4.1)."),
+    ],
+)
+def test_a_transcript_says_why_a_pre_vote_is_refused(script, says):
+    assert says in "\n".join(run(parse(f"{THREE} pre_vote=on; {script}; run 50ms")).transcript)
+
+
+@pytest.mark.parametrize(
+    ("name", "then"),
+    [
+        ("bridge", "expect stuck; client c2 put k 2; disk S5 hang; expect stuck; set check_quorum=on"),
+        ("split votes", "expect stuck; set election_timeout=200ms..400ms"),
+        ("leader's disk", "expect stuck; crash S1"),
+        ("majority down", ""),
+        ("joint", ""),
+        ("leader crashed", ""),
+        ("held", ""),
+    ],
+)
+def test_stuck_holds_exactly_while_a_connected_majority_can_confirm_no_write(name, then):
+    assert run(parse(f"{STALLS[name]}\n{then}\nexpect not stuck")).passed
+
+
+@pytest.mark.parametrize("path", REPORTS, ids=lambda path: path.stem)
+def test_a_reported_bug_passes_with_correct_raft_and_fails_with_its_variant(path):
+    script = path.read_text(encoding="utf-8")
+    outcome = run(parse(script))
+    assert outcome.passed
+    if variant := {"173": "ignores_term_in_reply", "174": "forgets_waiting_reads"}.get(path.stem[:3]):
+        assert not run(parse(script.replace(" seed=", f" variant={variant} seed="))).passed
+    else:
+        assert sum("S2 refused (dissertation §9.6)" in line for line in outcome.transcript) == 1

@@ -466,7 +466,8 @@ class Question(ServerFrame):
 
     An answer is a line of text: an option's ID, one of the `candidates` (a server, or an entry such as S1:4), the
     options' IDs in order and separated by commas, or a number. `came_true` is the right answer in the same form, or
-    `stands` or `falls` for a design. With `again`, another design can be tried.
+    `stands` or `falls` for a design. With `again`, another design can be tried. `details` has whatever else the
+    widget of a kind needs.
 
     `branch` is the branch of a design, or the one on which an open question waits while the run continues elsewhere.
     The run decided the question at `position` on the branch `decided_on`. It is `disturbed` if the learner has changed
@@ -501,6 +502,7 @@ class Question(ServerFrame):
     stopped_at: int | None = None
     disturbed: bool = False
     repair: RepairStatus = OPTIONAL
+    details: dict[str, Any] = OPTIONAL
 
 
 class Viewers(ServerFrame):

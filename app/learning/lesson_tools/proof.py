@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from itertools import product
 
+from app.common.wire.server import Question as QuestionFrame
 from app.learning.lesson_tools.form_proof import FormProof
 from app.learning.lesson_tools.trial import Trial, try_design
 from app.learning.lessons.attacks import solution_attack
@@ -25,6 +26,8 @@ def prove(question: Question, trial: Trial) -> Proof:
     asked, answer = trial.asked.get(question.id), trial.progress.answer_to(question.id)
     if asked is None:
         return " is never asked while the solution runs", ""
+    if unknown := sorted(question.frame_fields(None).keys() - QuestionFrame.model_fields.keys()):
+        return f": a question frame has no field {unknown[0]}; put it in details", ""
     if asked.held_when_asked and (problem := question.check_asked(asked.held_when_asked)):
         return f": {problem}", ""
     if answer is None or answer.came_true is None:

@@ -280,7 +280,9 @@ def split(snapshot: ClassSnapshot, poll: Poll) -> Split:
     is_repeated = poll.first_votes is not None
     missed = Counter(missed_by(poll, each) for each in students if poll.closed and each.id not in poll.votes)
     counts, first = poll.count(votes), poll.count(first_votes)
-    right = {vote.choice: vote.right for vote in poll.votes.values()} | dict.fromkeys(poll.right_options, True)
+    # Earlier versions stored no verdict for a first vote that was changed.
+    judged = [*(vote for vote in first_votes if vote.right is not None), *poll.votes.values()]
+    right = {vote.choice: vote.right for vote in judged} | dict.fromkeys(poll.right_options, True)
     both = counts + first
     says = dict(poll.options)
     # The options of an ordering question are the items to sort, not answers.

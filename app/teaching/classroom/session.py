@@ -280,7 +280,7 @@ class ClassSession(LiveClass, Lecture):
         guide = room.guide
         if guide is None:
             return
-        choices = {vote.choice for vote in poll.votes.values()}
+        choices = {vote.choice for vote in poll.all_votes}
         if isinstance(question := guide.scenario.question(poll.id), Repair):
             results = judge_repairs(question, filter(None, choices), room.words)
         else:

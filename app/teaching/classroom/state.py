@@ -173,6 +173,11 @@ class Poll:
             return self.votes
         return {member: vote for member, vote in self.votes.items() if member in self.repeaters}
 
+    @property
+    def all_votes(self) -> list[Vote]:
+        """The votes of both rounds."""
+        return [*(self.first_votes or {}).values(), *self.votes.values()]
+
     def awaits(self, member: str) -> bool:
         """Return whether a member can vote now."""
         if self.closed or member not in self.votes:
@@ -414,7 +419,7 @@ class ClassState(RosterState):
     def _on_decided(self, data: Mapping[str, Any]) -> None:
         poll = self._poll(data)
         poll.closed, poll.came_true = True, data["came_true"]
-        for vote in poll.votes.values():
+        for vote in poll.all_votes:
             vote.right, vote.feedback = data["verdicts"].get(vote.choice or "", (None, None))
             vote.marked = data.get("marked", {}).get(vote.choice)
         poll.right_options = frozenset(part for choice in data.get("right", ()) for part in poll.parts(choice))

@@ -456,7 +456,8 @@
  *
  * An answer is a line of text: an option's ID, one of the `candidates` (a server, or an entry such as S1:4), the
  * options' IDs in order and separated by commas, or a number. `came_true` is the right answer in the same form, or
- * `stands` or `falls` for a design. With `again`, another design can be tried.
+ * `stands` or `falls` for a design. With `again`, another design can be tried. `details` has whatever else the
+ * widget of a kind needs.
  *
  * `branch` is the branch of a design, or the one on which an open question waits while the run continues elsewhere.
  * The run decided the question at `position` on the branch `decided_on`. It is `disturbed` if the learner has changed
@@ -489,6 +490,7 @@
  * @property {number|null} stopped_at
  * @property {boolean} disturbed
  * @property {RepairStatus} [repair]
+ * @property {{[key: string]: unknown}} [details]
  * @property {boolean} [missed] the class continued before this member answered
  * @property {boolean} [polled] the class answers by voting
  * @property {import("./view.js").OwnVote} [ballot] the vote of a student, if `chosen` is the design that the class tests

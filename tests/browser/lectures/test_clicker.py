@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -10,13 +11,15 @@ import yaml
 from playwright.sync_api import expect
 
 from app.common.data import data_folder
-from tests.browser.conftest import NewContext, Server
+from app.learning.lessons import load
+from tests.browser.conftest import KINDS, NewContext, Server, start_server
 from tests.browser.lab import Lab
 from tests.browser.lecture_hall import MAX_PRESSES, LectureHall
 from tests.browser.legibility import Frames
 from tests.browser.round_player import BY_LENGTH
 from tests.browser.stage import Stage
 from tests.catalogue import built_in_lessons
+from tests.lessons.option_repairs import write_option_repairs
 from tools.rule_forms import controls_to_change
 
 RAFT = "the-raft-algorithm"
@@ -228,3 +231,48 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
         frames.check_at_rest(hall.projector, "sheet")
         expect(slide).to_contain_text(form.options[0].rule)
         assert not frames.faults, frames.report()
+
+
+def test_a_phone_names_the_option_under_test_and_judges_its_own(new_context, request, tmp_path):
+    lessons = write_option_repairs(tmp_path / "lessons")
+    server = start_server(request, tmp_path, "--lessons-dir", str(lessons), "--only-lessons-dir")
+    request.addfinalizer(server.stop)
+    scenario = load(lessons).lesson("invent-raft").scenario("whose-log")
+    own, right, *_ = scenario.questions[0].options
+    with LectureHall(new_context, server, "invent-raft", scenario) as hall:
+        hall.advance_to("close")
+        hall.vote(0)
+        hall.vote_as_classmates(right.id, right.id)
+        hall.advance_to("turn")
+        box = hall.phone.locator(".predict")
+        expect(box.locator("> blockquote")).to_have_text(right.says)
+        expect(box.locator("> .predict-h")).to_have_text("It holds")
+        expect(box.locator(".own-vote > *")).to_have_text(["What you voted for fails", own.says, own.instead])
+
+
+@pytest.mark.parametrize(
+    ("scenario", "picks", "badges"),
+    [
+        (
+            "pick-a-server",
+            ["S1", "S2", "S1"],
+            ["[data-server=S1] .pickvotes text:text-is('2')", "[data-server=S2] .pickvotes text:text-is('1')"],
+        ),
+        ("pick-an-entry", ["S1:3", "S1:2", "S1:3"], ["#cell-S1-3[data-votes='2']", "#cell-S1-2[data-votes='1']"]),
+    ],
+    ids=["servers", "entries"],
+)
+@pytest.mark.ci_sample("entries")
+def test_the_picture_counts_the_picks_only_once_they_are_revealed(new_context, kinds, scenario, picks, badges):
+    with LectureHall(
+        new_context, kinds, "every-kind", load(Path(KINDS)).lesson("every-kind").scenario(scenario)
+    ) as hall:
+        shown = hall.projector.locator(".pickvotes:visible, .cell[data-votes]")
+        hall.advance_to("close")
+        hall.vote_as_classmates(*picks)
+        hall.advance_to("split")
+        expect(shown).to_have_count(0)
+        hall.advance_to("outcome")
+        expect(shown).to_have_count(len(badges))
+        for badge in badges:
+            expect(hall.projector.locator(badge)).to_be_in_viewport()

@@ -22,6 +22,7 @@ loads:
   session    all viewers watch one room, and one of them stops reading
   sandboxes  each viewer has a room with five servers
   class      a class follows the presenter while everyone answers a question
+  rules      each student builds a different rule, and gets the verdict on it
   both       session and sandboxes at once
   arrival    students open the lab for the first time, all at once
   launches   students follow a link from a learning platform

@@ -18,6 +18,7 @@ from tools.bench.load.crowd import Crowd, Viewer
 from tools.bench.load.launches import launch_all
 from tools.bench.load.lecture import Lecture
 from tools.bench.load.line import Line, room_path
+from tools.bench.load.rule_vote import vote_on_rules
 from tools.bench.server import Server
 
 CLUSTER: Final = "cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom\nrun until leader != none within 60s\n"
@@ -301,6 +302,7 @@ MEASURES: Final[Mapping[str, Callable[[Server, Options], list[Row]]]] = {
     "session": lambda server, options: measure(server, options, Session),
     "sandboxes": lambda server, options: measure(server, options, Sandboxes),
     "class": lambda server, options: measure(server, options, Following),
+    "rules": lambda server, options: vote_on_rules(server, options.viewers),
     "both": lambda server, options: measure(server, options, Session, Sandboxes),
     "arrival": lambda server, options: arrive(server, options.students),
     "launches": lambda server, options: launch_all(server, options.viewers),

@@ -77,7 +77,7 @@ class Question(ABC):
 
     @property
     def right_choice(self) -> str:
-        """A correct answer according to the author."""
+        """A correct answer according to the author. Override it and `is_right` if answers do not look like outcomes."""
         return self.answer
 
     @abstractmethod
@@ -94,7 +94,7 @@ class Question(ABC):
 
     def is_expected(self, choice: str | None, came_true: str) -> bool:
         """Return whether an outcome agrees with the author's answer."""
-        return self.is_right(self.answer, came_true)
+        return self.is_right(self.right_choice, came_true)
 
     def candidates(self, view: View) -> tuple[str, ...]:
         """Return the possible answers, if they depend on the cluster in which the question is asked."""
@@ -154,7 +154,7 @@ class Question(ABC):
         return []
 
     def frame_fields(self, choice: str | None) -> dict[str, Any]:
-        """Return the fields of the question frame that this kind sets or overrides."""
+        """Return the fields of the question frame that this kind sets or overrides. `details` takes any JSON object."""
         return {}
 
     # Messages of `lessons check`.

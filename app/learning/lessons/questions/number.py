@@ -65,7 +65,7 @@ class Number(FixedFeedback):
             raise source.invalid("answer", "a number such as 3 or 0.5")
         if not NUMBER.fullmatch(tolerance.removesuffix("%")) or tolerance.startswith("-"):
             raise source.invalid("tolerance", "how far off an answer may be, such as 1, 0.5 or 10%")
-        value = _parse_reading(source)
+        value = parse_reading(source)
         return cls(
             **source.common,
             **source.fixed_feedback(_FEEDBACK),
@@ -112,7 +112,7 @@ class Number(FixedFeedback):
         return f"it is {came_true}"
 
 
-def _parse_reading(source: Source) -> Reading:
+def parse_reading(source: Source) -> Reading:
     """Parse the quantity to measure: `value: elections - {before}`, `value: elapsed ms` or `count: PREDICATE`."""
     if source.either("value", "count", "a number of nothing") == "count":
         return Reading(source.predicate("count", _COUNTED), count=True)

@@ -1,0 +1,19 @@
+import assert from "node:assert/strict";
+import { nextRule } from "../../static/js/raft/rule_forms.js";
+
+/** @param {string} id @param {string} options */
+const blank = (id, options) => ({ id, says: "___", logs: [], options: [...options].map((id) => ({ id, says: id })) });
+const form = { blanks: [blank("first", "abc"), blank("second", "xy")], start: "a+x", table: null };
+const bars = Object.entries({ "first=b": 1, "first=c": 2, "second=y": 9 })
+  .map(([choice, count]) => ({ choice, count, right: null }));
+
+Deno.test("the clicker changes only the marked choice, to the most popular other option", () => {
+  assert.equal(nextRule(form, { rule: "a+x", marked: "first", failed: ["a+x"] }, bars), "c+x");
+  assert.equal(nextRule(form, { rule: "c+x", marked: "first", failed: ["a+x", "c+x"] }, bars), "b+x");
+});
+
+Deno.test("the clicker reaches every rule, and repeats none", () => {
+  const failed = ["a+x"];
+  while (failed.length < 6) failed.unshift(nextRule(form, { rule: failed[0], marked: "first", failed }, bars));
+  assert.equal(new Set(failed).size, 6);
+});

@@ -47,6 +47,8 @@ def test_a_round_is_played_with_the_learners_own_moves(new_context, server, fram
     player = kind(page, f"{server.url}/lab", WHOSE_LOG, frames)
     player.set_the_scene()
     player.move("crash", "S1")
+    for control in (player.panel.locator(".moves"), player.panel.get_by_role("button", name="Hint 1")):
+        expect(control).to_be_in_viewport(ratio=1)
     player.press("Undo")
     expect(player.panel.locator(".move-list li")).to_have_count(0)
 

@@ -65,7 +65,7 @@ def _attack(lab: LabPage, scenario: Scenario) -> list[float]:
     waits = []
     for attack in (step for step in later if step.moves):
         for _ in range(len(attack.hints) + 1):
-            page.locator(".hints > .hintb").click()
+            page.locator(".lesson-nav > .hintb").click()
         for _ in attack.acts:
             button, made = action.element_handle(), page.locator(".move-list li").count()
             waits.append(_time(lab, action, f".move-list li:nth-child({made + 1})"))

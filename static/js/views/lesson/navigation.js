@@ -15,6 +15,7 @@ import { awaitsPlay, blockingReason } from "./status.js";
 /**
  * @typedef {object} Controls
  * @property {boolean} showsReason whether to say why Next is disabled
+ * @property {unknown} hint the button for the next hint, if it replaces the markers of the goals
  * @property {boolean} hasMore whether something that the learner must see is scrolled out of view
  * @property {() => void} back
  * @property {() => void} forward
@@ -74,7 +75,7 @@ const describeWaitingQuestion = (step, isNext) =>
  * @param {LessonActs} acts
  * @param {Controls} controls
  */
-export function lessonNavigation(status, acts, { showsReason, hasMore, back, forward, resume, readOn, explain }) {
+export function lessonNavigation(status, acts, { showsReason, hasMore, hint, back, forward, resume, readOn, explain }) {
   const { vm, isLast, waiting } = status;
   const reason = blockingReason(status, acts);
   const onward = isLast ? afterLastStep(status) : { label: t("Next"), follow: forward };
@@ -89,7 +90,7 @@ export function lessonNavigation(status, acts, { showsReason, hasMore, back, for
     <div class="${classes("lesson-nav", hasMore && "has-more")}">
       ${!reason && optionalChallenge(status)}
       ${button(tc("lesson back", "Back"), back, { look: "ghost", icon: "chevl", disabled: status.at === 0 })}
-      ${goalPips(status)}
+      ${hint || goalPips(status)}
       ${button([t("Read on"), icon("chevd")], readOn, { look: "ghost more", hidden: !hasMore })}
       <button
         class="${classes("btn next", !reason && "ready", !acts.ready && "alone")}"

@@ -134,6 +134,7 @@ export function createLessonPanel(root, draw, send, region) {
   function drawBody() {
     const { vm, step } = status;
     const mayRestart = !disturbance.isShown && offersRestart(status, acts, text.hints.length > 0);
+    const hints = html`<div class="hints">${text.hints}${!step.moves?.length && text.hintButton(step, openHint)}</div>`;
     const content = html`
       ${untranslatedNotice(status)}
       ${skippedNotice(status, go)}
@@ -150,7 +151,7 @@ export function createLessonPanel(root, draw, send, region) {
       ${text.conclusion}
       ${conclusionNotice(status, send)}
       ${sheet.update(status)}
-      ${!(step.moves?.length && status.isReached) && text.hintList(step, openHint)}
+      ${!(step.moves?.length && status.isReached) && hints}
       <button class="hintb" type="button" ?hidden="${!mayRestart}" @click="${restartStep}">
         ${icon("restart")}${t("Start this step again")}
       </button>
@@ -168,7 +169,7 @@ export function createLessonPanel(root, draw, send, region) {
     const { vm, step, at, moves } = status;
     const [start, end] = vm.began?.slice(at) ?? [];
     // A branch that tests a repair has skipped this step.
-    if (!step.moves?.length || start === undefined || end === start + 1) return null;
+    if (!step.moves?.length || start === undefined || end <= start + 1) return null;
     return html`${moves && moveButtons(moves, { vm, start, restart: restartStep, send })}${madeMoves(vm, start)}`;
   }
 
@@ -176,7 +177,10 @@ export function createLessonPanel(root, draw, send, region) {
     const back = () => go(status.at - 1);
     const readOn = () => scrollTowards(body, toRead() ?? text.end, status.vm.calm);
     const resume = () => acts.paused ? acts.paused.click() : send({ type: "play" });
-    const navigation = lessonNavigation(status, acts, { showsReason, hasMore, back, forward, resume, readOn, explain });
+    // Below the growing list of moves, this button would be out of view.
+    const hint = Boolean(status.step.moves?.length) && !status.isReached && text.hintButton(status.step, openHint);
+    const controls = { showsReason, hasMore, hint, back, forward, resume, readOn, explain };
+    const navigation = lessonNavigation(status, acts, controls);
     draw(html`${lessonHead(status, send)}${body}${navigation}`);
     markEnglish(root, status);
   }

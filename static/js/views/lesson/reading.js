@@ -62,7 +62,8 @@ export function bringIntoView(node, calm, last) {
 function distanceTo(text, first, last) {
   const view = text.getBoundingClientRect();
   const top = first.getBoundingClientRect().top - view.top - MARGIN;
-  const below = last.getBoundingClientRect().bottom - view.bottom + MARGIN;
+  const margin = parseFloat(getComputedStyle(last).scrollMarginBottom) || MARGIN;
+  const below = last.getBoundingClientRect().bottom - view.bottom + margin;
   return top < 0 ? top : Math.min(top, wholeLine(text, Math.max(0, below)));
 }
 

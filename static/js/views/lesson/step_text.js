@@ -88,20 +88,17 @@ export class StepText {
   }
 
   /**
-   * Return the open hints, and a button that opens the next one.
+   * Return the button that opens the next hint.
    * @param {LessonStep} step
    * @param {() => void} open
    */
-  hintList(step, open) {
+  hintButton(step, open) {
     const count = this.hints.length;
     const label = count === step.hints.length ? t("Show a solution") : hintLabel(count, step.hints.length);
     return html`
-      <div class="hints">
-        ${this.hints}
-        <button class="hintb" type="button" ?hidden="${count >= hintsOf(step).length}" @click="${open}">
-          ${icon("bulb")}${label}
-        </button>
-      </div>
+      <button class="hintb" type="button" ?hidden="${count >= hintsOf(step).length}" @click="${open}">
+        ${icon("bulb")}${label}
+      </button>
     `;
   }
 

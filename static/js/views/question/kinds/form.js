@@ -109,7 +109,12 @@ export const form = {
   draw(asking) {
     const isEditable = asking.open && asking.mayAnswer && !asking.vm.recorded;
     const how = isEditable && formOf(asking.question).table && t("Press a case to change its answer.");
-    return html`${how && html`<p class="how">${how}</p>`}${drawForm(asking, shownAnswer(asking), isEditable)}`;
+    const harm = asking.open && asking.question.state === "wrong" && asking.question.feedback;
+    return html`
+      ${how && html`<p class="how">${how}</p>`}
+      ${drawForm(asking, shownAnswer(asking), isEditable)}
+      ${harm && html`<div class="rule-status"><small>${t("Why your last rule failed:")}</small><p>${harm}</p></div>`}
+    `;
   },
   drawBox(asking, edit) {
     const test = asking.question.repair?.test;

@@ -60,7 +60,7 @@ function describeProperty(vm, { violations }) {
 export function describeAlarm(vm, state, news) {
   if (news.isHarm) return describeProperty(vm, state);
   const isBroken = news.alarming || (isInventing(vm) && state.violations.some(({ property }) => harmOf(property)));
-  if (!isBroken || vm.awaitsAnswer || vm.recorded?.imported) return null;
+  if (!isBroken || vm.awaitsAnswer || (vm.recorded?.imported && Object.keys(state.clients).length === 0)) return null;
   if (state.linearizable === "no" || harmsIn(state).length > 0) return null;
   const says = news.alarming ? t("No client has noticed yet.") : t("Safety is broken, but no client has noticed yet.");
   if (!isFreePlay(vm) && !(isInventing(vm) && vm.gestures?.includes("client"))) return [says];

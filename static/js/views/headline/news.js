@@ -161,6 +161,12 @@ function describe({ step, drag, followsFailure }, event, run) {
       return entry ? sentenceOf(event, { indices: fullText(entry) }) : null;
     }
     case "CommitAdvanced": {
+      if (state?.servers[id]?.role === "follower" && step.cause.message?.type === "AppendEntries") {
+        const last = hasTerms && commandsIn(state, id, event.old + 1, event.new).at(-1);
+        return last
+          ? t("{id} is back, and has learned that {command} is committed.", { id, command: fullText(last) })
+          : null;
+      }
       // A restarted leader also passes the entries that were committed before its crash.
       const known = previous ? committedIndex(previous) : 0;
       const entries = commandsIn(state, id, Math.max(event.old, known < event.new ? known : 0) + 1, event.new);

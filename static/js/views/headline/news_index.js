@@ -86,7 +86,7 @@ const isJoining = ({ cause, time_us }, { to }, added) =>
  * @param {Step} step
  * @param {Index} index
  */
-function matters(event, step, { leaders, attempts, terms, commits, added, wonTerm, isLoaded }) {
+function matters(event, step, { items, leaders, attempts, terms, commits, added, wonTerm, isLoaded }) {
   /**
    * A candidate that cannot win tries for ever, and would drown what the leader does.
    * @param {string} id
@@ -110,7 +110,12 @@ function matters(event, step, { leaders, attempts, terms, commits, added, wonTer
       const term = terms.get(event.message.to) ?? 0;
       return term > wonTerm && isLateVote(step, event.message, term);
     }
-    case "CommitAdvanced":
+    case "CommitAdvanced": {
+      // A follower's commit is routine, unless it shows that a server that has just restarted has caught up.
+      const last = items.findLast((item) => item.event?.kind !== "EntriesRejected")?.event;
+      return !isLoaded &&
+        (leaders.has(event.server) || (last?.kind === "ServerRestarted" && last.server === event.server));
+    }
     case "EntriesAppended":
       return !isLoaded && leaders.has(event.server);
     case "ClientCompleted":

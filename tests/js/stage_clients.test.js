@@ -42,7 +42,7 @@ Deno.test("the list states the reply, and its arrow returns only if there was on
   /** @type {[Partial<Operation>, string, boolean][]} */
   const cases = [
     [{}, "waits for S1", false],
-    [{ server: null }, "looks for the leader", false],
+    [{ server: null }, "waits", false],
     [{ redirects: 1, server: "S2", index: 1 }, "waits for S2", false],
     [{ outcome: "timeout", completed_at_us: 0 }, "no answer", false],
     [{ outcome: "refused", completed_at_us: 0 }, "refused", true],

@@ -10,6 +10,7 @@ import { precedes, withAct } from "./acted.js";
 import { ask, REFUSAL, VIOLATION, WAIT } from "./lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
 import { citation } from "../raft/citations.js";
+import { harmsIn } from "../raft/harm.js";
 import { propertyName } from "../raft/properties.js";
 import { isInventing } from "../state/view_model.js";
 import { t } from "../words/translate.js";
@@ -159,6 +160,9 @@ function notifyViolation(lab) {
   if (lab.uiState.needs?.awaitsAnswer) {
     return lab.notify({ says: t("The simulation has paused. Continue with the step.") });
   }
+  // The headline names a new harm, and the property with it.
+  const [before, now] = [1, 0].map((back) => store.stateAt(playhead.branch, playhead.edge.position - back));
+  if (before && now && harmsIn(now).length > harmsIn(before).length) return;
   const says = t("Broken: {property}. {says}", {
     property: propertyName(found?.property ?? ""),
     says: found?.says ?? "",

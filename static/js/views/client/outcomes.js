@@ -6,7 +6,7 @@
 import { classes, html, icon, repeat } from "../../page/html.js";
 import { missedWrite } from "../../raft/harm.js";
 import { abridged, describeWait, describeWrite, isHarmed, placesOf } from "../../raft/outcomes.js";
-import { t } from "../../words/translate.js";
+import { t, tc } from "../../words/translate.js";
 
 /** The rows of the largest figure. The style sheet hides the least important ones in the others. */
 const MAX_ROWS = 4;
@@ -29,7 +29,9 @@ export function describeRequest(operation) {
  * @param {State} state
  */
 export function describeAnswer({ kind, note, client, operation, index }, state) {
-  if (kind === "pend" || kind === "redirected") return describeWait(operation, state);
+  if (kind === "pend" || kind === "redirected") {
+    return operation.server ? describeWait(operation, state) : tc("client", "waits");
+  }
   if (kind === "disputed") {
     const [place, other] = placesOf(client, operation, index ?? 0, state).filter(({ isTaken }) => isTaken);
     return place && !other ? t("OK, but lost on {id}", { id: place.id }) : t("OK, but disputed");

@@ -10,6 +10,7 @@
 import { svg } from "../../page/elements.js";
 import { clientsOnShow } from "./client_model.js";
 import { routeWire } from "./client_route.js";
+import { crosses } from "./geometry.js";
 import { clientPresence } from "./subjects.js";
 
 const TRAVEL_MS = 450;
@@ -17,19 +18,24 @@ const TRAVEL_MS = 450;
 /**
  * @param {ActiveClient} client
  * @param {Point[]} route from the client to the server
+ * @param {Box[]} texts at which the wire is interrupted
  * @param {number} scale
  * @param {boolean} moves
  */
-function drawWire({ id, server, kind, isAnswered }, route, scale, moves) {
+function drawWire({ id, server, kind, isAnswered }, route, texts, scale, moves) {
   const points = isAnswered ? route.toReversed() : route;
   const [before, end] = points.slice(-2);
   const degrees = Math.atan2(end.y - before.y, end.x - before.x) * 180 / Math.PI;
+  const parts = points.map((point, i) => {
+    const isHidden = i === 0 || texts.some((text) => crosses(points[i - 1], point, text));
+    return `${isHidden ? "M" : "L"}${point.x.toFixed(1)},${point.y.toFixed(1)}`;
+  });
   const dot = moves && svg("circle", { r: 6 * scale, opacity: 0 });
   if (dot) dot.animate(points.map(({ x, y }) => ({ transform: `translate(${x}px,${y}px)`, opacity: 1 })), TRAVEL_MS);
   return svg(
     "g",
     { class: "client-wire", "data-client": id, "data-at": server, "data-kind": kind, "aria-hidden": "true" },
-    svg("polyline", { points: points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(" ") }),
+    svg("path", { class: "wire", d: parts.join("") }),
     svg("path", { d: "M1,0l-10,-5v10z", transform: `translate(${end.x},${end.y}) rotate(${degrees}) scale(${scale})` }),
     dot,
   );
@@ -55,9 +61,9 @@ export class Clients {
    * @param {State} state
    * @param {Ring} ring
    * @param {Box|null} figure the client's figure
-   * @param {Box[]} labels to keep clear
+   * @param {{reserved: Box[], texts: Box[]}} labels the spaces to avoid, and the texts that they have now
    */
-  update(vm, state, ring, figure, labels) {
+  update(vm, state, ring, figure, { reserved, texts }) {
     if (!figure || clientPresence(vm) !== "drawn") return this.clear();
     const isSameRing = ring === this.#ring;
     if (!isSameRing) this.clear();
@@ -75,7 +81,7 @@ export class Clients {
     for (const [key, client] of wanted) {
       const spot = ring.spots.get(client.server ?? "");
       if (!spot || this.#wires.has(key)) continue;
-      const wire = drawWire(client, routeWire(figure, spot, labels, ring), ring.scale, isSameRing && !vm.calm);
+      const wire = drawWire(client, routeWire(figure, spot, reserved, ring), texts, ring.scale, isSameRing && !vm.calm);
       this.#wires.set(key, this.#layer.appendChild(wire));
     }
   }

@@ -80,7 +80,7 @@ function outlinePath(points, radius) {
  * @param {Ring} ring
  * @param {number} rank
  */
-const radiusOf = (ring, rank) => ring.timer + 3 + 6 * rank;
+const radiusOf = (ring, rank) => ring.timer + 0.2 * ring.body * (rank + 1);
 
 /**
  * @param {string[]} ids

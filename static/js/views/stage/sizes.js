@@ -43,6 +43,7 @@ const SUBJECT_LEVELS = [
   { width: WIDE, room: 6.8, bodies: [28, 25], projected: [32, 28] },
   { width: WIDE, room: 5.3, bodies: [28, 25], projected: [32, 28] },
   { width: NARROW, room: 5.3, bodies: [28, 25, 22, 19], projected: [32, 28, 25] },
+  { width: NARROW, room: 4.7, bodies: [19, 16], projected: [25] },
   { width: NARROW, room: 3.3, bodies: [22, 19, 16], projected: [28, 25] },
 ].map((level) => ({ ...level, hasStrip: false, lines: 2 }));
 /** The radius of a server that has the stage to itself. */

@@ -12,6 +12,8 @@ import { union } from "./geometry.js";
  */
 const MIN_WIDTH = 720;
 const MIN_HEIGHT = 480;
+/** Below this width it has `data-slim` too. */
+const SLIM_WIDTH = 490;
 
 /**
  * Return the form of the client's figure that a stage has room for. client.css has their sizes.
@@ -21,7 +23,9 @@ const MIN_HEIGHT = 480;
 function clientForm(width, height) {
   if (isProjecting()) return height >= 600 ? "medium" : height >= 330 ? "small" : "strip";
   if (width >= 820 && height >= 440) return "corner";
-  return height >= 700 ? "large" : height >= 520 ? "medium" : height >= (width < 480 ? 290 : 400) ? "small" : "strip";
+  if (height >= 700 && width >= 530) return "large";
+  if (height >= 520) return "medium";
+  return height >= (width < SLIM_WIDTH ? 290 : 400) ? "small" : "strip";
 }
 
 export class StageSpace {
@@ -59,6 +63,7 @@ export class StageSpace {
     const { clientWidth: width, clientHeight: height } = this.#root;
     this.#root.toggleAttribute("data-narrow", width < MIN_WIDTH);
     this.#root.toggleAttribute("data-small", width < MIN_WIDTH || height < MIN_HEIGHT);
+    this.#root.toggleAttribute("data-slim", width < (isProjecting() ? MIN_WIDTH : SLIM_WIDTH));
     setAttribute(this.#root, "data-client-form", clientForm(width, height));
     this.client = null;
     const top = parseFloat(getComputedStyle(this.#root).getPropertyValue("--stage-top")) || 0;

@@ -305,7 +305,10 @@ class Stage {
     } else {
       const reserved = ring.lines < 0 ? tags : [...ring.spots.values()].map((spot) => shifted(spot.tag, spot));
       labels.push(...this.#configurations.label([...labels, ...reserved], ring));
-      this.#clients.update(vm, state, ring, this.#space.client, [...labels, ...reserved]);
+      this.#clients.update(vm, state, ring, this.#space.client, {
+        reserved: [...labels, ...reserved],
+        texts: [...labels, ...tags],
+      });
       this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
     }
     this.#configurations.avoid([...labels, ...tags, ...this.#losses.labels], ring);

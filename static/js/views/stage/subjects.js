@@ -19,7 +19,7 @@ export const SUBJECTS = {
   values: { label: tc("subject", "Values"), room: 1.3 },
   members: { label: tc("subject", "Members"), room: 2.7 },
   snapshots: { label: tc("subject", "Snapshots"), room: 5.5 },
-  clocks: { label: tc("subject", "Clocks"), room: 4 },
+  clocks: { label: tc("subject", "Clocks"), room: 4.6 },
 };
 
 /**

@@ -25,7 +25,7 @@ import { wrongServers } from "../harm.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
 import { clockFigure } from "./figures/clock.js";
 import { diskFigure, memoryFigures } from "./figures/disk.js";
-import { logFigure } from "./figures/log.js";
+import { logFigure, remainderFigure } from "./figures/log.js";
 import { snapshotFigures } from "./figures/snapshot.js";
 import { countWordings, subjectWordings, tallyAt } from "./meter_model.js";
 import { refusedBy } from "./refusals.js";
@@ -314,19 +314,20 @@ function subjectLines(id, vm, state, subjects, value) {
   const [server, hasTerms, isFree] = [state.servers[id], !usesPlainWords(vm), followsRun(vm)];
   const has = (/** @type {Subject} */ subject) => subjects.includes(subject);
   const { meter, count, comesFirst, kind = "" } = meterLines(id, vm, state);
-  const isCounted = kind.endsWith("vote") ? has("votes") : has("copies") || (kind === "read" && has("client"));
+  const isCounted = kind.endsWith("vote")
+    ? has("votes")
+    : has("copies") || (kind === "read" && has("client") && !has("clocks"));
   const tally = isCounted || vm.targets?.includes("majority") || (isFree && comesFirst) ? [...meter, ...count] : [];
-  const isLogMain = has("snapshots") || (!isFree && subjects.find((subject) => subject !== "client") === "copies");
-  const log = (/** @type {string} */ word) =>
-    isUnknown(server, "log") || has("disk")
-      ? []
-      : [logFigure(id, state, has("votes") || has("members") ? "" : word, isLogMain)];
+  const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
+  const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
+  const hasLog = !isUnknown(server, "log") && !has("disk");
   const [belief, ...shorter] = has("members") && !isAsking(vm) ? beliefWordings(id, state) : [];
   /** @type {Partial<Record<Subject, () => Line[]>>} */
   const figures = {
     disk: () => [diskFigure(id, state, hasTerms), ...memoryFigures(server, state, hasTerms, vm.time_us)],
-    copies: () => has("snapshots") ? [] : log(hasTerms ? tc("strip", "committed") : tc("strip", "confirmed")),
-    snapshots: () => [...snapshotFigures(server), ...server.log.entries.length > 0 ? log("") : []],
+    copies: () =>
+      hasLog && !has("snapshots") ? [logFigure(id, state, has("votes") || has("members") ? "" : word, isLogMain)] : [],
+    snapshots: () => [...snapshotFigures(server), ...hasLog ? [remainderFigure(id, state)] : []],
     clocks: () => [clockFigure(server, state.settings, vm.time_us, isAsking(vm))],
     values: () => isFree ? [] : value,
   };
@@ -394,7 +395,11 @@ export function tagOf(id, vm, state) {
     return { ...tag, role: [t("Removed")], lines: [...culprit, ...status, ...name] };
   }
   const role = roleWordings(id, vm, state);
-  const value = line("value", values[0], ...values.slice(1));
+  // Beside a snapshot's data, the current values need a label.
+  const [first, ...others] = subjects?.includes("snapshots")
+    ? values.map((data) => t("now: {data}", { data }))
+    : values;
+  const value = line("value", first, ...others);
   const lines = subjects ? subjectLines(id, vm, state, subjects, value) : memberLines(id, vm, state, value);
   return { ...tag, role, isPlain: role[0] === ROLE_LABELS.follower, lines: [...culprit, ...lines] };
 }

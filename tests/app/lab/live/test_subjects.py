@@ -65,7 +65,7 @@ def test_a_crash_leaves_what_the_disk_showed(variant, disk, memory):
 
 def test_a_snapshot_keeps_its_data_while_the_values_move_on():
     end = pictures(f"{THREE}{WRITTEN}snapshot S1; client c1 put x 2; run 2s", pinned=["snapshots", "values"])[-1]
-    assert end["tags"]["S1"] == ["snapshot up to 2: x = 1", "x = 2"]
+    assert end["tags"]["S1"] == ["snapshot up to 2: x = 1", "now: x = 2"]
 
 
 def test_a_slow_leaders_lease_outlasts_the_promises():

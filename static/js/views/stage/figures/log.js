@@ -4,6 +4,7 @@
 /** @import { Figure } from "../tags.js" */
 
 import { leaderOf } from "../../../raft/members.js";
+import { firstIndex, lastIndex } from "../../logs/model.js";
 import { rowHeights } from "../sizes.js";
 import { drawStrip, stripColumns } from "../strips.js";
 
@@ -37,6 +38,26 @@ export function logFigure(id, state, word, isMain) {
       const hasLabel = word !== "" && id === labelled && free >= strip + LABEL * font;
       const row = drawStrip(id, state.servers[id], columns, size, hasLabel ? { label: word } : "bar");
       return { ...row, height: strip + (hasLabel ? LABEL * font : 0) };
+    },
+  };
+}
+
+/**
+ * Return the figure of the last entries that a server still has beside its snapshot.
+ * @param {string} id
+ * @param {State} state
+ * @returns {Figure}
+ */
+export function remainderFigure(id, state) {
+  const server = state.servers[id];
+  const last = lastIndex(server);
+  return {
+    look: "figure",
+    wordings: [],
+    draw(size, free) {
+      const height = rowHeights(size).strip;
+      const columns = stripColumns(state, size, { last, most: Math.min(MAX_ENTRIES, last - firstIndex(server) + 1) });
+      return columns.length > 0 && height <= free ? { ...drawStrip(id, server, columns, size, "none"), height } : null;
     },
   };
 }

@@ -9,10 +9,11 @@ from tests.app.telling import told_of_frames
 from tests.own_raft.test_causes import first_failure, student
 
 
-def test_a_program_that_forgets_its_log_is_seen_to_lose_a_confirmed_write():
-    check = first_failure(student('disk.get("log", [])', "[]"), "persistence", "all crash at once")
+def test_a_failed_test_shows_the_clients_ok_and_the_leader_that_lacks_its_write():
+    check = first_failure(student(*IGNORES_LOGS), "replication", "a shorter log of the same term loses")
     _, keyframe, *frames = map(json.loads, render_log(Observed(read_log(check.log)), "failed").frames)
-    [steps] = told_of_frames([{"keyframe": keyframe, "steps": [step for each in frames for step in each["steps"]]}])
-    print(check.name, check.says, [(s["first"], s["answers"]) for s in steps[-6:]])
-    assert any(answer.endswith(": OK") for step in steps for answer in step["answers"])
-    assert "was stored" in steps[-1]["first"]
+    run = {"keyframe": keyframe, "steps": [step for each in frames for step in each["steps"]]}
+    [[*_, end]] = told_of_frames([run], names={}, recorded={"imported": {}})
+    assert end["answers"][0].endswith(": OK")
+    assert end["second"] == "No client has noticed yet."
+    assert sum("lacks a committed entry" in texts for texts in end["tags"].values()) == 1

@@ -2,7 +2,6 @@
 
 /** @import { Client, Command, Entry, Operation, State, Step } from "../types/state.js" */
 
-import { FULL_COMMANDS } from "./commands.js";
 import { leadersOf } from "./members.js";
 import { holding } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
@@ -124,18 +123,18 @@ function took({ invoked_at_us, completed_at_us }) {
 }
 
 /**
- * Return whether an entry may be that of a client's request. The log of a student's program need not name the client,
- * or even the command.
+ * Return whether an entry may be that of a client's request. In the log of a student's program, a command is a text
+ * such as "c1/2 put x 1", or is left out.
  * @param {Entry} entry
  * @param {string} client
  * @param {Operation} operation
  */
-function mayHold({ kind, data }, client, { serial, op, key, value }) {
+function mayHold({ kind, data }, client, { serial }) {
   const command = /** @type {Command|null} */ (data);
   if (kind !== "command") return false;
   if (command?.serial) return command.serial === serial && command.client === client;
-  return !command || !(command.op in FULL_COMMANDS) ||
-    (command.op === op && command.key === key && (command.value ?? null) === value);
+  const [name] = command?.text?.match(/^c\d+\/\d+(?= )/) ?? [];
+  return name === undefined || name === `${client}/${serial}`;
 }
 
 /**

@@ -12,6 +12,7 @@ import { nextValue, outcomesOf, stepOf } from "../../raft/outcomes.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t } from "../../words/translate.js";
 import { placeCard } from "../cards.js";
+import { currentHarm } from "../harm.js";
 import { clientPresence } from "../stage/subjects.js";
 import { isBeginner } from "../stage/tags.js";
 import { advance, FIRST_DRAFT, hasNumber, keyOf, operationOf, quoted, requestFields } from "./form.js";
@@ -141,6 +142,7 @@ class ClientCard {
       shown,
       vm.subjects,
       vm.pinned,
+      currentHarm(vm)?.outcome.key,
     ];
     if (now.every((one, i) => one === this.#shown[i])) return;
     this.#shown = now;
@@ -179,6 +181,7 @@ class ClientCard {
     const list = outcomeList(outcomes, state, {
       isPlain: isBeginner(vm),
       hasNotes: !isBeginner(vm) && (subjects.length === 0 || Boolean(vm.full)),
+      wrong: currentHarm(vm)?.outcome,
       choose: (outcome) => this.#showStep(outcome),
     });
     const key = keyOf(draft);

@@ -51,11 +51,12 @@ export function describeAnswer({ kind, note, client, operation, index }, state) 
 }
 
 /**
- * Return the outcomes to list, the most important first: the newest, then the wrong answers with the writes they missed.
+ * Return the outcomes to list, the most important first: the newest, then the wrong answer with the write that it missed.
  * @param {Outcome[]} outcomes the newest first
+ * @param {Outcome|undefined} wrong the answer that the headline is about
  */
-export function mostImportant(outcomes) {
-  const harmed = outcomes.filter(isHarmed).slice(0, 2)
+function mostImportant(outcomes, wrong) {
+  const harmed = outcomes.filter(({ key }) => key === wrong?.key)
     .flatMap((outcome) => [outcome, (outcome.kind === "stale" && missedWrite(outcome, outcomes)) || outcome]);
   return [...new Set([...outcomes.slice(0, 1), ...harmed, ...outcomes])].slice(0, MAX_ROWS);
 }
@@ -69,11 +70,11 @@ function mark(outcome) {
 /**
  * @param {Outcome[]} outcomes the newest first
  * @param {State} state
- * @param {{isPlain: boolean, hasNotes: boolean, choose: (outcome: Outcome) => void}} options `isPlain` leaves out the
+ * @param {{isPlain: boolean, hasNotes: boolean, wrong?: Outcome, choose: (outcome: Outcome) => void}} options `isPlain` leaves out the
  *   kind of a read while there is only one
  */
-export function outcomeList(outcomes, state, { isPlain, hasNotes, choose }) {
-  const ranked = mostImportant(outcomes);
+export function outcomeList(outcomes, state, { isPlain, hasNotes, wrong, choose }) {
+  const ranked = mostImportant(outcomes, wrong);
   const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client);
   const hasKinds = !isPlain ||
     new Set(outcomes.flatMap(({ operation: { op, read } }) => op === "get" ? [read] : [])).size > 1;

@@ -10,7 +10,7 @@ from tests.own_raft.test_causes import first_failure, student
 
 
 def test_a_failed_test_shows_the_clients_ok_and_the_leader_that_lacks_its_write():
-    check = first_failure(student(*IGNORES_LOGS), "replication", "a shorter log of the same term loses")
+    check = first_failure(student(" and fresh", ""), "replication", "a shorter log of the same term loses")
     _, keyframe, *frames = map(json.loads, render_log(Observed(read_log(check.log)), "failed").frames)
     run = {"keyframe": keyframe, "steps": [step for each in frames for step in each["steps"]]}
     [[*_, end]] = told_of_frames([run], names={}, recorded={"imported": {}})

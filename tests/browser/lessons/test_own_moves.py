@@ -99,18 +99,17 @@ def test_a_plan_that_can_no_longer_succeed_says_so_until_it_is_undone(new_contex
 
 
 def test_a_refusal_leaves_its_remedy_free_and_going_on_stops_by_itself(new_context, server):
-    lab, _ = open_scenario(new_context, server, "raft-in-practice", "what-another-server-buys")
-    read_on(lab, steps=3)
+    lab, _ = open_scenario(new_context, server, "raft-in-practice", "one-server-at-a-time")
+    read_on(lab, steps=5)
     lab.lesson.locator(".btn.next.ready").click()
 
     def move(kind, target):
         lab.lesson.locator(f'[data-move="{kind}"]').click()
         lab.page.get_by_role("menuitem", name=target).click()
 
-    move("crash", "Crash S5")
-    move("remove", "Remove S4")
-    move("remove", "Remove S2")
-    notice = lab.notices.get_by_role("listitem").filter(has_text="Wait for that, then try again.")
+    move("learner", "Add S5")
+    move("promote", "Promote S5")
+    notice = lab.notices.get_by_role("listitem").filter(has_text="S5 is still catching up. Wait, then promote it.")
     notice.dispatch_event("pointerenter")
     covered = notice.evaluate("""(notice) => [...document.querySelectorAll("#lesson button")].filter((button) => {
       const [a, b] = [notice, button].map((node) => node.getBoundingClientRect());

@@ -48,7 +48,7 @@ AGREES = {
     "log is behind": (
         ("up_to_date",),
         r"is term (\d+), S\d's is term (\d+)|committed entry (\d+)",
-        r"term (is )?{0}\b.*'s (\(term )?{1}\b|commitIndex {2}$",
+        r"term (is )?{0}\b.*'s (is )?(\(term )?{1}\b|commitIndex {2}$",
     ),
     "log is shorter": (("up_to_date",), r"index (\d+), S\d's at index (\d+)", r"index (is )?{0}\b.*(index|'s) {1}\b"),
     "logs are equal": (("up_to_date",), "logs are equal", r"(\(.*?\)), no newer than S\d's \1"),

@@ -1,7 +1,7 @@
 """What Invent Raft says after an attack is true of every attack that meets the goal, and not only of the solution."""
 
 import re
-from itertools import combinations, islice
+from itertools import combinations, islice, permutations
 from random import Random
 
 import pytest
@@ -23,10 +23,6 @@ def holds(text):
     return lambda run: predicate(text, {}).holds(View(run.world, run.checks))
 
 
-def nodes(world):
-    return [server.node for server in world.members()]
-
-
 def has(node, call):
     return call.index <= node.log.last_index and node.log.entry(call.index).data == call.command
 
@@ -35,10 +31,18 @@ def confirmed_writes(run):
     return [call for call in run.checks.history if call.command.op == "put" and call.index > 0]
 
 
+def committing_leaders(run):
+    committers = [world.server(event.server).node for event, _, world in run.events(happened.CommitAdvanced)]
+    return [node for node in committers if node.role_name == "leader"]
+
+
 def a_leader_lacks_a_write(run):
-    leaders = [node for each in run.played for node in nodes(each.world) if node.role_name == "leader"]
+    nodes = [server.node for each in run.played for server in each.world.members()]
+    latest = {(node.id, node.current_term): node for node in nodes if node.role_name == "leader"}.values()
     return any(
-        call.index <= node.log.last_index and not has(node, call) for node in leaders for call in confirmed_writes(run)
+        has(one, write) and not has(other, write) and other.log.agreement_with(one.log) < other.log.last_index
+        for one, other in permutations(latest, 2)
+        for write in confirmed_writes(run)
     )
 
 
@@ -71,13 +75,12 @@ def a_stale_leader_answered(run):
 
 
 def leaders_used_different_lists(run):
-    committers = [world.server(event.server).node for event, _, world in run.events(happened.CommitAdvanced)]
-    leaders = [node for node in committers if node.role_name == "leader"]
+    leaders = committing_leaders(run)
     return any(a.id != b.id and a.configuration != b.configuration for a, b in combinations(leaders, 2))
 
 
 CLAIMS = {
-    "Then a leader without it": a_leader_lacks_a_write,
+    "Another leader went on without it": a_leader_lacks_a_write,
     "Two servers won the same term": two_won_a_term,
     "A crash made a server forget": a_server_returned_to_a_term,
     "and obeyed anyway": a_server_obeyed_an_older_term,
@@ -120,10 +123,10 @@ def test_a_conclusion_is_true_of_any_attack_and_an_accepted_rule_survives_it(rou
         known = [[line for act in step.acts for line in act.lines], *(attack.lines for attack in form.attacks)]
         runs = list(islice(winning_runs(dice, step, runs, known + OTHER_WAYS.get(round_.id, [])), attacks))
         false = [(passage, run.lines) for run in runs for passage, is_true in claims.items() if not is_true(run)]
-        assert not false, min(false, key=lambda each: len(each[1]))
+        assert not false, str(min(false, key=lambda each: len(each[1])))
     falls, stands = predicate(form.falls, {}), predicate(form.stands, {})
     for run in runs:
         own = tuple("; ".join(run.lines[len(scene.lines) :]).split("; "))
         lines = attack_on(form, dice.choice(form.options).id, own, scene.world)
         views = views_of(play(scene.world, lines, explains=False), scene.checks)
-        assert next(stands.holds(view) for view in views if falls.holds(view) or stands.holds(view)), lines
+        assert next(stands.holds(view) for view in views if falls.holds(view) or stands.holds(view)), "; ".join(lines)

@@ -76,6 +76,7 @@ function mark(outcome) {
 export function outcomeList(outcomes, state, { isPlain, hasNotes, wrong, choose }) {
   const ranked = mostImportant(outcomes, wrong);
   const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client);
+  const hasServers = new Set(ranked.map(({ operation }) => operation.server)).size > 1;
   const hasKinds = !isPlain ||
     new Set(outcomes.flatMap(({ operation: { op, read } }) => op === "get" ? [read] : [])).size > 1;
   /** @param {Outcome} outcome */
@@ -85,7 +86,7 @@ export function outcomeList(outcomes, state, { isPlain, hasNotes, wrong, choose 
     const isBare = op === "get" && !hasKinds && read !== "lease";
     const answer = describeAnswer(outcome, state);
     const details = [
-      server && operation.outcome !== "pending" && t("at {id}", { id: server }),
+      hasServers && server && operation.outcome !== "pending" && t("at {id}", { id: server }),
       hasNotes && !isHarmed(outcome) && note !== answer && note,
     ];
     return html`

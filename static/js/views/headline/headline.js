@@ -187,7 +187,7 @@ export function createHeadline(root, send, announce) {
         question: "",
         ...second,
         remedies: (isFreePlay(vm) && second.remedies) || [],
-        says: shown.says,
+        says: shown.isHarm ? shown.says.replaceAll(" = ", "\u00a0=\u00a0") : shown.says,
         alarming: shown.alarming,
         hasWhy: shown.position > 0 && (vm.shown?.has("inspector") ?? true),
         viewpoint: vm.viewpoint ?? null,

@@ -50,6 +50,8 @@ export class Clients {
   #wires = new Map();
   /** @type {Ring|null} */
   #ring = null;
+  /** @type {State|null} */
+  #state = null;
 
   /** @param {SVGGElement} layer */
   constructor(layer) {
@@ -66,6 +68,8 @@ export class Clients {
   update(vm, state, ring, figure, { reserved, texts }) {
     if (!figure || clientPresence(vm) !== "drawn") return this.clear();
     const isSameRing = ring === this.#ring;
+    if (isSameRing && state === this.#state) return;
+    this.#state = state;
     if (!isSameRing) this.clear();
     this.#ring = ring;
     // Each server has one wire, which shows its latest request.

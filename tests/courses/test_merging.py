@@ -76,3 +76,15 @@ def test_the_preview_shows_points_that_the_kept_entrys_correction_hides(term):
     term.owner.ask("PUT", f"{term.grade_path(homework, ben)}/correction", {"points": 1, "comment": ""})
     assert term.owner.refused("POST", f"{term.path}/students/{ada.id}/merge", {"into": ada.id}) == (409, "cannot_merge")
     assert merge(term, "Ada Lovelace", "Ben Stone") == {"Ada Lovelace": ([2, 15], [1, 15], True)}
+
+
+def test_the_kept_name_is_claimed_and_its_link_leads_to_the_work(serve):
+    term = Term.create(serve(), self_enrol=True)
+    homework = term.assign("homework")
+    term.do_homework(term.join("Benny", sure=True), homework)
+    merge(term, "Benny", "Ben Stone")
+    ben = person(term.served)
+    assert ben.refused("POST", f"{term.path}/me", {"identity": "Ben Stone"}) == (409, "identity_taken")
+    link = term.owner.ask("POST", f"{term.path}/students/{term.rows()['Ben Stone']['id']}/link", {})
+    ben.ask("POST", f"{term.path}/sign-in", {"token": link["token"]})
+    assert "<h1>Ben Stone</h1>" in ben.client.get(f"{term.mine(homework)}/report").text

@@ -43,6 +43,7 @@ def test_tries_and_hints_are_shown_and_only_problems_decide_the_grade(serve, mon
         Solver(ada, f"{path}/problems", keys).solve("whose-log.challenge", number, right)
     assert term.column()["Ada Lovelace"] == 100
 
+    assert term.owner.ask("GET", f"{path}/results")["same_runs"] == []
     report = ben.client.get(f"{path}/report").text
     assert "<code>isolate S3</code>" in report.partition("The attack, in another run")[2].partition("</section>")[0]
     assert "Met in the attack before" not in report

@@ -69,6 +69,7 @@ class RoundWork(NamedStudent):
     """A student's way through a round. `first_rule` is in words, and `tries` counts the different rules tested."""
 
     first_rule: str
+    mistakes: list[str]
     is_first_accepted: bool
     is_solved: bool
     tries: int

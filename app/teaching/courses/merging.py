@@ -18,9 +18,10 @@ from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.deletion import note_deletion
 from app.teaching.courses.effects import ROUNDING, Scores, check_accepted
-from app.teaching.courses.enrolment import entry_fields
+from app.teaching.courses.enrolment import entry_fields, mark_joined
 from app.teaching.courses.kind import Marks
 from app.teaching.courses.kinds.session_kind import SessionKind
+from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.registry import Courses, Deletion
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.telling import number
@@ -62,6 +63,9 @@ class Merge:
             self._check()
             if self._versions() != versions:
                 raise RequestError("work_changed", CourseErrors.merge_outdated(), where="student", status=409)
+            if duplicate.joined:
+                # Otherwise anybody could pick the name, and see the work.
+                await mark_joined(course, self.kept)
             await course.log.write("released", student=duplicate.id, by=by)
             for plan in plans:
                 await self._keep_chosen_work(plan, by)
@@ -72,6 +76,8 @@ class Merge:
                     await courses.kinds[plan.assignment.kind].delete_work(course, plan.assignment, duplicate.id)
                 await gradebook.delete(plan.assignment, duplicate.id)
             await course.log.erase(duplicate.id)
+        for session in courses.sessions(course):
+            ownership_of(session.state).share_class_list()
         for plan in plans:
             courses.work_arrived(course, plan.assignment, self.kept.id)
             gradebook.announce(plan.assignment, self.kept.id)
@@ -171,9 +177,6 @@ class Merge:
         for past in self.course.log.read():
             if past.kind == "work_deleted" and past.data["student"] == old.id:
                 yield replace(past, data={**past.data, "student": new.id})
-        if old.joined:
-            # Otherwise anybody could pick the name, and see the work.
-            yield record("joined", student=new.id)
         yield record("merged", student=new.id, fields=fields, name=old.person.name, effects=effects, by=by)
 
 

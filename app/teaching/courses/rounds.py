@@ -35,7 +35,7 @@ def summarize_rounds(
                 if rules or any(each.hints for each in attempts):
                     rows.append(_work({"id": student, "label": labels[student]}, scenario, repair, rules, attempts))
                     # Later rules may be experiments. The first shows what the student believed.
-                    mistakes.update(repair.mistakes(rules[0]) if rules else ())
+                    mistakes.update(rows[-1]["mistakes"])
             if rows:
                 yield {
                     "assignment": assignment.title,
@@ -54,6 +54,7 @@ def _work(
     return {
         **student,
         "first_rule": repair.describe(rules[0]) if rules else "",
+        "mistakes": repair.mistakes(rules[0]) if rules else [],
         "is_first_accepted": bool(rules) and rules[0] in accepted,
         "is_solved": any(each in accepted for each in rules),
         "tries": len(rules),

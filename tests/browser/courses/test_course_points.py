@@ -5,11 +5,15 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.app.classmates import presenter, student
 from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
 from tests.app.graded import Solver, right, spy_on_keys, wrong
 from tests.browser.course_pages import StaffPage, StudentPage, submit_dialog
-from tests.courses.term import Term
+from tests.browser.round_player import RoundPlayer
+from tests.catalogue import built_in_lessons
+from tests.courses.term import ROSTER, Term
 from tests.courses.test_problem_sets import QUIZ, assign, solver
+from tests.courses.test_rounds import BY_TERM, RAFT, assign_round, play
 
 
 @pytest.fixture
@@ -106,3 +110,53 @@ def test_pages_agree_on_a_student_in_the_middle_of_a_quiz(page, new_context, wat
     staff.press("Progress: Homework")
     expect(page.get_by_text("1 at work, 3 not started")).to_be_visible()
     expect(page.get_by_role("row", name="Ada Lovelace")).to_contain_text("105 of 100")
+
+
+def test_staff_see_the_tries_and_hints_of_a_round_and_merge_its_student(page, watch, term):
+    homework = assign_round(term)
+    play(term, homework, "Ben Stone", BY_TERM, RAFT)
+    ada = term.join("Ada Lovelace")
+    ada.ask("POST", f"{term.mine(homework)}/open", {})
+    open_as(page, term, ada, "/me")
+    # The player appends a query of its own, which the fragment takes.
+    address = f"{term.served.http}/lab?homework={homework['target']}&scenario=whose-log#"
+    player = RoundPlayer(page, address, built_in_lessons().lesson("invent-raft").scenario("whose-log"))
+    player.set_the_scene()
+    with page.expect_response("**/hints"):
+        player.press("Hint 1 of 2")
+
+    open_as(page, term, term.owner, "#understanding")
+    page.get_by_text("Each student's first rule, tries and hints").click()
+    expect(page.locator(".work-list > li")).to_have_text(
+        [
+            re.compile("Ada Lovelace.*0 tries.*1 hint", re.DOTALL),
+            re.compile("Ben Stone.*2 tries.*First rule failed", re.DOTALL),
+        ]
+    )
+    expect(page.locator(".round-rule b")).to_contain_text("shorter")
+    page.get_by_role("link", name="Ben Stone").click()
+    page.get_by_role("button", name="Merge into another student").click()
+    page.get_by_label("The work counts for").select_option(label="Wei Wang (S3)")
+    page.get_by_role("button", name="Merge", exact=True).click()
+    expect(page.get_by_role("row", name="Wei Wang")).to_contain_text("20 / 100")
+    assert "409" in watch.errors.pop()
+    page.get_by_role("button", name="Apply", exact=True).click()
+    expect(page.get_by_role("heading", name="Wei Wang (S3)")).to_be_visible()
+    page.get_by_text("Points and feedback").click()
+    expect(page.locator(".grade-card")).to_contain_text(
+        re.compile("problems give 80%.*Rules tried.*2 tries", re.DOTALL)
+    )
+
+
+def test_a_lecture_says_why_it_has_no_points_and_exports_one_lesson(page, serve):  # noqa: F811
+    owner = presenter(serve(), students=ROSTER)
+    student(owner, "Ada Lovelace")
+    owner.ask("POST", f"{owner.path}/room", {"lesson": "invent-raft"})
+    open_as(page, Term.of(owner, owner.path), owner, "#gradebook")
+    expect(page.get_by_text("This lecture has no points so far.")).to_be_visible()
+    page.get_by_role("button", name="Export").click()
+    page.get_by_label("Format").select_option(label="Moodle")
+    page.get_by_label("Lesson of Tuesday group").select_option(label="Invent Raft")
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Download").click()
+    assert "Tuesday group: Invent Raft,Feedback comments" in download.value.path().read_text(encoding="utf-8")

@@ -891,6 +891,7 @@
  * @property {string} id
  * @property {string} label
  * @property {string} first_rule
+ * @property {string[]} mistakes
  * @property {boolean} is_first_accepted
  * @property {boolean} is_solved
  * @property {number} tries

@@ -10,10 +10,21 @@ import { factLine } from "../templates.js";
 const SHOWN_MISTAKES = 3;
 
 /**
+ * Return a rule with its wrong sentences in bold.
+ * @param {string} rule
+ * @param {string[]} mistakes
+ * @returns {unknown}
+ */
+function withMistakes(rule, [mistake, ...others]) {
+  if (!mistake) return rule;
+  return rule.split(mistake).map((part, at) => html`${at > 0 && html`<b>${mistake}</b>`}${withMistakes(part, others)}`);
+}
+
+/**
  * @param {unknown} title
  * @param {RoundWork} work
  */
-export function roundRow(title, { first_rule, is_first_accepted, is_solved, tries, hints, saw_solution }) {
+export function roundRow(title, { first_rule, mistakes, is_first_accepted, is_solved, tries, hints, saw_solution }) {
   const facts = [
     t("{n:try|tries}", { n: tries }),
     !is_solved && t("not repaired yet"),
@@ -26,7 +37,7 @@ export function roundRow(title, { first_rule, is_first_accepted, is_solved, trie
     <li>
       <b>${title}</b>
       <span class="muted">${factLine(facts)}</span>
-      ${first_rule && html`<p class="round-rule">${chip}<span>${first_rule}</span></p>`}
+      ${first_rule && html`<p class="round-rule">${chip}<span>${withMistakes(first_rule, mistakes)}</span></p>`}
     </li>
   `;
 }

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Final
 
 from app.cli.cluster_option import add_cluster_option, pool_of
@@ -58,7 +59,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     add_cluster_option(parser)
     parser.add_argument("--json", metavar="OUT", help="write the report as JSON")
     parser.add_argument("--out", type=Path, metavar="DIR", help="write each counterexample into DIR, as script and log")
-    parser.add_argument("--replay", metavar="SCRIPT", help="instead, play one script and tell it line by line")
+    afterwards = parser.add_mutually_exclusive_group()
+    afterwards.add_argument("--lab", action="store_true", help="open the first failure in the lab, run by PROGRAM")
+    afterwards.add_argument("--replay", metavar="SCRIPT", help="instead, play one script and tell it line by line")
     parser.add_argument(MIT, dest="mit", metavar="FOLDER", help="instead of PROGRAM, a solution of MIT's Raft lab")
     parser.add_argument("program", metavar="PROGRAM", nargs="?", help="your program")
     parser.add_argument("arguments", metavar="ARG", nargs=argparse.REMAINDER, help="what it is started with")
@@ -121,7 +124,35 @@ def execute(args: argparse.Namespace) -> int:
         print_error(f"orbital-raft: {not_started(program.command[0], error)}")
         return BAD_INPUT
     _warn_about_crates(program.command)
+    if args.lab:
+        _open_lab(program.command, reports)
     return FAILED if any(report.state == "failed" for report in reports) else 0
+
+
+def _open_lab(command: tuple[str, ...], reports: list[StageReport]) -> None:
+    """Serve the first failure until Ctrl+C, with a port and a folder of its own, because another lab may be running."""
+    from app.checking.own_raft.live import LOOPBACK, FailedRun, GuestProgram
+    from app.common.settings import Settings
+    from app.server.serving import serve
+
+    check = next((check for report in reports for check in report.checks if check.script), None)
+    if check is None or check.script is None:
+        print("There is no failed run to open in the lab.")
+        return
+    failure = FailedRun(check.script, check.title or check.name, f"{check.says} {check.waits}".rstrip(), check.position)
+    if check.cause is not None and check.step is not None:
+        code = tuple(_locate(command, check.step))
+        failure = replace(failure, cause=check.cause.says, code=code, position=check.step.position)
+    with TemporaryDirectory(prefix="orbital-raft-") as folder:
+        settings = Settings(host=LOOPBACK[0], port=0, data_dir=Path(folder), log_level="warning")
+        serve(settings, guest=GuestProgram(command, failure=failure))
+
+
+def _locate(command: tuple[str, ...], step: WrongStep) -> list[str]:
+    from app.checking.own_raft.reported_lines import locate_reported
+    from app.checking.own_raft.source_lines import locate_in_subprocess
+
+    return locate_in_subprocess(command, step) or locate_reported(command, step)
 
 
 def _warn_about_crates(command: tuple[str, ...]) -> None:
@@ -145,14 +176,9 @@ def _run(plan: Plan, named: tuple[str, ...], out: Path | None, executor: Executo
     """Run the stages, and print each result as soon as it is known. `named` is the program as the user gave it."""
     from app.checking.own_raft.console import Console
     from app.checking.own_raft.earlier_failures import EarlierFailures
-    from app.checking.own_raft.reported_lines import locate_reported
     from app.checking.own_raft.running import STOPPED, StageRunner
-    from app.checking.own_raft.source_lines import locate_in_subprocess
 
-    def locate(step: WrongStep) -> list[str]:
-        return locate_in_subprocess(plan.program.command, step) or locate_reported(plan.program.command, step)
-
-    console = Console(named, _options(plan), out, plan.wording, locate)
+    console = Console(named, _options(plan), out, plan.wording, partial(_locate, plan.program.command))
     progress = Progress()
 
     def show(lines: Iterable[str]) -> None:

@@ -157,12 +157,14 @@ def serve(
             on_error.pop_all()
     except (OSError, ValueError) as error:
         return report_failed_start(error, settings)
-    url = print_address(settings, listener, for_class=for_class)
-    if guest is not None:
-        url = f"{url}lab"
-        sys.stdout.write(f"{guest.name} plays the servers of every new sandbox: {url}\n")
+    url = print_address(settings, listener, for_class=for_class) + ("lab" if guest is not None else "")
     server = LabServer(config)
-    print_instructor_key(server.context.classes.instructor.fresh)
+    if guest is not None and guest.failure is not None:
+        sys.stdout.write(f"{guest.name} repeats the failed test: {url}\n")
+    else:
+        if guest is not None:
+            sys.stdout.write(f"{guest.name} plays the servers of every new sandbox: {url}\n")
+        print_instructor_key(server.context.classes.instructor.fresh)
     if for_class:
         sys.stdout.write(join_instructions(url))
     sys.stdout.flush()

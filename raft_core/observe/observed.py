@@ -83,6 +83,7 @@ class Observed:
         self.files = log.files
         self.is_partial = log.is_partial
         self.causes = log.causes
+        self.failed = log.failed
         self._log = log
         self.knowledge = Knowledge(log)
         self.servers = _numbers(log)

@@ -9,6 +9,7 @@ from raft_core.observe.read import LogFile, in_its_file
 from raft_core.observe.services.cluster import ServiceLog
 from raft_core.observe.services.summary import Summary, all_lines, format_overview, format_sections
 from raft_core.observe.stuck import why_stuck
+from raft_core.text import printable
 
 SCREEN_LINES: Final = 24
 MAX_FIRST_FINDINGS: Final = 3
@@ -75,6 +76,8 @@ def build_verdict(observed: Observed) -> Verdict:
         holds = "nothing could be checked, because no terms and no entries were read"
     elif count < len(JUDGED):
         holds += f", and the log does not tell enough for {len(JUDGED) - count} more"
+    if observed.failed and not broken:
+        holds = f"the run failed a test: {printable(observed.failed).removesuffix('.')}"
     lines = "1 line" if len(observed.lines) == 1 else f"{len(observed.lines):,} lines"
     sums_up = f"{observed.form}, {lines} of {nodes}: {holds}"
     return Verdict(heading(observed), findings, sums_up, why_stuck(observed), observed.causes)

@@ -9,8 +9,8 @@ from app.checking.own_raft.detours import Way
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.report import document
 from app.checking.own_raft.stage import STAGES, quickest_first
-from app.checking.own_raft.trial import try_once
-from app.checking.own_raft.verdict import of_scene
+from app.checking.own_raft.trial import schedules_break, try_once
+from app.checking.own_raft.verdict import of_scene, of_schedule
 from raft_core.script import parse, run
 from tests.own_raft.designs import OWN_MESSAGES, hides
 from tests.own_raft.faults import fault, on_starter
@@ -106,3 +106,11 @@ def test_a_refused_pre_vote_that_restarts_the_timer_is_blamed():
     assert "received PreVote" in check.cause.says
     assert "Your program restarted the election timer" in check.cause.says
     assert check.step.what == "election timer"
+
+
+def test_the_script_of_a_shrunk_schedule_fails_at_the_position_that_the_lab_shows():
+    program = PLAIN.build(FAULTS["votes_twice"])
+    check = of_schedule(program, "", 1, schedules_break(program, STAGES[1], 1, range(50)), stage=STAGES[1])
+    outcome = run(parse(check.script, "found"), players=program)
+    found = [(finding.position, finding.says) for finding in outcome.session.checks(outcome.branch).findings]
+    assert (check.position, check.says) in found

@@ -97,8 +97,10 @@ class Console:
             yield f"  Line by line: orbital-raft test {shlex.join(replay)}"
         name = SCHEDULES if check.name.endswith(SCHEDULES) else _title(check)
         one = ["--check", name.replace(" ", "-")] if stage.name != "talk" else []
-        again = ["--only", stage.name, *one, *self._options, "--out", str(self._out or "found"), *self._command]
-        yield f"  Again: orbital-raft test {shlex.join(again)}"
+        again = ["orbital-raft", "test", "--only", stage.name, *one, *self._options]
+        if check.script is not None:
+            yield f"  Play it in the lab: {shlex.join([*again, '--lab', *self._command])}"
+        yield f"  Again: {shlex.join([*again, '--out', str(self._out or 'found'), *self._command])}"
 
     def stage(self, report: StageReport, profile: Profile) -> Iterator[str]:
         """Yield the lines for a finished stage."""

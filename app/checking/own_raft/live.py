@@ -1,8 +1,8 @@
-"""Support for `orbital-raft serve --program`, which runs a student's program as the lab's Raft servers."""
+"""Support for `serve --program` and `test --lab`, which run a student's program as the lab's Raft servers."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
@@ -16,10 +16,30 @@ LIVE: Final = Timeouts(2.0, 5.0, 1.0)
 
 
 @dataclass(slots=True, frozen=True)
+class FailedRun:
+    """The script and report of a check that failed at the position `end`.
+
+    `position` is that of its `cause`, and `code` has the lines behind that.
+    """
+
+    script: str
+    title: str
+    says: str
+    end: int | None = None
+    cause: str = ""
+    code: tuple[str, ...] = ()
+    position: int | None = None
+
+
+@dataclass(slots=True, frozen=True)
 class GuestProgram:
-    """The program that runs the servers of new sandboxes. It can be set only on the command line."""
+    """The program that runs the servers of new sandboxes. It can be set only on the command line.
+
+    With a `failure`, each sandbox begins as that run.
+    """
 
     command: tuple[str, ...]
+    failure: FailedRun | None = field(default=None, kw_only=True)
 
     @property
     def name(self) -> str:

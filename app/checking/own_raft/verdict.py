@@ -79,7 +79,8 @@ class Check:
     `rule` are those of the script. A check is skipped for something that the program lacks if `is_lacking` is set, and
     otherwise because it does not apply to the program's design. `cause` is the earlier step that led to the failure, if
     one is known, and `index` the log entry that the failure is about. `step` has the details of the cause, or else of
-    the step that failed. `rule` is empty unless that rule is what the program broke.
+    the step that failed. `rule` is empty unless that rule is what the program broke. `position` is the step of
+    `script` at which the failure shows.
     """
 
     name: str
@@ -98,6 +99,7 @@ class Check:
     cause: Cause | None = None
     index: int | None = None
     step: WrongStep | None = None
+    position: int | None = None
 
 
 def heading_of(check: Check) -> str:
@@ -205,6 +207,7 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
         _causes(deviations, _awaited(failure.directive) if is_waiting else observed),
         cause=_cause(deviations, transcript),
         step=WrongStep.from_exchange(deviations[0].exchange, deviations[0]) if deviations else None,
+        position=failure.position,
     )
 
 
@@ -296,6 +299,7 @@ def _of_finding(
         causes=_causes(deviations, _symptom(finding)),
         cause=_cause(blamed, transcript),
         step=step,
+        position=finding.position,
         index=int(index[1]) if index else None,
     )
 

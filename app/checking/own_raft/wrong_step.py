@@ -50,6 +50,7 @@ class WrongStep:
     required: str = ""
     what: str = ""
     kind: str = ""
+    position: int = 0
 
     @classmethod
     def from_exchange(cls, exchange: Exchange, deviation: Deviation | None = None) -> WrongStep:
@@ -65,6 +66,7 @@ class WrongStep:
             f"{deviation.what}: {deviation.row.reference}{deviation.row.remark}" if deviation else "",
             deviation.what if deviation else "",
             deviation.kind if deviation else "",
+            exchange.position,
         )
 
     def rows(self, event: Row, effects: Iterable[Row]) -> list[Row]:

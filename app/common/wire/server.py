@@ -93,6 +93,21 @@ class Lesson(Document):
     sheet: list[SheetRound] = OPTIONAL
 
 
+class FailedTest(Document):
+    """A test that a student's program has failed on `branch`, at the position `end`.
+
+    `cause` describes the earlier step at `position`, and `code` has the program's lines behind it.
+    """
+
+    title: str
+    says: str
+    cause: str
+    code: list[str]
+    branch: str
+    position: int
+    end: int
+
+
 class Welcome(ServerFrame):
     """The first frame: the room and its contents. `language` is that of its lesson.
 
@@ -125,6 +140,7 @@ class Welcome(ServerFrame):
     edition: int = EDITION
     newest_edition: int = EDITION
     is_played: bool = False
+    failed_test: FailedTest | None = OPTIONAL
 
 
 class Keyframe(ServerFrame):

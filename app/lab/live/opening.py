@@ -11,12 +11,13 @@ from typing import Final
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from app.checking.own_raft.live import GuestProgram
+from app.checking.own_raft.live import FailedRun, GuestProgram
 from app.common.errors import RequestError
 from app.common.languages import ENGLISH, Words
 from app.common.monitoring.metrics import Metrics
 from app.common.settings import Settings
 from app.common.texts import Errors, Legal, Pages, Parts
+from app.common.wire.server import FailedTest
 from app.common.workers import Workers
 from app.lab.live.directives import run_directive
 from app.lab.live.replay import best_version_of, read, replay, verified
@@ -119,6 +120,8 @@ async def open_room(
     if request.scenario is not None:
         says = Errors.scenario_without_lesson()
         raise RequestError("bad_body", says, where="body.lesson", legal=_lessons(catalogue), status=422)
+    if guest is not None and guest.failure is not None:
+        return await _from_failure(guest.failure, builder)
     return builder.sandbox(sandbox_scenario(), words(Pages.sandbox()))
 
 
@@ -197,6 +200,23 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
                 await room.give_way()
                 began = monotonic()
             await run_directive(room, room.branch, action)
+    return room
+
+
+async def _from_failure(failure: FailedRun, builder: _Builder) -> Room:
+    """Create a room in which a student's program repeats a failed test."""
+    room = await _from_script(failure.script, EDITION, builder)
+    last = room.branch.last_position
+    end = last if failure.end is None else min(failure.end, last)
+    room.failed_test = FailedTest(
+        title=failure.title[:1].upper() + failure.title[1:],
+        says=failure.says,
+        cause=failure.cause,
+        code=list(failure.code),
+        branch=room.branch.id,
+        position=end if failure.position is None else min(failure.position, end),
+        end=end,
+    )
     return room
 
 

@@ -24,7 +24,17 @@ from app.common.security import new_token
 from app.common.settings import Settings
 from app.common.texts import Errors, Legal
 from app.common.wire.browser import AnyBrowserFrame
-from app.common.wire.server import Error, PaceNow, Replay, RoomLimits, ServerFrame, Standing, Viewers, Welcome
+from app.common.wire.server import (
+    Error,
+    FailedTest,
+    PaceNow,
+    Replay,
+    RoomLimits,
+    ServerFrame,
+    Standing,
+    Viewers,
+    Welcome,
+)
 from app.common.wire.server import Question as QuestionFrame
 from app.common.workers import Workers
 from app.lab.live.broadcast import Broadcast
@@ -139,6 +149,7 @@ class Room:
         self.workers = workers or Workers()
         self.search: Search | None = None
         self.replay: Replay | None = None
+        self.failed_test: FailedTest | None = None
         self.log = NullRoomLog()
         self.standing: Standing | None = None
         self.generations = Generations()
@@ -212,6 +223,7 @@ class Room:
             kept=self.generations.kept(life),
             edition=self.edition,
             is_played=self.processes is not None,
+            failed_test=self.failed_test,
         )
 
     def header(self, branch: Branch) -> Header:

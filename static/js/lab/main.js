@@ -77,6 +77,7 @@ function initialUiState(recorded) {
     search: null,
     replay: null,
     played: false,
+    failedTest: null,
     edition: { own: 1, newest: 1 },
     standing: null,
     life: "",

@@ -51,6 +51,7 @@ function welcome(lab, frame) {
   uiState.rests = frame.pace.rests === true;
   uiState.replay = frame.replay;
   uiState.played = frame.is_played ?? false;
+  uiState.failedTest = frame.failed_test ?? null;
   uiState.edition = { own: frame.edition, newest: frame.newest_edition };
   const last = frame.branches.find(({ id }) => id === frame.branch)?.last_position ?? 0;
   const back = lab.resumeFrom !== null;
@@ -59,7 +60,7 @@ function welcome(lab, frame) {
   playhead.switchTo(frame.branch);
   lab.joined = last;
   if (back) return;
-  const { begins } = lab.source;
+  const begins = frame.failed_test?.branch === frame.branch ? frame.failed_test.position : lab.source.begins;
   if (begins === null || begins >= last) return;
   lab.requestedPosition = begins;
   ask(lab, { type: "seek", branch: frame.branch, position: begins });

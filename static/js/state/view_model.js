@@ -45,6 +45,7 @@ import { speedAfter } from "./pacing.js";
  * @property {Blame} [harm] the last run that a search found, or the one that this page demonstrates
  * @property {Replay|null} replay
  * @property {boolean} played
+ * @property {import("../types/frames.js").FailedTest|null} [failedTest]
  * @property {{own: number, newest: number}} edition
  * @property {Standing|null} standing
  * @property {string} life identifies the server's current instance of the room, and changes on a restart
@@ -244,6 +245,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     culprits: culpritsAt(uiState.harm, branch, position),
     replay: uiState.replay,
     played: uiState.played,
+    failedTest: uiState.failedTest,
     edition: uiState.edition,
     standing: uiState.standing,
     why: uiState.why,

@@ -105,6 +105,20 @@
  */
 
 /**
+ * A test that a student's program has failed on `branch`, at the position `end`.
+ *
+ * `cause` describes the earlier step at `position`, and `code` has the program's lines behind it.
+ * @typedef {object} FailedTest
+ * @property {string} title
+ * @property {string} says
+ * @property {string} cause
+ * @property {string[]} code
+ * @property {string} branch
+ * @property {number} position
+ * @property {number} end
+ */
+
+/**
  * The first frame: the room and its contents. `language` is that of its lesson.
  *
  * `phrases` translates findings and reasons, by key and by English text. It is empty for English.
@@ -134,6 +148,7 @@
  * @property {number} edition
  * @property {number} newest_edition
  * @property {boolean} is_played
+ * @property {FailedTest|null} [failed_test]
  */
 
 /**

@@ -147,6 +147,7 @@
  * @property {string[]} [culprits] the servers that have acted on a broken rule by now, in a run of Break a rule
  * @property {Replay|null} [replay]
  * @property {boolean} [played] the servers are run by a student's program
+ * @property {import("./frames.js").FailedTest|null} [failedTest] the test that the program repeats in this room
  * @property {{own: number, newest: number}} edition the edition of the rules for this run, and for new runs
  * @property {Standing|null} [standing] the reason why the cluster accepts no actions
  * @property {Why|null} why

@@ -63,12 +63,12 @@ function createSplitter(column) {
 export function createColumn(column) {
   column.querySelector(".insp")?.append(createSplitter(column));
   return {
-    update({ layout, lesson, recorded, state, targets, subjects }) {
+    update({ layout, lesson, recorded, failedTest, state, targets, subjects }) {
       // Until the step is known, keep the layout that the page was served with.
       if (!layout || !state || (lesson && !targets && document.body.id !== "compact")) return;
       showLayout(layout);
       setData(document.body, "subjects", subjects?.join(" ") || null);
-      setData(document.body, "lesson", lesson || recorded ? null : "none");
+      setData(document.body, "lesson", lesson || recorded || failedTest ? null : "none");
     },
   };
 }

@@ -28,11 +28,11 @@ export function createPhoneBar(root, send) {
     update(vm) {
       if (vm.state && !begun) {
         begun = true;
-        showPanel(vm.lesson || vm.recorded?.imported?.program ? "lesson" : "logs");
+        showPanel(vm.lesson || vm.failedTest || vm.recorded?.imported?.program ? "lesson" : "logs");
       }
       // The sandbox has no lesson, but its side panels take that tab.
       const hasLesson = Boolean(
-        vm.lesson || vm.recorded || vm.side || document.body.dataset.demonstration !== undefined,
+        vm.lesson || vm.recorded || vm.failedTest || vm.side || document.body.dataset.demonstration !== undefined,
       );
       if (begun && !hasLesson && document.body.dataset.panel === "lesson") showPanel("logs");
       // Follow when another view switches the inspector tab.

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import shlex
+import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
@@ -15,7 +17,7 @@ from tests.browser.axe import violations_in_both_themes
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
 from tests.browser.uploads import another_room, drop
-from tests.own_raft.faults import FAULTS, source
+from tests.own_raft.faults import FAULTS, SUBTLE, source
 
 SCRIPT = "cluster S1 S2 S3 seed=1 timers=manual\ntimeout S1\ntimeout S2\nsettle\n"
 
@@ -80,3 +82,34 @@ def test_a_counterexample_opens_at_the_mistake(page: Page, tmp_path: Path) -> No
     inspector = Lab(page).inspector
     expect(inspector.get_by_role("heading", name="Your program and the paper differ")).to_be_visible()
     expect(inspector.get_by_role("row", name="vote granted yes no")).to_be_visible()
+
+
+def test_the_command_in_a_report_opens_the_failure_to_play_on(page: Page, tmp_path: Path, capsys, monkeypatch) -> None:
+    """This fault breaks no property, so only the test can say what is wrong."""
+    faulty = tmp_path / "my_raft.py"
+    faulty.write_text(
+        source(next(each for each in SUBTLE if each.name == "candidate_ignores_leader")), encoding="utf-8"
+    )
+    assert main(["test", "--check", "follows the leader", "--out", str(tmp_path), sys.executable, str(faulty)]) == 1
+    [command] = re.findall("Play it in the lab: orbital-raft (.*)", capsys.readouterr().out)
+    monkeypatch.setenv("BROWSER", "true")
+    arguments = [sys.executable, "-m", "tests.commands", *shlex.split(command)]
+    with subprocess.Popen(arguments, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            lab = Lab(page).open(next(line for line in process.stdout if "repeats the failed test" in line).split()[-1])
+            lab.inspect("Safety")
+            expect(lab.inspector.get_by_text("is still a candidate")).to_be_visible()
+            expect(page.get_by_text("properties hold")).to_have_count(0)
+            page.get_by_role("button", name="Play from here").click()
+            lab.expect_time_to_pass()
+            expect(page.get_by_text("This run ends in a failed test")).to_have_count(0)
+            page.get_by_role("button", name="Go to this step").click()
+            expect(lab.inspector.get_by_role("row", name="role candidate follower")).to_be_visible()
+            assert violations_in_both_themes(page) == []
+        finally:
+            process.terminate()
+    main(["import", str(next(tmp_path.glob("*.jsonl"))), "--out", str(tmp_path / "page.html")])
+    assert "the run failed a test: S3 heard from S1" in capsys.readouterr().out
+    page.goto((tmp_path / "page.html").as_uri())
+    expect(page.get_by_text("This run failed a test. S3 heard")).to_be_visible()
+    expect(page.get_by_text("can be checked here hold")).to_have_count(0)

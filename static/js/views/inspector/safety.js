@@ -197,6 +197,10 @@ function summary(vm, broken) {
   const whole = broken.size === 0
     ? t("All {number} properties hold", { number: NUMBER_WORDS[of] ?? of })
     : t("The {number} main properties hold, a stricter check failed", { number: NUMBER_WORDS[of] ?? of });
+  const failed = vm.failedTest?.branch === vm.branch ? vm.failedTest.says : vm.recorded?.imported?.failed;
+  if (failed && broken.size === 0) {
+    return html`<p class="saf-h"><b>${t("This run ends in a failed test")}</b><span lang="en">${failed}</span></p>`;
+  }
   return html`
     <p class="saf-h">
       <b>${holding === of ? whole : t("{holding} of {of} main properties hold", { holding, of })}</b>

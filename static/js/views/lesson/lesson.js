@@ -4,6 +4,7 @@ import { iconButton } from "../../page/buttons.js";
 import { createRenderer, html, icon } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { createLessonPanel } from "./panel.js";
+import { failedTestPanel } from "./failed_test.js";
 import { recordingPanel } from "./recording.js";
 
 /** @import { Send, View } from "../../types/view.js" */
@@ -28,12 +29,12 @@ export function createLesson(root, send, region) {
   let isFirst = true;
   return {
     update(vm) {
-      if (!vm.lesson && !(vm.state && vm.recorded)) return;
+      if (!vm.lesson && !(vm.state && (vm.recorded || vm.failedTest))) return;
       // On a tablet the lesson covers the stage, so it starts collapsed.
       if (isFirst && matchMedia("(min-width: 641px) and (max-width: 1000px)").matches) rail();
       isFirst = false;
       if (vm.lesson) (panel ??= createLessonPanel(root, draw, send, region)).update(vm);
-      else draw(recordingPanel(vm, send));
+      else draw(vm.failedTest ? failedTestPanel(vm.failedTest, send) : recordingPanel(vm, send));
     },
   };
 }

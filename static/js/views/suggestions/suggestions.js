@@ -160,7 +160,8 @@ export function createSuggestions(stage, send) {
   return {
     update(vm) {
       const { state } = vm;
-      const isSandbox = state !== null && !vm.lesson && !vm.recorded && !vm.inClass && vm.role === "control";
+      const isSandbox = state !== null && !vm.lesson && !vm.recorded && !vm.failedTest && !vm.inClass &&
+        vm.role === "control";
       // The suggestions rely on timers that run, and speak of what a single server cannot see.
       root.toggleAttribute("hidden", !isSandbox || state.settings.timers === "manual" || Boolean(vm.viewpoint));
       if (!isSandbox) return;

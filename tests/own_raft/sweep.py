@@ -133,27 +133,28 @@ HARMLESS: Final[dict[str, Callable[[Design], bool]]] = {
 """The designs in which a fault cannot do harm, each with the reason."""
 
 
-def find_failure(program: InProcessCluster, stage: Stage, first: Sequence[str]) -> str:
-    """Return the name of the first script that fails, or "". Those named in `first` run before the others."""
-    for _, scene in sorted(quickest_first([stage]), key=lambda pair: pair[1].name not in first):
-        if try_once(program, stage, scene, SEEDS[0]).broken:
-            return scene.name
-    return ""
+def find_failure(program: InProcessCluster, stage: Stage, scripts: Sequence[Scene]) -> Scene | None:
+    """Return the first script that fails, if any."""
+    return next((scene for scene in scripts if try_once(program, stage, scene, SEEDS[0]).broken), None)
 
 
 def judge_fault(fault: Fault, designs: Sequence[Design]) -> dict[Design, str]:
-    """Return the outcome of a fault in each design: "caught", "harmless", "MISSED" or "NOT HARMLESS"."""
+    """Return the outcome of a fault in each design: "caught", "harmless", "MISSED" or "NOT HARMLESS".
+
+    To save time, the scripts that have caught the fault run first, and where it is harmless, no others do.
+    """
     [stage] = [stage for stage in STAGES if stage.name == fault.stage]
-    outcomes, likeliest = {}, []
-    for design in designs:
-        if fault in NEEDED_FEATURE and not design.has(NEEDED_FEATURE[fault]):
+    designs = [design for design in designs if fault not in NEEDED_FEATURE or design.has(NEEDED_FEATURE[fault])]
+    is_harmless = HARMLESS.get(fault.name, lambda design: False)
+    outcomes, proven = {}, []
+    for design in sorted(designs, key=is_harmless):
+        if is_harmless(design):
+            outcomes[design] = "NOT HARMLESS" if find_failure(design.build(fault), stage, proven) else "harmless"
             continue
-        check = find_failure(design.build(fault), stage, likeliest)
-        likeliest.append(check)
-        if fault.name in HARMLESS and HARMLESS[fault.name](design):
-            outcomes[design] = "NOT HARMLESS" if check else "harmless"
-        else:
-            outcomes[design] = "caught" if check else "MISSED"
+        others = [scene for _, scene in quickest_first([stage]) if scene not in proven]
+        failed = find_failure(design.build(fault), stage, proven + others)
+        outcomes[design] = "caught" if failed else "MISSED"
+        proven += [failed] if failed in others else []
     return outcomes
 
 

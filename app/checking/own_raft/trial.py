@@ -110,7 +110,7 @@ def try_once(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, *, 
             untested.append(tried)
     finally:
         players.witnesses = witnesses
-    return max(untested, key=lambda each: each.stopped_at or math.inf)
+    return max(reversed(untested), key=lambda each: each.stopped_at or math.inf)
 
 
 def _try_way(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, way: Way) -> Tried:

@@ -101,14 +101,16 @@ def test_the_command_in_a_report_opens_the_failure_to_play_on(page: Page, tmp_pa
             expect(lab.inspector.get_by_text("is still a candidate")).to_be_visible()
             expect(page.get_by_text("properties hold")).to_have_count(0)
             page.get_by_role("button", name="Play from here").click()
-            lab.expect_time_to_pass()
+            lab.expect_time_to_pass(0.2)
             expect(page.get_by_text("This run ends in a failed test")).to_have_count(0)
             page.get_by_role("button", name="Go to this step").click()
             expect(lab.inspector.get_by_role("row", name="role candidate follower")).to_be_visible()
             assert violations_in_both_themes(page) == []
         finally:
             process.terminate()
-    main(["import", str(next(tmp_path.glob("*.jsonl"))), "--out", str(tmp_path / "page.html")])
+    [log] = tmp_path.glob("*.jsonl")
+    main(["import", str(log), "--out", str(tmp_path / "page.html")])
+    main(["check", str(log)])
     assert "the run failed a test: S3 heard from S1" in capsys.readouterr().out
     page.goto((tmp_path / "page.html").as_uri())
     expect(page.get_by_text("This run failed a test. S3 heard")).to_be_visible()

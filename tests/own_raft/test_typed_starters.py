@@ -101,14 +101,19 @@ def check_a_crash_names_its_line(language, folder, command):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_a_raft_elects_a_leader_and_its_mistakes_are_located(language, tmp_path, capsys):
+def test_a_raft_elects_a_leader_keeps_any_text_and_names_the_line_of_a_crash(language, tmp_path):
     # These checks share one test because the build takes longest.
     command = build(language, whole_raft(language, tmp_path))
     elects(command)
     check_any_text_survives_the_disk(command)
     check_a_crash_names_its_line(language, tmp_path, command)
 
-    starter, path = TYPED_STARTERS[language], tmp_path / RAFT[language]
+
+@pytest.mark.slow
+@pytest.mark.ci_sample("go")
+@pytest.mark.parametrize("language", RAFT)
+def test_a_failure_names_the_line(language, tmp_path, capsys):
+    starter, path = TYPED_STARTERS[language], whole_raft(language, tmp_path) / RAFT[language]
     unsaved = f"{starter.method('state', 'set_voted_for')}(from)"
     edit(path, re.search(r"\S*ote\(m\S*, from\)", path.read_text(encoding="utf-8"))[0], unsaved)
     assert (

@@ -6,11 +6,11 @@ import re
 
 from playwright.sync_api import Locator, Page, expect
 
+from app.cli.sheets.reader import controls_to_change
 from app.learning.lessons import Scenario
 from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
 from tests.catalogue import built_in_lessons
-from tools.rule_forms import controls_to_change
 
 LESSON = "invent-raft"
 ROUNDS = built_in_lessons().lesson(LESSON).scenarios

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Final, Literal
 
 from playwright.sync_api import Locator, Page
 
 from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.form import RuleForm
+from app.learning.lessons.questions.repair import option_id
 
 Input = Literal["answer", "action", "resume", "hint", "next", "end"]
 
@@ -15,17 +18,18 @@ NEXT_INPUT: Final = """() => {
   if (has("[aria-busy]") || has(".act:is(.sent, .goes)")) return null;
   if (has(".predict.open .predict-f")) return "answer";
   if (has("button.act.next")) return "action";
-  if (has(".btn.resume:not([hidden])")) return "resume";
+  if (has(":is(.btn.resume:not([hidden]), .tested.chosen .primary)")) return "resume";
   if (has(".btn.next.ready")) return has(".steps i.c:last-child") ? "end" : "next";
-  if (has(":is(.move-count:not([hidden]), .moves)") && has(".hints > .hintb:not([hidden])")) return "hint";
+  if (has(":is(.move-count:not([hidden]), .moves)") &&
+    has(":is(.hints, .lesson-nav) > .hintb:not([hidden])")) return "hint";
   return null;
 }"""
 POLL_MS: Final = 50
 """Playwright's default, which is every animation frame, would keep the browser drawing."""
 BUTTONS: Final = {
     "action": "button.act.next",
-    "resume": ".btn.resume",
-    "hint": ".hints > .hintb",
+    "resume": ".btn.resume:not([hidden]), .tested.chosen .primary",
+    "hint": ":is(.hints, .lesson-nav) > .hintb",
     "next": ".btn.next.ready",
 }
 NEXT_FRAME: Final = "new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))"
@@ -38,6 +42,17 @@ SETTLED: Final = """async (panel) => {
   }
 }"""
 """Resolves once a panel has stopped changing for longer than the delay after which the lesson adjusts its scrolling."""
+
+
+def controls_to_change(panel: Locator, form: RuleForm, rule: str) -> Iterator[Locator]:
+    """Yield each switch or radio button that must be pressed to build a rule."""
+    for blank, option in zip(form.blanks, form.chosen(rule).values(), strict=True):
+        if form.table is not None:
+            control, wanted = panel.locator(f'button[data-blank="{blank.id}"]'), option == blank.options[0].id
+        else:
+            control, wanted = panel.locator(f'[data-blank="{blank.id}"] input[value="{option}"]'), True
+        if control.is_checked() != wanted:
+            yield control
 
 
 class Reader:
@@ -64,7 +79,11 @@ class Reader:
 
     def answer(self, question: Question | None = None) -> None:
         """Give the right answer to a question, or else any answer."""
-        self.choose(question.right_choice if question is not None else None)
+        if isinstance(question, RuleForm):
+            for control in controls_to_change(self._box, question, question.right_choice):
+                self._click(control)
+        else:
+            self.choose(option_id(question.right_choice) if question is not None else None)
         self._click(self._box.locator(".predict-f > .primary:enabled"))
 
     def choose(self, choice: str | None = None, *, nth: int = 0) -> None:

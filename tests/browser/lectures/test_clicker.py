@@ -10,6 +10,7 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
+from app.cli.sheets.reader import controls_to_change
 from app.common.data import data_folder
 from app.learning.lessons import load
 from tests.browser.conftest import KINDS, NewContext, Server, start_server
@@ -20,7 +21,6 @@ from tests.browser.round_player import BY_LENGTH
 from tests.browser.stage import Stage
 from tests.catalogue import built_in_lessons
 from tests.lessons.option_repairs import write_option_repairs
-from tools.rule_forms import controls_to_change
 
 RAFT = "the-raft-algorithm"
 ELECTION = f"{RAFT}/an-election"
@@ -208,8 +208,8 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
         hall.advance_to("close")
         for control in controls_to_change(phone, form, own):
             control.tap()
-        expect(phone.get_by_role("button", name="Vote for this")).to_be_in_viewport(ratio=1)
-        phone.get_by_role("button", name="Vote for this").tap()
+        expect(phone.get_by_role("button", name="Lock in answer")).to_be_in_viewport(ratio=1)
+        phone.get_by_role("button", name="Lock in answer").tap()
         expect(phone).to_contain_text("Your vote is in")
         hall.vote_as_classmates(popular, popular)
         hall.advance_to("outcome")
@@ -224,7 +224,8 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
                 has_fallen = True
                 expect(slide.locator(".marked")).to_have_attribute("data-blank", form.verdict(popular).blank)
                 expect(phone.locator(".rule-status")).to_contain_text(form.verdict(popular).heading)
-                expect(phone.get_by_text("What you voted for fails")).to_be_in_viewport()
+                for text in ("The class tests:", "What you voted for fails"):
+                    expect(phone.get_by_text(text)).to_be_in_viewport()
                 expect(phone.locator(".own-vote .marked")).to_have_attribute("data-blank", form.verdict(own).blank)
             hall.press(hall.projector)
         assert has_fallen
@@ -241,6 +242,7 @@ def test_a_phone_names_the_option_under_test_and_judges_its_own(new_context, req
     own, right, *_ = scenario.questions[0].options
     with LectureHall(new_context, server, "invent-raft", scenario) as hall:
         hall.advance_to("close")
+        expect(hall.phone.locator(".predict")).to_be_in_viewport(ratio=1)
         hall.vote(0)
         hall.vote_as_classmates(right.id, right.id)
         hall.advance_to("turn")

@@ -71,7 +71,7 @@ def test_the_solution_comes_after_the_last_hint(new_context, server):
     lab.lesson.locator(".btn.next.ready").click()
     for _ in range(3):
         expect(lab.lesson.locator("button.act")).to_have_count(0)
-        lab.lesson.locator(".hints > .hintb").click()
+        lab.lesson.locator(":is(.hints, .lesson-nav) > .hintb").click()
     read_on(lab, steps=1)
     expect(lab.lesson.locator(".reveal")).to_contain_text("The attack needs")
 

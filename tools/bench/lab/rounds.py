@@ -8,11 +8,11 @@ from typing import Final
 from playwright.sync_api import Locator
 
 from app.cli.benchmarks.table import Row
+from app.cli.sheets.reader import controls_to_change
 from app.common.data import data_folder
 from app.learning.lessons import Scenario, load
 from app.learning.lessons.questions.form import RuleForm
 from tools.bench.lab.page import Bench, LabPage
-from tools.rule_forms import controls_to_change
 
 LESSON: Final = "invent-raft"
 MOVE_BOUND_MS: Final = 200

@@ -161,7 +161,9 @@ export function createLessonPanel(root, draw, send, region) {
     text.rest.classList.toggle("asking", isAsking(vm) && (status.waiting === status.at || isVoting(vm)) && !vm.pending);
     text.conclusion.toggleAttribute("hidden", !status.showsConclusion);
     if (Boolean(body.ariaBusy) !== Boolean(vm.pending)) body.ariaBusy = vm.pending ? "true" : null;
-    setData(/** @type {HTMLElement} */ (root.closest(".lab")), "asks", questionBox.asks);
+    const lab = /** @type {HTMLElement} */ (root.closest(".lab"));
+    setData(lab, "asks", questionBox.asks);
+    lab.toggleAttribute("data-own-vote", Boolean(status.question?.repair && status.question.ballot));
     markTargets(body, vm);
   }
 

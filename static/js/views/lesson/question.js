@@ -74,7 +74,7 @@ function drawButtons({ question, kind, vm, draft, mayAnswer, lock }, isRetry, le
   const vote = voteOn(question, vm);
   if (vm.recorded) return html`<p class="feedback">${t("Nobody had answered when this was recorded.")}</p>`;
   if (vote?.closes) return vote.controls;
-  const submit = kind.isPerBranch && vm.inClass?.votes ? t("Vote for this") : kind.submit;
+  const submit = kind.isPerBranch && vm.inClass?.votes ? t("Lock in answer") : kind.submit;
   const hidden = !kind.maySkip && !isRetry;
   return html`
     <div class="predict-f">
@@ -213,9 +213,10 @@ export class QuestionBox {
     } else if (question?.repair && before && heading() !== oldHeading) this.#scrollToVerdict(vm.calm);
   }
 
-  /** The kind of the currently answerable question, or null. */
+  /** The kind of the question that needs room for its answers, or null. A repair keeps it during the class's vote. */
   get asks() {
-    return this.#asking?.open ? this.#asking.kind.name : null;
+    const asking = this.#asking;
+    return asking?.open || (asking?.question.repair && voteOn(asking.question, asking.vm)) ? asking.kind.name : null;
   }
 
   /** The heading of a verdict that arrived after the last action and may still be unread, or null. */
@@ -311,9 +312,10 @@ export class QuestionBox {
    * @param {boolean} calm
    */
   #scrollToVerdict(calm) {
-    // The list of a test's moves matters less than the rule above its verdict.
-    const end = this.node.querySelector(".tested > .own-vote[data-holds]") ?? this.node.querySelector(".rule-status");
-    if (end) return bringIntoView(end, calm);
+    // A student must see whose answer the picture shows.
+    if (this.#shown?.question.ballot) return bringIntoView(this.node, calm);
+    const status = this.node.querySelector(".tested > .rule-status");
+    if (status) return bringIntoView(status, calm);
     const text = this.node.parentElement;
     const next = text?.querySelector(".rest .act.next") ?? text?.querySelector(".reveal:not([hidden])");
     bringIntoView(this.node.querySelector(".predict-h"), calm, next ?? this.node.lastElementChild ?? undefined);

@@ -98,10 +98,13 @@ def test_each_vote_for_an_option_gets_its_own_verdict(serve, tmp_path):
 
 def test_a_first_vote_that_nobody_repeats_is_judged_too(serve):
     lecture = Lecture(serve(lessons_dir=KINDS, only_lessons_dir=True), "every-kind", "a-number")
+    for line in ("timeout S1", "run until leader = S1"):
+        act(lecture.lead, line)
     right = lecture.question.answer
     lecture.vote(f"{right}.0")
     lecture.post("/again")
     lecture.vote("99")
     lecture.post("/outcome")
-    lecture.play_the_solution()
+    for line in ("client c1 put x 1 to=S1", "run until committed.x = 1"):
+        act(lecture.lead, line)
     assert lecture.bars("right") == {f"{right}.0": True, "99": False}

@@ -103,6 +103,14 @@ async def test_the_learners_own_attack_on_a_rule_is_not_explained_by_the_labs(ma
 
 
 @story
+async def test_a_stalled_disk_does_not_break_an_accepted_rule(make_settings):
+    player = await Player.at_the_repair(make_settings, "the-ok")
+    await player.choose_repair("two+saved/search")
+    await player.move("timeout S2", "client c1 put x 2 to=S1", "heal", "disk S2 hang", "client c1 get x read=log to=S2")
+    assert (player.repair.state, player.repair.disturbed) == ("locked", False)
+
+
+@story
 async def test_two_votes_elect_a_leader_but_two_copies_commit_nothing(make_settings):
     player = await Player.at_the_repair(make_settings, "the-vote")
     await player.choose_repair("per-term+two/search")

@@ -67,7 +67,10 @@ function describeSide(side, isMain, vm, state) {
   const enough = isMajority ? [t("Majority side"), t("Majority")] : [tc("region", "Enough")];
   return {
     look: isEnough ? "majority" : "minority",
-    lines: [isEnough ? enough : [t("No majority")], [count]],
+    lines: [
+      isEnough ? enough : [isMajority && state.settings.variant.length > 0 ? t("Not enough") : t("No majority")],
+      [count],
+    ],
   };
 }
 

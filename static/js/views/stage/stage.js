@@ -9,7 +9,6 @@ import { canSend } from "../../input/gestures.js";
 import { el, setAttribute, setHidden, setProperty, setText, svg } from "../../page/elements.js";
 import { describe } from "../../raft/describe.js";
 import { groupsOf } from "../../raft/links.js";
-import { isInventing } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { currentHarm } from "../harm.js";
 import { showNoRoom } from "../no_room.js";
@@ -326,7 +325,7 @@ class Stage {
    */
   #describe(vm, state) {
     // A round begins with a broken rule, which is no news until it does harm.
-    const cluster = describe(isInventing(vm) ? { ...state, violations: [] } : state);
+    const cluster = describe(vm.lesson?.sheet?.length ? { ...state, violations: [] } : state);
     return [currentHarm(vm)?.says, cluster, this.#configurations.describe()].filter(Boolean).join(" ");
   }
 

@@ -139,7 +139,7 @@ function hardwareFaults(server, settings, hasClock = false) {
   if (server.disk === "full") faults.push(t("disk full"));
   const [usual, own] = [settings.fsync, server.fsync_us];
   if (own && (own[0] !== usual[0] || own[1] !== usual[1])) {
-    faults.push(t("disk {duration}", { duration: formatDuration(own[1]) }));
+    faults.push(t("disk takes {duration}", { duration: formatDuration(own[1]) }));
   }
   return faults;
 }
@@ -298,7 +298,11 @@ function voteLines(id, server, vm) {
       t("voted {who}", { who: who ?? "" }),
     ),
     ...line("fault", refusal),
-    ...line("fault", refusal && !hidesCounts(vm) && !who && reason),
+    ...line(
+      "fault",
+      refusal && !hidesCounts(vm) && !who && reason && t("{who}: {reason}", { who: ids.join(", "), reason }),
+      reason ?? "",
+    ),
   ];
 }
 

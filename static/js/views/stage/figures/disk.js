@@ -67,19 +67,27 @@ export function diskFigure(id, state, hasTerms) {
       if (height < 3.15 * font) return null;
       const left = (width > 8 * font ? 2.7 : 2.4) * font;
       const inner = { ...size, tagWidth: width - left - 3 };
-      const columns = stripColumns(state, inner, { last: saved.last_index, most: 2 });
+      const fitting = (/** @type {number} */ tagWidth) =>
+        stripColumns(state, { ...size, tagWidth }, { last: saved.last_index, most: 3 });
+      // Dots stand for the entries before those that fit.
+      const indent = fitting(inner.tagWidth)[0]?.index > 1 ? font : 0;
+      const columns = fitting(inner.tagWidth - indent);
       const log = columns.length > 0
-        ? drawStrip(id, server, columns, inner, "none").content
+        ? svg`
+          <path class="earlier" d="${indent > 0 && `M1,${0.85 * font}h${0.6 * font}`}" pathLength="2.1" />
+          <g transform="translate(${indent},0)">${drawStrip(id, server, columns, inner, "none").content}</g>
+        `
         : svg`<text y="${1.2 * font}">${longestFitting([last], inner.tagWidth, font, 500)}</text>`;
       const middle = height / 2;
       const arrival = svg`<rect class="arrival ${side}" y="1" width="${width}" height="${height - 2}" rx="8" />`;
       const content = svg`
         <g class="disk ${termClass(saved.term)}">
           <rect class="plate" y="1" width="${width}" height="${height - 2}" rx="8" />
+          <rect class="side" x="1" y="2" width="${left - 4}" height="${height - 4}" rx="7" />
           ${keyed(says, arrival)}
-          <use href="#i-drive" x="${left / 2 - 0.8 * font}" y="${middle - 1.45 * font}" width="${1.6 *
+          <use href="#i-drive" x="${left / 2 - 1 - 0.8 * font}" y="${middle - 1.45 * font}" width="${1.6 *
             font}" height="${1.6 * font}" />
-          <text class="caption" x="${left / 2}" y="${middle + 1.1 * font}">${tc("figure", "disk")}</text>
+          <text class="caption" x="${left / 2 - 1}" y="${middle + 1.1 * font}">${tc("figure", "disk")}</text>
           <text class="ballot" x="${left}" y="${middle - 0.45 * font}">${longestFitting(
             ballot,
             inner.tagWidth,
@@ -106,7 +114,9 @@ function unsavedWordings(server, state, hasTerms) {
   const count = t("{n:entry|entries}", { n });
   const entries = n <= 0 ? [] : n === 1 ? [describeEntry(state, server, lastIndex(server)), count] : [count];
   if (!hasTerms || (saved.term === server.term && saved.voted_for === server.voted_for)) return entries;
-  return ballotWordings(server).map((ballot) => [ballot, ...entries.slice(0, 1)].join(", "));
+  const isVoteSaved = saved.voted_for !== null && saved.voted_for === server.voted_for && saved.term === 0;
+  const ballots = isVoteSaved ? [t("term {term}", { term: server.term })] : ballotWordings(server);
+  return ballots.map((ballot) => [ballot, ...entries.slice(0, 1)].join(", "));
 }
 
 /**

@@ -93,14 +93,12 @@ export function outcomeList(outcomes, state, { isPlain, hasNotes, wrong, choose 
       <li class="${classes(kind, isHarmed(outcome) && "harmed")}" data-rank="${ranked.indexOf(
         outcome,
       )}" title="${note}">
-        <button type="button" @click="${() => choose(outcome)}">
           ${hasNames && html`<span class="cname">${client}</span>${" "}`}
           <span class="casked">
             <span>${isBare ? t("Read {key}", { key: abridged(key) }) : describeRequest(operation)}</span>
             ${details.map((text) => text ? html`${" "}<small>${text}</small>` : null)}
           </span>
-          ${" "}<b>${mark(outcome)}${answer}</b>
-        </button>
+          ${" "}<button type="button" @click="${() => choose(outcome)}">${mark(outcome)}${answer}</button>
       </li>
     `;
   }

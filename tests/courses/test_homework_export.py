@@ -42,6 +42,11 @@ def test_all_recordings_get_the_gradebooks_points(term, tmp_path, capsys, monkey
     assert "it does not say who recorded it" in said.err
 
 
+RAFT = "refuse+refuse+refuse+refuse+vote+vote+vote+vote+vote"
+BY_TERM = "refuse+refuse+refuse+vote+vote+vote+vote+vote+vote"
+BY_LENGTH = "refuse+vote+vote+refuse+vote+vote+refuse+vote+vote"
+
+
 def break_and_repair(line, *choices):
     """Attack the protocol of the fifth round, and let the lab attack each chosen repair until it has a verdict."""
     scene = ("timeout S1", "client c1 put x 1 to=S1")
@@ -59,7 +64,7 @@ def test_a_round_earns_the_same_point_after_broken_repairs(term, tmp_path, capsy
     options = {"lesson": "invent-raft", "scenarios": ["whose-log", "the-read"]}
     homework = term.assign("homework", options=options, weights={"problems": 0, "total": 10})
     path, students = f"/api/homework/{homework['target']}", {}
-    tries = {"Ada Lovelace": ["length", "term", "term-then-length"], "Ben Stone": ["both"]}
+    tries = {"Ada Lovelace": [BY_LENGTH, BY_TERM, RAFT], "Ben Stone": [BY_TERM]}
     for name, choices in tries.items():
         student = students[name] = term.join(name)
         student.ask("POST", f"{term.mine(homework)}/open", {})

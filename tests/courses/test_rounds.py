@@ -6,14 +6,10 @@ from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import enter
 from tests.app.released_data import FOREVER, unpack
 from tests.courses.term import Term
-from tests.courses.test_homework_export import break_and_repair
+from tests.courses.test_homework_export import BY_LENGTH, BY_TERM, RAFT, break_and_repair
 from tests.courses.test_migration import sign_in
 
 pytestmark = pytest.mark.slow
-
-RAFT = "refuse+refuse+refuse+refuse+vote+vote+vote+vote+vote"
-BY_TERM = "refuse+refuse+refuse+vote+vote+vote+vote+vote+vote"
-BY_LENGTH = "refuse+vote+vote+refuse+vote+vote+refuse+vote+vote"
 
 
 def assign_round(term):

@@ -19,6 +19,8 @@ from tests.app.released_data import FOREVER, RELEASES, unpack
 
 TABLES = ("totals-csv", "canvas-csv", "moodle-csv")
 DETAILS = ("student", "scenario", "item", "points", "worth")
+ADDED_TRACES = {"/api/classes/492eb8bc2cc23f56": ("own-HDpPm_-main", "own-TbMjGk-main")}
+"""A student's own attacks in two rounds, which 0.5.0 left out of the lecture's archive."""
 
 
 def pick(document, *names):
@@ -144,4 +146,8 @@ def test_points_exports_and_links_are_unchanged(release, tmp_path, serve):
     if is_new:
         file.write_text(json.dumps(then | {"shown": shown}, indent=1) + "\n", encoding="utf-8")
         pytest.skip(f"recorded {file}")
+    for path in shown.keys() & ADDED_TRACES.keys():
+        for query, folder in (("names=false", "student-315"), ("names=true", "student c (student-315)")):
+            for name in ADDED_TRACES[path]:
+                shown[path][f"archive {query}"].remove(f"{folder}/{name}.trace.jsonl")
     assert shown == then["shown"]

@@ -12,8 +12,9 @@ from tests.browser.course_pages import StaffPage, StudentPage, submit_dialog
 from tests.browser.round_player import RoundPlayer
 from tests.catalogue import built_in_lessons
 from tests.courses.term import ROSTER, Term
+from tests.courses.test_homework_export import BY_TERM, RAFT
 from tests.courses.test_problem_sets import QUIZ, assign, solver
-from tests.courses.test_rounds import BY_TERM, RAFT, assign_round, play
+from tests.courses.test_rounds import assign_round, play
 
 
 @pytest.fixture
@@ -101,7 +102,10 @@ def test_pages_agree_on_a_student_in_the_middle_of_a_quiz(page, new_context, wat
     expect(page.get_by_role("dialog")).to_contain_text("scaled from 100 points to 20")
     with page.expect_download() as download:
         staff.press("Download anyway")
-    assert download.value.path().read_text(encoding="utf-8-sig").splitlines()[1].endswith("ada@example.edu,21")
+    assert download.value.path().read_text(encoding="utf-8-sig").splitlines()[1].split(",")[3:5] == [
+        "ada@example.edu",
+        "21",
+    ]
 
     staff.open("Understanding")
     page.get_by_text("1 student who may need help").first.click()

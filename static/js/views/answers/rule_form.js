@@ -147,14 +147,14 @@ export function ruleForm(state) {
 }
 
 /**
- * Draw a rule in little room: its sentences, the marked case of its table, or else the table without logs.
+ * Draw a rule in little room: its sentences, the marked case of its table, or else the whole table. The logs of the
+ * cases are left out, because they would be mistaken for those of the run.
  * @param {Pick<FormState, "form"|"rule"|"marked">} state
  */
 export function ruleSummary({ form, rule, marked }) {
   const drawChoice = (/** @type {Blank} */ blank) =>
     html`
       <p class="${classes("rule-choice", blank.id === marked && "marked")}" data-blank="${blank.id}">
-        ${drawLogs(form, blank)}
         <span>${drawSentence(blank, html`<b>${chosenIn(form, rule, blank)?.says}</b>`)}</span>
         ${blank.id === marked && drawMark()}
       </p>

@@ -108,7 +108,7 @@ export const form = {
   },
   draw(asking) {
     const isEditable = asking.open && asking.mayAnswer && !asking.vm.recorded;
-    const how = isEditable && formOf(asking.question).table && t("Press a case to change its answer.");
+    const how = isEditable && formOf(asking.question).table && t("The logs are examples. Press a case to change it.");
     const harm = asking.open && asking.question.state === "wrong" && asking.question.feedback;
     return html`
       ${how && html`<p class="how">${how}</p>`}

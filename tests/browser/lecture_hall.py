@@ -20,7 +20,7 @@ from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.order import Order
 from app.learning.lessons.questions.pick import Pick
 from app.learning.lessons.questions.prediction import Prediction
-from tests.app.classmates import vote
+from tests.app.classmates import act, vote
 from tests.app.line import NO_CERTIFICATES, Line
 from tests.browser.class_states import ask
 from tests.browser.conftest import TIMEOUT_MS, NewContext, Server
@@ -122,6 +122,10 @@ class LectureHall(ExitStack):
         page.evaluate("window.skipped_ms += 5000")
         page.keyboard.press(key)
         self.hurry()
+
+    def intervene(self, *directives: str) -> None:
+        for directive in directives:
+            assert act(Line(self._room), directive)["type"] == "accepted"
 
     def hurry(self) -> None:
         self._room.send(json.dumps({"type": "play", "speed": MAX_SPEED, "starts": False}))

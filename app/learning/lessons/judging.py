@@ -1,4 +1,4 @@
-"""What questions and goals are judged with: a moment of a run, and an evaluator of predicates."""
+"""The moments of a run, and the evaluator of predicates that questions and goals share."""
 
 from __future__ import annotations
 

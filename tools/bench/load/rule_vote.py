@@ -37,7 +37,7 @@ class Waiter(Viewer):
 
 
 def vote_on_rules(server: Server, students: int) -> list[Row]:
-    """Let a class vote, and play the lab's attack on the majority's rule."""
+    """Measure the delays of a class while the lab attacks the majority's rule."""
     scenario = load(data_folder("lessons")).lesson(LESSON).scenario(ROUND)
     (form,) = (question for question in scenario.questions if isinstance(question, RuleForm))
     crowd, desk = Crowd(), Browser(server.port)

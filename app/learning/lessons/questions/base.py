@@ -24,7 +24,7 @@ START: Final = "start"
 
 @dataclass(slots=True, frozen=True)
 class Decision:
-    """How the author's solution decided a question. `showing` has the answers whose conditions held at `position`."""
+    """The outcome of the author's solution. `showing` has the answers whose conditions held at `position`."""
 
     came_true: str
     position: int | None

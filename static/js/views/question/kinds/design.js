@@ -4,6 +4,7 @@ import { html, icon } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { multipleChoice } from "../choices.js";
 import { describeTested, drawOwnVote } from "../own_vote.js";
+import { drawSplit } from "../split.js";
 
 /** @import { Question } from "../../../types/frames.js" */
 
@@ -38,9 +39,14 @@ export const design = {
   isPerBranch: true,
   submit: t("Choose this design"),
   retry: { heading: t("Choose another design"), cancel: t("Keep this one") },
-  drawBox({ question }) {
-    const { ballot, state, feedback } = question;
+  drawBox({ question, vm }) {
+    const { ballot, state, feedback, options } = question;
+    if (!ballot) return null;
+    const split = vm.inClass?.splits.get(question.id);
     const heading = state === "right" ? t("It holds") : state === "wrong" ? t("It fails") : t("Now see what happens.");
-    return ballot && html`${drawTested(question, { heading, says: feedback })}${drawOwnVote(question)}`;
+    return html`
+      ${drawTested(question, { heading, says: feedback })}${drawOwnVote(question)}
+      ${split && drawSplit(split, (answer) => options.find(({ id }) => id === answer)?.says ?? answer)}
+    `;
   },
 };

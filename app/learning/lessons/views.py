@@ -35,7 +35,7 @@ VIEWS: Final = (*PANELS, *SHOWN_IN, *PICTURES, SHEET)
 DEFAULT_VIEWS: Final = ("stage", "clients", "logs")
 
 SUBJECTS: Final = ("client", "votes", "disk", "copies", "values", "members", "snapshots", "clocks")
-"""What the stage can be about. static/js/views/stage/subjects.js has the same names."""
+"""The subjects of the stage. static/js/views/stage/subjects.js has the same names."""
 MAX_SUBJECTS: Final = 2
 
 GESTURES: Final = ("servers", "links", "partitions", "messages", "members", "client")

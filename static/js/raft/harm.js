@@ -47,9 +47,9 @@ function lostWrite(outcome, state) {
     : [];
   const lacks = [t("lacks {write}", { write }), t("no {write}", { write: what })];
   const fate = ids.length > 0 && holders.length > 0
-    ? t("{ids} put another entry in its place.", { ids: list(leaders.length > 0 ? leaders : ids) })
+    ? t("Another entry has its place on {ids}.", { ids: list(leaders.length > 0 ? leaders : ids) })
     : holders.length > 0
-    ? t("The leader does not have it.")
+    ? t("The newest leader does not have it.")
     : t("It is gone.");
   // If no log has it and nobody leads, the servers that had committed it and let it go are to blame.
   const deleters = state.violations.flatMap(({ property, servers }) => property === "monotonic_commit" ? servers : []);

@@ -13,7 +13,7 @@ import { t } from "../../words/translate.js";
 import { currentHarm } from "../harm.js";
 
 /**
- * Return the harm as the first line, or null. Someone who steps on by single events is told those instead.
+ * Return the harm as the first line, or null. While the user steps through later events, those are described instead.
  * @param {ViewModel} vm
  * @returns {News|null}
  */

@@ -91,7 +91,7 @@ function drawOutline(ids, ring, rank) {
   const [spots, radius] = [[...ring.spots.values()], radiusOf(ring, rank)];
   const members = spots.filter(({ id }) => ids.includes(id));
   if (members.length === 0) return svg("g", { class: "rival" });
-  // In a partition, a server that is no member can stand between those that are.
+  // In a partition, a non-member can lie inside the outline.
   const holes = spots.filter((spot) =>
     members.length > 1 && !members.includes(spot) && distanceToHull(spot, members) < ring.body / 2
   );

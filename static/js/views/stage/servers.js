@@ -36,7 +36,7 @@ const SPOKEN_LOOKS = ["figure", "culprit", "fault"];
 const LOW = 0.2;
 /** An arc is redrawn after moving this many degrees, or a quarter turn with reduced motion. */
 const ARC_STEP = 1.5;
-/** How often the tags that show time are redrawn within one election timeout. */
+/** The number of redraws of time-dependent tags per election timeout. */
 const TICKS_PER_TIMEOUT = 40;
 const LABEL_EVERY_MS = 1000;
 

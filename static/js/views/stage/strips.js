@@ -15,6 +15,7 @@ import { longestFitting, textWidth } from "./measure.js";
  */
 
 const MAX_COLUMNS = 5;
+const FEW_COLUMNS = 3;
 const GAP = 2;
 const PADDING = 4;
 const WEIGHT = 620;
@@ -64,6 +65,24 @@ export function stripColumns(state, size, { last, most = MAX_COLUMNS } = {}) {
   const caption = textWidth(tc("strip", "log"), size.fonts.line, NOTE_WEIGHT) + PADDING;
   if (most === MAX_COLUMNS && columns[0]?.index === 1 && caption - left <= size.tagWidth) left -= caption;
   return columns.map((column) => ({ ...column, left: column.left - left }));
+}
+
+/**
+ * Return the few columns of a subject's figure. If entries come before them, they leave room for the dots that say so.
+ * @param {State} state
+ * @param {Size} size
+ * @param {number} [last]
+ * @param {number} [count] the number of entries that the log has
+ */
+export function lastColumns(state, size, last, count = Infinity) {
+  const limits = { last, most: Math.min(count, FEW_COLUMNS) };
+  const columns = stripColumns(state, size, limits);
+  if (columns.length === count || columns[0]?.index === 1) return columns;
+  const indent = size.fonts.line;
+  return stripColumns(state, { ...size, tagWidth: size.tagWidth - indent }, limits).map((column) => ({
+    ...column,
+    left: column.left + indent,
+  }));
 }
 
 /** @param {Column[]} columns */
@@ -122,20 +141,25 @@ export function drawStrip(id, server, columns, size, mark = "bar") {
     const content = svg`<text class="note" y="${1.2 * font}">${text}</text>`;
     return { width: textWidth(text, font, NOTE_WEIGHT), content };
   }
-  const [{ left }] = held;
+  const [{ left, index: first }] = held;
   const committed = Math.max(0, rightEdge(held.filter(({ index }) => index <= knownCommit(server))) - left);
-  const label = typeof mark === "object" ? mark.label : "";
+  // The label must not reach under entries that are not committed, so it may begin before the strip.
+  const word = typeof mark === "object" ? mark.label : "";
+  const start = Math.min(left, left + committed - textWidth(word, font, WEIGHT));
+  const label = rightEdge(columns) - start <= size.tagWidth ? word : "";
+  const shift = label ? Math.max(0, -start) : 0;
   const bar = mark !== "none" &&
     svg`<rect class="strip-commit" x="${left}" y="${height + 1.5}" width="${committed}" height="${
       0.22 * font
     }" rx="1.5" />`;
   const content = svg`
-    <g class="log-strip" transform="translate(0,1.5)">
-      <text class="note" y="${height / 2 + 0.36 * font}">${left > 0 ? tc("strip", "log") : ""}</text>
+    <g class="log-strip" transform="translate(${shift},1.5)">
+      <text class="note" y="${height / 2 + 0.36 * font}">${left > 0 && first === 1 ? tc("strip", "log") : ""}</text>
+      <path class="earlier" d="${left > 0 && first > 1 && `M1,${height / 2}h${0.6 * font}`}" pathLength="2.1" />
       ${held.map((column) => drawCell(id, server, column, size, height))}
       ${bar}
-      <text class="strip-commit" x="${left}" y="${height + 1.25 * font}">${label}</text>
+      <text class="strip-commit" x="${start}" y="${height + 1.25 * font}">${label}</text>
     </g>
   `;
-  return { width: Math.max(rightEdge(columns), textWidth(label, font, WEIGHT)), content };
+  return { width: shift + rightEdge(columns), content };
 }

@@ -1,4 +1,4 @@
-// What the stage is about: the subjects that the user has pinned, and those of the lesson step or of the latest events.
+// Selects the subjects of the stage: those that the user has pinned, and those of the lesson step or of the latest events.
 
 /** @import { Event, Step } from "../../types/state.js" */
 /** @import { Subject, ViewModel } from "../../types/view.js" */

@@ -1,4 +1,4 @@
-"""What the stage says about harm, disks, snapshots and clocks, for the frames of real runs."""
+"""The stage's texts for harm, disks, snapshots and clocks, for the frames of real runs."""
 
 from itertools import groupby
 

@@ -36,7 +36,17 @@ function countdownOf(server, { election_timeout: [timeout_us], clock_drift_bound
   const duration = formatDuration(Math.ceil(left_us / unit_us) * unit_us);
   const wordings = isLeader
     ? [t("lease: {duration} left", { duration }), t("lease {duration}", { duration }), t("lease")]
-    : [t("promise: {duration} left", { duration }), t("promise {duration}", { duration }), t("promise")];
+    : [
+      ...server.leader_id
+        ? [
+          t("promise to {id}: {duration}", { id: server.leader_id, duration }),
+          t("promise to {id}", { id: server.leader_id }),
+        ]
+        : [],
+      t("promise: {duration} left", { duration }),
+      t("promise {duration}", { duration }),
+      t("promise"),
+    ];
   return { share: Math.min(1, left_us / whole_us), wordings };
 }
 
@@ -55,7 +65,7 @@ export function clockFigure(server, settings, time_us, isAsked) {
   const left = countdown?.wordings ?? [];
   return {
     look: "figure",
-    wordings: rate.length > 0 ? [...left.map((text, i) => `${text}, ${rate[i]}`), ...rate] : left,
+    wordings: rate.length > 0 ? [...left.map((text, i) => `${text}, ${rate[i] ?? rate.at(-1)}`), ...rate] : left,
     draw({ fonts: { line: font }, tagWidth }, free) {
       const height = (countdown && rate.length > 0 ? 3.15 : 2.3) * font;
       if (height > free) return null;

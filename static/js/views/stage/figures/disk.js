@@ -10,7 +10,7 @@ import { captionOf } from "../../logs/captions.js";
 import { entryAt, lastIndex } from "../../logs/model.js";
 import { clamp } from "../geometry.js";
 import { longestFitting, textWidth } from "../measure.js";
-import { drawStrip, stripColumns } from "../strips.js";
+import { drawStrip, lastColumns } from "../strips.js";
 
 /** The least height of what is only in memory, relative to the font size. */
 const MIN_MEMORY = 1.5;
@@ -67,16 +67,9 @@ export function diskFigure(id, state, hasTerms) {
       if (height < 3.15 * font) return null;
       const left = (width > 8 * font ? 2.7 : 2.4) * font;
       const inner = { ...size, tagWidth: width - left - 3 };
-      const fitting = (/** @type {number} */ tagWidth) =>
-        stripColumns(state, { ...size, tagWidth }, { last: saved.last_index, most: 3 });
-      // Dots stand for the entries before those that fit.
-      const indent = fitting(inner.tagWidth)[0]?.index > 1 ? font : 0;
-      const columns = fitting(inner.tagWidth - indent);
+      const columns = lastColumns(state, inner, saved.last_index);
       const log = columns.length > 0
-        ? svg`
-          <path class="earlier" d="${indent > 0 && `M1,${0.85 * font}h${0.6 * font}`}" pathLength="2.1" />
-          <g transform="translate(${indent},0)">${drawStrip(id, server, columns, inner, "none").content}</g>
-        `
+        ? drawStrip(id, server, columns, inner, "none").content
         : svg`<text y="${1.2 * font}">${longestFitting([last], inner.tagWidth, font, 500)}</text>`;
       const middle = height / 2;
       const arrival = svg`<rect class="arrival ${side}" y="1" width="${width}" height="${height - 2}" rx="8" />`;

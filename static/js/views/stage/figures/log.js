@@ -6,9 +6,8 @@
 import { leaderOf } from "../../../raft/members.js";
 import { firstIndex, lastIndex } from "../../logs/model.js";
 import { rowHeights } from "../sizes.js";
-import { drawStrip, stripColumns } from "../strips.js";
+import { drawStrip, lastColumns } from "../strips.js";
 
-const MAX_ENTRIES = 3;
 /** The height of the mark's label, and of the meter and count that must still fit, relative to the font size. */
 const [LABEL, METER] = [1.1, 3.2];
 
@@ -26,7 +25,7 @@ export function logFigure(id, state, word, isMain) {
     wordings: [],
     draw(size, free) {
       const [{ strip }, font] = [rowHeights(size), size.fonts.line];
-      const columns = stripColumns(state, size, { most: MAX_ENTRIES });
+      const columns = lastColumns(state, size);
       if (columns.length === 0 || strip > free) return null;
       if (!isMain && !size.hasStrip && size.room < strip / font + METER) return null;
       const hasCommit = (/** @type {string} */ one) =>
@@ -56,7 +55,7 @@ export function remainderFigure(id, state) {
     wordings: [],
     draw(size, free) {
       const height = rowHeights(size).strip;
-      const columns = stripColumns(state, size, { last, most: Math.min(MAX_ENTRIES, last - firstIndex(server) + 1) });
+      const columns = lastColumns(state, size, last, last - firstIndex(server) + 1);
       return columns.length > 0 && height <= free ? { ...drawStrip(id, server, columns, size, "none"), height } : null;
     },
   };

@@ -12,7 +12,7 @@ import { union } from "./geometry.js";
  */
 const MIN_WIDTH = 720;
 const MIN_HEIGHT = 480;
-/** Below this width it has `data-slim` too. */
+/** Below this width it has `data-slim` too. The projector's larger text needs more. */
 const SLIM_WIDTH = 490;
 
 /**
@@ -63,7 +63,7 @@ export class StageSpace {
     const { clientWidth: width, clientHeight: height } = this.#root;
     this.#root.toggleAttribute("data-narrow", width < MIN_WIDTH);
     this.#root.toggleAttribute("data-small", width < MIN_WIDTH || height < MIN_HEIGHT);
-    this.#root.toggleAttribute("data-slim", width < (isProjecting() ? MIN_WIDTH : SLIM_WIDTH));
+    this.#root.toggleAttribute("data-slim", width < SLIM_WIDTH * (isProjecting() ? 1.4 : 1));
     setAttribute(this.#root, "data-client-form", clientForm(width, height));
     this.client = null;
     const top = parseFloat(getComputedStyle(this.#root).getPropertyValue("--stage-top")) || 0;

@@ -39,7 +39,7 @@ const BROUGHT_BY = {
   ElectionStarted: ["votes", "copies"],
   PreVoteStarted: ["votes", "copies"],
   ClientInvoked: ["copies"],
-  ConfigurationAppended: ["members", "copies"],
+  ConfigurationAppended: ["members"],
   SnapshotTaken: ["snapshots"],
   SnapshotStarted: ["snapshots"],
   ServerCrashed: ["disk"],

@@ -21,7 +21,11 @@ def test_staff_replay_what_was_handed_in(serve):
     assert (page.status_code, page.headers["content-type"]) == (200, "text/html; charset=utf-8")
     for number in (0, 2):
         assert term.owner.refused("GET", f"{path}/runs/{number}") == (404, "no_replay")
-    assert term.owner.ask("GET", f"{term.grade_path(homework, ben)}/work") == {"runs": [], "exercises": []}
+    assert term.owner.ask("GET", f"{term.grade_path(homework, ben)}/work") == {
+        "runs": [],
+        "exercises": [],
+        "rounds": [],
+    }
     assert ben.refused("GET", f"{path}/runs/1") == (403, "staff_only")
 
 

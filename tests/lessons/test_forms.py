@@ -1,4 +1,4 @@
-"""What an author is told about a form that is malformed, or whose verdicts are not what happens."""
+"""Tests for the errors in a form that the parser and `lessons check` report."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What Invent Raft says after an attack is true of every attack that meets the goal, and not only of the solution."""
+"""Checks the conclusions of Invent Raft against generated attacks."""
 
 import re
 from itertools import combinations, islice, permutations

@@ -21,7 +21,7 @@ from app.learning.lessons.attacks import (
 from app.learning.lessons.designing import Plan
 from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import Repair
-from app.learning.lessons.repair_attacks import attack_on, before_last_read, compare, find_decision
+from app.learning.lessons.repair_attacks import attack_on, compare, find_decision, until_last_read
 from raft_core.check import Checks
 from raft_core.session import Session
 from raft_core.sim.intervention import Refusal
@@ -68,7 +68,7 @@ class RepairTests:
         if known := self.attacks.get(repair.id):
             return known
         recorded = own_attack(self._session.timeline, branch, start) if isinstance(repair, RuleForm) else ()
-        return before_last_read(recorded) or solution_attack(self._scenario, repair)
+        return until_last_read(recorded) or solution_attack(self._scenario, repair)
 
     def on(self, repair: Question, branch: Branch) -> RepairTest | None:
         """Return the test that runs on a branch, or on the one that it continues."""

@@ -30,7 +30,8 @@ def first_difference(comparison: Comparison, words: Words) -> Difference | None:
         was, is_now = _decisions(before), _decisions(now)
         gone = next((says for says in was if says not in is_now), None)
         added = next((says for says in is_now if says not in was), None)
-        old_reasons = {None, *map(_reason, before)}
+        # A reason that also held before the old decision cannot be what prevents it.
+        old_reasons = {None, *map(_reason, before[: before.index(was[gone])] if gone else before)}
         objecting = [each for each in now if _reason(each) not in old_reasons]
         if added is not None:
             step = is_now[added]

@@ -24,7 +24,8 @@ class PlainEvents(Texts):
     """What a server did."""
 
     stepped_down = Text("{server} stepped down.")
-    appended = Text("{server} put {entry} in place {place} of its log.")
+    appended = Text("{server} added {entry} to its log.")
+    appended_after = Text("{server} added {entry} to its log, after {previous}.")
     committed = Text("{server} committed {entry}.")
     deleted = Text("{server} deleted the end of its log.")
     answered_read = Text("{server} answered the read with {value}.")
@@ -105,12 +106,19 @@ def _describe_progress(event: happened.EntriesAppended | happened.CommitAdvanced
     index = event.new if isinstance(event, happened.CommitAdvanced) else event.last_index
     if not node.log.base_index < index <= node.log.last_index:
         return None
-    entry = _describe_entry(node.log, index)
     if isinstance(event, happened.EntriesAppended):
-        is_request = isinstance(node.log.entry(index).data, Command)
-        return PlainEvents.appended(server=node.name, entry=entry, place=index) if is_request else None
+        return _describe_append(node, index) if isinstance(node.log.entry(index).data, Command) else None
     is_first = all(other.node.commit_index < index for other in world.members() if other.id != node.id)
-    return PlainEvents.committed(server=node.name, entry=entry) if is_first else None
+    return PlainEvents.committed(server=node.name, entry=_describe_entry(node.log, index)) if is_first else None
+
+
+def _describe_append(node: Node, index: int) -> str:
+    """Name an entry's place by the request before it, which stays the same if a rule adds empty entries."""
+    log, entry = node.log, _describe_entry(node.log, index)
+    for earlier in range(index - 1, log.base_index, -1):
+        if isinstance(log.entry(earlier).data, Command):
+            return PlainEvents.appended_after(server=node.name, entry=entry, previous=_describe_entry(log, earlier))
+    return PlainEvents.appended(server=node.name, entry=entry)
 
 
 def describe_reason(verdict: Verdict) -> str | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import product
 from typing import Final, NamedTuple
 
@@ -73,21 +74,28 @@ def _decisive_turns(attack: StoredAttack, option: Option, played: Sequence[Playe
     return turns_of(played)[sum(not isinstance(line, RunFor) for line in preparation) :]
 
 
-def before_last_read(lines: Attack) -> Attack:
-    """Return the moves that led to the lab's last read, or () if there is none."""
-    return next((lines[:at] for at, line in enumerate(lines) if line.startswith(f"client {LAST_READER} get")), ())
+def until_last_read(lines: Attack) -> Attack:
+    """Return the moves up to and including the lab's last read, or () if there is none."""
+    return next((lines[: at + 1] for at, line in enumerate(lines) if line.startswith(f"client {LAST_READER} get")), ())
 
 
 def with_last_read(option: Option, attack: Attack, world: World) -> Attack | None:
     """Return the lines of an attack, followed by the fewest moves that get a read answered. Return None if none do."""
     lines = lines_under(option, attack, world)
+    if isinstance(last := parse_directive(lines[-1]), InvokeClient) and last.op == "get":
+        # An attack that ends with a read needs no second one, if that is answered.
+        same = (*lines[:-1], replace(last, client=LAST_READER).directive)
+        if _is_answered(world, same):
+            return same
     after = play(world, lines, explains=False)[-1].world
-    for ending in _endings(after, _way_of_reading(lines)):
-        end = play(after, ending, explains=False)[-1].world
-        reader = end.clients.get(LAST_READER)
-        if reader is not None and is_idle(end) and any(read.outcome == "ok" for read in reader.recent):
-            return (*lines, *ending)
-    return None
+    endings = _endings(after, _way_of_reading(lines))
+    return next(((*lines, *ending) for ending in endings if _is_answered(after, ending)), None)
+
+
+def _is_answered(world: World, lines: Attack) -> bool:
+    end = play(world, lines, explains=False)[-1].world
+    reader = end.clients.get(LAST_READER)
+    return reader is not None and is_idle(end) and any(read.outcome == "ok" for read in reader.recent)
 
 
 def _way_of_reading(lines: Attack) -> str:

@@ -40,7 +40,7 @@ class Harm(NamedTuple):
 
 
 HARMS: Final = {
-    "lost": Harm(RuleVerdicts.lost, "lost_writes > 0"),
+    "lost": Harm(RuleVerdicts.lost, "lost_writes > 0 or (violated.linearizability and violated.leader_completeness)"),
     "skipped": Harm(RuleVerdicts.skipped, "lost_writes > 0"),
     "stale": Harm(RuleVerdicts.stale, "violated.linearizability"),
     "diverged": Harm(RuleVerdicts.diverged, "violated.state_machine_safety"),

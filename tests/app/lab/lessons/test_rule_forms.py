@@ -33,6 +33,11 @@ def moves_of(player):
     return [move.directive for move in player.repair.repair.test.moves]
 
 
+def terms_of(player, server):
+    log = player.room.session.world(player.room.branch).server(server).node.log
+    return tuple(entry.term for entry in log.entries(1, log.last_index))
+
+
 async def finish(player):
     if player.repair.state == "locked":
         await player.go_on()
@@ -48,6 +53,10 @@ async def test_each_attack_pauses_at_its_decision_and_then_fails_against_an_acce
         await player.choose_repair(rule)
         decision, faults = player.repair.repair.test.decision, moves_of(player)
         assert (decision.position, decision.blank) == (player.room.branch.last_position, attack.blank)
+        if form.table:
+            voter, candidate = map(int, re.findall(r"S(\d)", attack.says))
+            shown = next(blank.logs for blank in form.blanks if blank.id == attack.blank)
+            assert shown == (terms_of(player, candidate), terms_of(player, voter))
         assert (player.repair.repair.verdict is None) == (player.repair.state == "locked")
         await finish(player)
         verdict = player.repair.repair.verdict
@@ -57,8 +66,11 @@ async def test_each_attack_pauses_at_its_decision_and_then_fails_against_an_acce
         difference = player.repair.repair.test.difference
         assert difference.position == player.room.branch.last_position
         assert not re.search(r"ind(ex|ices)|configuration|c1|[a-z][A-Z]", f"{difference.now} {difference.why}")
-        assert right.moves or form.option(rule).moves or moves_of(player)[: len(faults)] == faults
+        again = [move.replace("c2", "c1") for move in moves_of(player)[: len(faults)]]
+        assert right.moves or form.option(rule).moves or again == faults
         await finish(player)
+        if attack.harm == "stuck":
+            assert player.room.session.world(player.room.branch).clients["c1"].recent[-1].outcome == "ok"
         assert (player.repair.feedback, player.progress.is_complete) == (right.because, True)
     assert set(player.repair.repair.failed) == set(victims.values())
     result = graded(signed(player.trace), lesson=LESSON)
@@ -108,6 +120,16 @@ async def test_a_stalled_disk_does_not_break_an_accepted_rule(make_settings):
     await player.choose_repair("two+saved/search")
     await player.move("timeout S2", "client c1 put x 2 to=S1", "heal", "disk S2 hang", "client c1 get x read=log to=S2")
     assert (player.repair.state, player.repair.disturbed) == ("locked", False)
+
+
+@story
+async def test_the_reason_for_a_missing_vote_names_the_voter(make_settings):
+    player = await Player.at_the_repair(make_settings, "the-crash")
+    await player.choose_repair("disk+disk+at-once")
+    await finish(player)
+    await player.choose_repair("disk+disk+saved")
+    assert player.repair.repair.test.difference.why == "S2 sends nothing until its disk has finished."
+    assert sum("get x" in move for move in moves_of(player)) == 1
 
 
 @story

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import TYPE_CHECKING, ClassVar, Self
+from typing import TYPE_CHECKING, ClassVar
 
 from app.learning.lessons.conditions import filled
 from app.learning.lessons.error import LessonError
@@ -44,7 +44,7 @@ class Design(MultipleChoice):
     is_per_branch = True
 
     @classmethod
-    def parse(cls, source: Source) -> Self:
+    def parse(cls, source: Source) -> Design:
         options, answers = tuple(map(parse_option, source.inner("option", MAX_OPTIONS))), source.words("answer")
         require_explanations(source, options, answers)
         if "falls" not in source and "within" not in source:

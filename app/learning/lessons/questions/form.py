@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from itertools import product
 from math import prod
-from typing import TYPE_CHECKING, Any, ClassVar, Final, Self
+from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from app.learning.lessons.error import LessonError
 from app.learning.lessons.questions.form_parts import HARMS, Blank, RuleVerdicts, StoredAttack, Table, combined_script
@@ -65,7 +65,7 @@ class RuleForm(Repair):
     }
 
     @classmethod
-    def parse(cls, source: Source) -> Self:
+    def parse(cls, source: Source) -> RuleForm:
         if "answer" in source:
             raise source.invalid("answer", "an accepted container for each right rule")
         if stray := [block for block in source.block.blocks if block.kind == "option"]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Final, NamedTuple, Self
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from app.learning.lessons.error import LessonError, shown
 from app.learning.lessons.questions.options import Option, parse_option
@@ -58,7 +58,7 @@ class Blank:
     logs: tuple[tuple[int, ...], ...]
 
     @classmethod
-    def parse(cls, source: Source) -> Self:
+    def parse(cls, source: Source) -> Blank:
         says, logs = source.prose(), _cells(source, "logs")
         if says.count(GAP) != 1:
             raise LessonError(source.block.place, shown(says), f"a sentence with one {GAP}")
@@ -88,7 +88,7 @@ class Table:
     labels: tuple[str, ...]
 
     @classmethod
-    def parse(cls, source: Source, blanks: Sequence[Blank]) -> Self:
+    def parse(cls, source: Source, blanks: Sequence[Blank]) -> Table:
         for key in ("rows", "columns"):
             source.required(key)
         rows, columns, labels = (_cells(source, key) for key in ("rows", "columns", "labels"))
@@ -118,7 +118,7 @@ class StoredAttack:
     instead: str
 
     @classmethod
-    def parse(cls, source: Source, blanks: Sequence[Blank]) -> Self:
+    def parse(cls, source: Source, blanks: Sequence[Blank]) -> StoredAttack:
         legal = {f"{blank.id}={option}": (blank.id, option) for blank in blanks for option in blank.by_id}
         if not (against := source.words("against")) or not set(against) <= set(legal):
             raise source.invalid("against", ", ".join(legal))

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any, Final, Literal, Self
+from typing import TYPE_CHECKING, Any, Final, Literal
 
 from app.common.texts import Parts
 from app.learning.lessons.conditions import Remembered, filled, value_of
@@ -59,7 +59,7 @@ class Number(FixedFeedback):
     own_fields = ("value", "count", "when", "tolerance", "unit", "because", "instead")
 
     @classmethod
-    def parse(cls, source: Source) -> Self:
+    def parse(cls, source: Source) -> Number:
         answer, tolerance = source.required("answer").value, source.get("tolerance", "0")
         if not NUMBER.fullmatch(answer):
             raise source.invalid("answer", "a number such as 3 or 0.5")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
-from typing import TYPE_CHECKING, ClassVar, Final, Self
+from typing import TYPE_CHECKING, ClassVar, Final
 
 from app.common.texts import Parts
 from app.learning.lessons.conditions import filled
@@ -42,7 +42,7 @@ class Order(FixedFeedback):
     inner_fields: ClassVar = {"item": ("when", "event")}
 
     @classmethod
-    def parse(cls, source: Source) -> Self:
+    def parse(cls, source: Source) -> Order:
         items = tuple(map(_parse_item, source.inner("item", MAX_ITEMS)))
         given, ids = source.words("answer"), [item.id for item in items]
         for word in given:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Final, Literal, Self
+from typing import TYPE_CHECKING, Any, Final, Literal
 
 from app.common.texts import Parts
 from app.learning.lessons.blocks import Field
@@ -51,7 +51,7 @@ class Pick(FixedFeedback):
     own_fields = ("among", "when", "until", "because", "instead")
 
     @classmethod
-    def parse(cls, source: Source) -> Self:
+    def parse(cls, source: Source) -> Pick:
         of, among = _parse_among(source.block.fields.get("among"), source.scope)
         picks = source.words("answer")
         for pick in picks:

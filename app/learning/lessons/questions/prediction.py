@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, ClassVar, Self
+from typing import TYPE_CHECKING, ClassVar
 
 from app.learning.lessons.conditions import filled
 from app.learning.lessons.error import LessonError, ScriptError
@@ -42,7 +42,7 @@ class Prediction(MultipleChoice):
     inner_fields: ClassVar = {"option": ("when", "because", "instead")}
 
     @classmethod
-    def parse(cls, source: Source) -> Self:
+    def parse(cls, source: Source) -> Prediction:
         options = tuple(map(_parse_option, source.inner("option", MAX_OPTIONS)))
         answer = source.required("answer").value
         require_explanations(source, options, [answer])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, ClassVar, Final, Literal, Self
+from typing import TYPE_CHECKING, Any, ClassVar, Final, Literal
 
 from app.learning.lessons.questions.design import Design
 from app.learning.lessons.questions.options import (
@@ -36,7 +36,7 @@ class Repair(Design):
     rewinds = True
 
     @classmethod
-    def parse(cls, source: Source) -> Self:
+    def parse(cls, source: Source) -> Repair:
         answers = source.words("answer")
         options = tuple(_parse_option(inner, answers) for inner in source.inner("option", MAX_OPTIONS))
         require_explanations(source, options, answers)

@@ -271,7 +271,7 @@ def test_the_picture_counts_the_picks_only_once_they_are_revealed(new_context, k
     ) as hall:
         shown = hall.projector.locator(".pickvotes:visible, .cell[data-votes]")
         if scenario == "pick-an-entry":
-            hall.intervene("timeout S1", "run until leader = S1", "client c1 put x 1 to=S1", "run 1s")
+            hall.intervene("timeout S1", "run until leader = S1", "client c1 put x 1 to=S1")
         hall.advance_to("close")
         hall.vote_as_classmates(*picks)
         hall.advance_to("split")

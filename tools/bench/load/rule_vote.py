@@ -21,6 +21,7 @@ from tools.bench.server import Server
 LESSON, ROUND = "invent-raft", "whose-log"
 LIMIT_S: Final = 180
 POLL_S: Final = 0.05
+READ_S: Final = 0.002
 
 
 @dataclass(slots=True)
@@ -50,15 +51,19 @@ def vote_on_rules(server: Server, students: int) -> list[Row]:
         _request(crowd, presenter, type="intervene", directive=directive.action.directive, branch="main", position=None)
         crowd.run(monotonic() + POLL_S)
 
-    phones = []
+    phones, voters = [], []
     for number, rule in zip(range(students), cycle(form.rules())):
         student = Browser(server.port)
         seat = student.ask("/api/classes/join", {"code": opened["code"], "name": f"Student {number}"})["seat"]
         verdict = f'"choice":"{rule}","right":{json.dumps(form.is_accepted(rule))}'
         phones.append(Waiter(student.open_line(updates), wanted=verdict.encode()))
         crowd.add(phones[-1])
-        follower = crowd.add(Viewer(student.open_line(room_path(**seat))))
-        _request(crowd, follower, type="answer", question=form.id, choice=rule)
+        voters.append((crowd.add(Viewer(student.open_line(room_path(**seat)))), rule))
+        crowd.run(monotonic() + READ_S)
+    for voter, rule in voters:
+        voter.line.send(type="answer", request=1, question=form.id, choice=rule)
+    for voter, _ in voters:
+        _await_reply(crowd, voter, 1)
 
     desk.ask(f"{path}/vote", {"question": form.id, "seconds": 0, "hold": True})
     began = monotonic()
@@ -81,11 +86,17 @@ def vote_on_rules(server: Server, students: int) -> list[Row]:
 
 
 def _request(crowd: Crowd, viewer: Viewer, **frame: object) -> float:
-    """Send a request, and return the seconds until it is accepted. Raises ConnectionError if it is not."""
+    """Send a request, and return the seconds until it is accepted."""
     began, number = monotonic(), len(viewer.accepted) + 1
     viewer.line.send(**frame, request=number)
+    _await_reply(crowd, viewer, number)
+    return monotonic() - began
+
+
+def _await_reply(crowd: Crowd, viewer: Viewer, number: int) -> None:
+    """Wait until a request is accepted. Raises ConnectionError if it is not."""
+    began = monotonic()
     while number not in viewer.accepted:
         if viewer.errors or viewer.refused or monotonic() > began + LIMIT_S:
-            raise ConnectionError(f"{frame} was not accepted: {viewer.errors}")
-        crowd.run(monotonic() + 0.002)
-    return monotonic() - began
+            raise ConnectionError(f"request {number} was not accepted: {viewer.errors}")
+        crowd.run(monotonic() + READ_S)

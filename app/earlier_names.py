@@ -94,7 +94,6 @@ MOVED: Final[Mapping[str, str]] = {
     "lessons.check": "learning.lesson_tools.check",
     "lessons.deciding_condition": "learning.lessons.answers",
     "lessons.happened": "learning.lessons.event_pattern",
-    "lessons.parse_question": "learning.lessons.questions.source",
     "lessons.proof": "learning.lesson_tools.proof",
     "lessons.question": "learning.lessons.questions.registry",
     "lessons.record": "learning.lesson_tools.record",

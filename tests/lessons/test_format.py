@@ -8,9 +8,9 @@ from app.common.data import data_folder
 from app.learning.lessons import Goal, Option, load, parse
 from app.learning.lessons.document import catalogue_document, lesson_document
 from app.learning.lessons.load import LESSON_KEYS
+from app.learning.lessons.parse_question import COMMON_FIELDS
 from app.learning.lessons.questions.prediction import Prediction
 from app.learning.lessons.questions.registry import KINDS
-from app.learning.lessons.questions.source import COMMON_FIELDS
 from tests.lessons.samples import LESSON, SCENARIO, SOLUTION, only_lesson, replaced, scenario_of, write_lesson
 
 

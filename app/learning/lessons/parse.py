@@ -28,12 +28,13 @@ from app.learning.lessons.containers import (
 from app.learning.lessons.error import LessonError, Place, shown
 from app.learning.lessons.front_matter import FrontMatter
 from app.learning.lessons.model import MODES, Challenge, Claim, Goal, Mode, Scenario, Step
+from app.learning.lessons.moves import parse_moves
+from app.learning.lessons.parse_question import parse_question
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.registry import KINDS
-from app.learning.lessons.questions.source import parse_question
 from app.learning.lessons.render import ACT, acts_in, html_of, plain
 from app.learning.lessons.translation import Document
-from app.learning.lessons.views import parse_gestures, parse_moves, parse_shows, parse_subjects, parse_viewpoint
+from app.learning.lessons.views import parse_gestures, parse_shows, parse_subjects, parse_viewpoint
 from raft_core.units import parse_duration
 
 IN_SCENARIO: Final = ("step", "notes")

@@ -1,6 +1,6 @@
 """The field `shows` of a step: `PARTS only VIEWS at TARGETS`, where each of the three clauses is optional.
 
-The fields `gestures` and `moves`, which say what the learner can do, `subjects` and `viewpoint` are parsed here too.
+The fields `gestures`, `subjects` and `viewpoint` are parsed here too.
 """
 
 from __future__ import annotations
@@ -41,12 +41,6 @@ MAX_SUBJECTS: Final = 2
 GESTURES: Final = ("servers", "links", "partitions", "messages", "members", "client")
 """The kinds of action on the stage. static/js/input/gestures.js has their verbs."""
 
-MOVES: Final = (
-    *("write", "read=index", "read=log", "read=lease", "isolate", "reconnect", "cut", "heal", "crash", "restart"),
-    *("timeout", "heartbeat", "disk", "clock", "wait", "drop", "delay", "add", "reconfigure", "remove", "snapshot"),
-    *("deliver", "read=local", "learner", "promote", "new-disk"),
-)
-"""The moves of a step that is played in turns. static/js/input/move_menus.js has their menus."""
 
 NAMED_TARGETS: Final = ("leader", "majority", "commit", "leadership", "progress")
 _TARGET: Final = re.compile(r"S\d+|S\d+-S\d+|(?:S\d+|leader|all):\d{1,6}(?:\.\.\d{1,6})?")
@@ -107,16 +101,6 @@ def parse_gestures(field: Field | None) -> tuple[str, ...] | None:
         if word not in GESTURES:
             raise unknown_word(field.place, word, (*GESTURES, "none"), "gesture")
     return words
-
-
-def parse_moves(field: Field | None) -> tuple[str, ...]:
-    """Parse the `moves` of a step or a repair."""
-    if field is None:
-        return ()
-    for word in field.value.split() or [""]:
-        if word not in MOVES:
-            raise unknown_word(field.place, word, MOVES, "move")
-    return tuple(field.value.split())
 
 
 def parse_viewpoint(field: Field | None) -> str | None:

@@ -46,7 +46,7 @@ def diagnose(timeline: Timeline, branch: Branch, position: int) -> Diagnosis:
 
 
 def _select(attempts: Sequence[Attempt], chances: Sequence[Chance]) -> list[Attempt]:
-    """Return the latest attempt that anybody heard, and the latest one of a server that could win.
+    """Return the latest attempt that reached a voter, and the latest one of a server that could win.
 
     The very latest is often that of a server which is cut off, and says nothing about the others.
     """

@@ -1,4 +1,4 @@
-"""What became of one request and its reply."""
+"""The result of one request and its reply."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

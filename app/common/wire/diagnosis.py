@@ -6,7 +6,7 @@ from app.common.wire.state import Document
 
 
 class VoterResponse(Document):
-    """What became of a request at some servers."""
+    """The result of a request at some servers."""
 
     servers: list[str]
     result: Literal["agreed", "refused", "unheard", "unanswered", "late"]

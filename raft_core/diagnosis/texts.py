@@ -83,7 +83,7 @@ class Cures(Texts):
 
     works = Text("{actions} Then {server} can commit a write after {time}.")
     both = Text("{first} {second}")
-    waiting_fails = Text("Waiting does not help: with all timers running, nothing commits in the next {time}.")
+    waiting_fails = Text("Waiting does not help: with all timers running, no write is confirmed in the next {time}.")
     none_found = Text("None of the repairs that were tried lets a write commit.")
 
     wait = Text("Wait.")

@@ -13,6 +13,7 @@ from raft_core.script import parse_directive
 from raft_core.session import Session
 from raft_core.sim.intervention import InvokeClient, Refusal
 
+WAIT = "set timers=auto network=auto"
 FOREVER = 10**15
 SCHEDULES_PER_CASE = 10
 
@@ -27,16 +28,26 @@ def replay(seed):
     return timeline, branch
 
 
-def commits_after(script, timeline, branch, position):
-    """Return whether a server applies a new write after a script, on a real branch."""
+def commits_after(script, timeline, branch, position, must_confirm=False):
+    """Return whether a server applies a new write after a script, on a real branch.
+
+    With `must_confirm`, that must happen in the write's own term, because a later leader answers no client.
+    """
     fork = timeline.fork(branch, position)
     for line in filter(None, script.split("; ")):
         assert not isinstance(timeline.intervene(fork, parse_directive(line)), Refusal), line
     until_us = fork.now_us + 10 * timeline.edge(fork).settings.election_timeout[1]
     leaders = [server.id for server in leaders_of(timeline.edge(fork))]
-    while not any(server.node.machine.read("new") for server in timeline.edge(fork).members()):
+
+    def has_applied(node):
+        return node.machine.read("new") == str(node.current_term) if must_confirm else node.machine.read("new")
+
+    while not any(has_applied(server.node) for server in timeline.edge(fork).members()):
         if leaders:
-            timeline.intervene(fork, InvokeClient(f"c{1000 + fork.last_position}", "put", "new", "1", to=leaders.pop()))
+            term = str(timeline.edge(fork).server(leaders[-1]).node.current_term)
+            timeline.intervene(
+                fork, InvokeClient(f"c{1000 + fork.last_position}", "put", "new", term, to=leaders.pop())
+            )
         elif step := timeline.advance(fork, until_us):
             leaders = [event.server for event in step.events if isinstance(event, (BecameLeader, TransferEnded))]
         else:
@@ -65,13 +76,13 @@ def check_schedule(seed):
     for position in range(20, branch.last_position, 37):
         world, diagnosis = timeline.world(branch, position), diagnose(timeline, branch, position)
         if not diagnosis.is_stalled:
-            assert commits_after("set timers=auto network=auto", timeline, branch, position), (seed, position)
+            assert commits_after(WAIT, timeline, branch, position), (seed, position)
             continue
         assert diagnosis.cures, (seed, position)
         for cure in diagnosis.cures:
             assert commits_after(cure.script, timeline, branch, position), (seed, position, cure)
         if diagnosis.caveats:
-            assert not commits_after("set timers=auto network=auto", timeline, branch, position), (seed, position)
+            assert not commits_after(WAIT, timeline, branch, position, must_confirm=True), (seed, position)
         for attempt in diagnosis.attempts:
             if "term" in attempt.says.values:
                 check_election(attempt, [event for step in branch.steps[:position] for event in step.events])

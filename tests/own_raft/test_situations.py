@@ -86,6 +86,10 @@ def test_old_messages_find_a_fault_in_any_format_and_the_report_keeps_one(name):
     assert outcome.failure or outcome.session.checks(outcome.branch).findings
 
 
+def test_the_report_keeps_both_old_votes_that_elect_a_restarted_leader():
+    assert failure(PLAIN.build(FAULTS["any_vote_elects_again"]), "old messages").script.count("\ndelay ") == 2
+
+
 def test_old_messages_also_test_a_program_without_a_disk_snapshots_or_changes():
     stage, scene = script("old messages")
     profile = Profile(frozenset({"snapshot", "change", "crashes"}))

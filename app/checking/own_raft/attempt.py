@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import Final
 
 from app.checking.own_raft.detours import Detours, Way
-from app.checking.own_raft.late_messages import Kind, LateMessages
+from app.checking.own_raft.late_messages import Copy, LateMessages
 from app.checking.own_raft.situation import EventWatcher
 from app.checking.own_raft.stage import Scene, Stage
 from raft_core.check import Finding
@@ -33,14 +33,14 @@ class FoundError(Exception):
 
 
 class Attempt:
-    """A run of a script in one way. With `only_copy`, the script repeats no other old message."""
+    """A run of a script in one way. With `copies`, the script repeats no other old messages."""
 
     _session: Session
 
     def __init__(
-        self, stage: Stage, scene: Scene, way: Way = Way.AS_WRITTEN, only_copy: tuple[int, Kind] | None = None
+        self, stage: Stage, scene: Scene, way: Way = Way.AS_WRITTEN, copies: Collection[Copy] | None = None
     ) -> None:
-        self.messages = LateMessages(self._world, only_copy)
+        self.messages = LateMessages(self._world, copies)
         self._stage = stage
         self._scene = scene
         self._detours = Detours(self._world, way)

@@ -71,7 +71,7 @@ class Detours:
                 yield from self._drop_after(sent)
 
     def stand(self, candidate: ServerId) -> Iterator[Intervention]:
-        """Fire an election timer. On a detour, also complete the pre-vote, so that the script can go on as written."""
+        """Fire an election timer. On a detour, also complete the pre-vote, so that the server is a candidate."""
         if self._way == Way.AS_WRITTEN:
             yield ExpireElectionTimer(candidate)
             return

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Collection, Hashable, Iterator
 from functools import partial
 from typing import Final
 
@@ -21,24 +21,24 @@ from raft_core.sim.world import World
 
 _HOLD: Final = partial(DelayMessage, by_us=600_000_000)
 """A delay that outlasts every script."""
-Kind = tuple[ServerId, ServerId, Hashable]
-"""A message's link, and its shape."""
+Copy = tuple[int, ServerId, ServerId, Hashable]
+"""The identity of a copy across runs: the number of earlier `repeat` commands, its link, and its kind."""
 
 
 class LateMessages:
     """The messages that one run keeps in flight. Its methods yield interventions, which have to run at once.
 
-    `repeated` has the round and kind of each copy that was delivered. With `only`, no other copy is made.
+    `repeated` has the copies that were delivered. With `only`, no other copies are made.
     """
 
-    def __init__(self, world: Callable[[], World], only: tuple[int, Kind] | None = None) -> None:
-        self.repeated: list[tuple[int, Kind]] = []
+    def __init__(self, world: Callable[[], World], only: Collection[Copy] | None = None) -> None:
+        self.repeated: list[Copy] = []
         self._world = world
         self._only = only
         self._selector: Selector | None = None
         self._copies = False
         self._round = 0
-        self._kept: dict[int, tuple[int, Kind]] = {}
+        self._kept: dict[int, Copy] = {}
 
     @property
     def is_collecting(self) -> bool:
@@ -77,9 +77,9 @@ class LateMessages:
             message = flight.message
             if flight.number in self._kept or not self._selector.matches(message):
                 continue
-            key = self._round, (message.source, message.target, (message.type_name, _shape(message.payload)))
+            key = self._round, message.source, message.target, (message.type_name, _shape(message.payload))
             if self._copies:
-                if key in self._kept.values() or self._only not in (None, key):
+                if key in self._kept.values() or (self._only is not None and key not in self._only):
                     continue
                 yield aim(DuplicateMessage, flight, self._world())
             self._kept[flight.number] = key

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import math
 from collections import Counter
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 
 from app.checking.own_raft.attempt import Attempt, FoundError
 from app.checking.own_raft.detours import Way
+from app.checking.own_raft.late_messages import Copy
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import Scene, Stage
@@ -61,13 +63,15 @@ class Tried:
     """The result of a series of runs: its first failure, and what the runs covered.
 
     `unmet` says why a script has tested nothing, and `stopped_at` is the line of the premise that ended it, if any.
-    `deviations` has the first difference from Figure 2 of each kind, if the run was compared.
+    `deviations` has the first difference from Figure 2 of each kind, if the run was compared. `way` is how the
+    script ran.
     """
 
     broken: Broken | None = None
     coverage: Counter[str] = field(default_factory=Counter)
     unmet: str = ""
     stopped_at: int | None = None
+    way: Way = Way.AS_WRITTEN
     deviations: tuple[Deviation, ...] = ()
 
 
@@ -93,18 +97,26 @@ def try_schedules(program: Program, stage: Stage, seed: int, first: int, count: 
         return Tried(schedules_break(processes, stage, seed, range(first, first + count)), processes.coverage)
 
 
-def try_once(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, *, compares: bool = False) -> Tried:
-    """Run a script with one seed, in one way after the other, until it fails or its events happen.
+def try_once(
+    players: ProgramCluster,
+    stage: Stage,
+    scene: Scene,
+    seed: int,
+    *,
+    compares: bool = False,
+    first: Way = Way.AS_WRITTEN,
+) -> Tried:
+    """Run a script with one seed, in each way from the `first` on, until it fails or its events happen.
 
     If it does neither, return the attempt that got furthest. A run that `compares` also returns its deviations.
     """
     untested, witnesses = [], players.witnesses
     try:
-        for way in Way if "election" in scene.needs else [Way.AS_WRITTEN]:
+        for way in list(Way)[first:] if "election" in scene.needs else [Way.AS_WRITTEN]:
             reference = Reference() if compares else None
             players.witnesses += (reference,) if reference else ()
             tried = _try_way(players, stage, scene, seed, way)
-            tried = replace(tried, deviations=tuple(reference.kinds)) if reference else tried
+            tried = replace(tried, way=way, deviations=tuple(reference.kinds) if reference else ())
             if not tried.unmet or (tried.stopped_at is None and len(scene.repeats) > 1):
                 return tried
             untested.append(tried)
@@ -123,11 +135,23 @@ def _try_way(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, way
         if not tried.unmet or tried.stopped_at is not None:
             break
     if tried.broken is not None and not (tried.broken.was_slow or tried.broken.was_garbled):
-        # A failure with one old message is much easier to read than one with all of them.
-        for copy in dict.fromkeys(reversed(attempt.messages.repeated)):
-            if (simpler := _try_attempt(players, Attempt(stage, scene, way, copy), seed)).broken is not None:
-                return simpler
+        copies = list(dict.fromkeys(attempt.messages.repeated))
+        return (
+            _reduce_copies(copies, lambda some: _try_attempt(players, Attempt(stage, scene, way, some), seed)) or tried
+        )
     return tried
+
+
+def _reduce_copies(copies: list[Copy], try_with: Callable[[list[Copy]], Tried]) -> Tried | None:
+    """Leave out ever smaller groups of old messages, and return the failure that needs the fewest, if any."""
+    simplest, size = None, len(copies)
+    while size > 1:
+        size = (size + 1) // 2
+        for start in reversed(range(0, len(copies), size)):
+            fewer = copies[:start] + copies[start + size :]
+            if fewer and (tried := try_with(fewer)).broken is not None:
+                simplest, copies = tried, fewer
+    return simplest
 
 
 def _try_attempt(players: ProgramCluster, attempt: Attempt, seed: int) -> Tried:
@@ -146,9 +170,11 @@ def _try_attempt(players: ProgramCluster, attempt: Attempt, seed: int) -> Tried:
 
 def try_seeds(players: ProgramCluster, stage: Stage, scene: Scene, seeds: tuple[int, ...]) -> Tried:
     """Run a script with each seed until one fails. It has tested nothing only if that is so with every seed."""
-    reasons = []
+    reasons, way = [], Way.AS_WRITTEN
     for seed in seeds:
-        tried = try_once(players, stage, scene, seed)
+        tried = try_once(players, stage, scene, seed, first=way)
+        # Which way works depends on the design, and not on the seed.
+        way = tried.way
         if tried.broken is not None:
             return tried
         if seed == seeds[0] and (says := players.contradiction()):

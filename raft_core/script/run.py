@@ -104,12 +104,15 @@ def run(
     *,
     variant: Variant | None = None,
     expand: Expander | None = None,
+    describes_steps: bool = True,
 ) -> Outcome:
     """Run a script to its end or to the first failed expectation.
 
     `tell` receives each transcript line as it is written. `variant` is applied after those that the script names.
+    Without `describes_steps`, the transcript leaves out the steps, which saves time.
     """
-    return _Run(script, Session(script.scenario, players=players, variant=variant), tell, observe).to_the_end(expand)
+    session = Session(script.scenario, players=players, variant=variant)
+    return _Run(script, session, tell, observe, describes_steps).to_the_end(expand)
 
 
 class _Run:
@@ -121,6 +124,7 @@ class _Run:
         session: Session,
         tell: Callable[[str], None] | None,
         observe: Observer | None,
+        describes_steps: bool,
     ) -> None:
         self.script = script
         self.session = session
@@ -130,6 +134,7 @@ class _Run:
         self.refused_by = ""
         self._tell = tell
         self._observe = observe
+        self._describes_steps = describes_steps
         self._directive: Directive | None = None
         self._stalls = StallReporter(session.timeline, self.branch)
 
@@ -228,6 +233,12 @@ class _Run:
 
     def _after(self, step: Step, teller: Teller) -> None:
         """Add a step to the transcript, and evaluate the monitors."""
+        if self._describes_steps:
+            self._describe(step, teller)
+        self._watch(self.monitors)
+        self._notice()
+
+    def _describe(self, step: Step, teller: Teller) -> None:
         timeline, branch = self.session.timeline, self.branch
         world = timeline.edge(branch)
         told = teller(Moment(step, world, lambda: timeline.explain(branch, step.position)))
@@ -236,8 +247,6 @@ class _Run:
         if told:
             self._say(f"{step.position:>8}  {clock(step.time_us)}  {told}")
         self._say_indented(self._stalls.after_step(step))
-        self._watch(self.monitors)
-        self._notice()
 
     def _notice(self, refused_by: str = "") -> None:
         """Call the observer, and evaluate the monitors again if it acted."""

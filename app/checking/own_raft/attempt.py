@@ -55,7 +55,8 @@ class Attempt:
 
     def play(self, players: ProgramCluster, seed: int) -> Outcome:
         """Run the script. Raises FoundError if it violates a property that the stage checks."""
-        return run(with_seed(self._scene.script, seed), observe=self._observe, players=players, expand=self._expand)
+        script = with_seed(self._scene.script, seed)
+        return run(script, observe=self._observe, players=players, expand=self._expand, describes_steps=False)
 
     def why_untested(self, failure: Failure | None) -> str:
         """Return the premise that failed or the event that did not happen, or "" if the run is a verdict."""

@@ -127,18 +127,20 @@ def try_once(
 
 def _try_way(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, way: Way) -> Tried:
     """Run a script in one way, and lengthen it until its events happen, if the script allows."""
+
+    def try_with(copies: list[Copy]) -> Tried:
+        return _try_attempt(players, Attempt(stage, scene, way, copies), seed)
+
+    tried = Tried()
     for count in scene.repeats:
         attempt = Attempt(stage, scene.repeated(count), way)
         tried = _try_attempt(players, attempt, seed)
         # An observer follows only one run, and the longer ones show the same design again.
         players.witnesses = ()
+        if tried.broken is not None and not (tried.broken.was_slow or tried.broken.was_garbled):
+            return _reduce_copies(list(dict.fromkeys(attempt.messages.repeated)), try_with) or tried
         if not tried.unmet or tried.stopped_at is not None:
             break
-    if tried.broken is not None and not (tried.broken.was_slow or tried.broken.was_garbled):
-        copies = list(dict.fromkeys(attempt.messages.repeated))
-        return (
-            _reduce_copies(copies, lambda some: _try_attempt(players, Attempt(stage, scene, way, some), seed)) or tried
-        )
     return tried
 
 

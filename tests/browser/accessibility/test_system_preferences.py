@@ -144,7 +144,6 @@ def test_sound_is_off_until_enabled(new_context: NewContext, server: Server) -> 
             visitor.press("Escape")
         visitor.press("2")
         visitor.press("e")
-        visitor.lab.play.click()
         visitor.lab.leader()
         expect(visitor.lab.server("S2")).to_have_accessible_name(re.compile(", commit 1, "))
         heard = visitor.page.evaluate("heard")

@@ -81,7 +81,8 @@ class Attempt:
         for finding in checks.findings:
             if finding.property in self._stage.judges:
                 raise FoundError(session, finding)
-        self._watcher.observe(View(self._world(), checks), self._line)
+        if self._watcher.missing:
+            self._watcher.observe(View(self._world(), checks), self._line)
 
     def _expand(self, directive: Directive) -> Iterator[Directive]:
         """Yield and record the directives that run in place of one of the script's."""

@@ -90,21 +90,21 @@ class EventWatcher:
 
     def observe(self, view: View, line: int) -> None:
         """Look at the latest step, which belongs to a line of the script."""
-        if not self.missing:
-            return
-        sent = [each.message for each in view.world.events if isinstance(each, MessageSent)]
-        self.has_unknown_messages |= any(isinstance(message, ProgramMessage) for message in sent)
-        arrived = {each.number: each.message for each in view.world.events if isinstance(each, MessageDelivered)}
-        for message in arrived.values():
-            if isinstance(message, PreVoteReply | RequestVoteReply) and not message.vote_granted:
-                vote = "pre-vote" if isinstance(message, PreVoteReply) else "vote"
-                self.refusals.append(f"{SERVER_NAMES[message.source]} refused its {vote}")
+        arrived = set()
+        for each in view.world.events:
+            if isinstance(each, MessageSent):
+                self.has_unknown_messages |= isinstance(each.message, ProgramMessage)
+            elif isinstance(each, MessageDelivered):
+                arrived.add(each.number)
+                if isinstance(message := each.message, (PreVoteReply, RequestVoteReply)) and not message.vote_granted:
+                    vote = "pre-vote" if isinstance(message, PreVoteReply) else "vote"
+                    self.refusals.append(f"{SERVER_NAMES[message.source]} refused its {vote}")
         self.missing = [each for each in self.missing if each.line > line or not self._happens(each, view, arrived)]
 
-    def _happens(self, event: Event, view: View, arrived: dict[int, Message]) -> bool:
+    def _happens(self, event: Event, view: View, arrived: set[int]) -> bool:
         if event.messages is None:
             return event.holds(view)
-        if arrived.keys() & self._awaited.get(event, ()):
+        if arrived.intersection(self._awaited.get(event, ())):
             return True
         flights = [flight for flight in view.world.flights() if event.messages.matches(flight.message)]
         self._awaited[event] = {flight.number for flight in flights if event.holds(view, flight.message)}

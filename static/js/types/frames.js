@@ -3,7 +3,7 @@
 /** @import { Committed, Said, State, Step } from "./state.js" */
 
 /**
- * What became of a request at some servers.
+ * The result of a request at some servers.
  * @typedef {object} VoterResponse
  * @property {string[]} servers
  * @property {"agreed"|"refused"|"unheard"|"unanswered"|"late"} result

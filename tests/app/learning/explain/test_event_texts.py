@@ -42,6 +42,12 @@ timeout S4; run 40ms
 isolate S3; timeout S1; run 40ms; timeout S2; run 40ms
 heal; timeout S3; run 40ms
 """
+LONGER_LOG = """
+cluster S1 S2 timers=manual latency=5ms fsync=1ms variant=refuses_same_longer
+server S1 term=1 log=1,1
+server S2 term=1 log=1
+timeout S1; run 40ms
+"""
 AGREES = {
     "old term": (("current_term", "newer_term"), r"is in term (\d+) already", r"^\d+ [<≤] {0}\b"),
     "already voted": (("one_vote",), r"has (voted for S\d in term \d+)", "{0} already"),
@@ -86,7 +92,7 @@ def refusals(session, texts):
 def test_the_shown_reason_agrees_with_why_under_each_variant_that_changes_voting_or_appending():
     options = ["", "pre_vote=on", *(f"variant={name}" for name in CHANGED + BUILT)]
     scripts = [DISAGREEMENTS.format(options=each) for each in options]
-    scripts += [SCRIPTS[name].read_text() for name in CHANGED]
+    scripts += [SCRIPTS[name].read_text() for name in CHANGED] + [LONGER_LOG]
     sessions, broadcasts = zip(*map(broadcast_of, scripts), strict=True)
     seen = defaultdict(set)
     for session, texts in zip(sessions, told(broadcasts), strict=True):

@@ -7,7 +7,8 @@ from dataclasses import replace
 from typing import Final
 
 from app.checking.own_raft.detours import Detours, Way
-from app.checking.own_raft.late_messages import Copy, LateMessages
+from app.checking.own_raft.late_messages import Copy, LateMessages, aim
+from app.checking.own_raft.message_summaries import MessageSummaries
 from app.checking.own_raft.situation import EventWatcher
 from app.checking.own_raft.stage import Scene, Stage
 from raft_core.check import Finding
@@ -16,7 +17,7 @@ from raft_core.script import Failure, Outcome, Script, run, with_seed
 from raft_core.script.directive import Action, Directive, RunFor, RunUntil
 from raft_core.script.predicate import View
 from raft_core.session import Session
-from raft_core.sim.intervention import ExpireElectionTimer
+from raft_core.sim.intervention import DeliverMessage, DuplicateMessage, ExpireElectionTimer
 from raft_core.sim.world import World
 
 SLICE_US: Final = 1_000
@@ -40,11 +41,12 @@ class Attempt:
     def __init__(
         self, stage: Stage, scene: Scene, way: Way = Way.AS_WRITTEN, copies: Collection[Copy] | None = None
     ) -> None:
-        self.messages = LateMessages(self._world, copies)
+        self._summaries = MessageSummaries()
+        self.messages = LateMessages(self._world, self._summaries, copies)
         self._stage = stage
         self._scene = scene
         self._detours = Detours(self._world, way)
-        self._watcher = EventWatcher(scene.events)
+        self._watcher = EventWatcher(scene.events, self._summaries)
         self._played: list[Directive] = []
         self._line = 0
 
@@ -69,7 +71,7 @@ class Attempt:
         if not self._watcher.missing:
             return ""
         event = self._watcher.missing[0]
-        if event.messages is not None and event.messages.type_name and self._watcher.has_unknown_messages:
+        if event.messages is not None and event.messages.type_name and self._summaries.inferred:
             return f"some messages lack the names of Figure 2, so the tests cannot tell whether {event.says}"
         return f"it never happened that {event.says}"
 
@@ -81,6 +83,7 @@ class Attempt:
         for finding in checks.findings:
             if finding.property in self._stage.judges:
                 raise FoundError(session, finding)
+        self._summaries.observe(self._world())
         if self._watcher.missing:
             self._watcher.observe(View(self._world(), checks), self._line)
 
@@ -109,16 +112,25 @@ class Attempt:
             yield from self._detours.stand(action.server)
         elif isinstance(action, RunFor) and self.messages.is_collecting:
             yield from self._run_in_slices(action.duration_us)
+        elif isinstance(action, DeliverMessage | DuplicateMessage) and not action.matching(self._world()):
+            yield self._with_inferred_type(action)
         else:
             yield action
         yield from self.messages.collect()
+
+    def _with_inferred_type(self, action: DeliverMessage | DuplicateMessage) -> Action:
+        """Return the action for the oldest message that has its type under another name, if there is one."""
+        for flight in self._world().flights_on(action.source, action.target):
+            if self._summaries[flight.message].type_name == action.type_name:
+                return aim(type(action), flight, self._world())
+        return action
 
     def _begin_line(self, line: int) -> Iterator[Action]:
         self._line = line
         self._observe(self._session)
         command = self._scene.messages.get(line)
         if command == "release":
-            held = [flight.message for flight in self.messages.flights]
+            held = [self._summaries[flight.message] for flight in self.messages.flights]
             yield from self._detours.forget_leaders(each.target for each in held if each.type_name == "RequestVote")
         if command is not None:
             yield from self.messages.execute(command)

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Hashable, Iterator
 from functools import partial
 from typing import Final
 
+from app.checking.own_raft.message_summaries import MessageSummaries
 from app.checking.own_raft.situation import Selector
 from raft_core.ids import ServerId
 from raft_core.sim.intervention import (
@@ -31,9 +32,12 @@ class LateMessages:
     `repeated` has the copies that were delivered. With `only`, no other copies are made.
     """
 
-    def __init__(self, world: Callable[[], World], only: Collection[Copy] | None = None) -> None:
+    def __init__(
+        self, world: Callable[[], World], summaries: MessageSummaries, only: Collection[Copy] | None = None
+    ) -> None:
         self.repeated: list[Copy] = []
         self._world = world
+        self._summaries = summaries
         self._only = only
         self._selector: Selector | None = None
         self._copies = False
@@ -75,7 +79,7 @@ class LateMessages:
             return
         for flight in self._world().flights():
             message = flight.message
-            if flight.number in self._kept or not self._selector.matches(message):
+            if flight.number in self._kept or not self._selector.matches(self._summaries[message]):
                 continue
             key = self._round, message.source, message.target, (message.type_name, _shape(message.payload))
             if self._copies:

@@ -7,17 +7,10 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final, cast
 
-from raft_core.event import MessageDelivered, MessageSent
+from app.checking.own_raft.message_summaries import MessageSummaries, Summary
+from raft_core.event import MessageDelivered
 from raft_core.ids import SERVER_NAMES
-from raft_core.messages import (
-    AppendEntries,
-    AppendEntriesReply,
-    InstallSnapshot,
-    Message,
-    PreVoteReply,
-    ProgramMessage,
-    RequestVoteReply,
-)
+from raft_core.messages import PreVoteReply, RequestVoteReply
 from raft_core.script import parse
 from raft_core.script.directive import Expect
 from raft_core.script.predicate import Predicate, View
@@ -41,12 +34,12 @@ class Selector:
             raise ValueError(f"{text!r} selects no messages; write it like 'S2>S1 RequestVoteReply refused'")
         return cls(*found.groups(""))
 
-    def matches(self, message: Message) -> bool:
+    def matches(self, message: Summary) -> bool:
         return (
             self.type_name in ("", message.type_name)
             and self.source in ("*", SERVER_NAMES[message.source])
             and self.target in ("*", SERVER_NAMES[message.target])
-            and self.outcome in ("", _outcome(message))
+            and (not self.outcome or message.is_accepted == (self.outcome == "accepted"))
         )
 
 
@@ -69,9 +62,9 @@ class Event:
         selector, _, condition = when.rpartition(": ")
         return cls(line, says, condition, Selector.parse(selector) if selector else None)
 
-    def holds(self, view: View, message: Message | None = None) -> bool:
+    def holds(self, view: View, message: Summary | None = None) -> bool:
         """Return whether the condition holds."""
-        fields = {"term": getattr(message, "term", 0), "index": _last_index(message)}
+        fields = {"term": message.term, "index": message.last_index} if message else {}
         return _parse_predicate(self.condition.format_map(fields)).holds(view)
 
 
@@ -81,10 +74,10 @@ class EventWatcher:
     `refusals` describes who refused a vote in the latest election.
     """
 
-    def __init__(self, events: tuple[Event, ...]) -> None:
+    def __init__(self, events: tuple[Event, ...], summaries: MessageSummaries) -> None:
         self.missing = list(events)
         self.refusals: list[str] = []
-        self.has_unknown_messages = False
+        self._summaries = summaries
         # For each event, the messages in flight that would make it happen by arriving next.
         self._awaited: dict[Event, set[int]] = {}
 
@@ -92,9 +85,7 @@ class EventWatcher:
         """Look at the latest step, which belongs to a line of the script."""
         arrived = set()
         for each in view.world.events:
-            if isinstance(each, MessageSent):
-                self.has_unknown_messages |= isinstance(each.message, ProgramMessage)
-            elif isinstance(each, MessageDelivered):
+            if isinstance(each, MessageDelivered):
                 arrived.add(each.number)
                 if isinstance(message := each.message, (PreVoteReply, RequestVoteReply)) and not message.vote_granted:
                     vote = "pre-vote" if isinstance(message, PreVoteReply) else "vote"
@@ -106,8 +97,10 @@ class EventWatcher:
             return event.holds(view)
         if arrived.intersection(self._awaited.get(event, ())):
             return True
-        flights = [flight for flight in view.world.flights() if event.messages.matches(flight.message)]
-        self._awaited[event] = {flight.number for flight in flights if event.holds(view, flight.message)}
+        in_flight = ((flight.number, self._summaries[flight.message]) for flight in view.world.flights())
+        self._awaited[event] = {
+            number for number, message in in_flight if event.messages.matches(message) and event.holds(view, message)
+        }
         return False
 
 
@@ -115,19 +108,3 @@ class EventWatcher:
 def _parse_predicate(text: str) -> Predicate:
     [directive] = parse(f"cluster S1 S2 S3 S4 S5\nexpect {text}", "when").directives
     return cast("Expect", directive.action).predicate
-
-
-def _outcome(message: Message) -> str:
-    if isinstance(message, PreVoteReply | RequestVoteReply):
-        return "accepted" if message.vote_granted else "refused"
-    if isinstance(message, AppendEntriesReply):
-        return "accepted" if message.success else "refused"
-    return ""
-
-
-def _last_index(message: Message | None) -> int:
-    if isinstance(message, AppendEntries):
-        return message.prev_log_index + len(message.entries)
-    if isinstance(message, InstallSnapshot):
-        return message.last_included_index
-    return message.match_index if isinstance(message, AppendEntriesReply) else 0

@@ -175,7 +175,7 @@ def try_seeds(players: ProgramCluster, stage: Stage, scene: Scene, seeds: tuple[
     reasons, way = [], Way.AS_WRITTEN
     for seed in seeds:
         tried = try_once(players, stage, scene, seed, first=way)
-        # Which way works depends on the design, and not on the seed.
+        # The design decides which detours are needed, so the other seeds start with the same ones.
         way = tried.way
         if tried.broken is not None:
             return tried

@@ -98,6 +98,24 @@ def test_a_skipped_check_earns_its_point_only_if_it_does_not_apply_to_the_design
     assert set(checks_of(STAGES[1])) - set(points(document, "election")) == (set() if counts else {skipped})
 
 
+@pytest.mark.parametrize(
+    ("form", "shown"),
+    [("json", '"tested": false'), ("gradescope", "a vote counts once (not tested)"), ("xapi", "somebody-leads")],
+)
+def test_no_format_shows_a_check_that_was_not_tested_as_passed(tmp_path, capsys, form, shown):
+    document = report()
+    election = document["stages"][1]
+    election["skipped"] = [{"name": election["checks"].pop(5)["name"], "says": "no vote arrived", "counts": True}]
+    (tmp_path / "ada.json").write_text(json.dumps(document), encoding="utf-8")
+    assert main(["grade", str(tmp_path / "ada.json"), "--tests", "--format", form]) == 0
+    out = capsys.readouterr().out
+    assert shown in out
+    if form == "xapi":
+        assert "a-vote-counts-once" not in out
+    else:
+        assert "Not tested, because no vote arrived. This costs no points." in out
+
+
 def test_reports_are_graded_in_every_format(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for student, document in {"ada": report(), "ben": report(safety={SCHEDULES})}.items():
         (tmp_path / f"{student}.json").write_text(json.dumps(document), encoding="utf-8")

@@ -6,8 +6,11 @@ import pytest
 
 from app.checking.own_raft.attempt import Attempt
 from app.checking.own_raft.detours import Way
+from app.checking.own_raft.in_process import COMMAND, SourceProgram
+from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.report import document
+from app.checking.own_raft.running import Plan, StageRunner
 from app.checking.own_raft.stage import STAGES, quickest_first
 from app.checking.own_raft.trial import schedules_break, try_once
 from app.checking.own_raft.verdict import of_scene, of_schedule
@@ -21,11 +24,16 @@ from tests.own_raft.test_sweep import FAULTS, SEED
 
 SCRIPTS = quickest_first(STAGES)
 PLAIN = LIBRARY._replace(features=())
+OWN_FORMAT = fault("", "", *OWN_MESSAGES)
 
 
 def script(words):
     [found] = [(stage, scene) for stage, scene in SCRIPTS if words in scene.name]
     return found
+
+
+def in_own_format(name):
+    return FAULTS[name]._replace(changes=FAULTS[name].changes + OWN_FORMAT.changes)
 
 
 def failure(program, words):
@@ -52,11 +60,43 @@ def test_a_check_whose_snapshot_never_arrives_has_not_passed():
     assert (reported["checks"], [each["says"] for each in reported["skipped"]]) == ([], [reason])
 
 
+@pytest.mark.parametrize(
+    ("name", "words"),
+    [
+        ("counts_old_votes", "old vote does not count"),
+        ("counts_votes_twice", "vote counts once"),
+        ("forgets_vote", "vote is kept"),
+        ("compares_snapshot_with_snapshot", "undoes nothing"),
+        ("old_leader_installs_snapshot", "installs nothing"),
+    ],
+)
+def test_an_own_message_format_avoids_no_check(name, words):
+    correct = try_once(LIBRARY.build(OWN_FORMAT), *script(words), SEED)
+    assert (correct.broken, correct.unmet) == (None, "")
+    assert try_once(LIBRARY.build(in_own_format(name)), *script(words), SEED).broken
+
+
 def test_an_event_that_the_program_hides_is_not_said_to_be_absent():
     stage, scene = script("undoes nothing")
-    tried = try_once(PLAIN.build(fault("", "", *OWN_MESSAGES)), stage, scene, SEED)
+    sent, _, received, _ = OWN_MESSAGES
+    encodes = sent, '"message": json.dumps({"term": self.term, **message})', received, f"json.loads({received})"
+    tried = try_once(PLAIN.build(fault("", "", *encodes)), stage, scene, SEED)
     assert tried.unmet.startswith("some messages lack the names of Figure 2")
     assert '"log"' in Profile(frozenset({"log"})).why_not(scene.event_needs)
+
+
+@pytest.mark.parametrize(("name", "counts"), [(None, True), ("votes_twice", False)])
+def test_a_check_that_is_not_tested_earns_its_point_only_if_the_schedules_pass(name, counts):
+    """This program ignores its first timeout, so the only script of the stage cannot elect its leader."""
+    handler = "    def on_election_timer(self):\n"
+    hesitates = (
+        '        if not hasattr(self, "waited"):\n            self.waited = True\n            return self.wait()\n'
+    )
+    text = on_starter(PLAIN.source(FAULTS.get(name))).replace(handler, handler + hesitates)
+    plan = Plan(SourceProgram(COMMAND, Timeouts(), text), STAGES[-1:], seeds=1, schedules=3 if counts else 30)
+    [stage] = document(["raft"], 1, list(StageRunner(plan).stages()))["stages"]
+    assert [each["state"] for each in stage["checks"]] == ["passed" if counts else "failed"]
+    assert [each["counts"] for each in stage["skipped"]] == [counts]
 
 
 def test_a_lost_election_names_who_refused_and_a_detour_wins_it():
@@ -79,7 +119,7 @@ def test_a_failure_on_a_detour_is_reported_as_an_ordinary_script(name, words):
 
 @pytest.mark.parametrize("name", ["installs_old_snapshot", "old_leader_installs_snapshot", "heartbeat_truncates"])
 def test_old_messages_find_a_fault_in_any_format_and_the_report_keeps_one(name):
-    hidden = FAULTS[name]._replace(changes=FAULTS[name].changes + fault("", "", *OWN_MESSAGES).changes)
+    hidden = in_own_format(name)
     check = failure(LIBRARY.build(hidden), "old messages")
     assert check.script.count("\ndelay ") == 1
     outcome = run(parse(check.script, "found"), players=LIBRARY.build(hidden))

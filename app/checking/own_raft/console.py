@@ -114,6 +114,8 @@ class Console:
                 yield f"    Shown above: {'; '.join(shown)}."
             if others := [_title(check) for check in failed if (stage.name, check.name) not in self._shown]:
                 yield f"    Probably from a cause shown above: {_some(others)}."
+            if report.skipped:
+                yield f"    Not tested: {_some([_title(check) for check in report.skipped])}."
         elif stage.name == "talk":
             yield from (f"    Some checks will be skipped: {profile.reasons[state]}." for state in _hidden(profile))
             if "disk" in profile.lacks and "crashes" not in profile.lacks:

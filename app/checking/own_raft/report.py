@@ -38,7 +38,9 @@ def _stage(report: StageReport) -> dict[str, Any]:
             for check in report.checks
         ],
         "says": report.says,
-        "skipped": [_names(check) | {"says": check.says, "counts": not check.is_lacking} for check in report.skipped],
+        "skipped": [
+            _names(check) | {"says": check.says, "counts": report.earns_point(check)} for check in report.skipped
+        ],
         "unchecked": report.unchecked,
         "covered": dict(sorted(report.coverage.items())),
         "differences": [deviation.says for deviation in report.deviations.values()],

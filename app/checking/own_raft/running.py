@@ -52,6 +52,13 @@ class StageReport:
     coverage: Counter[str] = field(default_factory=Counter)
     deviations: dict[str, Deviation] = field(default_factory=dict)
 
+    def earns_point(self, skipped: Check) -> bool:
+        """Return whether a skipped check earns its point.
+
+        A correct design may avoid a situation, but so may a mistake. So the rest of the stage has to pass.
+        """
+        return self.state == "passed" and not skipped.is_lacking
+
 
 @dataclass(slots=True, frozen=True)
 class Plan:
@@ -169,10 +176,11 @@ class StageRunner:
         for scene in self._scenes(stage):
             if self._fatal is None:
                 self._run_scene(report, scene)
+        lacks_all = bool(report.skipped) and all(check.is_lacking for check in (*report.checks, *report.skipped))
+        if self._has_schedules(stage) and self._fatal is None and not lacks_all:
+            self._run_schedules(report)
         if report.skipped and not report.checks:
             return StageReport(stage, "not_attempted", says=report.skipped[0].says, skipped=report.skipped)
-        if self._has_schedules(stage) and self._fatal is None:
-            self._run_schedules(report)
         if any(check.state == "failed" for check in report.checks):
             report.state = "failed"
         return report
@@ -203,10 +211,10 @@ class StageRunner:
     def _judge_pass(self, scene: Scene, tried: Tried) -> Check:
         """Return the result of a script that did not fail. It has passed only if it could have failed."""
         skipped = replace(passed(scene), state="skipped")
-        if tried.stopped_at is not None:
-            return replace(skipped, says=tried.unmet)
         if says := self.profile.why_not(scene.reads):
             return replace(skipped, says=says, is_lacking=True)
+        if tried.stopped_at is not None:
+            return replace(skipped, says=tried.unmet)
         if tried.unmet:
             return replace(skipped, says=self.profile.why_not(scene.event_needs) or tried.unmet)
         return passed(scene)

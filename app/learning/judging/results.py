@@ -64,6 +64,17 @@ class GoalResult:
 
 
 @dataclass(slots=True, frozen=True)
+class UntestedGoal(GoalResult):
+    """A check of a student's program that has neither passed nor failed. `met` only says whether it earns points."""
+
+    tested: bool = False
+
+    @property
+    def state(self) -> str:
+        return "not tested"
+
+
+@dataclass(slots=True, frozen=True)
 class AnswerResult:
     """The result of a question in a replay. `earned` counts only if the trace is verified.
 

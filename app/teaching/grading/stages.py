@@ -11,7 +11,7 @@ from app.checking.own_raft.report import FORMAT, VERSION
 from app.checking.own_raft.stage import SCHEDULES, STAGES, Stage, scenes
 from app.checking.own_raft.talk import CHECKS
 from app.learning.judging.assignment import GradedLesson
-from app.learning.judging.results import GoalResult, Result
+from app.learning.judging.results import GoalResult, Result, UntestedGoal
 from app.learning.judging.rubric import Rubric
 from app.learning.lessons.model import Goal, Scenario, Step
 
@@ -73,7 +73,7 @@ def _result(
     assignment: GradedLesson, scenario: Scenario, found: Mapping[str, Mapping[str, Any]], file: str, created: int
 ) -> Result:
     """Grade one stage. Later checks count only if the first passed, since an idle program violates no rule."""
-    passed = {goal.title: _has_passed(found.get(goal.title, {})) for goal in scenario.goals}
+    passed = {goal.title: _earns_point(found.get(goal.title, {})) for goal in scenario.goals}
     first = scenario.goals[0].title
     skipped = {name for name, check in found.items() if check["state"] == "skipped"}
     others = all(held or name in skipped for name, held in passed.items() if name != SCHEDULES)
@@ -85,8 +85,11 @@ def _result(
         counts = passed[goal.title] and not needs
         worth = assignment.rubric.goal_points(scenario.id, goal.id, goal.points)
         says = _says(found.get(goal.title), needs)
-        goals.append(GoalResult(goal.id, goal.title, worth, counts, goal.required, says=says))
+        kind = UntestedGoal if goal.title in skipped else GoalResult
+        goals.append(kind(goal.id, goal.title, worth, counts, goal.required, says=says))
     reason = f"{sum(goal.met for goal in goals)} of {len(goals)} checks count"
+    if skipped:
+        reason += f". Not tested: {'; '.join(sorted(skipped))}"
     return Result(
         file,
         "verified",
@@ -100,8 +103,8 @@ def _result(
     )
 
 
-def _has_passed(check: Mapping[str, Any]) -> bool:
-    """Return whether a check passed, or was skipped only because it does not apply to the program's design."""
+def _earns_point(check: Mapping[str, Any]) -> bool:
+    """Return whether a check passed, or the report gives it the point although it was not tested."""
     return check.get("state") == "passed" or check.get("counts") is True
 
 
@@ -111,6 +114,7 @@ def _says(check: Mapping[str, Any] | None, needs: str) -> str:
     if check["state"] == "passed":
         return f"Passed. It counts once {needs}." if needs else "Passed."
     if check["state"] == "skipped":
-        return f"Skipped, because {check['says']}."
+        points = "This costs no points." if _earns_point(check) and not needs else "It earns no points."
+        return f"Not tested, because {check['says']}. {points}"
     script = check.get("script")
     return f"{check['says']}\n\nThe schedule:\n{script}" if script else str(check["says"])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict
 from typing import Any, Final
 
-from app.learning.judging.results import AnswerResult, GoalResult, ProblemResult, Result
+from app.learning.judging.results import AnswerResult, GoalResult, ProblemResult, Result, UntestedGoal
 from app.learning.lessons.model import Scenario
 from app.teaching.grading.formats.telling import answer_says, goal_says, number, result_says
 from app.teaching.grading.naming import Naming
@@ -127,7 +127,9 @@ def _tests(sheet: Sheet, scenario: Scenario, result: Result | None) -> list[dict
 
 def _goal(scenario: Scenario, goal: GoalResult, result: Result, scale: float) -> dict[str, Any]:
     score = goal.earned * scale if result.verified else 0
-    return _test(f"{scenario.title}: {goal.title}", score, goal.worth * scale, _unless(result, goal_says(goal)))
+    # Gradescope shows every test with full points in green.
+    remark = f" ({goal.state})" if isinstance(goal, UntestedGoal) else ""
+    return _test(f"{scenario.title}: {goal.title}{remark}", score, goal.worth * scale, _unless(result, goal_says(goal)))
 
 
 def _answer(scenario: Scenario, answer: AnswerResult, result: Result, scale: float) -> dict[str, Any]:

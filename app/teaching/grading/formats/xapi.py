@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from typing import Any, Final
 from uuid import NAMESPACE_URL, uuid5
 
-from app.learning.judging.results import Result
+from app.learning.judging.results import Result, UntestedGoal
 from app.learning.lessons.model import Scenario
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.naming import Naming
@@ -51,7 +51,7 @@ def _of_sheet(sheet: Sheet, naming: Naming) -> Iterator[dict[str, Any]]:
 def _of_trace(actor: dict[str, Any], path: str, scenario: Scenario, result: Result) -> Iterator[dict[str, Any]]:
     at = result.created
     for goal in result.goals:
-        if goal.given:
+        if goal.given or isinstance(goal, UntestedGoal):
             continue
         score = {"raw": number(goal.earned), "min": 0, "max": number(goal.worth)}
         found = {"success": goal.met, **({"score": score} if goal.worth else {})}

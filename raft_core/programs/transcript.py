@@ -132,6 +132,9 @@ class Transcript:
             # Log an isolated or reconnected server in one line, rather than one per link.
             name = max(sorted(changed), key=lambda each: len(changed[each]))
             self._lines.append({"node": name, "time": when, "cut": sorted(cut[name])})
+            if name in self._stopped:
+                # Any other line of a stopped server means that it runs again.
+                self._lines[-1]["stop"] = True
             self._cut[name] = cut[name]
             for other in changed[name]:
                 self._cut[other] = self._cut.get(other, set()) ^ {name}

@@ -97,6 +97,8 @@ def test_the_command_in_a_report_opens_the_failure_to_play_on(page: Page, tmp_pa
     with subprocess.Popen(arguments, stdout=subprocess.PIPE, text=True) as process:
         try:
             lab = Lab(page).open(next(line for line in process.stdout if "repeats the failed test" in line).split()[-1])
+            expect(lab.inspector.get_by_role("row", name="role candidate follower")).to_be_visible()
+            expect(page.get_by_role("img", name="all hold")).to_have_count(0)
             lab.inspect("Safety")
             expect(lab.inspector.get_by_text("is still a candidate")).to_be_visible()
             expect(page.get_by_text("properties hold")).to_have_count(0)
@@ -106,6 +108,8 @@ def test_the_command_in_a_report_opens_the_failure_to_play_on(page: Page, tmp_pa
             page.get_by_role("button", name="Go to this step").click()
             expect(lab.inspector.get_by_role("row", name="role candidate follower")).to_be_visible()
             assert violations_in_both_themes(page) == []
+            # The page would log an error if it tried to reconnect.
+            page.goto("about:blank")
         finally:
             process.terminate()
     [log] = tmp_path.glob("*.jsonl")

@@ -34,9 +34,10 @@ function safetyOf(vm) {
   const isSafe = violations.length === 0 && state?.linearizable !== "no";
   // A local read can be stale although every property holds. A tick beside it would seem to approve of it.
   if (isSafe && state && harmsIn(state).length > 0) return null;
-  // In the log of a failed test, a tick would suggest that the program is right.
+  // In a failed test, a tick would suggest that the program is right.
+  if (isSafe && (recorded?.imported?.failed || vm.failedTest?.branch === vm.branch)) return null;
   // Beside an open question, either mark could give the answer away.
-  return hidesAnswer(vm) || (isSafe && recorded?.imported?.failed) ? null : isSafe;
+  return hidesAnswer(vm) ? null : isSafe;
 }
 
 /** @param {boolean} isSafe */

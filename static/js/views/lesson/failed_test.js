@@ -8,6 +8,14 @@ import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 
 /**
+ * Open Why for the step at a position.
+ * @param {number} position
+ * @param {Send} send
+ */
+export const explainStep = (position, send) =>
+  send({ type: "select", selection: { kind: "event", id: String(position), position } });
+
+/**
  * Draw the report of the test, which is in English, as in the terminal.
  * @param {FailedTest} test
  * @param {Send} send
@@ -16,7 +24,7 @@ export function failedTestPanel({ title, says, cause, code, branch, position, en
   /** @param {number} at */
   const show = (at) => {
     send({ type: "show_moment", branch, position: at });
-    send({ type: "select", selection: { kind: "event", id: String(at), position: at } });
+    explainStep(at, send);
   };
   const play = () =>
     send({ type: "directive", text: "set timers=auto network=auto", accepted: () => send({ type: "play" }) });

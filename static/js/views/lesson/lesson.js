@@ -4,7 +4,7 @@ import { iconButton } from "../../page/buttons.js";
 import { createRenderer, html, icon } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { createLessonPanel } from "./panel.js";
-import { failedTestPanel } from "./failed_test.js";
+import { explainStep, failedTestPanel } from "./failed_test.js";
 import { recordingPanel } from "./recording.js";
 
 /** @import { Send, View } from "../../types/view.js" */
@@ -32,6 +32,9 @@ export function createLesson(root, send, region) {
       if (!vm.lesson && !(vm.state && (vm.recorded || vm.failedTest))) return;
       // On a tablet the lesson covers the stage, so it starts collapsed.
       if (isFirst && matchMedia("(min-width: 641px) and (max-width: 1000px)").matches) rail();
+      if (isFirst && vm.failedTest?.cause && vm.failedTest.branch === vm.branch) {
+        explainStep(vm.failedTest.position, send);
+      }
       isFirst = false;
       if (vm.lesson) (panel ??= createLessonPanel(root, draw, send, region)).update(vm);
       else draw(vm.failedTest ? failedTestPanel(vm.failedTest, send) : recordingPanel(vm, send));

@@ -81,12 +81,14 @@ const fold = createFold(() => /** @type {History} */ ({ changes: [], seen: new S
  * @param {ViewModel} vm
  * @returns {Subject[]}
  */
-function followedSubjects({ branch, steps, position, state }) {
+function followedSubjects({ branch, steps, position, state, played }) {
   const { changes } = fold.sync(branch, steps);
   const since_us = state ? state.time_us - state.settings.heartbeat : 0;
   const count = countUpTo(changes, position, ({ step }) => step.position);
   const recent = changes.slice(countUpTo(changes, since_us, ({ step }) => step.time_us), count);
   const change = recent.findLast(({ step }) => step.cause.kind === "intervention") ?? changes[count - 1];
+  // Only a student's program can read its own disk, so the picture could show a vote that was never saved.
+  if (played && change?.subjects.includes("disk")) return ["votes", "copies", "values"];
   return [...change?.subjects ?? ["copies"], "values"];
 }
 

@@ -24,6 +24,8 @@ from raft_core import ENGINE_VERSION
 ENTRY: Final = "offline/main.js"
 LINKED: Final = "offline/linked.{tag}.js"
 """The script as the static site provides it, because the linker does not run in a browser."""
+LIVE_ONLY: Final = frozenset({"views/side/rules.js", "views/side/setup.js", "views/side/diagnosis.js"})
+"""Panels that are imported on demand and never open in a recording, because they need a room."""
 POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'nonce-{nonce}'; img-src data: blob:; "
     "base-uri 'none'; form-action 'none'"
@@ -147,8 +149,12 @@ def offline_script(folder: Path, words: Words) -> str:
     if (linked := folder / LINKED.format(tag=words.tag)).is_file():
         return _text(linked)
     generated = words.browser_modules()
+
+    def read(path: str) -> str:
+        return "" if path in LIVE_ONLY else generated.get(path) or _text(folder / path)
+
     # The translations must be defined before any module that uses them runs.
-    return link_standalone(lambda path: generated.get(path) or _text(folder / path), [*generated, ENTRY]).code
+    return link_standalone(read, [*generated, ENTRY]).code
 
 
 def recording_lines(session: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> Iterator[bytes]:

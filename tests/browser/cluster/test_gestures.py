@@ -177,7 +177,7 @@ def test_a_refusal_appears_beside_what_was_clicked(page: Page, server: Server) -
     # The new leader has not committed an entry of its term yet, which only the engine knows to be a reason.
     stage.act("S2", "Remove from the cluster")
     notice = lab.notices.get_by_role("listitem")
-    expect(notice).to_contain_text("term")
+    expect(notice).to_contain_text("a new leader must commit an entry first")
     (x, y), box = centre(lab.server("S2")), notice.bounding_box()
     assert box["y"] - 80 < y < box["y"] + box["height"] + 80
     assert box["x"] - 80 < x < box["x"] + box["width"] + 80

@@ -24,7 +24,6 @@ def play(page: Page) -> None:
     lab = page.frame_locator("iframe[title='Play the situation']")
     lab.locator('.node[data-server="S1"]').click()
     page.keyboard.press("e")
-    lab.locator("#time").get_by_role("button", name="Play", exact=True).click()
     expect(lab.get_by_role("button", name=re.compile(r"^S1\b[^,]*, leader"))).to_be_visible()
     lab.locator("#time").get_by_role("button", name="Pause", exact=True).click()
     for server in "45":

@@ -74,7 +74,6 @@ def test_a_run_is_saved_as_a_lesson(page: Page, writing: Server, tmp_path: Path)
     lab = Lab(page).open(f"{writing.url}/lab")
     page.keyboard.press("2")
     page.keyboard.press("e")
-    lab.play.click()
     lab.leader()
     page.get_by_role("button", name="Save or share").click()
     with page.expect_download() as download:

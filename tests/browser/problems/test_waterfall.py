@@ -24,7 +24,7 @@ def test_steps_are_ordered_by_dragging_buttons_and_keys(page, server):
 def test_the_figure_of_a_lesson_follows_the_playhead(new_context, server):
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-path-of-one-write")
-    figure, card = page.locator(".fall-figure"), lab.stage.locator('[data-client="c1"]')
+    figure, card = page.locator(".fall-figure"), page.locator("#client .outcomes li")
     # Until the first write, the cluster has the figure's place.
     expect(page.locator("body")).to_have_attribute("data-main", "stage")
     expect(figure).to_have_count(0)

@@ -49,6 +49,7 @@ from app.learning.lessons import Changes, Lesson, Question
 from app.learning.lessons import Scenario as LessonScenario
 from app.learning.lessons.marks import LEARNER
 from raft_core import ENGINE_VERSION
+from raft_core.event import ClientCompleted
 from raft_core.role import NEVER
 from raft_core.script import format_scenario
 from raft_core.session import Session
@@ -374,11 +375,18 @@ class Room:
 
     def _breaks_something_new(self, step: Step) -> bool:
         findings = self.session.checks(self.branch).findings
-        if not findings:
-            return False
-        fresh = {finding.property for finding in findings if finding.position == step.position} - self._shown_violations
+        broken = {finding.property for finding in findings if finding.position == step.position}
+        # A stale local read harms its client without violating a property. Lessons choose their own stopping points.
+        if self.guide is None and self._returns_stale_local_read(step):
+            broken.add("stale_local_read")
+        fresh = broken - self._shown_violations
         self._shown_violations |= fresh
         return bool(fresh)
+
+    def _returns_stale_local_read(self, step: Step) -> bool:
+        names = [event.client for event in step.events if isinstance(event, ClientCompleted)]
+        operations = (self.session.world(self.branch).clients[name].recent[0] for name in names)
+        return any(operation.is_stale and operation.read == "local" for operation in operations)
 
     def expect_violation(self, name: str) -> None:
         """Prevent playback from pausing when the named property is violated."""

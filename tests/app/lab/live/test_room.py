@@ -319,6 +319,23 @@ def test_full_room_rejects_viewers(make_settings: MakeSettings) -> None:
     asyncio.run(story())
 
 
+def test_the_first_stale_local_read_pauses_playback(make_settings):
+    async def story():
+        room = room_of(make_settings(), "cluster S1 S2 S3 timers=manual")
+        teacher = room.enter("control")
+        for directive in ("isolate S3", "timeout S1", "client c1 put x 1"):
+            await intervene(room, teacher, directive)
+            async with room.writing():
+                await room.run(None, lambda step: False)
+        for server, plays_on in (("S1", True), ("S3", False), ("S3", True)):
+            await ask(room, teacher, type="play", speed=1)
+            await intervene(room, teacher, f"client c1 get x read=local to={server}")
+            assert room.clock.playing == plays_on
+        room.clock.stop()
+
+    asyncio.run(story())
+
+
 def test_violation_pauses_playback_once(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = room_of(make_settings(), "cluster S1 S2 S3 variant=votes_twice network=manual timers=manual fsync=0us")

@@ -197,6 +197,16 @@ Deno.test("a viewer without control gets a notice and sends nothing", () => {
   assert.equal(notices.length, 3);
 });
 
+Deno.test("an event of the old branch is neither selected nor explained after a fork", () => {
+  const { lab, send, sent, receive } = openTestLab();
+  lab.uiState.selection = { kind: "event", id: "8", position: 8 };
+  const fork = { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 4, time_us: 0 };
+  receive({ type: "branches", branches: [branch, fork], branch: "A", because: null });
+  assert.equal(lab.uiState.selection, null);
+  for (const position of [8, 4]) send({ type: "explain", position, server: null });
+  assert.deepEqual(sent, [{ type: "explain", branch: "A", position: 4, server: null }]);
+});
+
 Deno.test("a fork switches to the new branch and can be undone", () => {
   const { lab, send, sent, notices, receive } = openTestLab();
   send({ type: "seek", position: 4 });

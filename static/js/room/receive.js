@@ -126,6 +126,11 @@ function branches(lab, frame) {
     // Until its first step arrives, the branch would show the time of the step before.
     if (continues) store.addSteps(next.id, [], next.time_us);
     else lab.uiState.undoable = null;
+    // On the new branch, the selected event's position belongs to another event or to none.
+    const { selection } = lab.uiState;
+    if (selection?.kind === "event" && !store.isShared(frame.branch, came.branch, selection.position)) {
+      lab.uiState.selection = null;
+    }
     playhead.switchTo(frame.branch);
     if (!isBeginner(lab)) tickActs(lab, frame.branch);
   }
@@ -163,11 +168,8 @@ function notifyViolation(lab) {
   }
   // The headline names a new harm, and the property with it.
   const [before, now] = [1, 0].map((back) => store.stateAt(playhead.branch, playhead.edge.position - back));
-  if (before && now && harmsIn(now).length > harmsIn(before).length) return;
-  const says = t("Broken: {property}. {says}", {
-    property: propertyName(found?.property ?? ""),
-    says: found?.says ?? "",
-  });
+  if (!found || (before && now && harmsIn(now).length > harmsIn(before).length)) return;
+  const says = t("Broken: {property}. {says}", { property: propertyName(found.property), says: found.says });
   lab.notify({ says, action: { says: t("Show"), does }, about: VIOLATION, stays: true, silent: true });
 }
 

@@ -11,6 +11,8 @@ import { mayAct, sendOrNotify } from "./guards.js";
  * @param {string|null} server
  */
 export function explain(lab, position, server) {
+  // These requests are delayed, so the user may have moved to a shorter branch since.
+  if (position > lab.playhead.edge.position) return;
   ask(lab, { type: "explain", branch: lab.playhead.branch, position, server });
 }
 

@@ -12,6 +12,7 @@ from app.learning.lessons.blocks import Field
 from app.learning.lessons.error import LessonError, Place, ScriptError, shown, unknown_word, within
 from app.learning.lessons.event_pattern import event_pattern
 from raft_core.script import Name, Predicate, RunFor, View, parse_directive, parse_predicate
+from raft_core.script.predicate.tree import replace_name
 from raft_core.sim.intervention import Intervention
 
 _PLACEHOLDER: Final = re.compile(r"\{([^{}]*)\}")
@@ -32,8 +33,11 @@ def predicate(text: str, values: Mapping[str, str]) -> Predicate:
     return _parsed(filled(text, values))
 
 
-_parsed: Final = lru_cache(maxsize=1_000)(parse_predicate)
-"""Cached because all sessions of a lesson parse the same predicates."""
+@lru_cache(maxsize=1_000)
+def _parsed(text: str) -> Predicate:
+    """Parse a predicate once for all sessions of a lesson."""
+    # Saved work is judged again whenever it is opened, so a lesson's `stuck` keeps the meaning that it had in 0.5.0.
+    return replace_name(parse_predicate(text), Name("", "stuck"), Name("", "stuck_while_idle"))
 
 
 def recall(remember: Remembered, view: View) -> dict[str, str] | None:

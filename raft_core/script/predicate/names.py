@@ -10,7 +10,7 @@ from raft_core.ids import NOBODY, SERVER_NAMES, SIMULATED, ServerId, server_numb
 from raft_core.machine import Result
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
 from raft_core.role import Leader, Progress
-from raft_core.script.predicate.outlook import count_lost_writes, is_idle, is_stuck
+from raft_core.script.predicate.outlook import count_lost_writes, is_idle, is_stuck, is_stuck_while_idle
 from raft_core.script.predicate.view import View, converged, count_spare_voters, leader, leaders
 from raft_core.sim.client import Client
 from raft_core.sim.intervention import REFUSAL_RULES
@@ -169,6 +169,12 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
     "stuck": Field(
         "whether a majority works and is connected, yet would confirm no write with all timers running",
         lambda view: is_stuck(view.world),
+        is_boolean=True,
+    ),
+    "stalled": Field("the same as a script's stuck", lambda view: is_stuck(view.world), is_boolean=True),
+    "stuck_while_idle": Field(
+        "whether it is idle with a working majority, and would confirm no write even with timers",
+        lambda view: is_stuck_while_idle(view.world),
         is_boolean=True,
     ),
     "lost_writes": Field(

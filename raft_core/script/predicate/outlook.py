@@ -1,22 +1,27 @@
 """Conditions about what a run has done to its clients, and about what it can still do."""
 
+from functools import lru_cache
 from itertools import combinations
 from typing import Final
 
 from raft_core.check.history import PENDING, Call
+from raft_core.check.liveness import connected_quorum
 from raft_core.diagnosis.reach import reach_of, working_servers
-from raft_core.diagnosis.trial import AUTOMATIC, MAX_TOTAL_STEPS
+from raft_core.diagnosis.trial import AUTOMATIC
 from raft_core.machine import Command
 from raft_core.node import Node
 from raft_core.quorum import majority
 from raft_core.role import NEVER
 from raft_core.script.predicate.view import View
-from raft_core.sim.intervention import InvokeClient, carry_out
+from raft_core.sim.intervention import InvokeClient, SetSetting, carry_out
 from raft_core.sim.step import advance
 from raft_core.sim.world import World
 
 ELECTION_ROUNDS: Final = 30
 """The number of election timeouts within which a cluster must confirm a write, as in the check for liveness."""
+MAX_STEPS: Final = 6_000
+MAX_IDLE_STEPS: Final = 40_000
+"""The limits for a test write, which blocks the server. No timing preset reaches the second within those rounds."""
 _TEST_WRITE: Final = InvokeClient("c999999", "put", "test", "1")
 
 
@@ -28,17 +33,29 @@ def is_idle(world: World) -> bool:
 
 def is_stuck(world: World) -> bool:
     """Return whether a working majority is connected, but would confirm no write while timers and messages run."""
-    if not _has_connected_majority(world):
+    return _has_connected_majority(world) and _confirms_no_write(world, world.position, AUTOMATIC, MAX_STEPS)
+
+
+def is_stuck_while_idle(world: World) -> bool:
+    """Return whether an idle cluster has a working majority, but would confirm no write even if its timers ran.
+
+    Saved work is graded with this function, so its results must not change.
+    """
+    if not is_idle(world) or not connected_quorum(world) or any(server.disk for server in world.members()):
         return False
-    if any(server.disk for server in world.members()) and is_idle(world):
-        # A lesson in turns judges a rule by this. Raft itself waits for a leader's disk, so the rule is not to blame.
-        return False
+    return _confirms_no_write(world, world.position, SetSetting((("timers", "auto"),)), MAX_IDLE_STEPS)
+
+
+@lru_cache(maxsize=2)
+def _confirms_no_write(world: World, position: int, settings: SetSetting, max_steps: int) -> bool:
+    """Try a write once for all parts of a predicate. Worlds change in place, so the cache needs their `position`."""
     future = world.copy()
-    carry_out(future, AUTOMATIC, future.time_us)
+    future.is_recorded = False
+    carry_out(future, settings, future.time_us)
     carry_out(future, _TEST_WRITE, future.time_us)
     until_us = future.time_us + ELECTION_ROUNDS * future.settings.election_timeout[1]
     while future.clients[_TEST_WRITE.client].pending is not None:
-        if not NEVER < future.next_us() <= until_us or future.position - world.position > MAX_TOTAL_STEPS:
+        if not NEVER < future.next_us() <= until_us or future.position - position > max_steps:
             return True
         advance(future)
     return False

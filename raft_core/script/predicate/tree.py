@@ -170,6 +170,19 @@ def operands(predicate: Predicate, view: View) -> str:
     return ", ".join(f"{name.text} is {written(name.value(view))}" for name in seen)
 
 
+def replace_name(predicate: Predicate, old: Name, new: Name) -> Predicate:
+    """Return a predicate that reads `new` wherever the given one reads `old`."""
+    if isinstance(predicate, Stands):
+        return Stands(new) if predicate.name == old else predicate
+    if isinstance(predicate, Compares):
+        left, right = predicate.left, predicate.right
+        return Compares(new if left == old else left, predicate.operator, new if right == old else right)
+    if isinstance(predicate, Not):
+        return Not(replace_name(predicate.part, old, new))
+    parts = tuple(replace_name(part, old, new) for part in predicate.parts)
+    return And(parts) if isinstance(predicate, And) else Or(parts)
+
+
 def _grouped(part: Predicate, kinds: tuple[type[object], ...]) -> str:
     return f"({part.text})" if isinstance(part, kinds) else part.text
 

@@ -149,6 +149,30 @@ def test_what_an_earlier_version_left_behind_is_erased_at_the_start(tmp_path, se
         served.stop()
 
 
+@pytest.mark.parametrize("was_erased", [False, True])
+def test_work_that_an_earlier_version_moved_keeps_its_own_class_list(serve, tmp_path, was_erased):
+    def names():
+        totals = term.owner.ask("POST", f"/api/homework/{homework['target']}/grades", {"form": "totals"})
+        return totals["missing"]
+
+    term, folder = Term.create(serve()), tmp_path / "data"
+    homework, people = term.assign("homework"), [{"name": "Ada Lovelace"}, {"name": "Ben Stone"}, PEOPLE[0]]
+    term.served.stop()
+    append(folder, f"homework:{homework['target']}", ("listed", {"people": PEOPLE}), ("listed", {"people": people}))
+    if was_erased:
+        append(folder, f"course:{term.course.id}", ("student_deleted", {"by": "Owner"}))
+    outsiders = [] if was_erased else ["student a"]
+
+    term = term.again(serve())
+    tick(term.served)
+    assert names() == ["Ada Lovelace", "Ben Stone", *outsiders]
+    term.owner.ask("DELETE", f"{term.path}/students/{term.rows()['Ada Lovelace']['id']}")
+    term.served.stop()
+    assert found_in(files_in(folder), ["Ada Lovelace", *(each["name"] for each in PEOPLE)]) == outsiders
+    term = term.again(serve())
+    assert names() == ["Ben Stone", *outsiders]
+
+
 def erase_ada(term, folder):
     ada = term.course.students[term.rows()["Ada Lovelace"]["id"]]
     term.owner.ask("DELETE", f"{term.path}/students/{ada.id}")

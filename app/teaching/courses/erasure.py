@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 
 from app.storage import Record
 from app.teaching.class_lists.people import plain
@@ -12,25 +12,43 @@ from app.teaching.classroom.session import ClassSession
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.enrolment import find_entries
 from app.teaching.courses.ownership import ownership_of
-from app.teaching.roster.entries import key_of
+from app.teaching.roster.entries import Entry, key_of
 from app.teaching.roster.registry import Session
 
 
 async def erase_stored_list(session: Session) -> None:
-    """Erase the class lists that an earlier version stored in a class or homework. Its course must be stored."""
-    state, roster = session.state, session.state.roster
+    """Erase the class lists that an earlier version stored in a class or homework. Its course must be stored.
+
+    An implicit course has the whole list. An ordinary course may not, so there the session keeps the latest one.
+    """
     async with session.lock:
-        if not state.has_stored_list:
+        if not session.state.has_stored_list:
             return
-        owner = ownership_of(state)
-        students = find_entries(owner.course, roster.class_list)
-        entries = {student.id: roster.listed[at] for at, student in students.items()} | roster.matching.entries
-        ids = {name: old for name, each in entries.items() if (old := roster.stored_ids.get(key_of(each.person)))}
-        await session.log.rewrite(
-            lambda records: (each for each in _without_old_links(records) if each.kind != "listed"),
-            session.log.record("list_removed", entries=ids),
-        )
-        owner.share_class_list()
+        course, roster = ownership_of(session.state).course, session.state.roster
+        kept = roster.listed
+        if any(change.action == "student_deleted" for change in course.history):
+            # No record says who was erased, so it may be anybody who is neither a student nor a member.
+            students = find_entries(course, roster.class_list)
+            kept = [each for at, each in enumerate(kept) if at in students or each.id in roster.matching.holders]
+        await _replace_stored_list(session, None if course.is_implicit else kept)
+
+
+async def _replace_stored_list(session: Session, kept: Sequence[Entry] | None) -> None:
+    """Replace all stored lists with one record, which has the entries' IDs and the people who are `kept`."""
+    owner, roster = ownership_of(session.state), session.state.roster
+    students = find_entries(owner.course, roster.class_list)
+    entries = {student.id: roster.listed[at] for at, student in students.items()} | roster.matching.entries
+    ids = {name: old for name, each in entries.items() if (old := roster.stored_ids.get(key_of(each.person)))}
+    people = None
+    if kept is not None:
+        # The list itself has the IDs, also those of namesakes who share a key.
+        ids = {name: each.id for name, each in entries.items()}
+        people = [[each.id, asdict(each.person)] for each in kept]
+    await session.log.rewrite(
+        lambda records: (each for each in _without_old_links(records) if each.kind not in ("listed", "list_removed")),
+        session.log.record("list_removed", entries=session.state.former_entries | ids, kept=people),
+    )
+    owner.share_class_list()
 
 
 async def erase_mentions(session: Session, student: Student) -> None:
@@ -45,6 +63,14 @@ async def erase_mentions(session: Session, student: Student) -> None:
             if member.role != "owner" and plain(member.name) in own and owner.student(member.id) is None:
                 await forget_member(session, member)
     async with session.lock:
+        if state.roster.stored_ids and not course.is_implicit:
+            students, entry = find_entries(course, state.roster.class_list), state.former_entries.get(student.id)
+            others = [
+                each
+                for at, each in enumerate(state.roster.listed)
+                if students.get(at) is not student and each.id != entry and plain(key_of(each.person)) not in own
+            ]
+            await _replace_stored_list(session, others)
         for each in list(state.roster.members.values()):
             if plain(each.entry or "") in own:
                 await session.log.write("identified", member=each.id, entry=None)

@@ -129,7 +129,7 @@ class Kind(ABC):
 
     async def copy_work(self, course: Course, assignment: Assignment, source: str, target: str) -> None:
         """Replace a student's work with another's. The members of a class or homework are linked instead."""
-        raise NotImplementedError
+        raise TypeError(f"the work of a {assignment.kind} cannot be copied")
 
     def may_change_scores(self, assignment: Assignment, updated: Assignment, student: str) -> bool:
         """Return whether new settings could change a student's score. If not, their preview needs no grading."""

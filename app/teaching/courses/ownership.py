@@ -18,17 +18,12 @@ STAFF_ACCOUNT: Final = "staff "
 
 @dataclass(slots=True, frozen=True)
 class Ownership:
-    """The `Owner` of a session. A student's member has their ID as its account."""
+    """The `Owner` of a session, whose members are in `roster`. A student's member has their ID as its account."""
 
     course: Course
     assignment: Assignment
-    state: RosterState
+    roster: Roster
     clock: Callable[[], float]
-
-    @property
-    def roster(self) -> Roster:
-        """The session's members."""
-        return self.state.roster
 
     @property
     def settings(self) -> SessionSettings:
@@ -67,19 +62,15 @@ class Ownership:
     def share_class_list(self, without: Collection[str] = ()) -> None:
         """Let the session match names against the course's roster. The links of some members can be left out.
 
-        An ordinary course shares only the students who took part or were on the session's own list, because a
-        lecture's presenters need not be staff.
+        An ordinary course shares only the students who took part, because a lecture's presenters need not be staff.
         """
         students, members = list(self.course.students.values()), self.assignment.members
         if not self.is_implicit:
             if self.roster.stored_ids:
-                # `erase_stored_list` has yet to find these students in the course.
+                # The session keeps the class list that it had before it was moved.
                 return
             students = [
-                each
-                for each in students
-                if each.id in self.state.former_entries
-                or (members and (each.id in members or self.roster.by_account(each.id)))
+                each for each in students if members and (each.id in members or self.roster.by_account(each.id))
             ]
         self.roster.set_class_list(
             {each.id: each.person for each in students if each.listed and not each.dropped},

@@ -124,6 +124,10 @@ class RosterState(EventSourced, ABC):
 
     def _on_list_removed(self, data: Mapping[str, Any]) -> None:
         self.has_stored_list, self.former_entries, self.roster.stored_ids = False, data["entries"], {}
+        if data.get("kept") is not None:
+            people = {entry: Person(**person) for entry, person in data["kept"]}
+            self.roster.set_class_list(people, self.former_entries)
+            self.roster.stored_ids = {key_of(person): entry for entry, person in people.items()}
 
     def _on_adopted(self, data: Mapping[str, Any]) -> None:
         self.course = data["course"]

@@ -37,7 +37,7 @@ def restored(served, homework):
         state.apply(record.kind, record.data)
     course = Course(state.course, journal, time.time)
     course.log.replay()
-    Ownership(course, course.assignment_of(state.id), state, time.time).share_class_list()
+    Ownership(course, course.assignment_of(state.id), state.roster, time.time).share_class_list()
     return state
 
 

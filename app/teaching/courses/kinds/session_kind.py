@@ -36,7 +36,7 @@ class SessionKind(Kind, Generic[S]):
             if (session := self.session(assignment)) is not None:
                 state = session.state
                 state.course = course.id
-                state.owner = owner = Ownership(course, assignment, state, self.services.clock)
+                state.owner = owner = Ownership(course, assignment, state.roster, self.services.clock)
                 if course.is_implicit:
                     course.implicit_session = state
                 owner.share_class_list()

@@ -41,15 +41,20 @@ async def read_body(request: Request, largest: int) -> bytes:
     return bytes(body)
 
 
-def check_json_size(body: bytes) -> bytes:
-    """Return a JSON body without parsing it. Raises RequestError with 413 if it has too many values."""
+def has_many_values(body: bytes) -> bool:
+    """Return whether a JSON body has too many values to be parsed on the event loop."""
     if len(body) <= MAX_JSON_VALUES:
-        return body
+        return False
     # A value and its key have at most four quotation marks.
     max_quotes = 4 * MAX_JSON_VALUES
     parts = body.replace(b"\\\\", b"").replace(b'\\"', b"").split(b'"', max_quotes)
     outside_strings = b"".join(parts[::2])
-    if len(parts) > max_quotes or sum(map(outside_strings.count, b",[{")) > MAX_JSON_VALUES:
+    return len(parts) > max_quotes or sum(map(outside_strings.count, b",[{")) > MAX_JSON_VALUES
+
+
+def check_json_size(body: bytes) -> bytes:
+    """Return the body of a request that takes no lists. Raises RequestError with 413 if it has too many values."""
+    if has_many_values(body):
         legal = Legal.most_values(f"{MAX_JSON_VALUES:,}")
         raise RequestError("too_large", Errors.body_too_large(), where="body", legal=legal, status=413)
     return body

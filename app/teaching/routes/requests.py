@@ -9,7 +9,8 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from app.common.errors import RequestError
 from app.common.http.own_pages import check_origin, check_type
-from app.common.http.request_body import check_json_size, read_body
+from app.common.http.rate_limits import JobLimit
+from app.common.http.request_body import has_many_values, read_body
 from app.common.texts import Errors
 from app.common.wire.validation import invalid_field
 from app.teaching.context import Context
@@ -19,6 +20,7 @@ from app.teaching.routes.course_access import CourseAccess
 MAX_BODY_BYTES: Final = 16_384
 MAX_TABLE_BYTES: Final = 4 * 1024 * 1024
 """The size limit in bytes for a request with a class list or an exported gradebook."""
+MAX_PARSING_JOBS: Final = 4
 NO_STORE: Final = {"Cache-Control": "no-store"}
 
 
@@ -53,21 +55,19 @@ class Auth:
     def __init__(self, context: Context) -> None:
         self._settings = context.settings
         self._classes = context.classes
+        self._workers = context.workers
+        self._parsing = JobLimit(MAX_PARSING_JOBS)
         self.courses = CourseAccess(context)
 
     async def body(self, request: Request, kind: type[B], largest: int = MAX_BODY_BYTES) -> B:
         """Parse and validate the body. It must be same-origin JSON, which cross-site forms cannot send."""
         self.check_origin(request)
         check_type(request)
-        content = check_json_size(await read_body(request, largest))
-        try:
-            return kind.model_validate_json(content or b"{}")
-        except ValidationError as error:
-            found = error.errors(include_url=False)[0]
-            where = ".".join(["body", *map(str, found["loc"])])
-            # The body's fields say nothing about a mistake inside one of them.
-            legal = list(kind.model_fields) if len(found["loc"]) <= 1 else None
-            raise RequestError("bad_body", invalid_field(where, found), where=where, legal=legal, status=422) from None
+        content = await read_body(request, largest)
+        if has_many_values(content):
+            with self._parsing.admit(request) as address:
+                return await self._workers.for_visitor(address).submit(_parse_body, kind, content)
+        return _parse_body(kind, content)
 
     def check_origin(self, request: Request) -> None:
         """Raise RequestError for a cross-origin request."""
@@ -82,3 +82,14 @@ class Auth:
         if not self.is_instructor(request):
             says = Errors.instructor_key_needed()
             raise RequestError("instructor_only", says, where="cookie", legal="POST /api/instructor", status=403)
+
+
+def _parse_body(kind: type[B], content: bytes) -> B:
+    try:
+        return kind.model_validate_json(content or b"{}")
+    except ValidationError as error:
+        found = error.errors(include_url=False)[0]
+        where = ".".join(["body", *map(str, found["loc"])])
+        # The body's fields say nothing about a mistake inside one of them.
+        legal = list(kind.model_fields) if len(found["loc"]) <= 1 else None
+        raise RequestError("bad_body", invalid_field(where, found), where=where, legal=legal, status=422) from None

@@ -18,6 +18,7 @@ from app.server.application import create_app
 from tests.app.browser import Browser
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import ManualClock, wait_until
+from tests.courses.term import Term
 from tools.bench.load.line import Line, Refused, room_path
 
 if TYPE_CHECKING:
@@ -117,6 +118,15 @@ def test_large_json_bodies_are_refused_in_the_senders_unit(make_settings):
             client.post("/api/rooms", json={"script": [value] * 60_000}).json()["legal"] == "at most 50,000 JSON values"
         )
     assert client.post("/api/rooms", json={"lesson": '\\",[{' * 60_000}).json()["legal"] == "at most 200 characters"
+
+
+@pytest.mark.slow
+def test_a_valid_body_may_have_any_number_of_values(serve):
+    term = Term.create(serve())
+    term.assign("homework")
+    path, columns = f"{term.path}/export", {str(number): "Column" for number in range(60_000)}
+    assert term.owner.ask("POST", path, {"form": "csv", "columns": columns})["content"]
+    assert term.owner.refused("POST", path, {"form": "pdf", "columns": columns}) == (422, "bad_body")
 
 
 def test_full_server_returns_503_with_retry_after(make_settings: MakeSettings) -> None:

@@ -28,6 +28,7 @@ class Harms(Texts):
     ran_twice = Text("A command ran twice: {client} asked for {write} once, and {server} now has {value}.")
     false_failure = Text("A rejected write took effect: {writer} was told that {write} failed, and {reader} reads it.")
     no_answer = Text("Nobody answers: {client} has waited {seconds} s for {write}, with {up} of {size} voters up.")
+    lost_leader = Text("A working leader was deposed: nothing has failed, yet {client} finds no leader for {write}.")
     no_value = Text("no value for {key}")
 
 
@@ -107,6 +108,19 @@ def _no_answer(world: World) -> Phrase | None:
     return None
 
 
+def _lost_leader(world: World) -> Phrase | None:
+    """Describe a write whose leader was deposed in a cluster without faults, which pre-votes should prevent."""
+    nodes = _running(world)
+    is_healthy = not world.network.changed and all(server.runs for server in world.members())
+    if not world.settings.pre_vote or not is_healthy or any(node.role.kind == LEADER for node in nodes):
+        return None
+    newest = [node.log.entry(node.log.last_index).data for node in nodes if node.log.last_index > node.log.base_index]
+    for request in _operations(world, "pending"):
+        if request.command in newest:
+            return Harms.lost_leader(client=request.command.client_id, write=in_short(request.command))
+    return None
+
+
 HARMS: Final[Mapping[str, Callable[[World], Phrase | None]]] = {
     "lost_write": _lost_write,
     "stale_read": _stale_read,
@@ -114,6 +128,7 @@ HARMS: Final[Mapping[str, Callable[[World], Phrase | None]]] = {
     "ran_twice": _ran_twice,
     "false_failure": _false_failure,
     "no_answer": _no_answer,
+    "lost_leader": _lost_leader,
 }
 
 

@@ -58,7 +58,7 @@ def test_correct_raft_harms_no_client_in_the_same_run(variant):
     assert seen == set()
     assert outcome.session.checks(outcome.branch).findings == []
     assert outcome.failure.place.line == len(script.splitlines()) if VARIANTS[variant].violates else outcome.passed
-    if SCRIPTS[variant].parent.name == "no_answer":
+    if SCRIPTS[variant].parent.name in ("no_answer", "lost_leader"):
         assert outcome.session.world(outcome.branch).clients["c1"].operation.outcome == "ok"
 
 
@@ -70,6 +70,10 @@ def test_correct_raft_harms_no_client_in_the_same_run(variant):
         ("votes_twice", "Two servers hold different values: S1 has x = 1, and S3 has x = 2."),
         ("forgets_sessions", "A command ran twice: c1 asked for x += a once, and S2 now has x = aa."),
         ("calls_unknown_refused", "A rejected write took effect: c1 was told that x = 1 failed, and c2 reads it."),
+        (
+            "leader_grants_pre_vote",
+            "A working leader was deposed: nothing has failed, yet c1 finds no leader for x = 1.",
+        ),
         ("stuck_on_old_terms", "Nobody answers: c1 has waited 14 s for x = 1, with 2 of 3 voters up."),
     ],
 )

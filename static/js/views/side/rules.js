@@ -20,6 +20,7 @@ const HARMS = {
   ran_twice: t("A command runs twice"),
   false_failure: t("A rejected write takes effect"),
   no_answer: t("Nobody answers"),
+  lost_leader: t("A working leader is deposed"),
 };
 
 /**

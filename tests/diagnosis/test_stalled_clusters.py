@@ -4,9 +4,11 @@ from pathlib import Path
 
 import pytest
 
+from app.learning.lessons.conditions import predicate
 from raft_core import parse, run
 from raft_core.diagnosis.answer import diagnose
 from raft_core.explore.demonstration import list_scripts
+from raft_core.script import View
 from raft_core.script.stalls import format_diagnosis
 from tests.diagnosis.clusters import FIVE, LED, STALLS, THREE
 
@@ -48,6 +50,11 @@ def test_cause_and_cures_are_named(name):
 def test_a_cure_has_no_needless_repair():
     [cure] = diagnose_end(f"{FIVE}; partition S1 | S2 | S3 | S4 | S5; crash S1; crash S5; run 1s").cures
     assert cure.script == "heal S2-S3; heal S2-S4"
+
+
+def test_the_refusals_are_shown_if_nobody_can_win():
+    attempt = diagnose_end(STALLS["hub is behind"]).attempts[-1]
+    assert (attempt.server, [each.result for each in attempt.responses].count("refused")) == (3, 3)
 
 
 def test_a_leader_with_a_majority_is_not_stalled():
@@ -102,6 +109,23 @@ def test_a_transcript_says_why_a_pre_vote_is_refused(script, says):
 )
 def test_stuck_holds_exactly_while_a_connected_majority_can_confirm_no_write(name, then):
     assert run(parse(f"{STALLS[name]}\n{then}\nexpect not stuck")).passed
+
+
+@pytest.mark.parametrize(
+    ("script", "in_release", "is_stalled"),
+    [
+        (STALLS["bridge"], False, True),
+        (f"{THREE} timers=manual; {LED}; disk S1 hang", False, True),
+        (f"{THREE} timers=manual network=manual", True, False),
+        (f"{THREE} timers=manual variant=refuses_equal_logs", True, True),
+    ],
+)
+def test_stuck_has_the_verdicts_of_release_88d0f181_in_a_lesson(script, in_release, is_stalled):
+    session = run(parse(script)).session
+    view = View(session.world(session.main), session.checks(session.main))
+    for text in ("stuck", "STUCK = true", "leaders = 9 or not (leaders < 9 and not stuck)"):
+        assert predicate(text, {}).holds(view) == in_release
+    assert predicate("stalled", {}).holds(view) == is_stalled
 
 
 @pytest.mark.parametrize("path", REPORTS, ids=lambda path: path.stem)

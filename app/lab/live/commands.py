@@ -38,7 +38,6 @@ from app.lab.live.read_only import check_writable
 from app.lab.live.refusal_texts import refused_frame
 from app.lab.live.room import Room
 from app.lab.live.step_restart import Restarts, restart_step
-from app.lab.live.turns import wait_for_turn
 from app.lab.live.viewer import Viewer
 from app.lab.saving.notes import NAMED
 from app.learning.explain.why import explain
@@ -51,7 +50,7 @@ from raft_core.sim.timeline import Branch
 LOOK_AHEAD_US: Final = 600_000_000
 LOOK_AHEAD_STEPS: Final = 2_000
 """The limits of `next_interesting`: ten simulated minutes or this many steps."""
-WATCHER_FRAMES: Final = (Seek, Resume, Explain)
+WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose)
 Asking: TypeAlias = (
     Intervene | Act | RestartStep | StepOn | NextInteresting | Fork | Seek | Explain | Diagnose | Answer | FindBreak
 )
@@ -68,6 +67,9 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
         raise RequestError("watching", Errors.watching_only(), where="type", legal=legal)
     if not isinstance(frame, WATCHER_FRAMES):
         check_writable(room)
+    if isinstance(frame, Seek | Explain | Diagnose):
+        # These compute earlier steps again, and frames that have already arrived are read without yielding.
+        await room.give_way()
     if isinstance(frame, Asking):
         return await _answer_to(room, viewer, frame)
     match frame:
@@ -140,6 +142,8 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
         limit = room.settings.max_rate
         raise RequestError("rate_limit", Errors.too_fast(), legal=Legal.interventions_per_second(limit))
     action = _parse(frame.directive)
+    if not isinstance(action, Intervention):
+        await room.give_way()
     async with room.writing():
         room.check_steps()
         if not isinstance(action, Intervention):
@@ -336,11 +340,10 @@ def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
 
 async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:
     """Explain a stall. This looks into the future, so it is refused while a question is open."""
-    await wait_for_turn()
     check_question(room)
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, frame.position)
-    return diagnosis_frame(room, branch, frame.position, frame.request, viewer.words)
+    return await diagnosis_frame(room, branch, frame.position, frame.request, viewer.words)
 
 
 def check_position(branch: Branch, position: int) -> None:

@@ -93,7 +93,7 @@ class CounterexampleSearch:
         self.variant = ",".join(plan.variant)
         self._room = room
         # A restored room no longer knows who opened it, so such rooms take turns as one visitor.
-        self._workers = room.workers.for_visitor(None if room.owner is not None else room.workers.visitor or "")
+        self._workers = room.job_workers
         self._script = _stored_script(plan) if any_cluster else None
         self._harm: HarmfulRun | None = None
         self._schedules = 0

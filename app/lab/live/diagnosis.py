@@ -5,7 +5,7 @@ from app.common.languages import Words
 from app.common.wire import diagnosis as wire
 from app.common.wire.server import Diagnosis
 from app.lab.live.room import Room
-from raft_core.diagnosis.answer import diagnose
+from raft_core.diagnosis.answer import collect_evidence, diagnose_state
 from raft_core.diagnosis.chances import Chance
 from raft_core.diagnosis.exchange import Attempt
 from raft_core.ids import server_name
@@ -20,12 +20,12 @@ class Diagnoses(Texts):
     graded = Text("In a class or homework, finding what helps is left to you.")
 
 
-def diagnosis_frame(room: Room, branch: Branch, position: int, request: int, words: Words) -> Diagnosis:
+async def diagnosis_frame(room: Room, branch: Branch, position: int, request: int, words: Words) -> Diagnosis:
     """Diagnose a position in the viewer's language. Raises RequestError if a student's program runs the servers."""
     timeline = room.session.timeline
     if timeline.start.external is not None:
         raise RequestError("has_own_rules", Diagnoses.own_program())
-    found = diagnose(timeline, branch, position)
+    found = await room.job_workers.submit(diagnose_state, *collect_evidence(timeline, branch, position))
     # A goal often is to get the cluster going again.
     is_graded = room.owner is not None and room.guide is not None and found.is_stalled
     return Diagnosis(

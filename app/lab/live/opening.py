@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 from dataclasses import dataclass, replace
 from errno import errorcode
-from functools import reduce
+from functools import partial, reduce
 from time import monotonic
 from typing import Final
 
@@ -28,7 +28,7 @@ from app.learning.lessons.history import LessonHistory
 from app.learning.lessons.model import is_private
 from raft_core.edition import rules_in
 from raft_core.phrase import Phrases
-from raft_core.script import ScriptError, parse
+from raft_core.script import Script, ScriptError, parse
 from raft_core.script.words import MAX_BYTES
 from raft_core.sim.settings import EDITION, Scenario
 from raft_core.sim.timeline import Timeline
@@ -38,6 +38,8 @@ MAX_TRACE: Final = 3 * 1024 * 1024
 """The maximum size of an uploaded trace, which allows about 20,000 interventions."""
 SMALL_TRACE: Final = 100_000
 """The size up to which a trace is parsed without a worker, in about 15 ms."""
+SMALL_SCRIPT: Final = 20_000
+"""The same for a script."""
 MAX_SEED: Final = 1_000_000
 
 
@@ -181,15 +183,22 @@ def _from_lesson(name: str, chosen: str | None, builder: _Builder) -> Room:
     return builder.room(setup, scenario.title, (lesson, scenario))
 
 
-async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
-    """Create a room and run a script in it. Refused directives have no effect."""
+def _parse_script(text: str, edition: int) -> Script:
+    """Parse a script. Raises RequestError, which a worker can send back."""
     try:
-        script = parse(text, "script", edition)
-        # A script that only sets up a cluster, as the Set up panel writes it, is still a sandbox.
-        room = builder.sandbox(script.scenario, builder.words(Pages.script() if script.doings else Pages.sandbox()))
+        return parse(text, "script", edition)
     except ScriptError as error:
         where = str(error.place)
         raise RequestError("bad_script", error.message, where=where, legal=error.legal, status=422) from None
+
+
+async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
+    """Create a room and run a script in it. Refused directives have no effect."""
+    try:
+        job = partial(_parse_script, text, edition)
+        script = await builder.workers.submit(job) if len(text) > SMALL_SCRIPT else job()
+        # A script that only sets up a cluster, as the Set up panel writes it, is still a sandbox.
+        room = builder.sandbox(script.scenario, builder.words(Pages.script() if script.doings else Pages.sandbox()))
     except ValueError as error:
         says = Errors.script_cannot_start().reworded(str(error))
         raise RequestError("bad_script", says, where="script", status=422) from None

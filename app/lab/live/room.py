@@ -310,6 +310,11 @@ class Room:
             await self.give_way()
         return ending == "stopped"
 
+    @property
+    def job_workers(self) -> Workers:
+        """The workers for this room's jobs, which are public outside a class or homework."""
+        return self.workers.for_visitor(None if self.owner is not None else self.workers.visitor or "")
+
     async def give_way(self) -> None:
         """Yield to other tasks between two slices of work. Rooms outside a class or homework share their turns."""
         await (asyncio.sleep(0) if self.owner is not None else wait_for_turn())

@@ -162,7 +162,7 @@ class ClassSession(LiveClass, Lecture):
             member.last_act = int(self.clock())
             self.subscribers.mark_changed(member.id)
         if self.state.frozen and not member.presents and not isinstance(frame, WATCHER_FRAMES):
-            raise RequestError("frozen", FROZEN, where="type", legal="seek, resume, explain")
+            raise RequestError("frozen", FROZEN, where="type", legal="seek, resume, explain, diagnose")
         if isinstance(frame, Answer) and room.id == self.state.round.room and member.role == "learner":
             return self._vote(room, member, frame, role)
         return None

@@ -101,6 +101,10 @@ export function createSend(lab) {
     viewpoint: ({ server }) => showViewpoint(lab, server),
     compare: ({ branch }) => compare(lab, branch),
     explain: ({ position, server }) => explain(lab, position, server),
+    open_diagnosis: () => {
+      if (uiState.role === "control") pause(lab);
+      openSide(lab, "diagnosis");
+    },
     diagnose: (frame) => sendOrNotify(lab, frame),
     draw_attempt: ({ attempt }) => void (uiState.diagnosis &&= { ...uiState.diagnosis, drawn: attempt }),
     answer: ({ question, choice }) => answer(lab, question, choice),

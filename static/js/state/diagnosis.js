@@ -9,10 +9,12 @@ import { hidesCounts, isInventing, usesPlainWords } from "./view_model.js";
 
 /**
  * Return whether the user may ask. The answer needs a live room, and must not give away that of a question.
+ * A watcher cannot pause the run, and in a class the presenter does the explaining.
  * @param {ViewModel} vm
  */
 export const mayDiagnose = (vm) =>
-  vm.role === "control" && !vm.standing && !vm.played && !vm.viewpoint && !vm.projector &&
+  (vm.role === "control" || !(vm.inClass || vm.playing)) && !vm.recorded && !vm.standing && !vm.played &&
+  !vm.viewpoint && !vm.projector &&
   !hidesCounts(vm) && !usesPlainWords(vm) && !isInventing(vm) && (vm.shown?.has("inspector") ?? true);
 
 /**

@@ -230,6 +230,7 @@
  *   {type: "hold", message: string|null, stays?: boolean, time_us?: number} | {type: "inspect"} |
  *   {type: "viewpoint", server: string|null} | {type: "compare", branch: string|"previous"|null} |
  *   {type: "diagnose", branch: string, position: number} | {type: "draw_attempt", attempt: number} |
+ *   {type: "open_diagnosis"} |
  *   {type: "explain", position: number, server: string|null} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "menu", target: MenuTarget, at: Anchor, isFull?: boolean} | {type: "export", format: FileFormat} |

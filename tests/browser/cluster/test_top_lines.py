@@ -60,6 +60,15 @@ def test_the_second_line_opens_a_diagnosis_whose_advice_restores_progress(page, 
     expect(panel).to_have_count(0)
 
 
+def test_a_watcher_gets_the_diagnosis_but_cannot_try_its_advice(page, server):
+    body, headers = {"script": STALLS["majority down"]}, {"Origin": server.url}
+    seat = page.request.post(f"{server.url}/api/rooms", data=body, headers=headers).json()
+    lab = Lab(page).open(f"{server.url}/lab#room={seat['room']}&key={seat['watch']}")
+    lab.situation.get_by_role("button", name="Why no progress?").click()
+    expect(page.get_by_role("region", name="Diagnosis")).to_contain_text("Restart S1.")
+    expect(page.get_by_role("button", name="Try that")).to_have_count(0)
+
+
 def test_a_server_that_is_added_on_the_stage_joins_the_leaders_side(page, server):
     lab = Lab(page).enter(server.url, LED + "partition S1 S2 S3 | S4 S5")
     stage, start = Stage(lab), lab.event()

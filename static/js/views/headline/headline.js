@@ -38,10 +38,7 @@ function headline({ says, hasWhy, viewpoint, verdict, remedies, question }, seco
   const offers = remedies.map(({ label, script }) =>
     button(label, () => send({ type: "directive", text: script }), { look: "sm" })
   );
-  function diagnose() {
-    send({ type: "pause" });
-    send({ type: "side", side: "diagnosis" });
-  }
+  const diagnose = () => send({ type: "open_diagnosis" });
   return html`
     <p>${says}</p>
     <button type="button" ?hidden="${!hasWhy}" @click="${explain}">${t("Why?")}</button>

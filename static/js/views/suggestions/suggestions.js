@@ -163,7 +163,8 @@ export function createSuggestions(stage, send) {
       const isSandbox = state !== null && !vm.lesson && !vm.recorded && !vm.failedTest && !vm.inClass &&
         vm.role === "control";
       // The suggestions rely on timers that run, and speak of what a single server cannot see.
-      root.toggleAttribute("hidden", !isSandbox || state.settings.timers === "manual" || Boolean(vm.viewpoint));
+      const isStudying = Boolean(vm.viewpoint) || vm.side === "diagnosis";
+      root.toggleAttribute("hidden", !isSandbox || state.settings.timers === "manual" || isStudying);
       if (!isSandbox) return;
       last = { vm, ...findTried(vm) };
       const now = [

@@ -11,19 +11,22 @@ from tests.app.lesson_rooms import room_at_the_choice
 from tests.app.watching import ask, room_of
 
 
-def test_any_position_is_diagnosed_without_changing_the_run(make_settings):
+@pytest.mark.slow
+def test_a_watcher_can_diagnose_any_position_without_changing_the_run(make_settings):
     async def story():
         room = room_of(make_settings(), "cluster S1 S2")
         viewer, asked = room.enter("control"), {"request": 1, "branch": "main"}
         await ask(room, viewer, type="intervene", directive="crash S2", position=None, **asked)
+        viewer = room.enter("watch")
         answers = [await ask(room, viewer, type="diagnose", position=position, **asked) for position in (0, 1)]
         assert [answer["cures"][0]["script"] for answer in answers] == ["", "restart S2"]
         with pytest.raises(RequestError) as raised:
             await ask(room, viewer, type="diagnose", position=2, **asked)
         assert raised.value.code == "unknown_position"
         room.owner, room.guide = Mock(), Mock()
-        graded = diagnosis_frame(room, room.branch, 1, 1, viewer.words)
+        graded = await diagnosis_frame(room, room.branch, 1, 1, viewer.words)
         assert (graded.summary, graded.cures) == (answers[1]["summary"], [])
+        room.workers.close(wait=True)
 
     asyncio.run(story())
 

@@ -1,10 +1,8 @@
 """The classes and homework that a release stored without a course each get one, with the same points."""
 
-import signal
 import subprocess
 import sys
 from collections import Counter
-from itertools import count
 from unittest.mock import ANY
 
 import pytest
@@ -21,13 +19,21 @@ from tests.courses.term import Term, move
 pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="opens data folders, or starts its own two servers")]
 
 MIGRATE_AND_DIE = """
-import asyncio, itertools, os, signal, sys
+import asyncio, itertools, os, shutil, signal, sys
 from app.common.settings import Settings
 from app.server.application import build_context
 
-context, inserted = build_context(Settings(data_dir=sys.argv[1])), itertools.count(1)
+# Each server is a fork, which saves importing the application again.
+for number in itertools.count(1):
+    folder = shutil.copytree(sys.argv[1], f"{sys.argv[1]}-{number}")
+    if not os.fork():
+        break
+    if (code := os.waitstatus_to_exitcode(os.wait()[1])) != -signal.SIGKILL:
+        sys.exit(code)
+
+context, inserted = build_context(Settings(data_dir=folder)), itertools.count(1)
 database = context.journal._store._connection
-database.create_function("die", 0, lambda: next(inserted) == int(sys.argv[2]) and os.kill(os.getpid(), signal.SIGKILL))
+database.create_function("die", 0, lambda: next(inserted) == number and os.kill(os.getpid(), signal.SIGKILL))
 database.execute("CREATE TEMP TRIGGER die AFTER INSERT ON record BEGIN SELECT die(); END")
 
 async def migrate():
@@ -97,14 +103,12 @@ def test_a_server_that_is_killed_at_any_record_finishes_at_the_next_start(tmp_pa
     unpack("736d5e8", tmp_path)
     undisturbed = courses, adopted = migrate(serve, tmp_path / "data")
     assert sorted(f"course:{course}" for (course,) in adopted.values()) == sorted(courses)
-    for number in count(1):
-        unpack("736d5e8", tmp_path / str(number))
-        folder = tmp_path / str(number) / "data"
-        code = subprocess.run([sys.executable, "-c", MIGRATE_AND_DIE, folder, str(number)], check=False).returncode
+    unpack("736d5e8", tmp_path / "killed")
+    subprocess.run([sys.executable, "-c", MIGRATE_AND_DIE, tmp_path / "killed/data"], check=True)
+    folders = list(tmp_path.glob("killed/data-*"))
+    assert len(folders) - 1 == sum(map(len, courses.values())) + len(adopted)
+    for folder in folders:
         assert migrate(serve, folder) == undisturbed
-        if code != -signal.SIGKILL:
-            break
-    assert (code, number - 1) == (0, sum(map(len, courses.values())) + len(adopted))
 
 
 def test_grades_can_be_read_while_the_courses_cannot_be_stored(tmp_path, serve, monkeypatch):

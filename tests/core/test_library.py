@@ -24,8 +24,8 @@ def test_the_documented_examples_run():
 
 def test_the_guide_lists_exactly_the_exported_names():
     about_raft_core = GUIDE.read_text(encoding="utf-8").partition("## The package app")[0]
-    rows = re.findall(r"^\| (`.*?) \|", about_raft_core, re.MULTILINE)
-    assert set(re.findall(r"\w+", " ".join(rows))) == set(raft_core.__all__) <= set(dir(raft_core))
+    listed = about_raft_core.partition("`raft_core` exports")[2].partition(".")[0]
+    assert set(re.findall(r"`(\w+)`", listed)) == set(raft_core.__all__) <= set(dir(raft_core))
 
 
 def test_the_stub_declares_the_exported_objects():

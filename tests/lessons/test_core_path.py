@@ -24,7 +24,32 @@ RELEASED = {
 }
 """The revisions of release 24dce098, which had no core path."""
 OUTCOMES_PAGE = (Path(__file__).parents[2] / "docs/instructors/outcomes.md").read_text(encoding="utf-8")
-CLAUSES = re.findall(r"^\| (\d) \| [^|]+ \| (\S+) \| “(.+)” \| (\S+) `(\S+)` \|$", OUTCOMES_PAGE, re.MULTILINE)
+QUOTES = {
+    "what consensus is": "servers decide on one of the proposed values",
+    "why linearizable operations need it": "all five must agree on which writes happened",
+    "why automatic failover needs it": "needs it to choose one leader",
+    "what FLP assumes": "delays have no upper bound",
+    "what FLP states": "no deterministic consensus protocol can guarantee that it ever decides",
+    "how Raft gets round it": "it assumes partial synchrony",
+    "from the request to the answer": "Each running follower wrote it to disk, then acknowledged it",
+    "the followers' state machines": "applies the entries up to that index in order",
+    "a follower's disk": "to disk before it responds",
+    "the leader's disk": "counts itself only once its own disk has the entry",
+    "the restriction in code": "where RequestVote is handled",
+    "why safety depends on it": "every leader must already have every committed entry",
+    "leader stability": "the share of time with a leader",
+    "election frequency": "Election frequency is high",
+    "commit latency": "Commit latency is the time",
+    "snapshot rate": "logs are compacted too early",
+    "what a lease assumes": "bounded clock drift",
+    "read-index or a lease": "Choose a lease only if",
+    "which side goes on": "only a side with a majority of all servers goes on",
+    "entries after healing": "uncommitted entries that conflict",
+    "odd sizes": "That is why odd sizes are preferred",
+}
+"""The words with which a lesson states each part of an outcome."""
+ROWS = re.findall(r"^\| (\d) \| ([^|]+) \| (\S+) \| (\S+) `(\S+)` \|$", OUTCOMES_PAGE, re.MULTILINE)
+CLAUSES = [(outcome, stated, QUOTES[part], asked, question) for outcome, part, stated, asked, question in ROWS]
 
 
 def core_step(place):

@@ -10,7 +10,6 @@ from functools import cache
 from app.common.data import data_folder
 from app.learning.lessons import load
 from app.learning.lessons.own_design import Decision, attack_design, design_of
-from app.learning.lessons.questions.form import RuleForm
 
 
 @cache
@@ -27,14 +26,12 @@ def main(arguments: list[str]) -> int:
     schedules, is_broken = parser.parse_args(arguments).schedules, False
     for lesson in load(data_folder("lessons")).working:
         for number, (scenario, form) in enumerate(lesson.rounds):
-            if not isinstance(form, RuleForm):
-                continue
-            print(f"{scenario.id}: {len(list(form.rules()))} combinations, {len(form.options)} accepted")
-            for rule in form.options:
-                decision = design_of(lesson, {f"{scenario.id}/{form.id}": rule.id})[number]
+            print(f"{scenario.id}: {len(list(form.rules()))} combinations, {len(form.right_options)} accepted")
+            for rule in form.right_options:
+                decision = design_of(lesson, {f"{scenario.id}/{form.id}": rule})[number]
                 found = explore(replace(decision, scenario=""), schedules)
                 is_broken |= bool(found)
-                print(f"  {rule.id}: {found or f'survives {schedules:,} schedules'}", flush=True)
+                print(f"  {rule}: {found or f'survives {schedules:,} schedules'}", flush=True)
     return int(is_broken)
 
 

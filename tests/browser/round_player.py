@@ -88,7 +88,7 @@ class RoundPlayer:
         self.see(self.repair.prompt)
 
     def build(self, rule: str) -> None:
-        for control in controls_to_change(self.panel, self.repair, rule):
+        for control in controls_to_change(self.panel, rule):
             (self.use if self.repair.table else self.choose_option)(control)
 
     def test(self, rule: str) -> None:

@@ -8,9 +8,7 @@ from pathlib import Path
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, select_autoescape
 
 from app.common.data import data_folder
-from app.learning.lessons.model import Lesson, Scenario, Step
-from app.learning.lessons.questions.form import RuleForm
-from app.learning.lessons.questions.options import MultipleChoice
+from app.learning.lessons.model import Lesson, Scenario
 
 
 @dataclass(slots=True, frozen=True)
@@ -44,17 +42,6 @@ class Sheet:
         return f"{self.lesson.number}.{self.scenario.number:02}-{self.scenario.id}"
 
 
-def corrections(step: Step) -> list[tuple[str, str]]:
-    """Return each wrong answer with what its verdict adds. The screenshots show only the right answer."""
-    question = step.question
-    if isinstance(question, RuleForm):
-        return [(attack.says, attack.instead) for attack in question.attacks]
-    if isinstance(question, MultipleChoice):
-        right = question.answer.split(",")
-        return [(option.says, option.instead) for option in question.options if option.id not in right]
-    return [("Any", question.instead(""))] if question is not None else []
-
-
 def write_pages(sheet: Sheet, out: Path) -> None:
     """Write a sheet's pages beside its screenshots, and list it with the other sheets in `out`."""
     loader = FileSystemLoader(data_folder("templates") / "lesson_sheets")
@@ -62,7 +49,7 @@ def write_pages(sheet: Sheet, out: Path) -> None:
         loader=loader, autoescape=select_autoescape(), undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True
     )
     for kind in ("html", "md"):
-        text = templates.get_template(f"sheet.{kind}").render(sheet=sheet, corrections=corrections)
+        text = templates.get_template(f"sheet.{kind}").render(sheet=sheet)
         (out / sheet.name / f"index.{kind}").write_text(text, encoding="utf-8")
     names = sorted(page.parent.name for page in out.glob("*/index.html"))
     (out / "index.html").write_text(templates.get_template("contents.html").render(names=names), encoding="utf-8")

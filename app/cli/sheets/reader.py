@@ -8,7 +8,6 @@ from typing import Final, Literal
 from playwright.sync_api import Locator, Page
 
 from app.learning.lessons.questions.base import Question
-from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import option_id
 
 Input = Literal["answer", "action", "resume", "hint", "next", "end"]
@@ -44,13 +43,14 @@ SETTLED: Final = """async (panel) => {
 """Resolves once a panel has stopped changing for longer than the delay after which the lesson adjusts its scrolling."""
 
 
-def controls_to_change(panel: Locator, form: RuleForm, rule: str) -> Iterator[Locator]:
-    """Yield each switch or radio button that must be pressed to build a rule."""
-    for blank, option in zip(form.blanks, form.chosen(rule).values(), strict=True):
-        if form.table is not None:
-            control, wanted = panel.locator(f'button[data-blank="{blank.id}"]'), option == blank.options[0].id
+def controls_to_change(panel: Locator, rule: str) -> Iterator[Locator]:
+    """Yield each switch or radio button of a form that must be pressed to build a rule."""
+    for number, option in enumerate(option_id(rule).split("+")):
+        blank = panel.locator("[data-blank][role=switch], [data-blank][role=radiogroup]").nth(number)
+        if (when_on := blank.get_attribute("value")) is None:
+            control, wanted = blank.locator(f'input[value="{option}"]'), True
         else:
-            control, wanted = panel.locator(f'[data-blank="{blank.id}"] input[value="{option}"]'), True
+            control, wanted = blank, option == when_on
         if control.is_checked() != wanted:
             yield control
 
@@ -79,22 +79,21 @@ class Reader:
 
     def answer(self, question: Question | None = None) -> None:
         """Give the right answer to a question, or else any answer."""
-        if isinstance(question, RuleForm):
-            for control in controls_to_change(self._box, question, question.right_choice):
-                self._click(control)
-        else:
-            self.choose(option_id(question.right_choice) if question is not None else None)
+        self.choose(option_id(question.right_choice) if question is not None else None)
         self._click(self._box.locator(".predict-f > .primary:enabled"))
 
     def choose(self, choice: str | None = None, *, nth: int = 0) -> None:
         """Enter `choice`, or else the `nth` possible answer to the open question, without locking it in."""
-        controls = self._box.locator(".numberf input, ol.order, .picked, label:has(> input[type=radio])")
+        controls = self._box.locator(".rule-form, .numberf input, ol.order, .picked, label:has(> input[type=radio])")
         kind = controls.first.evaluate("control => control.localName")
         if kind == "input":
             controls.fill(choice or str(nth + 1))
         elif kind == "ol":
             shown = self._order()
             self._sort(choice.split(",") if choice else [shown.pop((nth + 1) % len(shown)), *shown])
+        elif kind == "div":
+            for control in controls_to_change(self._box, choice) if choice else ():
+                self._click(control)
         elif kind == "p":
             cell = f"#cell-{choice.replace(':', '-')}" if choice else f"#logs .cell.pickable >> nth={nth}"
             self._click(self.page.locator(cell))

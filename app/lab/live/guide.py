@@ -18,7 +18,6 @@ from app.learning.lessons.designing import WHO, Plan, plan_of, rest_of
 from app.learning.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
 from app.learning.lessons.judging import Asked
 from app.learning.lessons.marks import LEARNER
-from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import Repair, option_id
 from app.learning.lessons.unexpected import is_harmless, unexpected_records
 from raft_core.script import View
@@ -207,8 +206,8 @@ class Guide:
             self._session.plan(branch, self._plan(branch, question, asked, answer.choice, branch.now_us), WHO)
 
     def _plan(self, branch: Branch, design: Question, asked: Asked, choice: str | None, now_us: int) -> Plan:
-        if isinstance(design, Repair) and choice is not None:
-            return self.repairs.prepare(design, choice, branch, asked.position)
+        if choice is not None and (repair := self.scenario.repairs.get(design.id)):
+            return self.repairs.prepare(repair, choice, branch, asked.position)
         return plan_of(design, asked.values, choice, now_us)
 
     def running_test(self, branch: Branch) -> RepairTest | None:
@@ -231,8 +230,8 @@ class Guide:
         test, answer = self._test(branch, repair), self._progress[branch.id].answer_to(repair.id)
         status: dict[str, Any] = {"test": test, "failed": sorted(set(map(option_id, self.failed(repair))))}
         decided = answer.choice if answer is not None and answer.came_true is not None else None
-        if isinstance(repair, RuleForm) and decided and repair.phase(decided) == "attack":
-            status["verdict"] = verdict_document(repair, decided, self._words)
+        if decided and (verdict := verdict_document(repair, decided, self._words)):
+            status["verdict"] = verdict
         return status
 
     def resume_planned_actions(self, branch: Branch) -> None:
@@ -270,8 +269,8 @@ class Guide:
         on = self._decided_on.get(_key(question, branch)) if document["position"] is not None else None
         more = {"branch": own, "decided": known, "decided_on": on, "disturbed": self.is_disturbed(branch, question.id)}
         stopped_at = self._stopped_at.get(_key(question, branch))
-        if isinstance(question, Repair):
-            document["repair"] |= self._repair_status(branch, question)
+        if repair := self.scenario.repairs.get(question.id):
+            document["repair"] |= self._repair_status(branch, repair)
         return QuestionFrame.model_validate({**document, **more, "stopped_at": stopped_at})
 
     def _waits_on(self, question: Question, branch: Branch) -> str | None:

@@ -11,13 +11,12 @@ from app.lab.live.guide import Guide
 from app.lab.live.room import Room
 from app.lab.saving.notes import ANSWERED
 from app.learning.lessons import Question
-from app.learning.lessons.questions.repair import Repair
 
 
 async def submit_answer(room: Room, guide: Guide, question: str, choice: str | None) -> None:
     """Save and publish an answer. The caller must hold the write lock. Raises RequestError if the answer is invalid."""
     guide.check_answer(room.branch, question, choice)
-    if choice is not None and isinstance(repair := guide.scenario.question(question), Repair):
+    if choice is not None and (repair := guide.scenario.repairs.get(question)):
         choice = repair.after(choice, guide.failed(repair))
         _rewind_to_attack(room, guide, repair)
     now_s = int(time())

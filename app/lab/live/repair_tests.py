@@ -19,7 +19,6 @@ from app.learning.lessons.attacks import (
     solution_attack,
 )
 from app.learning.lessons.designing import Plan
-from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.repair_attacks import attack_on, compare, find_decision, until_last_read
 from raft_core.check import Checks
@@ -67,7 +66,7 @@ class RepairTests:
         """Return the learner's attack. The trace of a test has it only if a rule has survived it to the last read."""
         if known := self.attacks.get(repair.id):
             return known
-        recorded = own_attack(self._session.timeline, branch, start) if isinstance(repair, RuleForm) else ()
+        recorded = own_attack(self._session.timeline, branch, start) if repair.ends_with_read else ()
         return until_last_read(recorded) or solution_attack(self._scenario, repair)
 
     def on(self, repair: Question, branch: Branch) -> RepairTest | None:
@@ -78,14 +77,16 @@ class RepairTests:
         return self._tests[repair.id, here.id] if here is not None else None
 
 
-def verdict_document(form: RuleForm, choice: str, words: Words) -> RuleVerdict:
-    """Return the verdict on a rule, with its heading in the user's language."""
-    verdict = form.verdict(choice)
+def verdict_document(repair: Repair, choice: str, words: Words) -> RuleVerdict | None:
+    """Return the verdict of the lab's attack in the user's language, or None if it adds nothing to the feedback."""
+    verdict = repair.verdict(choice)
+    if repair.phase(choice) != "attack" or not verdict.heading:
+        return None
     return RuleVerdict(**asdict(replace(verdict, heading=str(words(verdict.heading)))))
 
 
 def _harmful_decision(repair: Repair, choice: str, played: Sequence[Played], checks: Checks) -> HarmfulDecision | None:
-    if not isinstance(repair, RuleForm) or not (attacks := repair.attacks_on(choice)):
+    if not (attacks := repair.attacks_on(choice)):
         return None
     attack = attacks[0]
     position = find_decision(attack, repair.option(choice), played, checks)

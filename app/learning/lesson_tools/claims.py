@@ -10,7 +10,6 @@ from app.learning.lessons.conditions import filled, predicate
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.model import Claim, Scenario, Step
 from app.learning.lessons.progress import Progress
-from app.learning.lessons.questions.options import MultipleChoice
 from app.learning.lessons.render import plain_html
 from raft_core.script import View
 from raft_core.script.predicate import operands
@@ -36,12 +35,7 @@ def passages(step: Step) -> Iterator[Passage]:
     question = step.question
     if question is not None:
         yield Passage("question", question.prompt)
-        if isinstance(question, MultipleChoice):
-            for option in question.options:
-                design = option.id if question.is_per_branch else None
-                yield Passage("feedback", f"{option.instead} {option.because}", design)
-        else:
-            yield Passage("feedback", f"{question.instead('')} {question.because(None, '')}")
+        yield from (Passage("feedback", text, design) for text, design in question.feedback_texts())
     yield Passage("reveal", plain_html(step.reveal))
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from itertools import product
+from typing import assert_never
 
 from app.common.wire.server import Question as QuestionFrame
 from app.learning.lesson_tools.form_proof import FormProof
@@ -45,10 +46,15 @@ def prove(question: Question, trial: Trial) -> Proof:
 
 
 def _try_other_answers(question: Question, trial: Trial) -> str:
-    if isinstance(question, RuleForm):
-        return next(FormProof(question, trial).problems(), "")
-    problem = _try_designs(question, trial)
-    return _try_other_attacks(question, trial) if not problem and isinstance(question, Repair) else problem
+    match repair := trial.progress.scenario.repairs.get(question.id):
+        case None:
+            return _try_designs(question, trial)
+        case RuleForm():
+            return next(FormProof(repair, trial).problems(), "")
+        case Repair():
+            return _try_designs(repair, trial) or _try_other_attacks(repair, trial)
+        case _:
+            assert_never(repair)
 
 
 def _try_designs(question: Question, trial: Trial) -> str:
@@ -76,7 +82,7 @@ def _try_other_attacks(question: Repair, trial: Trial) -> str:
     attacks = {"the solution": solution_attack(scenario, question)}
     attacks |= {f"the attack on {option.id}": option.then for option in question.options}
     world = trial.session.timeline.world(trial.branch, trial.progress.began[question.first_step])
-    for choice, (name, attack) in product(question.answer.split(","), attacks.items()):
+    for choice, (name, attack) in product(question.right_options, attacks.items()):
         twig = replace(trial, asked={}, began={}, claims=None)
         twig.test_repair(question, choice, attack_on(question, choice, attack, world))
         if twig.progress.is_disturbed(question.id):

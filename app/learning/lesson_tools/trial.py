@@ -87,8 +87,8 @@ class Trial:
 
     def answer(self, question: Question, choice: str | None, choose: Chooser) -> None:
         """Answer a question that was asked on this branch."""
-        if isinstance(question, Repair) and choice is not None:
-            self.test_repair(question, choice)
+        if choice is not None and (repair := self.progress.scenario.repairs.get(question.id)):
+            self.test_repair(repair, choice)
             return
         answer = self.progress.answer(question.id, choice)
         asked = self.progress.asked(question.id)
@@ -151,9 +151,9 @@ def try_design(trial: Trial, question: Question, choice: str, claims: ClaimCheck
     known = trial.progress.asked(question.id)
     if known is None:
         raise ValueError(f"question {question.id} was not asked")
-    if isinstance(question, Repair):
+    if repair := trial.progress.scenario.repairs.get(question.id):
         twig = replace(trial, asked={}, began={}, claims=claims)
-        twig.test_repair(question, f"{choice}/attack")
+        twig.test_repair(repair, f"{choice}/attack")
         return twig
     twig = fork(trial, known.position)
     twig.claims = claims

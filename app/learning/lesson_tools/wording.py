@@ -9,8 +9,6 @@ from typing import Final
 from app.learning.lessons.citations import LEGAL, citations_in, is_known
 from app.learning.lessons.model import Lesson, Scenario, Step
 from app.learning.lessons.questions.base import Question
-from app.learning.lessons.questions.form import RuleForm
-from app.learning.lessons.questions.options import MultipleChoice
 from app.learning.lessons.render import plain_html, word_count
 from app.learning.lessons.words import explained
 
@@ -22,6 +20,7 @@ MAX_STEP_WORDS: Final = 100
 """The word limit for a step, its question and all options together."""
 MAX_NEW_WORDS: Final = 4
 """The maximum number of glossary terms that one step introduces."""
+_WORD_LIMITS: Final = {"line": MAX_LINE_WORDS, "paragraph": MAX_WORDS, "two paragraphs": 2 * MAX_WORDS}
 _EXPLAINED: Final = re.compile(r'<span class="word"[^>]*>([^<]+)<')
 
 
@@ -82,51 +81,12 @@ def _of_step(step: Step, works: Mapping[str, str]) -> Iterator[str]:
 def _of_question(question: Question, works: Mapping[str, str]) -> Iterator[str]:
     where = f"question {question.id}"
     yield from _too_long(f"{where}: its text", question.prompt, MAX_WORDS)
-    if isinstance(question, RuleForm):
-        texts = list(_texts_of_form(question))
-        for what, text, most in texts:
-            yield from _too_long(f"{where}: {what}", text, most)
-        told = " ".join(text for _, text, _ in texts)
-    elif isinstance(question, MultipleChoice):
-        yield from _of_options(where, question)
-        told = " ".join(text for option in question.options for text in (option.says, option.because, option.instead))
-    else:
-        because, instead = question.because(None, ""), question.instead("")
-        items = dict(question.labels())
-        for item, says in items.items():
-            yield from _too_long(f"{where}: item {item}", says, MAX_LINE_WORDS)
-        yield from _too_long(f"{where}: its feedback", because, MAX_WORDS)
-        if not instead:
-            yield f"{where} has no instead: what do learners with another answer overlook?"
-        yield from _too_long(f"{where}: its instead", instead, MAX_WORDS)
-        told = " ".join([because, instead, *items.values()])
-    yield from _unknown_sources(where, [*question.sources, *citations_in(f"{question.prompt} {told}")], works)
-
-
-def _texts_of_form(form: RuleForm) -> Iterator[tuple[str, str, int]]:
-    """Yield the name of each text of a form, the text, and its word limit."""
-    for blank in form.blanks:
-        yield f"blank {blank.id}", blank.says, MAX_LINE_WORDS
-        yield from ((f"option {option.id}", option.says, MAX_LINE_WORDS) for option in blank.options)
-    for attack in form.attacks:
-        yield f"attack {attack.id}", attack.says, MAX_WORDS
-        yield f"instead of {attack.id}", attack.instead, MAX_WORDS
-    yield from ((f"the feedback to {option.id}", option.because, MAX_WORDS) for option in form.options)
-
-
-def _of_options(where: str, question: MultipleChoice) -> Iterator[str]:
-    answers = question.answer.split(",")
-    # After a wrong answer, a learner reads why it is wrong and, for a prediction, what happened.
-    because = "" if question.is_per_branch else question.option(answers[0]).because
-    for option in question.options:
-        yield from _too_long(f"{where}: option {option.id}", option.says, MAX_LINE_WORDS)
-        if option.id in answers:
-            yield from _too_long(f"{where}: the feedback to {option.id}", option.because, MAX_WORDS)
-        elif not option.instead:
-            yield f"{where}: option {option.id} has no instead: what do learners who choose it overlook?"
-        else:
-            yield from _too_long(f"{where}: the feedback to {option.id}", f"{option.instead} {because}", 2 * MAX_WORDS)
-            yield from _too_long(f"{where}: instead of {option.id}", option.instead, MAX_WORDS)
+    for name, text, size, if_empty in question.texts():
+        if if_empty and not text:
+            yield f"{where}{if_empty}"
+        yield from _too_long(f"{where}: {name}", text, _WORD_LIMITS[size])
+    told = [question.prompt, *(each.text for each in question.texts()), *dict(question.feedback_texts())]
+    yield from _unknown_sources(where, [*question.sources, *citations_in(" ".join(told))], works)
 
 
 def _too_long(what: str, text: str, most: int) -> Iterator[str]:

@@ -169,6 +169,11 @@ class Scenario:
         """The questions of all steps, in order."""
         return tuple(step.question for step in self.steps if step.question is not None)
 
+    @property
+    def repairs(self) -> dict[str, Repair]:
+        """The questions that are tested by an attack, by their IDs."""
+        return {question.id: question for question in self.questions if isinstance(question, Repair)}
+
     def question(self, question: str) -> Question:
         """Return the question with the given ID. Raises KeyError if there is none."""
         for candidate in self.questions:
@@ -244,7 +249,7 @@ class Lesson:
     @property
     def rounds(self) -> tuple[tuple[Scenario, Repair], ...]:
         """The repairs with their scenarios. Each is a line on the learner's sheet of rules."""
-        return tuple((each, asked) for each in self.scenarios for asked in each.questions if isinstance(asked, Repair))
+        return tuple((each, repair) for each in self.scenarios for repair in each.repairs.values())
 
     @property
     def is_in_rounds(self) -> bool:

@@ -9,10 +9,10 @@ from typing import Final, NamedTuple
 
 from app.learning.lessons.attacks import Attack, Played, adapted, play, turns_of
 from app.learning.lessons.conditions import predicate
-from app.learning.lessons.questions.form import LAST_READER, RuleForm, beaten_rule
+from app.learning.lessons.questions.form import LAST_READER
 from app.learning.lessons.questions.form_parts import StoredAttack
 from app.learning.lessons.questions.options import Option
-from app.learning.lessons.questions.repair import Repair
+from app.learning.lessons.questions.repair import Repair, beaten_rule
 from raft_core.check import Checks
 from raft_core.role import LEADER
 from raft_core.script import RunFor, View, parse_directive
@@ -47,7 +47,7 @@ def attack_on(repair: Repair, choice: str, own: Attack, world: World) -> Attack:
     option, phase = repair.option(choice), repair.phase(choice)
     if phase != "attack":
         return lines_under(option, own if phase == "replay" else (), world)
-    if not isinstance(repair, RuleForm):
+    if not repair.attacks:
         return (*option.do, *option.then)
     stored = repair.attacks_on(beaten_rule(choice) or choice)
     attack = stored[0].lines if stored else own
@@ -59,13 +59,13 @@ def attack_on(repair: Repair, choice: str, own: Attack, world: World) -> Attack:
 
 def compare(repair: Repair, choice: str, own: Attack, world: World, played: Sequence[Played]) -> Comparison:
     """Pair the test of an answer, as it is `played`, with the run in which its attack has won."""
-    option, phase = repair.option(choice), repair.phase(choice)
-    if isinstance(repair, RuleForm) and (beaten := beaten_rule(choice)):
+    option = repair.option(choice)
+    if beaten := beaten_rule(choice):
         attack, old = repair.attacks_on(beaten)[0], play(world, attack_on(repair, beaten, own, world))
         before, now = _decisive_turns(attack, repair.option(beaten), old), _decisive_turns(attack, option, played)
         return Comparison(before, now, attack.says)
-    is_own = phase == "replay" or (isinstance(repair, RuleForm) and phase == "attack" and repair.is_accepted(choice))
-    return Comparison(turns_of(play(world, own if is_own else ())), turns_of(played)[len(option.do) :])
+    old = play(world, own if repair.replays_own_attack(choice) else ())
+    return Comparison(turns_of(old), turns_of(played)[len(option.do) :])
 
 
 def _decisive_turns(attack: StoredAttack, option: Option, played: Sequence[Played]) -> list[list[Played]]:

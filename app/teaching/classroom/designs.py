@@ -8,9 +8,8 @@ from typing import Any
 from app.common.languages import Words
 from app.common.wire.server import Question as QuestionFrame
 from app.learning.judging.verdicts import readable
-from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.form_parts import GAP
-from app.learning.lessons.questions.repair import Repair, option_id
+from app.learning.lessons.questions.repair import Repair
 from app.teaching.classroom.state import Poll
 
 
@@ -40,21 +39,14 @@ def most_popular(poll: Poll) -> str:
 
 
 def judge_repairs(repair: Repair, choices: Iterable[str], words: Words) -> dict[str, Any]:
-    """Return the verdicts on a class's repairs as the fields of a record.
-
-    Nothing is simulated, because `lessons check` has run every repair.
-    """
+    """Return the verdicts on a class's repairs as the fields of a record."""
     verdicts: dict[str, tuple[bool, str]] = {}
     marked: dict[str, str | None] = {}
     for choice in choices:
-        if isinstance(repair, RuleForm):
-            verdict = repair.verdict(choice)
-            harm = "" if verdict.accepted else f"{words(verdict.heading)} "
-            holds, says, marked[choice] = verdict.accepted, harm + verdict.feedback, verdict.blank
-        else:
-            option = repair.option(choice)
-            holds = option.id in repair.answer.split(",")
-            says = option.because if holds else option.instead
-        verdicts[choice] = holds, readable(says, {})
-    right = [option_id(repair.right_choice)] if isinstance(repair, RuleForm) else repair.answer.split(",")
+        verdict = repair.verdict(choice)
+        harm = f"{words(verdict.heading)} " if verdict.heading and not verdict.accepted else ""
+        verdicts[choice] = verdict.accepted, readable(harm + verdict.feedback, {})
+        marked[choice] = verdict.blank
+    # A form's votes are charted for each blank, and the choices of two accepted rules may not be safe together.
+    right = repair.right_options[:1] if repair.form() else repair.right_options
     return {"verdicts": verdicts, "marked": marked, "right": right}

@@ -27,10 +27,8 @@ from app.common.wire.classroom import (
     Split,
     Voting,
 )
-from app.common.wire.server import Option
-from app.common.wire.server import RuleForm as FormDocument
+from app.common.wire.server import Option, RuleForm
 from app.learning.lessons import Scenario
-from app.learning.lessons.questions.form import RuleForm
 from app.teaching.classroom.asked import grades_problems
 from app.teaching.classroom.capacity import low_limits
 from app.teaching.classroom.snapshot import ClassSnapshot
@@ -142,7 +140,7 @@ def lesson(snapshot: ClassSnapshot) -> ClassLesson:
                 step=question.step,
                 kind=question.kind,
                 options=[Option(id=id_, says=says) for id_, says in question.labels()],
-                form=FormDocument(**question.document()) if isinstance(question, RuleForm) else None,
+                form=RuleForm(**form) if (form := question.form()) else None,
                 graded=not (question.is_per_branch and snapshot.live.state.settings.weights.get("asked_only")),
             )
             for question in (scenario.questions if scenario is not None else ())

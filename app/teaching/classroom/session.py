@@ -21,7 +21,6 @@ from app.lab.live.own_work import given_until
 from app.lab.live.room import Admitted, Room
 from app.lab.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.lab.live.viewer import Role, Viewer
-from app.learning.lessons.questions.repair import Repair
 from app.storage import Journal
 from app.teaching.classroom.designs import judge_repairs, poll_options
 from app.teaching.classroom.live_class import LiveClass
@@ -281,8 +280,8 @@ class ClassSession(LiveClass, Lecture):
         if guide is None:
             return
         choices = {vote.choice for vote in poll.all_votes}
-        if isinstance(question := guide.scenario.question(poll.id), Repair):
-            results = judge_repairs(question, filter(None, choices), room.words)
+        if repair := guide.scenario.repairs.get(poll.id):
+            results = judge_repairs(repair, filter(None, choices), room.words)
         else:
             results = {"verdicts": {choice or "": guide.as_if(room.branch, poll.id, choice) for choice in choices}}
         self.log.note("decided", question=poll.id, came_true=came_true, **results)

@@ -27,7 +27,7 @@ def summarize_rounds(
         for student, own in courses.homework.groups(homework, assignment, labels).items()
     }
     for scenario in (translated.scenario(each.id) for each in rounds):
-        for repair in (each for each in scenario.questions if isinstance(each, Repair)):
+        for repair in scenario.repairs.values():
             rows, mistakes = [], Counter[str]()
             for student, own in members.items():
                 attempts = [each.attempts.get(scenario.id, Attempt()) for each in own]
@@ -50,13 +50,12 @@ def _work(
 ) -> RoundWork:
     steps = scenario.steps[repair.first_step : repair.step + 1]
     hints = [(max(each.hints.get(step.id, 0) for each in attempts), len(step.hints)) for step in steps]
-    accepted = repair.answer.split(",")
     return {
         **student,
         "first_rule": repair.describe(rules[0]) if rules else "",
         "mistakes": repair.mistakes(rules[0]) if rules else [],
-        "is_first_accepted": bool(rules) and rules[0] in accepted,
-        "is_solved": any(each in accepted for each in rules),
+        "is_first_accepted": bool(rules) and repair.is_accepted(rules[0]),
+        "is_solved": any(map(repair.is_accepted, rules)),
         "tries": len(rules),
         "hints": sum(min(opened, offered) for opened, offered in hints),
         "saw_solution": any(opened > offered for opened, offered in hints),

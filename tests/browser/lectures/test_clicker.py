@@ -206,7 +206,7 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
         (form,) = hall.scenario.questions
         slide, phone = hall.projector.locator(".slide"), hall.phone.locator(".predict")
         hall.advance_to("close")
-        for control in controls_to_change(phone, form, own):
+        for control in controls_to_change(phone, own):
             control.tap()
         expect(phone.get_by_role("button", name="Lock in answer")).to_be_in_viewport(ratio=1)
         phone.get_by_role("button", name="Lock in answer").tap()

@@ -11,7 +11,6 @@ from app.cli.benchmarks.table import Row
 from app.cli.sheets.reader import controls_to_change
 from app.common.data import data_folder
 from app.learning.lessons import Scenario, load
-from app.learning.lessons.questions.form import RuleForm
 from tools.bench.lab.page import Bench, LabPage
 
 LESSON: Final = "invent-raft"
@@ -32,7 +31,7 @@ TIME_A_REPLY: Final = """(selector) => ({
 
 
 def measure_rounds(bench: Bench) -> list[Row]:
-    """Play every round's solution, and test its broken rule and each accepted one."""
+    """Play every round's solution, and test a wrong rule and each accepted one."""
     moves: list[float] = []
     repairs: list[float] = []
     for scenario in load(data_folder("lessons")).lesson(LESSON).scenarios:
@@ -77,9 +76,10 @@ def _attack(lab: LabPage, scenario: Scenario) -> list[float]:
 def _try_repairs(lab: LabPage, scenario: Scenario) -> list[float]:
     """Return the time until the attack on each rule has begun."""
     box, waits = lab.page.locator(".predict"), []
-    (form,) = (question for question in scenario.questions if isinstance(question, RuleForm))
-    for rule in (form.start, *(option.id for option in form.options)):
-        for control in controls_to_change(box, form, rule):
+    (form,) = scenario.repairs.values()
+    wrong = next(rule for rule in form.rules() if not form.is_accepted(rule))
+    for rule in (wrong, *form.right_options):
+        for control in controls_to_change(box, rule):
             control.click()
         waits.append(_time(lab, box.get_by_role("button", name="Test this rule"), ".rule-status:not(.outdated)"))
     return waits

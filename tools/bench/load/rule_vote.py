@@ -11,7 +11,6 @@ from typing import Final
 from app.cli.benchmarks.table import Row
 from app.common.data import data_folder
 from app.learning.lessons import load
-from app.learning.lessons.questions.form import RuleForm
 from raft_core.script import parse
 from tools.bench.load.crowd import Crowd, Viewer
 from tools.bench.load.lecture import Browser
@@ -40,7 +39,7 @@ class Waiter(Viewer):
 def vote_on_rules(server: Server, students: int) -> list[Row]:
     """Measure the delays of a class while the lab attacks the majority's rule."""
     scenario = load(data_folder("lessons")).lesson(LESSON).scenario(ROUND)
-    (form,) = (question for question in scenario.questions if isinstance(question, RuleForm))
+    (form,) = scenario.repairs.values()
     crowd, desk = Crowd(), Browser(server.port)
     desk.ask("/api/instructor", {"key": server.instructor_key})
     opened = desk.ask("/api/classes", {"title": "Lecture", "name": "Presenter", "lesson": LESSON, "scenario": ROUND})

@@ -7,9 +7,9 @@ text, and those who answered wrongly also see `instead`. Answers and outcomes ar
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, ClassVar, Final
+from typing import TYPE_CHECKING, Any, ClassVar, Final, Literal, NamedTuple
 
 from app.learning.lessons.conditions import Remembered
 from app.learning.lessons.judging import Asked, Judge, Moment, Values
@@ -30,6 +30,15 @@ class Decision:
     position: int | None
     showing: Sequence[str]
     candidates: Sequence[str]
+
+
+class NamedText(NamedTuple):
+    """A text of a question, with its name in messages. `if_empty` is the message if a required one is missing."""
+
+    name: str
+    text: str
+    size: Literal["line", "paragraph", "two paragraphs"] = "paragraph"
+    if_empty: str = ""
 
 
 @dataclass(slots=True, frozen=True)
@@ -153,11 +162,30 @@ class Question(ABC):
         """Return the ID and the text of each option or item, in the order in which they are shown."""
         return []
 
+    def corrections(self) -> list[tuple[str, str]]:
+        """Return each wrong answer in words, with what its verdict adds."""
+        return [("Any", self.instead(""))]
+
+    def feedback_texts(self) -> list[tuple[str, str | None]]:
+        """Return each text that a verdict can show, with the answer whose run it describes, if that has its own."""
+        return [(f"{self.instead('')} {self.because(None, '')}", None)]
+
+    def form(self) -> dict[str, Any] | None:
+        """Serialize the blanks of a question whose answer has several parts, which a class votes on separately."""
+        return None
+
     def frame_fields(self, choice: str | None) -> dict[str, Any]:
         """Return the fields of the question frame that this kind sets or overrides. `details` takes any JSON object."""
         return {}
 
     # Messages of `lessons check`.
+
+    def texts(self) -> Iterator[NamedText]:
+        """Yield the texts besides the prompt, so that their lengths and citations can be checked."""
+        yield from (NamedText(f"item {item}", says, "line") for item, says in self.labels())
+        yield NamedText("its feedback", self.because(None, ""))
+        missing = " has no instead: what do learners with another answer overlook?"
+        yield NamedText("its instead", self.instead(""), if_empty=missing)
 
     def check_asked(self, showing: Sequence[str]) -> str:
         """Return the problem with answers that are showing as soon as the question is asked, or ""."""

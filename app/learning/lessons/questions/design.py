@@ -63,13 +63,13 @@ class Design(MultipleChoice):
     @property
     def right_choice(self) -> str:
         """The first of the designs that succeed."""
-        return self.answer.split(",")[0]
+        return self.right_options[0]
 
     def is_right(self, choice: str, came_true: str) -> bool:
         return came_true == STANDS
 
     def is_expected(self, choice: str | None, came_true: str) -> bool:
-        return choice is None or (came_true == STANDS) == (choice in self.answer.split(","))
+        return choice is None or (came_true == STANDS) == (choice in self.right_options)
 
     def script(self, choice: str | None) -> tuple[str, ...]:
         """Return the chosen changes and then the fault. A skipped design has only the fault."""

@@ -9,9 +9,10 @@ from math import prod
 from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from app.learning.lessons.error import LessonError
+from app.learning.lessons.questions.base import NamedText
 from app.learning.lessons.questions.form_parts import HARMS, Blank, RuleVerdicts, StoredAttack, Table, combined_script
 from app.learning.lessons.questions.options import Option
-from app.learning.lessons.questions.repair import Phase, Repair, option_id
+from app.learning.lessons.questions.repair import Phase, Repair, Verdict, beaten_rule, option_id
 
 if TYPE_CHECKING:
     from app.learning.lessons.questions.source import Source
@@ -23,19 +24,6 @@ MAX_RULE_LENGTH: Final = 190
 """The maximum number of characters of a rule. An answer can name two, and must fit in a frame."""
 LAST_READER: Final = "c2"
 """The client whose read ends the test of an accepted rule."""
-
-
-@dataclass(slots=True, frozen=True)
-class Verdict:
-    """The result of the lab's attacks on a rule. For one that falls, the choice in `blank` led to the `decision`."""
-
-    rule: str
-    says: str
-    accepted: bool
-    heading: str
-    blank: str | None
-    decision: str | None
-    feedback: str
 
 
 @dataclass(slots=True, frozen=True)
@@ -52,7 +40,6 @@ class RuleForm(Repair):
     blanks: tuple[Blank, ...]
     table: Table | None
     start: str
-    attacks: tuple[StoredAttack, ...]
     names: tuple[str, ...]
     attack_steps: int
 
@@ -63,6 +50,7 @@ class RuleForm(Repair):
         "attack": ("against", "do", "then", "at", "harm", "instead"),
         "accepted": ("choices", "name", "rule"),
     }
+    ends_with_read = True
 
     @classmethod
     def parse(cls, source: Source) -> RuleForm:
@@ -102,24 +90,17 @@ class RuleForm(Repair):
         return {option.id: option for option in self.options} | dict(zip(self.names, self.options, strict=True))
 
     def rules(self) -> Iterator[str]:
-        """Yield every combination of choices."""
         return map("+".join, product(*(blank.by_id for blank in self.blanks)))
 
     def chosen(self, choice: str) -> dict[str, str]:
         """Return the option of each blank, by their IDs."""
         return dict(zip((blank.id for blank in self.blanks), option_id(choice).split("+"), strict=True))
 
-    def is_accepted(self, choice: str) -> bool:
-        """Return whether the rule of an answer is a right one."""
-        return option_id(choice) in self.answer.split(",")
-
     def attacks_on(self, choice: str) -> list[StoredAttack]:
-        """Return the attacks that are aimed at a rule. The lab plays the first."""
         chosen = self.chosen(choice)
         return [] if self.is_accepted(choice) else [attack for attack in self.attacks if attack.is_aimed_at(chosen)]
 
     def verdict(self, choice: str) -> Verdict:
-        """Return what the lab's attacks do to a rule."""
         rule = self.option(choice)
         if self.is_accepted(choice):
             return Verdict(rule.id, rule.says, True, RuleVerdicts.holds(), None, None, rule.because)
@@ -144,6 +125,9 @@ class RuleForm(Repair):
 
     def phase(self, choice: str) -> Phase:
         return "search" if choice == f"{option_id(choice)}/search" else "attack"
+
+    def replays_own_attack(self, choice: str) -> bool:
+        return self.phase(choice) == "attack" and self.is_accepted(choice) and not beaten_rule(choice)
 
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
         match choice.split("/"):
@@ -172,8 +156,14 @@ class RuleForm(Repair):
     def labels(self) -> list[tuple[str, str]]:
         return []
 
-    def document(self) -> dict[str, Any]:
-        """Serialize what a learner sees of the form."""
+    def corrections(self) -> list[tuple[str, str]]:
+        blanks = {blank.id: blank for blank in self.blanks}
+        return [
+            (" ".join(blanks[blank].filled(option) for blank, option in each.against), f"{each.says} {each.instead}")
+            for each in self.attacks
+        ]
+
+    def form(self) -> dict[str, Any]:
         blanks = [
             {
                 "id": blank.id,
@@ -187,17 +177,21 @@ class RuleForm(Repair):
 
     def frame_fields(self, choice: str | None) -> dict[str, Any]:
         fields = Repair.frame_fields(self, choice)
-        fields["repair"]["form"] = self.document()
+        fields["repair"]["form"] = self.form()
         return fields
+
+    def texts(self) -> Iterator[NamedText]:
+        for blank in self.blanks:
+            yield NamedText(f"blank {blank.id}", blank.says, "line")
+            yield from (NamedText(f"option {option.id}", option.says, "line") for option in blank.options)
+        for attack in self.attacks:
+            yield NamedText(f"attack {attack.id}", attack.says)
+            yield NamedText(f"instead of {attack.id}", attack.instead)
+        yield from (NamedText(f"the feedback to {option.id}", option.because) for option in self.options)
 
     def summarize(self, came_true: str) -> str:
         total = len(list(self.rules()))
         return f"{total - len(self.options)} of {total} rules fall, and the rest survive every attack"
-
-
-def beaten_rule(choice: str) -> str:
-    """Return the other rule that an answer names, or ""."""
-    return choice.partition("/attack/")[2]
 
 
 def _is_rule(rule: str, blanks: Sequence[Blank]) -> bool:

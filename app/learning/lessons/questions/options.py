@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
 from app.learning.lessons.error import LessonError
-from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.base import NamedText, Question
 
 if TYPE_CHECKING:
     from app.learning.lessons.questions.source import Source
@@ -50,6 +50,11 @@ class MultipleChoice(Question):
                 return candidate
         raise KeyError(option)
 
+    @property
+    def right_options(self) -> list[str]:
+        """The IDs of the options that the author has marked as right."""
+        return self.answer.split(",")
+
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
         return any(option.id == choice for option in self.options)
 
@@ -64,6 +69,24 @@ class MultipleChoice(Question):
 
     def labels(self) -> list[tuple[str, str]]:
         return [(option.id, option.says) for option in self.options]
+
+    def corrections(self) -> list[tuple[str, str]]:
+        return [(option.says, option.instead) for option in self.options if option.id not in self.right_options]
+
+    def feedback_texts(self) -> list[tuple[str, str | None]]:
+        return [(f"{each.instead} {each.because}", each.id if self.is_per_branch else None) for each in self.options]
+
+    def texts(self) -> Iterator[NamedText]:
+        # After a wrong answer, a learner reads why it is wrong and, for a prediction, what happened.
+        because = "" if self.is_per_branch else self.option(self.right_options[0]).because
+        for option in self.options:
+            yield NamedText(f"option {option.id}", option.says, "line")
+            if option.id in self.right_options:
+                yield NamedText(f"the feedback to {option.id}", option.because)
+            else:
+                missing = f": option {option.id} has no instead: what do learners who choose it overlook?"
+                yield NamedText(f"the feedback to {option.id}", f"{option.instead} {because}", "two paragraphs")
+                yield NamedText(f"instead of {option.id}", option.instead, if_empty=missing)
 
 
 def parse_option(source: Source) -> Option:

@@ -110,7 +110,7 @@ function drawCase(state, blank) {
   const label = [blank.says.replace(GAP, on.says), isMarked && MARKED].filter(Boolean).join(" ");
   return html`
     <button type="button" class="${look}" data-blank="${blank.id}" role="switch" aria-checked="${String(chosen === on)}"
-      aria-label="${label}" @click="${toggle}">${content}</button>
+      value="${on.id}" aria-label="${label}" @click="${toggle}">${content}</button>
   `;
 }
 

@@ -65,7 +65,7 @@ class MisconceptionSummary(TypedDict):
     shown_by: list[NamedStudent]
 
 
-class RoundWork(NamedStudent):
+class RoundTries(TypedDict):
     """A student's way through a round. `first_rule` is in words, and `tries` counts the different rules tested."""
 
     first_rule: str
@@ -75,6 +75,10 @@ class RoundWork(NamedStudent):
     tries: int
     hints: int
     saw_solution: bool
+
+
+class RoundWork(NamedStudent, RoundTries):
+    """A student with their tries in a round."""
 
 
 class CommonMistake(TypedDict):

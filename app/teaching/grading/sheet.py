@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from typing import TYPE_CHECKING
 
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.copies import MIN_TIMED_ACTIONS
@@ -12,6 +13,9 @@ from app.learning.judging.results import ProblemResult, Result
 from app.learning.lessons.model import Scenario
 from app.teaching.grading.combine import Combined, combine
 from app.teaching.grading.texts import Grades
+
+if TYPE_CHECKING:
+    from app.common.wire.understanding import RoundTries
 
 
 @dataclass(frozen=True)
@@ -22,6 +26,8 @@ class Sheet:
     assignment: GradedLesson
     results: tuple[Result, ...]
     problems: tuple[ProblemResult, ...] = ()
+    tries: Mapping[str, Sequence[RoundTries]] = field(default_factory=dict, compare=False)
+    """The student's tries at each repair, by scenario ID. Only homework records them, and they earn no points."""
 
     @cached_property
     def combined(self) -> Mapping[str, Combined]:

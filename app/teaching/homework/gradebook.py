@@ -10,6 +10,7 @@ from typing import Any, Final
 from app.common.errors import RequestError
 from app.common.security import Signer
 from app.common.texts import Errors
+from app.common.wire.understanding import RoundTries
 from app.common.workers import Workers
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import Result
@@ -38,6 +39,7 @@ from app.teaching.grading.weights import rubric_keys, with_problem_share
 from app.teaching.homework.inbox import Recording
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Student
+from app.teaching.homework.tries import count_tries
 
 NOT_COLLECTED: Final = Grades.not_collected()
 
@@ -60,6 +62,7 @@ class _GradingJob:
     exercises: Sequence[Exercise]
     outcomes: Mapping[str, Mapping[str, Sequence[Outcome]]]
     extensions: Mapping[str, int | None]
+    tries: Mapping[str, Mapping[str, Sequence[RoundTries]]]
 
 
 async def grades(
@@ -106,7 +109,22 @@ async def _create_job(
         state.exercises,
         await homework.attempts.snapshot(students if state.exercises else ()),
         {each: state.extension(each) for each in students},
+        _tries_by_student(homework, same) if wanted.is_detailed else {},
     )
+
+
+def _tries_by_student(homework: HomeworkSession, same: Mapping[str, str]) -> dict[str, dict[str, list[RoundTries]]]:
+    members: dict[str, list[Student]] = {}
+    for member, student in same.items():
+        members.setdefault(student, []).append(homework.state.students[member])
+    rounds = homework.rounds
+    return {
+        student: {
+            each.id: [tries for repair in each.repairs.values() if (tries := count_tries(own, each, repair))]
+            for each in rounds
+        }
+        for student, own in members.items()
+    }
 
 
 def assignments_of(homework: HomeworkSession, wanted: GradeRequest) -> dict[str, GradedLesson]:
@@ -162,6 +180,7 @@ def _book(job: _GradingJob, detailed: bool) -> Book:
         for scenario in scenarios
     ]
     book = with_empty_sheets(book_of(traces, assigned), assigned, dict.fromkeys(job.same.values()))
+    book = replace(book, sheets=tuple(replace(each, tries=job.tries.get(each.student, {})) for each in book.sheets))
     outcomes = _first_outcomes(job)
     return book.with_extensions(job.extensions).with_problems(
         lambda sheet: score_exercises(

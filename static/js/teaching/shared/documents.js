@@ -887,6 +887,18 @@
 
 /**
  * A student's way through a round. `first_rule` is in words, and `tries` counts the different rules tested.
+ * @typedef {object} RoundTries
+ * @property {string} first_rule
+ * @property {string[]} mistakes
+ * @property {boolean} is_first_accepted
+ * @property {boolean} is_solved
+ * @property {number} tries
+ * @property {number} hints
+ * @property {boolean} saw_solution
+ */
+
+/**
+ * A student with their tries in a round.
  * @typedef {object} RoundWork
  * @property {string} id
  * @property {string} label

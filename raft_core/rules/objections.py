@@ -15,6 +15,7 @@ class Objections(Texts):
 
     old_term = Text("{server} is in term {term} already.")
     voted = Text("{server} has voted for {candidate} in term {term}.")
+    kept_vote = Text("{server}'s vote still belongs to {candidate}.")
     older_log = Text("{candidate}'s last entry is term {theirs}, {server}'s is term {own}.")
     shorter_log = Text("{candidate}'s log ends at index {theirs}, {server}'s at index {own}.")
     equal_log = Text("The logs are equal, and {server} requires a newer one.")
@@ -45,6 +46,7 @@ class ShortObjections(Texts):
 SHORT: Final = {
     Objections.old_term.key: ShortObjections.old_term,
     Objections.voted.key: ShortObjections.voted,
+    Objections.kept_vote.key: ShortObjections.voted,
     Objections.older_log.key: ShortObjections.behind,
     Objections.shorter_log.key: ShortObjections.shorter,
     Objections.equal_log.key: ShortObjections.equal,

@@ -3,11 +3,13 @@
 from dataclasses import replace
 from typing import Final
 
-from raft_core.explain import choosing
+from raft_core.explain import choosing, with_clause
 from raft_core.ids import ServerId
 from raft_core.messages import Message
 from raft_core.node import Node
+from raft_core.phrase import Phrase
 from raft_core.rules import Rules
+from raft_core.rules.objections import Objections, because
 from raft_core.variant.base import Variant
 
 
@@ -15,9 +17,19 @@ def _same_vote(node: Node, message: Message) -> ServerId:
     return node.voted_for
 
 
+def _objection(node: Node, _: object) -> Phrase:
+    """Object without naming a term, because the vote may be from an earlier one."""
+    return because(Objections.kept_vote, server=node.name, candidate=node.voted_for_name)
+
+
 def _change(rules: Rules) -> Rules:
+    one_vote = next(clause for clause in rules.may_grant_vote.clauses if clause.name == "one_vote")
+    if not one_vote.left_out:
+        one_vote = one_vote.deciding_by(one_vote.condition)
+        one_vote.objection = _objection
     return replace(
         rules,
+        may_grant_vote=with_clause(rules.may_grant_vote, one_vote),
         vote_in_new_term=choosing(rules.vote_in_new_term, _same_vote, "votedFor stays {node.voted_for_name}"),
     )
 

@@ -111,8 +111,10 @@ class RoundPlayer:
         """Test Raft's rule, and find it on the sheet."""
         option = self.repair.option(self.repair.right_choice)
         self.test(option.id)
-        self.see("Here the repair makes a difference")
-        self.press("Go on")
+        expect(self.panel.locator(".difference")).to_be_visible()
+        self.see("Now")
+        if not self.panel.locator(".predict.right").count():
+            self.press("Go on")
         self.see("The rule holds.")
         self.next()
         self.see(self.scenario.steps[-1].title)

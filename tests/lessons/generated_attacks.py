@@ -44,6 +44,9 @@ def random_move(dice, moves, world):
     move = dice.choice(moves)
     if move.startswith("read"):
         return f"client c1 get x {move} to={leader}"
+    kept = [name for name in names if name != leader][2:]
+    if move == "reconfigure" and len(kept) > 1 and dice.random() < 0.5:
+        return f"reconfigure {leader} {' '.join(kept)} to={leader}"
     return {
         "write": f"client c1 put x {dice.randrange(10, 10**6)} to={leader}",
         "reconnect": "heal",

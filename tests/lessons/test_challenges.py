@@ -1,10 +1,15 @@
 """Tests for the challenge of a scenario and the recap of a lesson."""
 
+import json
+import re
+
 import pytest
 
 from app.learning.lesson_tools.check import check_scenario, unknown_challenge
 from app.learning.lessons import load
 from app.learning.lessons.model import Challenge
+from app.learning.lessons.words import explained
+from app.learning.practice.documents import part_document
 from app.teaching.grading.exercises import exercises_for
 from raft_core.practice import TYPES, ProblemKey, pose, solve, with_topic
 from tests.catalogue import built_in_lessons
@@ -68,6 +73,26 @@ def test_every_round_has_an_exercise_that_only_homework_poses():
     rounds = built_in_lessons().lesson("invent-raft").scenarios
     assert [each.id for each in rounds if each.challenge or list(unknown_challenge(each))] == []
     assert [each.scenario for each in exercises_for(rounds, built_in_lessons())] == [each.id for each in rounds]
+
+
+def terms_in(text):
+    """Return the definition of each glossary term in a text, and the paper's identifiers."""
+    (marked,) = explained([text])
+    return {*re.findall(r'data-says="([^"]+)"', marked), *re.findall(r"\w*[a-z][A-Z]\w+", text)}
+
+
+def test_the_exercise_of_a_round_uses_only_terms_that_the_learner_has_met():
+    met = set()
+    for scenario in (
+        *built_in_lessons().lesson("first-steps").scenarios,
+        *built_in_lessons().lesson("invent-raft").scenarios,
+    ):
+        met |= terms_in(" ".join(f"{step.text} {step.reveal}" for step in scenario.steps))
+        for seed in range(3) if (exercise := scenario.exercise) else ():
+            key = ProblemKey(exercise.type, exercise.level, seed)
+            for part, _ in solve(pose(with_topic(key, exercise.topic) if exercise.topic else key)):
+                labels = re.findall(r'"(?:label|says)": "([^"]+)"', json.dumps(part_document(part)))
+                assert terms_in(" ".join([str(part.question), *labels])) <= met, scenario.id
 
 
 def test_a_quick_check_follows_the_scenario_whose_idea_it_applies():

@@ -79,6 +79,12 @@ def leaders_used_different_lists(run):
     return any(a.id != b.id and a.configuration != b.configuration for a, b in combinations(leaders, 2))
 
 
+def a_retry_would_have_been_confirmed(run):
+    """Return whether S1, as leader, had stored the answer that it would repeat to the second entry's client."""
+    leaders = [node for node in committing_leaders(run) if node.name == "S1" and node.commit_index > 1]
+    return any(not run.world.rules.may_execute.holds(node, node.log.entry(2).data) for node in leaders)
+
+
 CLAIMS = {
     "Another leader went on without it": a_leader_lacks_a_write,
     "Two servers won the same term": two_won_a_term,
@@ -90,6 +96,7 @@ CLAIMS = {
     "S1 and S3 have different entries": holds("committed.x = 1 and S1.last_index > 1 and S3.last_term > S1.last_term"),
     "The older entry is on two of three": holds("S1.commit > 1 and S1.log = S2.log and S2.last_term < S1.term"),
     "S3 could win and replace it": holds("S3.commit > 1 and (S2.last_term = S3.last_term or S1.last_term > 1)"),
+    "S1 would have confirmed that write": a_retry_would_have_been_confirmed,
     "its data lacked a confirmed write": a_stale_leader_answered,
     "on different lists of servers": leaders_used_different_lists,
 }

@@ -46,7 +46,7 @@ def first_difference(comparison: Comparison, words: Words) -> Difference | None:
             position=step.world.position,
             before=words(gone or comparison.decision or Differences.new()),
             now=words(added or Differences.prevented()),
-            why=words(why) if why is not None else None,
+            why=words(why) if why is not None else comparison.change or None,
         )
     return None
 

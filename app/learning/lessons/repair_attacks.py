@@ -29,12 +29,13 @@ MAX_ELECTIONS: Final = 2
 class Comparison(NamedTuple):
     """The turns of an attack under the rule that it has beaten, if any, and under a new one.
 
-    `decision` is the lesson's sentence for where the old rule went wrong.
+    `decision` describes where the old rule went wrong, and `change` is what the new one says instead.
     """
 
     old: list[list[Played]]
     new: list[list[Played]]
     decision: str = ""
+    change: str = ""
 
 
 def lines_under(option: Option, attack: Attack, world: World) -> Attack:
@@ -63,7 +64,7 @@ def compare(repair: Repair, choice: str, own: Attack, world: World, played: Sequ
     if beaten := beaten_rule(choice):
         attack, old = repair.attacks_on(beaten)[0], play(world, attack_on(repair, beaten, own, world))
         before, now = _decisive_turns(attack, repair.option(beaten), old), _decisive_turns(attack, option, played)
-        return Comparison(before, now, attack.says)
+        return Comparison(before, now, attack.says, repair.describe_change(choice))
     old = play(world, own if repair.replays_own_attack(choice) else ())
     return Comparison(turns_of(old), turns_of(played)[len(option.do) :])
 

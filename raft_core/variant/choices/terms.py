@@ -21,6 +21,15 @@ def _forget_term(rules: Rules) -> Rules:
     return replace(rules, survives_restart=choosing(rules.survives_restart, without_term, says))
 
 
+def _take_term_from_log(rules: Rules) -> Rules:
+    def with_last_term(node: Node, disk: Durable) -> Durable:
+        saved = rules.survives_restart.pick(node, disk)
+        return Durable(saved.log.last_term, saved.voted_for, saved.log, saved.snapshot)
+
+    says = "votedFor {value.voted_for_name} and the log up to {value.log.last_index}; the term is its last entry's"
+    return replace(rules, survives_restart=choosing(rules.survives_restart, with_last_term, says))
+
+
 def _lead_on(rules: Rules) -> Rules:
     clause = Clause[Node, Message](
         "newer_term",
@@ -57,6 +66,9 @@ def _ignore_newer_terms(rules: Rules) -> Rules:
 
 CHOICES: Final = (
     choice("forgets_only_term", "Keeps its term only in memory", "Figure 2", "election_safety", _forget_term),
+    choice(
+        "term_from_log", "Restarts in the term of its last entry", "Figure 2", "election_safety", _take_term_from_log
+    ),
     choice("leader_adopts_terms", "Adopts a newer term, and continues to lead", "5.1", "election_safety", _lead_on),
     choice("leader_ignores_terms", "Ignores newer terms while it leads", "5.1", "liveness", _ignore_newer_terms),
 )

@@ -129,6 +129,16 @@ function growth(state, count) {
 }
 
 /**
+ * Return a request to each leader that removes its first two followers, if three voters remain.
+ * @param {State} state
+ */
+const shrinkage = (state) =>
+  leadersOf(state).flatMap((id) => {
+    const kept = state.servers[id].configuration.voters.filter((voter) => voter !== id).slice(2);
+    return kept.length < 2 ? [] : `reconfigure ${[id, ...kept].toSorted().join(" ")} to=${id}`;
+  });
+
+/**
  * @param {State} state
  * @param {string} id
  */
@@ -159,7 +169,7 @@ const ITEMS = {
     return [{ icon: MOVE_ICONS.wait, says, key: "", action: waitAction(state) }];
   },
   add: withScripts("add", (state) => growth(state, 1)),
-  reconfigure: withScripts("reconfigure", (state) => growth(state, 2)),
+  reconfigure: withScripts("reconfigure", (state) => [...growth(state, 2), ...shrinkage(state)]),
   learner: withScripts("learner", (state) => freeNames(state).slice(0, 1).map((id) => `add ${id} as=learner`)),
   promote: withScripts(
     "promote",

@@ -25,7 +25,7 @@ export const MOVE_LABELS = {
   clock: t("Slow down a clock"),
   wait: t("Let time pass"),
   add: t("Add a server"),
-  reconfigure: t("Add two servers"),
+  reconfigure: t("Add or remove two"),
   "read=local": t("Read from a leader"),
   learner: t("Add a learner"),
   promote: t("Promote to voter"),

@@ -1,6 +1,8 @@
-"""The rounds of Invent Raft in the browser. tests/app/lab/lessons/test_repairs.py tests every repair without one."""
+"""The rounds of Invent Raft in the browser. tests/app/lab/lessons/test_rule_forms.py plays every attack without one."""
 
 from __future__ import annotations
+
+import re
 
 import pytest
 from playwright.sync_api import expect
@@ -9,6 +11,8 @@ from tests.browser.axe import violations_in_both_themes
 from tests.browser.round_player import BY_LENGTH, LESSON, ROUNDS, KeyboardPlayer, RoundPlayer, TouchPlayer
 
 WHOSE_LOG = next(each for each in ROUNDS if each.id == "whose-log")
+WRONG_RULES = {"the-read": "at-once+new", "the-change": "joint+at-once"}
+"""Mistakes with a difference at the verdict's own step, or a crowded stage. Other rounds test the broken rule."""
 SMOKE = pytest.mark.smoke("lab", f"lesson {LESSON}")
 EVERY = [pytest.param(each, id=each.id, marks=[SMOKE] if each is ROUNDS[0] else []) for each in ROUNDS]
 
@@ -18,14 +22,17 @@ def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, ro
     page = new_context(1280, 720, device_scale_factor=frames.scale).new_page()
     player = RoundPlayer(page, f"{server.url}/lab", round_, frames)
     player.set_the_scene()
+    # A count of servers would give the rule away, and can be false under the learner's.
+    expect(page.locator(".situation")).to_have_text(re.compile(r"^\s*(S\d (still )?leads term \d\.\s*)+$"))
     player.attack_by_the_solution()
     player.go_to_the_repair()
     if round_.id == "the-change":
         groups = ["For S2: 3 voters, any 2 decide", "For S1: 5 voters, any 3 decide"]
         expect(page.locator(".group-label")).to_have_text(groups)
         expect(player.lab.stage.get_by_text("heard from")).to_have_count(0)
-    player.test(player.repair.start)
-    player.watch_it_fall(player.repair.start)
+    wrong = WRONG_RULES.get(round_.id, player.repair.start)
+    player.test(wrong)
+    player.watch_it_fall(wrong)
     player.finish()
     assert not frames.faults, frames.report()
     if round_ is WHOSE_LOG:

@@ -111,9 +111,17 @@ class RuleForm(Repair):
 
     def mistakes(self, choice: str) -> list[str]:
         """Return the sentence of each choice that an attack is aimed at, beginning with the marked one."""
-        chosen, blanks = self.chosen(choice), {blank.id: blank for blank in self.blanks}
+        chosen = self.chosen(choice)
         blamed = dict.fromkeys(attack.blank for attack in self.attacks_on(choice))
-        return [blanks[blank].filled(chosen[blank]) for blank in blamed]
+        return [self._sentence(blank, chosen[blank]) for blank in blamed]
+
+    def describe_change(self, choice: str) -> str:
+        chosen, attack = self.chosen(choice), self.attacks_on(beaten_rule(choice))[0]
+        changed = (self._sentence(blank, chosen[blank]) for blank, option in attack.against if chosen[blank] != option)
+        return next(changed, "")
+
+    def _sentence(self, blank: str, option: str) -> str:
+        return next(each for each in self.blanks if each.id == blank).filled(option)
 
     def option(self, option: str) -> Option:
         """Return any rule as an option. Raises KeyError if it is not one of this form."""
@@ -157,9 +165,8 @@ class RuleForm(Repair):
         return []
 
     def corrections(self) -> list[tuple[str, str]]:
-        blanks = {blank.id: blank for blank in self.blanks}
         return [
-            (" ".join(blanks[blank].filled(option) for blank, option in each.against), f"{each.says} {each.instead}")
+            (" ".join(self._sentence(blank, option) for blank, option in each.against), f"{each.says} {each.instead}")
             for each in self.attacks
         ]
 

@@ -118,6 +118,10 @@ class Repair(Design):
         """Return the wrong parts of a rule in words, or nothing if it is accepted."""
         return [] if self.is_accepted(choice) else [self.describe(choice)]
 
+    def describe_change(self, choice: str) -> str:
+        """Return the part of a rule that stops the attack which has beaten another rule, or "" if that is unknown."""
+        return ""
+
     def describe(self, choice: str) -> str:
         return Design.describe(self, option_id(choice))
 

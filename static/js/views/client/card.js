@@ -180,6 +180,7 @@ class ClientCard {
     const isWanted = this.#canRequest || outcomes.length > 0 || [...subjects, ...pinned].includes("client");
     const list = outcomeList(outcomes, state, {
       isPlain: isBeginner(vm),
+      isRound: Boolean(vm.lesson?.sheet?.length),
       hasNotes: !isBeginner(vm) && (subjects.length === 0 || Boolean(vm.full)),
       wrong: currentHarm(vm)?.outcome,
       choose: (outcome) => this.#showStep(outcome),

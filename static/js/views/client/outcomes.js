@@ -70,10 +70,10 @@ function mark(outcome) {
 /**
  * @param {Outcome[]} outcomes the newest first
  * @param {State} state
- * @param {{isPlain: boolean, hasNotes: boolean, wrong?: Outcome, choose: (outcome: Outcome) => void}} options `isPlain` leaves out the
- *   kind of a read while there is only one
+ * @param {{isPlain: boolean, isRound?: boolean, hasNotes: boolean, wrong?: Outcome, choose: (outcome: Outcome) => void}} options
+ *   `isPlain` leaves out the kind of a read while there is only one. In a round, the learner's rule decides the kind
  */
-export function outcomeList(outcomes, state, { isPlain, hasNotes, wrong, choose }) {
+export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong, choose }) {
   const ranked = mostImportant(outcomes, wrong);
   const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client);
   const hasServers = new Set(ranked.map(({ operation }) => operation.server)).size > 1;
@@ -83,7 +83,7 @@ export function outcomeList(outcomes, state, { isPlain, hasNotes, wrong, choose 
   function item(outcome) {
     const { kind, client, note, operation } = outcome;
     const { op, key, server, read } = operation;
-    const isBare = op === "get" && !hasKinds && read !== "lease";
+    const isBare = op === "get" && (isRound || !hasKinds) && read !== "lease";
     const answer = describeAnswer(outcome, state);
     const details = [
       hasServers && server && operation.outcome !== "pending" && t("at {id}", { id: server }),

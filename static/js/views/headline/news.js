@@ -81,6 +81,16 @@ function hasNoEffect({ data }, server) {
 }
 
 /**
+ * Describe the end of a request without the client's name, which a round does not introduce.
+ * @param {string} outcome
+ * @param {string} id
+ */
+function describeReply(outcome, id) {
+  if (outcome === "ok") return t("{id} answered the read.", { id });
+  return outcome === "refused" ? t("{id} refused the client's request.", { id }) : t("The client got no answer.");
+}
+
+/**
  * Describe an event, or return null if it is routine after all.
  * @param {Item} item
  * @param {Event} event
@@ -223,6 +233,7 @@ function describe({ step, drag, followsFailure }, event, run) {
     case "ClientCompleted":
       // The commit of a write has been reported already.
       if (event.outcome === "ok" && state?.clients[event.client]?.recent[0]?.op !== "get") return null;
+      if (isInventing(run)) return describeReply(event.outcome, id);
   }
   return describeEvent(event);
 }

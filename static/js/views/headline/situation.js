@@ -5,7 +5,7 @@
 
 import { isRunning } from "../../raft/availability.js";
 import { describeAvailability, describeImported } from "../../raft/availability_sentences.js";
-import { isRemoved, rivalConfigurations } from "../../raft/members.js";
+import { isRemoved, leadersOf, rivalConfigurations } from "../../raft/members.js";
 import { hearersOf } from "../../raft/partitions.js";
 import { hidesCounts, isInventing, usesPlainWords } from "../../state/view_model.js";
 import { list } from "../../words/punctuation.js";
@@ -68,6 +68,20 @@ function describeDisruption(state, ids) {
 }
 
 /**
+ * Say only who leads. Under a rule that a learner has built, a leader's reach does not tell whether it can commit.
+ * @param {State} state
+ */
+function describeLeaders(state) {
+  if (rivalConfigurations(state).length > 0) return t("The servers use different lists.");
+  const leaders = leadersOf(state);
+  if (leaders.length === 0) return t("Nobody leads.");
+  const latest = Math.max(...Object.values(state.servers).map(({ term }) => term));
+  return leaders.map(([id, { term }]) =>
+    term < latest ? t("{id} still leads term {term}.", { id, term }) : t("{id} leads term {term}.", { id, term })
+  ).join(" ");
+}
+
+/**
  * Return the second line. It is empty while it could answer a question or a puzzle, and until its words are introduced.
  * @param {ViewModel} vm
  * @param {State} state
@@ -77,10 +91,7 @@ export function describeSituation(vm, state) {
   if (vm.viewpoint) return { wordings: [describeKnowledge(state, vm.viewpoint)], verdict: "unknown" };
   if (vm.recorded?.imported) return { wordings: [describeImported(state)], verdict: "unknown" };
   if (hidesCounts(vm) || usesPlainWords(vm)) return { wordings: [""], verdict: "unknown" };
-  // The key of the outlined majorities has the counts.
-  if (isInventing(vm) && rivalConfigurations(state).length > 0) {
-    return { wordings: [t("The servers use different lists.")], verdict: "unknown" };
-  }
+  if (isInventing(vm)) return { wordings: [describeLeaders(state)], verdict: "unknown" };
   const { says, brief, verdict } = describeAvailability(state, vm.played);
   const usual = { wordings: [says, brief], verdict };
   // A stuck cluster's line names its cause already. A student's program may have causes of its own.

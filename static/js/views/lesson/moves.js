@@ -71,9 +71,11 @@ function moveButton(move, vm, send) {
     const at = { x: left + width / 2, y: top + height / 2, radius: height / 2 };
     send({ type: "menu", target: { kind: "move", id: move }, at });
   };
+  const when = ON_MESSAGES.includes(move) && isDisabled && t("Possible while a message is in flight");
   // A disabled button would lose the focus during every turn.
   return button(html`<span>${only?.says ?? MOVE_LABELS[move]}</span>`, isDisabled ? null : click, {
     icon: MOVE_ICONS[move],
+    title: when || undefined,
     "data-move": move,
     "aria-disabled": isDisabled && "true",
     "aria-haspopup": !only && "menu",

@@ -45,12 +45,12 @@ export const isOutdated = ({ band, marksConflicts }, index) =>
   marksConflicts && index >= (band?.differsFrom ?? Infinity);
 
 /** @param {RowProps} props */
-export const outdatedNote = ({ state, band, doubleCommit }) =>
+export const outdatedNote = ({ state, doubleCommit }) =>
   doubleCommit
     ? t("two different entries were committed at index {index}", { index: doubleCommit })
     : isGuaranteed(state)
     ? t("will be overwritten")
-    : t("another entry {index} was committed first", { index: band?.differsFrom ?? 0 });
+    : t("another entry was committed there");
 
 /**
  * Return what is special about a log.

@@ -22,13 +22,13 @@ const BROKEN = { replay: t("Your attack still works"), search: t("You broke it")
 export const isOver = ({ ends_us }, vm) => vm.edge.time_us >= ends_us && !vm.playing && !vm.rests;
 
 /**
- * Return the step that the repair has changed while the picture shows it, and else null.
+ * Return the step that the repair has changed while the picture shows it, and else null. It can be the verdict's step.
  * @param {Question} question
  * @param {RepairTest} test
  * @param {ViewModel} vm
  */
 export const reachedDifference = ({ state }, { difference }, vm) =>
-  state === "locked" && difference?.position === vm.position && !vm.playing ? difference : null;
+  ["locked", "right"].includes(state) && difference?.position === vm.position && !vm.playing ? difference : null;
 
 /**
  * Return the harmful decision once the picture has reached it, and else null.

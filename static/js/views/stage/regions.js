@@ -64,7 +64,7 @@ function describeSide(side, isMain, vm, state) {
   const count = counts.length > 1 ? describeCounts(counts) : t("{count} voters", { count: describeCounts(counts) });
   // A changed rule may be satisfied with less than a majority.
   const isMajority = counts.every(({ present, voters }) => 2 * present > voters);
-  const enough = isMajority ? [t("Majority side"), t("Majority")] : [tc("region", "Enough")];
+  const enough = isMajority ? [t("Majority side"), t("Majority")] : [t("Enough by this rule"), tc("region", "Enough")];
   return {
     look: isEnough ? "majority" : "minority",
     lines: [

@@ -65,6 +65,7 @@ async def test_each_attack_pauses_at_its_decision_and_then_fails_against_an_acce
         await player.choose_repair(right.id)
         difference = player.repair.repair.test.difference
         assert difference.position == player.room.branch.last_position
+        assert difference.why
         assert not re.search(r"ind(ex|ices)|configuration|c1|[a-z][A-Z]", f"{difference.now} {difference.why}")
         again = [move.replace("c2", "c1") for move in moves_of(player)[: len(faults)]]
         assert right.moves or form.option(rule).moves or again == faults

@@ -39,6 +39,11 @@ def test_the_first_line_counts_votes_copies_and_confirmations():
     ]
 
 
+def test_a_vote_that_is_kept_for_ever_is_not_dated_to_the_new_term():
+    script = "cluster S1 S2 S3 timers=manual variant=keeps_vote_in_new_term\ntimeout S1; settle; timeout S2; settle"
+    assert "S3 refused to vote for S2 in term 2. S3's vote still belongs to S1." in lines(script, playing=False)
+
+
 def test_a_refusal_replaces_the_count_only_where_the_run_has_stopped():
     script = TYPED + "timeout S3; settle"
     assert lines(script) == ["S3 asks for votes in term 5.", "S3 has 1 of the 2 votes that it needs."]

@@ -123,7 +123,7 @@ function pointOf(step, { goals, lesson, questions }) {
  */
 function explainTest(question, test, vm) {
   const { heading, says } = describeTest(question, test, vm);
-  const difference = reachedDifference(question, test, vm);
+  const difference = question.state !== "right" && reachedDifference(question, test, vm);
   const lines = difference ? describeDifference(difference).slice(0, 2).map((pair) => pair.join(": ")) : [says];
   return [heading, ...lines].filter(Boolean).join("\n");
 }

@@ -107,7 +107,8 @@ function unsavedWordings(server, state, hasTerms) {
   const count = t("{n:entry|entries}", { n });
   const entries = n <= 0 ? [] : n === 1 ? [describeEntry(state, server, lastIndex(server)), count] : [count];
   if (!hasTerms || (saved.term === server.term && saved.voted_for === server.voted_for)) return entries;
-  const isVoteSaved = saved.voted_for !== null && saved.voted_for === server.voted_for && saved.term === 0;
+  const isVoteSaved = saved.voted_for !== null && saved.voted_for === server.voted_for &&
+    saved.term < server.durable_term;
   const ballots = isVoteSaved ? [t("term {term}", { term: server.term })] : ballotWordings(server);
   return ballots.map((ballot) => [ballot, ...entries.slice(0, 1)].join(", "));
 }

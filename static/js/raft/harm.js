@@ -13,7 +13,11 @@ import { describeWrite, isHarmed, outcomesOf, placesOf, secondRun } from "./outc
  * @property {string} says the harm in the client's terms
  * @property {Outcome} outcome the answer that was wrong
  * @property {Record<string, string[]>} wrong the servers that are wrong, each with the wordings of why
- * @property {{indices: number[], text: string, label: string, isLost: boolean}|null} trace its places in the logs
+ * @property {Trace|null} trace its places in the logs
+ */
+
+/**
+ * @typedef {{indices: number[], text: string, label: string, longLabel?: string, isLost: boolean}} Trace
  */
 
 /**
@@ -39,20 +43,24 @@ function lostWrite(outcome, state) {
   const { client, operation, index, kind, what } = outcome;
   const write = describeWrite(operation);
   const places = placesOf(client, operation, index ?? 0, state);
-  const ids = places.filter(({ isTaken }) => isTaken).map(({ id }) => id);
+  const ids = places.filter(({ isLost }) => isLost).map(({ id }) => id);
   const holders = places.filter(({ has }) => has).map(({ id }) => id);
   // A follower that copies its leader's log does nothing wrong.
   const leaders = kind === "gone"
     ? leadersOf(state).map(([id]) => id).filter((id) => !holders.includes(id) && (ids.length === 0 || ids.includes(id)))
     : [];
   const lacks = [t("lacks {write}", { write }), t("no {write}", { write: what })];
-  const fate = ids.length > 0 && holders.length > 0
-    ? t("Another entry has its place on {ids}.", { ids: list(leaders.length > 0 ? leaders : ids) })
-    : holders.length > 0
-    ? t("The newest leader does not have it.")
-    : t("It is gone.");
+  const named = leaders.length > 0 ? leaders : ids;
+  const fate = holders.length === 0
+    ? t("It is gone.")
+    : places.every(({ id, isTaken }) => isTaken || !named.includes(id))
+    ? t("Another entry has its place on {ids}.", { ids: list(named) })
+    : t("It is missing on {ids}.", { ids: list(named) });
   // If no log has it and nobody leads, the servers that had committed it and let it go are to blame.
   const deleters = state.violations.flatMap(({ property, servers }) => property === "monotonic_commit" ? servers : []);
+  const trace = traceOf(outcome, t("Lost"), true);
+  // While other logs still have the write, "Lost" alone would seem wrong.
+  const [id] = holders.length > 0 ? named : [];
   return {
     outcome,
     says: `${t("The client was told that {write} was stored.", { write })} ${fate}`,
@@ -61,7 +69,7 @@ function lostWrite(outcome, state) {
       : ids.length < places.length
       ? blame(ids, ...lacks)
       : blame(deleters, t("deleted {write}", { write }), ...lacks),
-    trace: traceOf(outcome, t("Lost"), true),
+    trace: trace && id ? { ...trace, longLabel: t("Lost on {id}", { id }) } : trace,
   };
 }
 

@@ -123,6 +123,15 @@ function took({ invoked_at_us, completed_at_us }) {
 }
 
 /**
+ * Return whether an entry is known to be that of a client's request.
+ * @param {Entry} entry
+ * @param {string} client
+ * @param {Operation} operation
+ */
+const holds = ({ data }, client, { serial }) =>
+  Boolean(data && "serial" in data && data.serial === serial && data.client === client);
+
+/**
  * Return whether an entry may be that of a client's request. In the log of a student's program, a command is a text
  * such as "c1/2 put x 1", or is left out.
  * @param {Entry} entry
@@ -148,8 +157,11 @@ export const placesOf = (client, operation, index, state) =>
   Object.entries(state.servers).map(([id, { commit_index, log, unknown }]) => {
     const entry = log.entries.findLast((one) => one.index === index);
     const has = index <= log.snapshot.index ||
-      (entry ? mayHold(entry, client, operation) : Boolean(unknown?.includes("log")));
-    return { id, has, isCommitted: commit_index >= index, isTaken: entry !== undefined && !has };
+      (entry ? mayHold(entry, client, operation) : Boolean(unknown?.includes("log"))) ||
+      // A server that has skipped an entry has all later ones at other indices. Only the skipped one is lost.
+      (state.violations?.length > 0 && log.entries.some((one) => holds(one, client, operation)));
+    const [isCommitted, isTaken] = [commit_index >= index, entry !== undefined && !has];
+    return { id, has, isCommitted, isTaken, isLost: isTaken || (isCommitted && !has) };
   });
 
 /**
@@ -213,12 +225,10 @@ export function secondRun(client, { serial, op, key, value, index }, { violation
  * @param {Operation} operation
  * @param {State} state
  */
-function appliedAt(client, { index, serial }, state) {
+function appliedAt(client, operation, state) {
   const committed = committedIn(state);
-  const last = index ??
-    committed?.entries.findLast(({ index, data }) =>
-      index <= committed.index && data && "serial" in data && data.serial === serial && data.client === client
-    )?.index;
+  const last = operation.index ??
+    committed?.entries.findLast((entry) => entry.index <= committed.index && holds(entry, client, operation))?.index;
   return last ? committed?.repeats[last] || last : null;
 }
 

@@ -45,6 +45,19 @@ function incompleteLeaders({ state }) {
 }
 
 /**
+ * Return the two candidates that a server has voted for in one term, or null.
+ * @param {ViewModel} vm
+ * @param {string} id
+ * @param {number} term
+ */
+export function doubleVote({ state }, id, term) {
+  const found = state?.violations.find(({ said, servers }) =>
+    said?.key === "found.voted_twice" && servers.includes(id) && Number(said.values.term) === term
+  );
+  return found?.said ? [found.said.values.first, found.said.values.second].map(String) : null;
+}
+
+/**
  * Return the servers to mark as wrong, each with the wordings of why.
  * @param {ViewModel} vm
  * @returns {Record<string, string[]>}

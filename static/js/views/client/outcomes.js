@@ -33,7 +33,7 @@ export function describeAnswer({ kind, note, client, operation, index }, state) 
     return operation.server ? describeWait(operation, state) : tc("client", "waits");
   }
   if (kind === "disputed") {
-    const [place, other] = placesOf(client, operation, index ?? 0, state).filter(({ isTaken }) => isTaken);
+    const [place, other] = placesOf(client, operation, index ?? 0, state).filter(({ isLost }) => isLost);
     return place && !other ? t("OK, but lost on {id}", { id: place.id }) : t("OK, but disputed");
   }
   const value = abridged(String(operation.result ?? t("none")));

@@ -81,6 +81,17 @@ const isJoining = ({ cause, time_us }, { to }, added) =>
   /^cut S\d-/.test(cause.directive ?? "") && time_us < (added.get(to) ?? -Infinity) + GESTURE_US;
 
 /**
+ * Return whether a step restarts a server, or heals several links that all belong to it.
+ * @param {Step} step
+ * @param {string} id
+ */
+function bringsBack({ events }, id) {
+  if (events.some((event) => event.kind === "ServerRestarted" && event.server === id)) return true;
+  const healed = events.filter((event) => event.kind === "LinkHealed");
+  return healed.length > 2 && healed.every(({ from, to }) => from === id || to === id);
+}
+
+/**
  * Return whether an event can matter. Under a steady load, writes are as routine as heartbeats.
  * @param {Event} event
  * @param {Step} step
@@ -111,10 +122,9 @@ function matters(event, step, { items, leaders, attempts, terms, commits, added,
       return term > wonTerm && isLateVote(step, event.message, term);
     }
     case "CommitAdvanced": {
-      // A follower's commit is routine, unless it shows that a server that has just restarted has caught up.
-      const last = items.findLast((item) => item.event?.kind !== "EntriesRejected")?.event;
-      return !isLoaded &&
-        (leaders.has(event.server) || (last?.kind === "ServerRestarted" && last.server === event.server));
+      // A follower's commit is routine, unless it shows that a server that has just come back has caught up.
+      const last = items.findLast((item) => item.event?.kind !== "EntriesRejected");
+      return !isLoaded && (leaders.has(event.server) || (last !== undefined && bringsBack(last.step, event.server)));
     }
     case "EntriesAppended":
       return !isLoaded && leaders.has(event.server);

@@ -378,7 +378,9 @@ class LogMatrix {
     const animates = vm.branch === this.#shown.branch && ahead > 0 && ahead <= MAX_ANIMATED_STEPS;
     const active = document.activeElement === this.#matrix ? this.#active : null;
     const { asked, leader } = this.#columns;
-    const broken = this.#findBroken(vm, state, asked ? null : leader, this.#window.built);
+    // The trace of a lost write replaces the marks and notes that would also point at the healthy servers.
+    const hasTrace = currentHarm(vm)?.trace?.isLost;
+    const broken = this.#findBroken(vm, state, asked || hasTrace ? null : leader, this.#window.built);
     const committed = hidesCounts(vm) ? null : bandOf(state);
     this.#drawBandHead(bandWordings(state, usesPlainWords(vm)), committed?.index ?? 0);
     // A step that points at some entries has not come to the others yet, and a later question may be about them.
@@ -399,8 +401,7 @@ class LogMatrix {
       marksConflicts: !this.#columns.asked && !isAhead(id),
     }));
     const { inRows, below } = placeNotes(
-      // The trace of a lost write replaces the notes about it, which would also name the healthy servers.
-      rows.flatMap(notesOf).filter(({ look }) => look === "plain" || !currentHarm(vm)?.trace?.isLost),
+      rows.flatMap(notesOf).filter(({ look }) => look === "plain" || !hasTrace),
       ({ text, server }) => this.#window.fitsAfter(text, lastIndex(state.servers[server])),
     );
     setHidden(this.#notes, below.length === 0);

@@ -20,7 +20,9 @@ export function createTrace() {
       const cells = indices.map((index) =>
         html`<span class="${classes(trace.isLost && "lost")}" .style="--i: ${index - base - 1}">${text}</span>`
       );
-      render(html`<b>${trace.label}</b>${cells}`, node);
+      // The long label reaches under the first column.
+      const label = (indices[0] > first && trace.longLabel) || trace.label;
+      render(html`<b>${label}</b>${cells}`, node);
       if (!node.isConnected) matrix.append(node);
     },
   };

@@ -16,7 +16,7 @@ const DEFAULT_BOUND = 10;
  */
 export function createLeases(root) {
   let shown = LEASE_RUNS[DEFAULT_BOUND];
-  /** The position of the slider for S2's real clock, or -1 if there is no run with it. */
+  /** The position of the slider for the real clocks, or -1 if there is no run with them. */
   let real = -1;
   let chosen = 0;
 
@@ -55,7 +55,7 @@ export function createLeases(root) {
           })}"
             .value="${live(String(chosen))}" @input="${slide}">
         </label>
-        ${whatIf(chosen !== real, reset)}
+        ${real >= 0 && whatIf(chosen !== real, reset)}
         <p class="lease-outcome" role="status" ?data-harm="${isStale}">${outcome}</p>
         <div>${leaseBars({ clocks: [leader, clock, other], is_real_time: true }, { axisMs: AXIS_MS, pins })}</div>
       </div>
@@ -67,7 +67,8 @@ export function createLeases(root) {
   return {
     update({ state }) {
       const wanted = LEASE_RUNS[state?.settings.clock_drift_bound ?? DEFAULT_BOUND] ?? LEASE_RUNS[DEFAULT_BOUND];
-      const position = wanted.runs.findIndex(([{ rate }]) => rate === state?.servers.S2?.clock_rate_percent);
+      const [leaderRate, ownRate] = ["S1", "S2"].map((id) => state?.servers[id]?.clock_rate_percent);
+      const position = wanted.runs.findIndex(([{ rate }]) => rate === ownRate && leaderRate === wanted.leader.rate);
       if (wanted === shown && position === real) return;
       [shown, real] = [wanted, position];
       reset();

@@ -173,7 +173,7 @@ export class Configurations {
     /** @type {Box[]} */
     const boxes = [];
     this.#labelLayer.replaceChildren(...this.#groups.map((group, i) => {
-      const place = placeLabel(group, radiusOf(ring, i), [...taken, ...boxes], ring);
+      const place = placeLabel(group, radiusOf(ring, i), [...taken, ...boxes], ring, this.#groups[1 - i]?.ids);
       if (!place) return svg("g", {});
       boxes.push(place.box);
       const { left, right, top, bottom } = place.box;

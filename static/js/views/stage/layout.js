@@ -34,6 +34,8 @@ import { captionLines, captionWidth, LEADING, sizesFor } from "./sizes.js";
 
 /** The minimum gap to the edge of the stage. */
 const MARGIN = 8;
+/** The share of the stage's width above which no server fits beside a control. */
+const FLOOR_SHARE = 0.85;
 /** The padding between a side's outline and its servers, relative to the body's radius. */
 const PADDING = 0.36;
 /** The gap between two sides, relative to the body's radius. */
@@ -247,7 +249,10 @@ export function ringLayout(ids, sides, space) {
   const { width, height, top = 0, obstacles = [], audience = "normal", dropped = new Map() } = space;
   const { lines = 2, hasStrip = true, room = 0 } = space;
   const home = evenly(ids);
-  const area = grown({ left: 0, right: width, top, bottom: height }, -MARGIN);
+  // The servers are centred above a control that spans the bottom of the stage.
+  const floors = obstacles.filter((box) => box.right - box.left > FLOOR_SHARE * width && box.top > height / 2);
+  const bottom = Math.min(height, ...floors.map((box) => box.top));
+  const area = grown({ left: 0, right: width, top, bottom }, -MARGIN);
   const groups = sides.map((side) => {
     const isMain = isMainSide(side, sides);
     const drop = isMain ? undefined : side.map((id) => dropped.get(id)).find(Boolean);

@@ -155,7 +155,9 @@ export class Losses {
     const n = group.length;
     // On a link, the long wording would take the room of the messages.
     const isAtEdge = outlines.get(loss.message.from) !== outlines.get(loss.message.to);
-    for (const text of [...isAtEdge ? [t("{n:message|messages} just lost", { n })] : [], t("{n} lost", { n }), ""]) {
+    // After the cross, a bare number would read as "x 1", which is how values are written.
+    const long = isAtEdge ? t("{n:message|messages} just lost", { n }) : t("{n:message|messages} lost", { n });
+    for (const text of [long, t("lost: {n}", { n }), ""]) {
       const half = (text ? textWidth(text, size, 600) + 1.7 * size : 1.3 * size) / 2;
       const box = SHIFTS.map((by) =>
         boxAround(along(way, clamp(part + by / (way.length || 1), 0, 1)), half, 0.7 * size)

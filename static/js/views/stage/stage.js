@@ -19,7 +19,7 @@ import { Configurations } from "./configurations.js";
 import { dropAt } from "./drag.js";
 import { createEmptySeat } from "./empty_seat.js";
 import { Flow } from "./flow.js";
-import { centroid, clamp, shifted, touches } from "./geometry.js";
+import { centroid, clamp, overlaps, shifted, touches } from "./geometry.js";
 import { Glide } from "./glide.js";
 import { createHeader } from "./header.js";
 import { Hint } from "./hint.js";
@@ -310,7 +310,10 @@ class Stage {
       });
       this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
     }
-    this.#configurations.avoid([...labels, ...tags, ...this.#losses.labels], ring);
+    // The client's place may be empty, and its figure covers an outline anyway.
+    const { client } = this.#space;
+    const texts = labels.filter((box) => !client || !overlaps(box, client));
+    this.#configurations.avoid([...texts, ...tags, ...this.#losses.labels], ring);
     const flow = isFlow(state, vm.playing, vm.speed);
     if (flow) this.#messages.clear();
     else this.#messages.update(vm, state, ring, [...labels, ...tags, ...this.#losses.labels]);

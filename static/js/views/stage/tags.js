@@ -21,12 +21,13 @@ import { ROLE_LABELS } from "../../raft/roles.js";
 import { hidesCounts, isAsking, isInventing, usesPlainWords } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
-import { wrongServers } from "../harm.js";
+import { list } from "../../words/punctuation.js";
+import { doubleVote, wrongServers } from "../harm.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
-import { clockFigure } from "./figures/clock.js";
+import { clockFigure, isPromising } from "./figures/clock.js";
+import { machineFigures, snapshotFigures } from "./figures/data.js";
 import { diskFigure, memoryFigures } from "./figures/disk.js";
 import { logFigure, remainderFigure } from "./figures/log.js";
-import { snapshotFigures } from "./figures/snapshot.js";
 import { countWordings, subjectWordings, tallyAt } from "./meter_model.js";
 import { refusedBy } from "./refusals.js";
 import { followsRun, reservedRoom, subjectsOf } from "./subjects.js";
@@ -290,6 +291,8 @@ function voteLines(id, server, vm) {
   const { ids, reason } = refusedBy(vm, id, server.term);
   const who = server.voted_for;
   if (!server.up || isUnknown(server, "vote") || usesPlainWords(vm)) return [];
+  const both = vm.awaitsAnswer ? null : doubleVote(vm, id, server.term);
+  if (both) return line("count", t("voted for {who}", { who: list(both) }), t("voted {who}", { who: both.join(", ") }));
   const refusal = ids.length > 0 && t("refused {who}", { who: ids.join(", ") });
   return [
     ...line(
@@ -304,6 +307,17 @@ function voteLines(id, server, vm) {
       reason ?? "",
     ),
   ];
+}
+
+/**
+ * Return the line with the voters that a server believes in, unless they are the leader's.
+ * @param {string} id
+ * @param {ViewModel} vm
+ * @param {State} state
+ */
+function beliefLine(id, vm, state) {
+  const [belief, ...shorter] = isAsking(vm) ? [] : beliefWordings(id, state);
+  return line("fault", belief, ...shorter);
 }
 
 /**
@@ -325,7 +339,7 @@ function subjectLines(id, vm, state, subjects, value) {
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
   const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
   const hasLog = !isUnknown(server, "log") && !has("disk");
-  const [belief, ...shorter] = has("members") && !isAsking(vm) ? beliefWordings(id, state) : [];
+  const keepsPromise = has("clocks") && !isAsking(vm) && isPromising(server, state.settings, vm.time_us);
   /** @type {Partial<Record<Subject, () => Line[]>>} */
   const figures = {
     disk: () => [diskFigure(id, state, hasTerms), ...memoryFigures(server, state, hasTerms, vm.time_us)],
@@ -345,8 +359,9 @@ function subjectLines(id, vm, state, subjects, value) {
     ...comesFirst ? tally : [],
     ...isFree ? value : [],
     ...line("note", (has("members") || isFree) && describeMembership(id, vm, state)),
-    ...line("fault", belief, ...shorter),
+    ...has("members") ? beliefLine(id, vm, state) : [],
     ...faults.flatMap((fault) => line("fault", fault)),
+    ...line("note", keepsPromise && t("will not vote")),
     ...line("note", server.up && (server.transfer || (has("snapshots") && server.receiving)) && activityOf(server, vm)),
     ...comesFirst ? [] : tally,
     ...has("votes") && tally.length === 0 ? voteLines(id, server, vm) : [],
@@ -396,14 +411,18 @@ export function tagOf(id, vm, state) {
     const status = server.up && server.role !== "follower"
       ? line("fault", t("still asks for votes"))
       : line("note", server.up ? t("still running") : t("down"));
-    return { ...tag, role: [t("Removed")], lines: [...culprit, ...status, ...name] };
+    const belief = subjects?.includes("members") ? beliefLine(id, vm, state) : [];
+    return { ...tag, role: [t("Removed")], lines: [...culprit, ...status, ...belief, ...name] };
   }
   const role = roleWordings(id, vm, state);
   // Beside a snapshot's data, the current values need a label.
   const [first, ...others] = subjects?.includes("snapshots")
     ? values.map((data) => t("now: {data}", { data }))
     : values;
-  const value = line("value", first, ...others);
+  // As the only subject, they get a labelled block. A beginner has not met state machines yet.
+  const hasBlock = String(subjects) === "values" && !isBeginner(vm);
+  const value = hasBlock ? machineFigures(server, values) : line("value", first, ...others);
   const lines = subjects ? subjectLines(id, vm, state, subjects, value) : memberLines(id, vm, state, value);
-  return { ...tag, role, isPlain: role[0] === ROLE_LABELS.follower, lines: [...culprit, ...lines] };
+  const isPlain = role[0] === ROLE_LABELS.follower;
+  return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: [...culprit, ...lines] };
 }

@@ -35,7 +35,9 @@ export function voterGroups(state, isAsked) {
     const long = needed < voters.length
       ? t("{n:voter|voters}, any {needed} decide", values)
       : t("{n:voter|voters}, all needed", values);
-    const counts = isAsked ? [t("{count:voter|voters}", { count: values.n })] : [long, t("{needed} of {n}", values)];
+    const counts = isAsked
+      ? [t("{count:voter|voters}", { count: values.n })]
+      : [long, t("any {needed} of {n}", values), t("needs {needed}", values)];
     return {
       ids: voters,
       wordings: counts.map((count) => groups.length > 1 ? t("{name}: {count}", { name, count }) : count),
@@ -56,9 +58,13 @@ export function beliefWordings(id, state) {
   if (!state.servers[id].up || own.length === 0 || String(own) === String(usual)) return [];
   const names = t("its voters: {ids}", { ids: own.join(" ") });
   const n = own.length;
-  return n === usual.length
-    ? [names, t("other voters")]
-    : [t("believes in {n:voter|voters}", { n }), t("sees {n:voter|voters}", { n })];
+  if (n === usual.length) return [names, t("other voters")];
+  const isRange = n > 2 && Number(own[n - 1].slice(1)) - Number(own[0].slice(1)) === n - 1;
+  return [
+    isRange ? t("its voters: {ids}", { ids: `${own[0]}–${own[n - 1]}` }) : names,
+    t("believes in {n:voter|voters}", { n }),
+    t("sees {n:voter|voters}", { n }),
+  ];
 }
 
 /**
@@ -67,11 +73,13 @@ export function beliefWordings(id, state) {
  * @param {number} radius the outline's distance from the servers
  * @param {Box[]} taken
  * @param {Ring} ring
+ * @param {string[]} [rivals] the servers of the other group, whose area the label avoids
  */
-export function placeLabel({ ids, wordings }, radius, taken, ring) {
+export function placeLabel({ ids, wordings }, radius, taken, ring, rivals = []) {
   const [spots, font] = [[...ring.spots.values()], ring.fonts.line];
   const members = spots.filter(({ id }) => ids.includes(id));
   const [corners, middle] = [hull(members), centroid(members)];
+  const rivalCorners = rivals.length > 1 ? hull(spots.filter(({ id }) => rivals.includes(id))) : [];
   for (const text of wordings) {
     const [across, down] = [textWidth(text, font, 650) / 2 + 0.6 * font, 0.85 * font];
     /** @type {{text: string, box: Box, cost: number}|null} */
@@ -87,7 +95,8 @@ export function placeLabel({ ids, wordings }, radius, taken, ring) {
         if (away > radius + across || cost >= (best?.cost ?? Infinity)) continue;
         // On a link, the label would be in the way of messages.
         const isOnLink = spots.some((a, i) => spots.slice(i + 1).some((b) => crosses(a, b, box)));
-        const total = cost + (isOnLink ? radius : 0);
+        const isOnRival = rivalCorners.length > 1 && distanceToHull({ x, y }, rivalCorners) < radius + across;
+        const total = cost + (isOnLink ? radius : 0) + (isOnRival ? 2 * radius : 0);
         if (total < (best?.cost ?? Infinity)) best = { text, box, cost: total };
       }
     }

@@ -1,5 +1,6 @@
 """The stage's texts for harm, disks, snapshots and clocks, for the frames of real runs."""
 
+import re
 from itertools import groupby
 
 import pytest
@@ -34,12 +35,30 @@ def test_every_demonstration_ends_with_its_harm_in_the_picture(harm, headline, a
     assert {name: end for name, end in ends.items() if headline not in end[0] or answer not in str(end[1])} == {}
 
 
+@pytest.mark.slow
+def test_no_server_is_said_to_lack_a_write_that_it_has_when_a_demonstration_plays_on():
+    paths = [path for path in list_scripts().values() if path.parent.name in ("lost_write", "different_values")]
+    later = "\nheal; set network=auto timers=auto; client c8 put z 81; step 40; client c9 put z 91; step 40"
+    runs = told([broadcast_of(path.read_text(encoding="utf-8") + later)[1] for path in paths], names={})
+    claims = set()
+    for path, run in zip(paths, runs, strict=True):
+        for step in run:
+            if found := re.match(r"The client was told that (\w+ = \w+) was stored. (.*)", step["first"]):
+                write, fate = found.groups()
+                named = list(step["writes"]) if fate == "It is gone." else re.findall(r"S\d", fate)
+                marked = [server for server, tag in step["tags"].items() if f"lacks {write}" in tag]
+                is_true = bool(named) and all(write not in step["writes"][server] for server in named + marked)
+                claims.add((is_true, path.stem, step["first"]))
+    assert len(claims) > 30
+    assert [claim for is_true, *claim in claims if not is_true] == []
+
+
 def test_only_the_server_that_skipped_an_entry_is_marked():
-    attack = "isolate S3; client c1 put x 2; settle; heal; client c1 put x 3; settle"
+    attack = "isolate S3; client c1 put x 2; settle; heal; client c1 put x 3; settle; heartbeat S1; settle"
     script = f"{THREE} timers=manual variant=skips_consistency_check{WRITTEN}{attack}"
     end = pictures(script, subjects=["client"], lessonStep="a")[-1]
     assert end["tags"] == {"S1": [], "S2": [], "S3": ["lacks x = 2"]}
-    assert "Write x = 2: OK, but lost on S3" in end["answers"]
+    assert end["answers"][:2] == ["Write x = 3: OK", "Write x = 2: OK, but lost on S3"]
     assert "was stored" not in pictures(script, awaitsAnswer=True)[-1]["first"]
 
 
@@ -68,11 +87,32 @@ def test_a_snapshot_keeps_its_data_while_the_values_move_on():
     assert end["tags"]["S1"] == ["snapshot up to 2: x = 1", "now: x = 2"]
 
 
+def test_values_alone_are_drawn_as_state_machines():
+    tags = pictures(f"{THREE} timers=manual\nisolate S3{WRITTEN}crash S2", pinned=["values"])[-1]["tags"]
+    assert tags == {"S1": ["state machine: x = 1"], "S2": [], "S3": ["state machine: empty"]}
+
+
+def test_a_reconnected_server_that_catches_up_is_the_headline():
+    script = f"{THREE} timers=manual{WRITTEN}isolate S3; client c1 put x 2; settle; heal; heartbeat S1; settle"
+    assert pictures(script)[-1]["first"] == "S3 is back, and has learned that x=2 is committed."
+
+
+def test_a_removed_server_names_the_voters_that_it_believes_in():
+    script = f"{THREE} timers=manual{WRITTEN}isolate S3; remove S3; settle"
+    assert "its voters: S1–S3" in pictures(script, pinned=["members"])[-1]["tags"]["S3"]
+
+
+def test_a_double_vote_names_both_candidates():
+    script = f"{THREE} timers=manual latency=100ms variant=votes_twice\ncut S1-S2; timeout S1; timeout S2; settle"
+    assert "voted for S1 and S2" in pictures(script, pinned=["votes"])[-1]["tags"]["S3"]
+
+
 def test_a_slow_leaders_lease_outlasts_the_promises():
     script = f"{THREE} leader_stickiness=on timers=manual{WRITTEN}clock S1 rate=0.2; heartbeat S1; run 3s; isolate S1"
     tags = pictures(script, pinned=["clocks"])[-1]["tags"]
     assert " left, slow clock" in tags["S1"][0]
     assert tags["S2"] == ["promise over"]
+    assert pictures(script.replace("run 3s", "run 1s"), pinned=["clocks"])[-1]["tags"]["S2"][-1] == "will not vote"
 
 
 def test_the_sandbox_follows_events_but_not_a_candidate_that_tries_again():

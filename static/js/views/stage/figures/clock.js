@@ -93,3 +93,12 @@ export function clockFigure(server, settings, time_us, isAsked) {
     },
   };
 }
+
+/**
+ * Return whether a follower's promise is still running.
+ * @param {Server} server
+ * @param {Settings} settings
+ * @param {number} time_us
+ */
+export const isPromising = (server, settings, time_us) =>
+  server.role === "follower" && Boolean(countdownOf(server, settings, time_us)?.share);

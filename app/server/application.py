@@ -37,6 +37,7 @@ from app.lab.routes.lesson_endings import lesson_endings_router
 from app.lab.routes.log_imports import imports_router
 from app.lab.routes.pages import add_error_handlers, pages_router
 from app.lab.routes.practice import practice_pages_router, practice_router
+from app.lab.routes.public_turns import PublicTurns
 from app.lab.routes.recordings import recordings_router
 from app.lab.routes.reference import reference_router
 from app.lab.routes.room_socket import socket_router
@@ -107,6 +108,7 @@ def create_app(
     app.add_middleware(SecurityHeaders, framers=lambda: context.trusted_framers)
     app.add_middleware(RequestLog)
     app.add_middleware(ProxyMiddleware, settings=settings)
+    app.add_middleware(PublicTurns)
     if guest is not None:
         # Prevent DNS rebinding, which would make another site's page same-origin.
         app.add_middleware(TrustedHostMiddleware, allowed_hosts=LOOPBACK, www_redirect=False)

@@ -122,7 +122,7 @@ def test_nobody_is_left_after_the_retention_period(installation):
     assert found_in(stored(), [*values, *(value for each in PEOPLE for value in each.values())]) == []
 
 
-def test_what_an_earlier_version_left_behind_is_erased_at_the_start(tmp_path, serve, monkeypatch):
+def test_personal_data_left_by_an_earlier_version_is_erased_at_startup(tmp_path, serve, monkeypatch):
     async def do_nothing(*_):
         pass
 

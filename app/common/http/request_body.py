@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from typing import Final
+from urllib.parse import parse_qsl
 
 from starlette.requests import ClientDisconnect, Request
 
@@ -14,6 +15,7 @@ MAX_UPLOAD_BYTES: Final = 32 * 1024 * 1024
 """The size of the largest body that any route accepts. Forwarding and the example proxies have the same limit."""
 MAX_JSON_VALUES: Final = 50_000
 """Parsing blocks the event loop, and its time depends on the number of values much more than on their length."""
+MAX_FORM_FIELDS: Final = 1_000
 BODY_S: Final = 60.0
 """The timeout for receiving a body."""
 
@@ -58,3 +60,9 @@ def check_json_size(body: bytes) -> bytes:
         legal = Legal.most_values(f"{MAX_JSON_VALUES:,}")
         raise RequestError("too_large", Errors.body_too_large(), where="body", legal=legal, status=413)
     return body
+
+
+def parse_form(body: bytes) -> dict[str, str]:
+    """Parse a URL-encoded form. Fields after the first `MAX_FORM_FIELDS` are ignored, which limits the time."""
+    fields = body.decode("utf-8", "replace").split("&", MAX_FORM_FIELDS)[:MAX_FORM_FIELDS]
+    return dict(parse_qsl("&".join(fields), keep_blank_values=True))

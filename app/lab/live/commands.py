@@ -67,7 +67,7 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
         raise RequestError("watching", Errors.watching_only(), where="type", legal=legal)
     if not isinstance(frame, WATCHER_FRAMES):
         check_writable(room)
-    if isinstance(frame, Seek | Explain | Diagnose):
+    if isinstance(frame, WATCHER_FRAMES):
         # These compute earlier steps again, and frames that have already arrived are read without yielding.
         await room.give_way()
     if isinstance(frame, Asking):

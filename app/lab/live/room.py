@@ -181,7 +181,7 @@ class Room:
             raise RequestError("room_over", Errors.room_over())
         if len(self.viewers) >= self.settings.max_viewers:
             raise RequestError("room_full", Errors.room_full(), legal=Legal.most_viewers(self.settings.max_viewers))
-        viewer = Viewer(role, self.broadcast, self.metrics, self.settings, words)
+        viewer = Viewer(role, self.broadcast, self.metrics, self.settings, words, self.give_way)
         viewer.member = member
         viewer.reply(self.welcome(role, words, life))
         self.viewers.add(viewer)

@@ -7,12 +7,19 @@ takes several iterations. Here an iteration runs one slice, however many computa
 from __future__ import annotations
 
 import asyncio
+import sys
 from collections import deque
 from typing import Final
 
 LONG_S: Final = 0.02
 MAX_PAUSE_S: Final = 0.5
 """A slice that takes longer than `LONG_S` is followed by a pause of the same length, up to this limit."""
+FULL_SLICE_S: Final = 0.003
+SHORT_PAUSE_S: Final = 0.0 if sys.platform == "emscripten" else 0.001
+"""The pause after any other full slice, in which a request runs many iterations and threads get the interpreter lock.
+
+The static site needs none, and a browser would make it much longer.
+"""
 
 _waiting: Final[dict[asyncio.AbstractEventLoop, deque[asyncio.Future[None]]]] = {}
 """The queue of each event loop. It exists only while that loop has such computations."""
@@ -42,5 +49,7 @@ def _end_turn(loop: asyncio.AbstractEventLoop, began: float) -> None:
     spent_s = loop.time() - began
     if spent_s > LONG_S:
         loop.call_later(min(spent_s, MAX_PAUSE_S), _start_turn, loop)
+    elif SHORT_PAUSE_S and spent_s > FULL_SLICE_S:
+        loop.call_later(SHORT_PAUSE_S, _start_turn, loop)
     else:
         _start_turn(loop)

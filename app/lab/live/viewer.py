@@ -9,7 +9,7 @@ from time import monotonic
 from typing import Final, Literal
 
 from app.common.http.websocket_frames import Write
-from app.common.languages import ENGLISH, Words
+from app.common.languages import Words
 from app.common.monitoring.metrics import Metrics
 from app.common.settings import Settings
 from app.common.wire.server import Error, ServerFrame
@@ -53,7 +53,13 @@ class Viewer:
     """A client's cursor in the broadcast, its queue of replies, and the loop that sends both."""
 
     def __init__(
-        self, role: Role, broadcast: Broadcast, metrics: Metrics, settings: Settings, words: Words = ENGLISH
+        self,
+        role: Role,
+        broadcast: Broadcast,
+        metrics: Metrics,
+        settings: Settings,
+        words: Words,
+        give_way: Callable[[], Awaitable[None]],
     ) -> None:
         self.role: Role = role
         self.member: str | None = None
@@ -61,6 +67,7 @@ class Viewer:
         self.words = words
         self.cursor = Cursor(broadcast, settings.lag_frames)
         self.rate = Rate(settings.max_rate)
+        self._give_way = give_way
         self._metrics = metrics
         self._stall_seconds = settings.stall_seconds
         self._replies: deque[str] = deque()
@@ -142,7 +149,7 @@ class Viewer:
                         self._count(outgoing)
                 if _is_full(batch):
                     # Sending does not yield while the buffer has space, so a long catch-up would block the loop.
-                    await asyncio.sleep(0)
+                    await self._give_way()
             if self._is_over:
                 return
 

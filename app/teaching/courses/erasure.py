@@ -27,7 +27,7 @@ async def erase_stored_list(session: Session) -> None:
         course, roster = ownership_of(session.state).course, session.state.roster
         kept = roster.listed
         if any(change.action == "student_deleted" for change in course.history):
-            # No record says who was erased, so it may be anybody who is neither a student nor a member.
+            # The erased student is not recorded, and may be any entry without a student or member.
             students = find_entries(course, roster.class_list)
             kept = [each for at, each in enumerate(kept) if at in students or each.id in roster.matching.holders]
         await _replace_stored_list(session, None if course.is_implicit else kept)

@@ -110,7 +110,7 @@ def _unlisted(owner: Ownership, student: Student) -> Student:
 def _newly_listed(owner: Ownership) -> Iterator[str]:
     """Yield the members who were linked to an identifier before the class list had it.
 
-    A corrected list can also pass an identifier to somebody else. So a member stays with a student who once had the
+    A corrected list can also pass an identifier to another person. So a member stays with a student who once had the
     identifier, and leaves a listed student only for a namesake.
     """
     listed = {key_of(each.person): each.person for each in owner.course.enrolled if each.listed}

@@ -64,7 +64,7 @@ class Merge:
             if self._versions() != versions:
                 raise RequestError("work_changed", CourseErrors.merge_outdated(), where="student", status=409)
             if duplicate.joined:
-                # Otherwise anybody could pick the name, and see the work.
+                # Otherwise another user could claim the name and read the work.
                 await mark_joined(course, self.kept)
             await course.log.write("released", student=duplicate.id, by=by)
             for plan in plans:

@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from base64 import urlsafe_b64decode
 from time import time
-from urllib.parse import parse_qsl
 
+from app.common.http.request_body import parse_form
 from app.common.security import Signer
 from app.teaching.lti.claims import CORE, read_object, read_text
 from app.teaching.lti.deep_linking import PICKER_PURPOSE
@@ -19,7 +19,7 @@ from app.teaching.roster.resource_link import ResourceLink
 
 def link_of_request(path: str, body: bytes, tool: Tool, signer: Signer) -> ResourceLink | None:
     """Return the link that a posted form is about, or None if the request is invalid or any server can handle it."""
-    form = dict(parse_qsl(body.decode("utf-8", "replace")))
+    form = parse_form(body)
     try:
         if path.endswith(LAUNCH_PATH):
             _, platform = tool.logins.find(form.get("state", ""))

@@ -16,6 +16,7 @@ from app.common.http.rate_limits import FORGET_AT, ConnectionCounter, TokenBucke
 from app.lab.offline import log_reading
 from app.server.application import create_app
 from tests.app.browser import Browser
+from tests.app.classmates import person
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import ManualClock, wait_until
 from tests.courses.term import Term
@@ -127,6 +128,15 @@ def test_a_valid_body_may_have_any_number_of_values(serve):
     path, columns = f"{term.path}/export", {str(number): "Column" for number in range(60_000)}
     assert term.owner.ask("POST", path, {"form": "csv", "columns": columns})["content"]
     assert term.owner.refused("POST", path, {"form": "pdf", "columns": columns}) == (422, "bad_body")
+
+
+@pytest.mark.slow
+def test_a_long_script_and_its_mistakes_come_back_from_a_worker(serve):
+    served, script = serve(), "cluster S1 S2\n" + "# A comment.\n" * 2_000
+    room = served.room(served.open_room(script=script + "run until leaders = 1 and not stuck; crash S1")["room"])
+    assert not room.session.world(room.branch).server(1).up
+    error = person(served).ask("POST", "/api/rooms", {"script": script + "crush S1"}, 422)
+    assert (error["code"], error["where"]) == ("bad_script", "script:2002:1")
 
 
 def test_full_server_returns_503_with_retry_after(make_settings: MakeSettings) -> None:

@@ -18,6 +18,7 @@ from app.lab.live.metronome import Metronome
 from app.lab.live.recording import script_in_slices, script_of, trace_in_slices
 from app.lab.live.turns import wait_for_turn
 from app.lab.routes.log_imports import LOG_TYPE
+from app.lab.routes.public_turns import PublicTurns
 from app.server.application import create_app
 from raft_core.script import parse
 from raft_core.session import Session
@@ -212,6 +213,20 @@ def test_an_iteration_of_the_loop_runs_one_slice_of_all_public_computations():
             task.cancel()
 
     asyncio.run(scenario())
+
+
+def test_a_request_of_a_class_overtakes_a_burst_of_public_jobs():
+    public, started = ["/api/rooms", "/raft/api/practice/puzzle", "/api/rooms/r/offline"], []
+
+    async def record(scope, *_):
+        started.append(scope["path"])
+
+    async def scenario():
+        app = PublicTurns(record)
+        await asyncio.gather(*(app({"type": "http", "path": path}, None, None) for path in [*public, "/api/classes/c"]))
+
+    asyncio.run(scenario())
+    assert started == ["/api/classes/c", *public]
 
 
 def test_clocks_of_classes_tick_first():

@@ -19,7 +19,7 @@ from app.common.wire import PROTOCOL
 from app.learning.handbook.load import handbook
 from app.learning.practice.documents import part_document
 from raft_core.export.forms import FORMS
-from raft_core.practice.proofs import PROOFS, proof_of
+from raft_core.practice.proofs import all_proofs
 from tools.bench.load.line import room_path
 from tools.bench.load.visitor import CPU, LOG, LONG_RUN, MANY_LINES, SLOW_PATTERN, TARGET_MS, TIMEOUT_S
 from tools.bench.server import Server, server
@@ -42,10 +42,11 @@ PAGES: Final = (
 )
 STALLED: Final = "cluster S1 S2 S3 S4 S5 S6 S7 S8 S9 heartbeat=1ms\ntimeout S1\nrun 100ms\ndisk S1 hang\nstep 20000\n"
 """A cluster that cannot commit, and in which every test write takes as many steps as possible."""
+POSITIONS: Final = [*range(1_000, 15_000, 1_024)] * 5
+"""Positions that are far from a saved world."""
 FRAMES: Final[dict[str, list[dict[str, object]]]] = {
-    "seek": [{"type": "seek", "position": position} for position in range(1_000, 15_000, 1_024)] * 5,
-    "explain": [{"type": "explain", "position": position, "server": None} for position in range(1_000, 15_000, 1_024)]
-    * 5,
+    "seek": [{"type": "seek", "position": position} for position in POSITIONS],
+    "explain": [{"type": "explain", "position": position, "server": None} for position in POSITIONS],
     "diagnose": [{"type": "diagnose", "position": 10_000}] * 3,
     "a condition": [{"type": "intervene", "position": None, "directive": "expect stuck" + " and stuck" * 30}],
     "fork": [{"type": "fork", "position": 15_000}],
@@ -92,7 +93,7 @@ def _uploads(client: httpx.Client, latest: Callable[[], httpx.Response]) -> Iter
     table = "Name,ID,Email\n" + "".join(f"Student {n},S{n},{n}@example.edu{',note' * 250}\n" for n in range(2_000))
     servers = [{"log": list(range(n + 1, n + 41)), "term": 999} for n in range(9)]
     answers = {"level": 3, "seed": 1, "answers": [{"digest": "", "response": [[]] * 20_000}]}
-    proof = {"digest": part_document(proof_of(PROOFS[0].change))["digest"], "response": {"answer": ["timeout S1"] * 4}}
+    proof = {"digest": part_document(next(all_proofs()))["digest"], "response": {"answer": ["timeout S1"] * 4}}
     bodies: dict[str, Any] = {
         "/api/tables": {"content": b64encode(table.encode()).decode()},
         "/api/tables/preview": {"text": table},

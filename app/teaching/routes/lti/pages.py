@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from typing import Any, Final
-from urllib.parse import parse_qsl
 
 from fastapi import Request
 from starlette.responses import HTMLResponse
 
 from app.common.errors import RequestError
 from app.common.http.own_pages import check_type
-from app.common.http.request_body import read_body
+from app.common.http.request_body import parse_form, read_body
 from app.common.texts import Launches
 from app.teaching.context import Context
 from app.teaching.lti.errors import LaunchError
@@ -25,8 +24,7 @@ async def read_form(request: Request) -> dict[str, str]:
     if request.method == "GET":
         return dict(request.query_params)
     check_type(request, FORM_TYPE)
-    body = await read_body(request, MAX_FORM_BYTES)
-    return dict(parse_qsl(body.decode("utf-8", "replace"), keep_blank_values=True))
+    return parse_form(await read_body(request, MAX_FORM_BYTES))
 
 
 def base_url_of(request: Request) -> str:

@@ -65,7 +65,8 @@ export function doubleVote({ state }, id, term) {
 export function wrongServers(vm) {
   if (vm.culprits?.length) return Object.fromEntries(vm.culprits.map((id) => [id, [t("broke the rule")]]));
   const harm = currentHarm(vm);
-  if (!harm) return vm.awaitsAnswer ? {} : incompleteLeaders(vm);
+  // After a harm that the learner has seen, later leaders lack the lost entry through no fault of their own.
+  if (!harm) return vm.awaitsAnswer || (vm.state && harmsIn(vm.state).length > 0) ? {} : incompleteLeaders(vm);
   const voters = vm.violations.flatMap(({ said, servers }) => said?.key === "found.voted_twice" ? servers : []);
   return { ...harm.wrong, ...Object.fromEntries(voters.map((id) => [id, [t("voted twice")]])) };
 }

@@ -8,7 +8,7 @@
 import { isOffered } from "../../input/gestures.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { html, icon, render } from "../../page/html.js";
-import { nextValue, outcomesOf, stepOf } from "../../raft/outcomes.js";
+import { nextValue, stepOf } from "../../raft/outcomes.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t } from "../../words/translate.js";
 import { placeCard } from "../cards.js";
@@ -17,7 +17,7 @@ import { clientPresence } from "../stage/subjects.js";
 import { isBeginner } from "../stage/tags.js";
 import { advance, FIRST_DRAFT, hasNumber, keyOf, operationOf, quoted, requestFields } from "./form.js";
 import { isWaiting, UnseenRequests } from "./next_request.js";
-import { outcomeList } from "./outcomes.js";
+import { latestOutcomes, outcomeList } from "./outcomes.js";
 
 class ClientCard {
   #draft = { ...FIRST_DRAFT };
@@ -176,7 +176,7 @@ class ClientCard {
     const [vm, draft, isOpen] = [this.#last, this.#draft, this.#isOpen];
     if (!vm?.state) return;
     const { state, subjects = [], pinned = [] } = vm;
-    const outcomes = outcomesOf(state, Infinity);
+    const outcomes = latestOutcomes(state, vm.steps);
     const isWanted = this.#canRequest || outcomes.length > 0 || [...subjects, ...pinned].includes("client");
     const list = outcomeList(outcomes, state, {
       isPlain: isBeginner(vm),

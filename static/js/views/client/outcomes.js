@@ -1,12 +1,13 @@
 // The list of what the clients asked and were told, in the order of their requests.
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
-/** @import { Operation, State } from "../../types/state.js" */
+/** @import { Operation, State, Step } from "../../types/state.js" */
 
 import { classes, html, icon, repeat } from "../../page/html.js";
 import { missedWrite } from "../../raft/harm.js";
-import { abridged, describeWait, describeWrite, isHarmed, placesOf } from "../../raft/outcomes.js";
+import { abridged, describeWait, describeWrite, isHarmed, outcomesOf, placesOf } from "../../raft/outcomes.js";
 import { t, tc } from "../../words/translate.js";
+import { countUpTo } from "../fold.js";
 
 /** The rows of the largest figure. The style sheet hides the least important ones in the others. */
 const MAX_ROWS = 4;
@@ -48,6 +49,22 @@ export function describeAnswer({ kind, note, client, operation, index }, state) 
     stale: t("{value}, stale", { value }),
     differs: note,
   }[kind];
+}
+
+/**
+ * Return the recent outcomes, the newest first. Requests made during a pause have the same time, so their steps decide.
+ * @param {State} state
+ * @param {Step[]} steps
+ */
+export function latestOutcomes(state, steps) {
+  /** @param {Outcome} outcome */
+  function positionOf({ client, operation: { serial, invoked_at_us } }) {
+    const [from, to] = [invoked_at_us - 1, invoked_at_us].map((us) => countUpTo(steps, us, (step) => step.time_us));
+    return steps.slice(from, to).find(({ delta }) => delta.clients?.[client]?.operation?.serial === serial)?.position;
+  }
+  return outcomesOf(state, Infinity).sort((one, two) =>
+    two.operation.invoked_at_us - one.operation.invoked_at_us || (positionOf(two) ?? 0) - (positionOf(one) ?? 0)
+  );
 }
 
 /**

@@ -87,6 +87,11 @@ def test_a_snapshot_keeps_its_data_while_the_values_move_on():
     assert end["tags"]["S1"] == ["snapshot up to 2: x = 1", "now: x = 2"]
 
 
+def test_requests_of_the_same_instant_are_listed_in_the_order_in_which_they_were_made():
+    reads = "client c2 get a read=local; client c1 get b read=local; client c2 get c read=local"
+    assert [answer.split()[1] for answer in pictures(f"{THREE}{WRITTEN}{reads}")[-1]["answers"]] == list("cbax")
+
+
 def test_values_alone_are_drawn_as_state_machines():
     tags = pictures(f"{THREE} timers=manual\nisolate S3{WRITTEN}crash S2", pinned=["values"])[-1]["tags"]
     assert tags == {"S1": ["state machine: x = 1"], "S2": [], "S3": ["state machine: empty"]}

@@ -43,6 +43,7 @@ def test_tries_and_hints_are_shown_and_only_problems_decide_the_grade(serve, mon
     report = ben.client.get(f"{path}/report").text
     assert "<code>isolate S3</code>" in report.partition("The attack, in another run")[2].partition("</section>")[0]
     assert "Met in the attack before" not in report
+    assert "In another run: The attack reached this goal." in report
     assert "First rule held" in report
     report = term.owner.client.get(f"{term.grade_path(homework, ada)}/report").text
     assert "3 tries and 2 hints" in report

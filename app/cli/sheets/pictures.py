@@ -21,13 +21,14 @@ TEXTS: Final = {
 SHOWN: Final = """(texts) => Object.keys(texts).filter((kind) =>
   document.querySelector(`#lesson ${texts[kind]}:not([hidden])`))"""
 VISIBLE_TEXT: Final = """(selector) => {
-  const hidden = [...document.querySelectorAll(`${selector} :is(.vh, .act > .actmark)`)].filter((one) => !one.hidden);
+  const omitted = document.querySelectorAll(`${selector} :is(.vh, .act > .actmark, .rule-logs)`);
+  const hidden = [...omitted].filter((one) => !one.hidden);
   for (const one of hidden) one.hidden = true;
   const text = document.querySelector(selector).innerText;
   for (const one of hidden) one.hidden = false;
   return text;
 }"""
-"""Returns an element's text without the parts that are for screen readers only."""
+"""Returns an element's text without its pictures of logs, and without the parts that are for screen readers only."""
 
 
 PAINT: Final = "(isOn) => { document.documentElement.style.opacity = isOn ? null : 0; }"

@@ -49,6 +49,9 @@ def _goal(
     )
     if goal.id in replay.progress.skipped_goals:
         return replace(result, position=None, time_us=None, says="Met in the attack before this run.")
+    if mark.met and any(each.first_step <= goal.step < each.step for each in scenario.repairs.values()):
+        # Such a goal waits for the end of the turn, whose last event has nothing to do with the harm.
+        return replace(result, says="The attack reached this goal.")
     return result
 
 

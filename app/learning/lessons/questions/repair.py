@@ -72,7 +72,7 @@ class Repair(Design):
 
     @property
     def accepted(self) -> dict[str, Option]:
-        """The repairs that go on the learner's sheet, by their IDs."""
+        """The repairs that are listed on the learner's sheet, by their IDs."""
         return {option.id: option for option in self.options if option.rule}
 
     def rules(self) -> Iterator[str]:

@@ -163,7 +163,7 @@ async def test_an_answer_that_is_no_rule_of_the_form_is_refused(make_settings):
 
 
 @story
-async def test_a_test_goes_on_after_a_restart_in_a_copy_and_in_its_trace(make_settings, monkeypatch):
+async def test_a_test_continues_after_a_restart_in_a_copy_and_in_its_trace(make_settings, monkeypatch):
     monkeypatch.setattr(persistence, "KINDS", data_folder("lessons"))
     settings, journal = make_settings(max_rate=10_000), MemoryJournal()
     rooms = persistence.rooms_of(persistence.store_of(settings, journal))

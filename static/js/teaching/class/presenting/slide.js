@@ -62,7 +62,7 @@ const answerItem = ({ letter, says, votes, look }, split) =>
  * The server renders `text` and `conclusion` from the lesson's Markdown, with raw HTML disabled.
  * @param {Content} content
  */
-function slideBody({ text, prompt, options = [], others = [], rule, split, explanation, conclusion }) {
+function slideBody({ text, prompt, options = [], others = [], rule, split, heading, explanation, conclusion }) {
   const answers = (/** @type {string} */ look, /** @type {Answer[]} */ items) =>
     items.length > 0 && html`<ol class="${look}">${items.map((each) => answerItem(each, split))}</ol>`;
   return html`
@@ -70,7 +70,7 @@ function slideBody({ text, prompt, options = [], others = [], rule, split, expla
     ${prompt && html`<p class="slide-prompt">${prompt}</p>`}
     ${rule && (rule.rule === null ? ruleForm(rule) : ruleSummary(rule))}
     ${answers("slide-options", options)}${answers("slide-others", others)}
-    ${explanation && html`<p class="slide-why">${explanation}</p>`}
+    ${(heading || explanation) && html`<p class="slide-why">${heading && html`<b>${heading}</b>`}${explanation}</p>`}
     ${conclusion && html`<div class="slide-text slide-point" .innerHTML="${conclusion}"></div>`}
   `;
 }
@@ -81,11 +81,13 @@ function slideBody({ text, prompt, options = [], others = [], rule, split, expla
  * @returns {Content[]}
  */
 function versionsOf(content) {
-  const { text, prompt, explanation, conclusion } = content;
-  if (!explanation) return text && prompt ? [content, { ...content, text: "" }] : [content];
+  const { text, prompt, heading, explanation, conclusion } = content;
+  if (!heading && !explanation) return text && prompt ? [content, { ...content, text: "" }] : [content];
   // The class has just read the question, and a conclusion is written to be read without the explanation.
   const versions = [content, { ...content, prompt: "" }];
-  return conclusion ? [...versions, ...versions.map((each) => ({ ...each, explanation: null }))] : versions;
+  return conclusion
+    ? [...versions, ...versions.map((each) => ({ ...each, heading: "", explanation: null }))]
+    : versions;
 }
 
 /**

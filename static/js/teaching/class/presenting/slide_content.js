@@ -36,6 +36,7 @@ const MAX_ANSWERS = 5;
  * @property {Answer[]} [others] the answers that are reduced to a short label and a bar
  * @property {import("../../../views/answers/rule_form.js").FormState} [rule] a form with its votes, or the rule under test
  * @property {Split} [split]
+ * @property {string} [heading] the state of a repair's test, above the explanation
  * @property {string|null} [explanation]
  * @property {string} [conclusion] HTML
  * @property {boolean} [isEarlier] whether the picture has moved on since the question was decided
@@ -125,7 +126,7 @@ function explainTest(question, test, vm) {
   const { heading, says } = describeTest(question, test, vm);
   const difference = question.state !== "right" && reachedDifference(question, test, vm);
   const lines = difference ? describeDifference(difference).slice(0, 2).map((pair) => pair.join(": ")) : [says];
-  return [heading, ...lines].filter(Boolean).join("\n");
+  return { heading, explanation: lines.filter(Boolean).join("\n") };
 }
 
 /**
@@ -165,7 +166,7 @@ export function stepContent(step, vm, splits, conclusions) {
     prompt: question.prompt,
     ...(rule ? { rule } : answers(question, split, isDecided || Boolean(test))),
     split,
-    explanation: test ? explainTest(question, test, vm) : isDecided && !isEarlier ? question.feedback : null,
+    ...(test ? explainTest(question, test, vm) : { explanation: isDecided && !isEarlier ? question.feedback : null }),
     conclusion,
     isEarlier,
   };

@@ -1,4 +1,4 @@
-// Designs: the chosen option changes the cluster, which then stands or falls.
+// Designs: the chosen option changes the cluster, which a fault then tests.
 
 import { html, icon } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";

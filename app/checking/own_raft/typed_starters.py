@@ -29,7 +29,7 @@ def _pascal_case(name: str) -> str:
 
 @dataclass(slots=True, frozen=True, kw_only=True)
 class TypedStarter:
-    """A starter with types for messages, a `State` and `Effects`."""
+    """A starter with types for messages, a `State` and `Effects`. The defaults are those of C++ and Rust."""
 
     marker: str
     """A file that the language's earlier starter, which had no such types, lacks."""
@@ -37,9 +37,9 @@ class TypedStarter:
     """The glob patterns of the source files."""
     definition: str
     """The pattern of a line that begins a function. Its group is the function's name."""
-    own_name: Callable[[str], str]
+    own_name: Callable[[str], str] = _snake_case
     """The spelling of the student's handlers and variables."""
-    public_name: Callable[[str], str]
+    public_name: Callable[[str], str] = _snake_case
     """The spelling of the messages' fields, and of the methods of `State` and `Effects`."""
     constant_name: Callable[[str], str] = _pascal_case
     role: str = "Role::{}"
@@ -47,8 +47,8 @@ class TypedStarter:
     receiver: str = ""
     """The prefix of `state` and `effects`."""
     constructor: str
-    start_timer: str
-    first_entry: str
+    start_timer: str = "effects.set_timer(Timer::Election, config.election_timeout)"
+    first_entry: str = "state.log()[0]"
     null: str
     hash_tables: str
     """The end of the question whether a program depends on the order of a hash table, and the remedy."""
@@ -82,11 +82,7 @@ TYPED_STARTERS: Final = {
         sources=("*.cpp", "*.hpp"),
         # A definition starts in the first column, or is within a class and opens its body on the same line.
         definition=rf"(?:(?=\w)(?:[^(=]*[ :&*])?|{_RESULT_TYPE}(?=\w+\([^()]*\)[\w ]*\{{))(\w+)\(",
-        own_name=_snake_case,
-        public_name=_snake_case,
         constructor="Raft::Raft",
-        start_timer="effects.set_timer(Timer::Election, config.election_timeout)",
-        first_entry="state.log()[0]",
         null="nullopt",
         hash_tables="an unordered_map, or an uninitialized variable? Use a std::map, and initialize every member",
     ),
@@ -124,11 +120,7 @@ TYPED_STARTERS: Final = {
         marker="src/protocol/answer.rs",
         sources=("src/**/*.rs",),
         definition=r"\s*(?:pub(?:\(\w+\))? )?(?:const )?fn (\w+)",
-        own_name=_snake_case,
-        public_name=_snake_case,
         constructor="Raft::new",
-        start_timer="effects.set_timer(Timer::Election, config.election_timeout)",
-        first_entry="state.log()[0]",
         null="None",
         hash_tables="a HashMap or HashSet? Use a BTreeMap or BTreeSet",
         phrases={

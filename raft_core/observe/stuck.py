@@ -84,6 +84,10 @@ def _election(end: _End, leader: Node | None) -> str:
         # In a partial log, the leader may be a server whose lines are missing.
         if leader is not None or (end.is_partial and (end.at_least or len(end.known_term) < len(end.nodes))):
             return ""
+        if asking := end.with_role("pre_candidate"):
+            return (
+                f"No majority has granted the pre-vote of {end.named(node.id for node in asking)} (dissertation 9.6)."
+            )
         nobody = f"Nobody leads term {end.term} and nobody" if end.term else "Nobody"
         rule = "A server does when its election timeout ends without a word from a leader (5.2)"
         return f"{nobody} stands for election. {rule}."

@@ -112,25 +112,25 @@ def _lacks_snapshot_data(exchange: Exchange) -> bool:
     answer = exchange.moment.answer
     data = answer.restore[1] if answer.restore else exchange.input.get("snapshot", {}).get("data", "")
     is_new = exchange.after.snapshot is not exchange.before.snapshot
-    return is_new and all(not isinstance(value, str) or len(value) < len(data) for value in _values(answer.write))
+    return is_new and all(not isinstance(value, str) or len(value) < len(data) for value in nested_values(answer.write))
 
 
-def _values(written: object) -> list[object]:
+def nested_values(written: object) -> list[object]:
     """Return the values in nested dictionaries."""
     if isinstance(written, dict):
-        return [value for inner in written.values() for value in _values(inner)]
+        return [value for inner in written.values() for value in nested_values(inner)]
     return [written]
 
 
 def _is_readable(gap: _Gap) -> bool:
     """Return whether a write shows what it lacks. In an encoded one, saving and loading cannot be told apart."""
-    values = _values(gap.exchange.moment.answer.write or {})
+    values = nested_values(gap.exchange.moment.answer.write or {})
     return not values or any(not isinstance(value, str) or value in SERVER_NAMES for value in values)
 
 
 def _is_written(gap: _Gap) -> bool:
     """Return whether the answer that began a gap visibly wrote the value, so that loading is what fails."""
-    node, values = gap.exchange.after, _values(gap.exchange.moment.answer.write or {})
+    node, values = gap.exchange.after, nested_values(gap.exchange.moment.answer.write or {})
     name = gap.row.what.removesuffix(ON_DISK)
     if gap.row.what == SNAPSHOT_DATA:
         return False
@@ -149,7 +149,7 @@ def _is_written(gap: _Gap) -> bool:
 def _is_ambiguous(gap: _Gap) -> bool:
     """Return whether a number that seems to be a snapshot's index or term may be currentTerm instead."""
     node = gap.exchange.after
-    values, place = _values(gap.exchange.moment.answer.write), (node.snapshot.index, node.snapshot.term)
+    values, place = nested_values(gap.exchange.moment.answer.write), (node.snapshot.index, node.snapshot.term)
     return gap.row.what == "snapshot" + ON_DISK and 0 < values.count(node.current_term) <= place.count(
         node.current_term
     )

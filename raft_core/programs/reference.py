@@ -273,6 +273,8 @@ def compare(
         rows += _timer(before, moment, cause, exchange.sent) if player.reveals("election") else []
     elif isinstance(cause, PreVote):
         rows = _timer(before, moment, cause, exchange.sent) if player.reveals("election") else []
+    elif isinstance(cause, PreVoteReply):
+        rows = _compare_pre_vote_reply(before, after, cause, world.server(cause.source).node)
     else:
         rows, verdicts = _run_reference(world, player, before, exchange, match, listener or Listener())
     rows += compare_requirements(exchange, player)
@@ -317,6 +319,21 @@ def _run_reference(
             [replace(log, reference="")] if "log" in uncheckable else [log, *_wrong_match(after, cause, exchange.sent)]
         )
     return [*rows, *timer], _once(listener.verdicts)
+
+
+def _compare_pre_vote_reply(before: Node, after: Node, reply: PreVoteReply, voter: Node) -> list[Compared]:
+    """Compare the parts of handling a reply that all designs of pre-votes share."""
+    if before.role.kind != LEADER and after.role.kind == LEADER and len(before.configuration.voters) > 1:
+        rule = (
+            "A pre-vote is no vote. The election that follows begins with only the candidate's own (dissertation 9.6)."
+        )
+        return [Compared("role", "leader", "candidate", rule=rule)]
+    # Some designs repeat the request's term in a refusal, although it has not begun.
+    is_newer = before.current_term < reply.term <= voter.current_term
+    if before.role.kind == PRE_CANDIDATE and not reply.vote_granted and is_newer:
+        rule = "A server adopts the newer term of a refused pre-vote (5.1)."
+        return [Compared("currentTerm", str(after.current_term), str(reply.term), rule=rule)]
+    return []
 
 
 def _compare_restart(player: Player, before: Node, after: Node) -> list[Compared]:
@@ -459,7 +476,7 @@ def _is_cautious(row: Compared, cause: object, was: Node, node: Node) -> bool:
         return was.commit_index <= node.commit_index < int(row.reference)
     if row.what == "matchIndex":
         return int(row.yours) < int(row.reference)
-    if row.what == "currentTerm" and isinstance(cause, AppendEntriesReply) and was.role.kind != LEADER:
+    if row.what == "currentTerm" and isinstance(cause, AppendEntriesReply | PreVoteReply) and was.role.kind != LEADER:
         return node.current_term == was.current_term
     if row.what == "currentTerm":
         return (

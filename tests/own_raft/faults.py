@@ -449,6 +449,20 @@ IN_FEATURES: Final = {
             'elif self.role == "pre_candidate" and message["term"] == self.term + 1:',
             "elif hasattr(self, 'pre_votes'):",
         ),
+        fault(
+            "ignores_term_of_refused_pre_vote",
+            "replication",
+            'elif not message["granted"]:',
+            'elif not message["granted"]:\n            return',
+        ),
+        fault(
+            "late_vote_joins_pre_votes",
+            "election",
+            "self.pre_votes.add(voter)",
+            "self.pre_votes.add(voter)\n        self.votes = set(self.pre_votes)",
+            'self.role == "candidate" and reply',
+            '"candidate" in self.role and reply',
+        ),
     ),
     "CheckQuorum": (
         fault("resigning_clears_vote", "election", "self.leader = None  # it resigns", "self.enter(self.term)"),
@@ -459,6 +473,15 @@ IN_FEATURES: Final = {
             "replication",
             'max(self.match.get(peer, 0), reply["match"])\n',
             "self.next[peer] - 1\n",
+        ),
+        fault(
+            "sent_snapshot_counts_as_stored",
+            "snapshots",
+            "last=self.snapshot)",
+            'last=self.snapshot)\n            self.match[peer] = self.snapshot["index"]\n'
+            "            self.next[peer] = self.match[peer] + 1",
+            'elif reply["match"] + 1 <',
+            'elif self.match.get(peer, 0) < reply["match"] + 1 <',
         ),
     ),
 }

@@ -113,7 +113,7 @@ STATED = {
         *("reply with an older term is ignored", "counts once", "starts its election timer", "stops its heartbeats"),
         *("one candidate in a term", "reply with a newer term", "reply with a newer term", "keeps its vote"),
         *("changes nothing", "older term is refused", "No other request restarts it", "when it grants a vote"),
-        *("follower or candidate starts an election", "more than half"),
+        *("follower or candidate starts an election", "more than half", "more than half"),
     ],
     "replication": [
         *("once for each entry", "lost entries are sent again", "more than half", "later last term wins"),
@@ -122,18 +122,19 @@ STATED = {
         *("later last term wins", "not to the end of its own log", "itself included", "lowers nextIndex"),
         *("the last new entry, and never lowers it", "commits all earlier entries", "the entries from nextIndex on"),
         *("replies with that as matchIndex", "the last new entry, and never lowers it"),
-        "the last new entry, and never lowers it",
+        *("the last new entry, and never lowers it", "with equal terms the longer log"),
     ],
     "persistence": [
         *("Save voted_for", "applies its entries again", "Save log", "even if you grant no vote", "vote for yourself"),
         *("on the leader", "gets no longer", "a term that you already knew", "in the handler that makes the change"),
+        "with commit_index 0",
     ],
     "snapshots": [
         *("Keep only the later entries", "starts with a snapshot", "sends InstallSnapshot", "keeps the entries after"),
         *("ignores a snapshot", "discards its whole log", "not to the current term", "If no entry follows"),
         *("it saves the snapshot", "at or before its commit_index"),
         *("together with the shortened log", "Keep only the later entries", "sends InstallSnapshot"),
-        *("sets both attributes", "Terms and the election timer work", "keeps the entries after"),
+        *("sets both attributes", "Terms and the election timer work", "keeps the entries after", "is sent again"),
     ],
     "membership": [
         *("A new server starts", "latest configuration", "steps down once", "until the previous one is committed"),

@@ -143,6 +143,21 @@ def test_a_configuration_that_stays_in_use_is_blamed_on_the_step_that_removed_it
     assert "removed the configuration S1, S2, S3 at index 3" in check.cause.says
     other = failure(LIBRARY.build(FAULTS["snapshot_has_latest_configuration"]), "no later configuration")
     assert "removed the configuration" not in other.figure_2
+    assert "saved the servers S1, S2, S3 with it" in other.cause.says
+
+
+@pytest.mark.parametrize(
+    ("name", "words", "rule"),
+    [
+        ("pre_votes_count_as_votes", "vote counts once", "A pre-vote is no vote"),
+        ("ignores_term_of_refused_pre_vote", "from an old term", "adopts the newer term"),
+    ],
+)
+def test_a_mishandled_reply_to_a_pre_vote_is_blamed(name, words, rule):
+    check = failure(LIBRARY.build(FAULTS[name]), words)
+    assert "received PreVoteReply" in check.cause.says
+    assert rule in check.cause.says
+    assert "nobody stands" not in check.waits
 
 
 def test_a_refused_pre_vote_that_restarts_the_timer_is_blamed():

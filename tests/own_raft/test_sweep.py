@@ -26,6 +26,9 @@ HIDDEN_BY_A_DESIGN = [
     ("compares_log_length_only", LIBRARY, "not a newer one"),
     ("keeps_conflicting_entries", LIBRARY, "conflicting entries"),
     ("match_from_optimistic_next", LIBRARY, "only its request"),
+    ("ignores_term_of_refused_pre_vote", LIBRARY, "from an old term"),
+    ("late_vote_joins_pre_votes", LIBRARY, "two rounds"),
+    ("sent_snapshot_counts_as_stored", LIBRARY, "lost snapshot"),
 ]
 
 
@@ -36,6 +39,14 @@ def test_a_design_does_not_hide_a_fault(name, design, script):
     correct = try_once(design.build(), stage, scene, SEED)
     assert (correct.broken, correct.unmet) == (None, "")
     assert try_once(design.build(FAULTS[name]), stage, scene, SEED).broken
+
+
+def test_going_back_only_to_the_commit_index_does_not_hide_a_fault():
+    [scene] = [scene for scene in scenes("persistence") if "no stale entry" in scene.name]
+    text = LIBRARY.source(FAULTS["trusts_leader_commit"])
+    bounded = text.replace('while index > self.snapshot["index"]', "while index > self.commit")
+    assert bounded != text
+    assert try_once(InProcessCluster(bounded), STAGES[3], scene, SEED).broken
 
 
 def test_every_fault_can_be_planted_in_every_design():

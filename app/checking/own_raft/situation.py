@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import Final, cast
 
 from app.checking.own_raft.message_summaries import MessageSummaries, Summary
-from raft_core.event import MessageDelivered
+from raft_core.event import MessageDelivered, MessageDropped
 from raft_core.ids import SERVER_NAMES
 from raft_core.messages import PreVoteReply, RequestVoteReply
 from raft_core.script import parse
@@ -49,18 +49,21 @@ class Event:
 
     It happens when the predicate `condition` holds. With `messages`, it happens when one of them arrives in such a
     state, and the predicate may use that message's `{term}` and last `{index}`, which are 0 if unknown.
+    An event that `is_loss` happens when the message is lost instead.
     """
 
     line: int
     says: str
     condition: str
     messages: Selector | None = None
+    is_loss: bool = False
 
     @classmethod
     def parse(cls, line: int, says: str, when: str) -> Event:
-        """Parse `PREDICATE` or `SELECTOR: PREDICATE`. Raises ValueError."""
+        """Parse `PREDICATE`, `SELECTOR: PREDICATE` or `SELECTOR lost: PREDICATE`. Raises ValueError."""
         selector, _, condition = when.rpartition(": ")
-        return cls(line, says, condition, Selector.parse(selector) if selector else None)
+        messages = Selector.parse(selector.removesuffix(" lost")) if selector else None
+        return cls(line, says, condition, messages, selector.endswith(" lost"))
 
     def holds(self, view: View, message: Summary | None = None) -> bool:
         """Return whether the condition holds."""
@@ -78,24 +81,24 @@ class EventWatcher:
         self.missing = list(events)
         self.refusals: list[str] = []
         self._summaries = summaries
-        # For each event, the messages in flight that would make it happen by arriving next.
+        # For each event, the messages in flight that would make it happen in the next step.
         self._awaited: dict[Event, set[int]] = {}
 
     def observe(self, view: View, line: int) -> None:
         """Look at the latest step, which belongs to a line of the script."""
-        arrived = set()
         for each in view.world.events:
-            if isinstance(each, MessageDelivered):
-                arrived.add(each.number)
-                if isinstance(message := each.message, (PreVoteReply, RequestVoteReply)) and not message.vote_granted:
-                    vote = "pre-vote" if isinstance(message, PreVoteReply) else "vote"
-                    self.refusals.append(f"{SERVER_NAMES[message.source]} refused its {vote}")
-        self.missing = [each for each in self.missing if each.line > line or not self._happens(each, view, arrived)]
+            message = each.message if isinstance(each, MessageDelivered) else None
+            if isinstance(message, (PreVoteReply, RequestVoteReply)) and not message.vote_granted:
+                vote = "pre-vote" if isinstance(message, PreVoteReply) else "vote"
+                self.refusals.append(f"{SERVER_NAMES[message.source]} refused its {vote}")
+        self.missing = [each for each in self.missing if each.line > line or not self._happens(each, view)]
 
-    def _happens(self, event: Event, view: View, arrived: set[int]) -> bool:
+    def _happens(self, event: Event, view: View) -> bool:
         if event.messages is None:
             return event.holds(view)
-        if arrived.intersection(self._awaited.get(event, ())):
+        ending = MessageDropped if event.is_loss else MessageDelivered
+        awaited = self._awaited.get(event, ())
+        if any(isinstance(each, ending) and each.number in awaited for each in view.world.events):
             return True
         in_flight = ((flight.number, self._summaries[flight.message]) for flight in view.world.flights())
         self._awaited[event] = {

@@ -418,6 +418,14 @@ AFTER_CHANGES: Final = (
         "        self.save(log=self.log)\n        for entry in entries:\n"
         "            self.latest = entry.get('servers') or getattr(self, 'latest', None)\n",
     ),
+    fault(
+        "reply_acks_newest_snapshot",
+        "snapshots",
+        '        if reply["success"]:',
+        '        if reply["type"] == "InstallSnapshotReply":\n            reply["match"] = self.snapshot["index"]\n'
+        '        if reply["success"]:',
+    ),
+    fault("snapshot_acks_whole_log", "snapshots", 'match=last["index"])', "match=self.last_index())"),
     fault("any_vote_elects_again", "safety", 'self.role == "candidate" and reply["term"] ==', 'reply["term"] =='),
     fault("request_before_snapshot", "safety", 'entries = entries[self.snapshot["index"] - before :]', "pass"),
 )
@@ -454,6 +462,12 @@ IN_FEATURES: Final = {
             "replication",
             'elif not message["granted"]:',
             'elif not message["granted"]:\n            return',
+        ),
+        fault(
+            "pre_candidate_clears_vote",
+            "election",
+            'self.become("pre_candidate")',
+            'self.enter(self.term)\n            self.become("pre_candidate")',
         ),
         fault(
             "late_vote_joins_pre_votes",

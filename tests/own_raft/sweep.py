@@ -122,6 +122,8 @@ HARMLESS: Final[dict[str, Callable[[Design], bool]]] = {
     "acks_whole_log": lambda design: design.reaches_stale_entries and design.has_no_op,
     # A follower never matches beyond nextIndex, and gets a snapshot only if that includes nextIndex.
     "snapshot_drops_suffix": lambda design: design.batch == 1 and design.steps_back == "one",
+    # The leader finds the last shared entry first, so a follower that gets a snapshot keeps no stale entries.
+    "snapshot_acks_whole_log": lambda design: design.steps_back == "one",
     # A server with an old log loses the pre-vote, so it cannot keep raising terms or asking for votes.
     "waits_at_every_term": lambda design: design.has("pre-vote"),
     "every_request_restarts_timer": lambda design: design.has("pre-vote"),

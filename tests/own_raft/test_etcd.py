@@ -45,9 +45,14 @@ def failing(*command: str) -> list[str]:
     return failed
 
 
-def test_only_the_election_timer_differs_with_fixed_membership(etcd: str) -> None:
-    assert failing(etcd, "-keep-members") == ["an old log holds nobody up"]
-    assert failing(etcd, "-keep-members", "-pre-vote", "-check-quorum") == []
+@pytest.mark.ci_sample("pre-vote")
+@pytest.mark.parametrize(
+    ("options", "failed"),
+    [((), ["an old log holds nobody up"]), (("-pre-vote", "-check-quorum"), [])],
+    ids=["default", "pre-vote"],
+)
+def test_only_the_election_timer_differs_with_fixed_membership(etcd: str, options, failed) -> None:
+    assert failing(etcd, "-keep-members", *options) == failed
 
 
 def test_configuration_takes_effect_when_applied(etcd: str) -> None:

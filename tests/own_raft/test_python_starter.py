@@ -113,7 +113,7 @@ STATED = {
         *("reply with an older term is ignored", "counts once", "starts its election timer", "stops its heartbeats"),
         *("one candidate in a term", "reply with a newer term", "reply with a newer term", "keeps its vote"),
         *("changes nothing", "older term is refused", "No other request restarts it", "when it grants a vote"),
-        *("follower or candidate starts an election", "more than half", "more than half"),
+        *("follower or candidate starts an election", "more than half", "more than half", "Only a newer term clears"),
     ],
     "replication": [
         *("once for each entry", "lost entries are sent again", "more than half", "later last term wins"),
@@ -135,6 +135,7 @@ STATED = {
         *("it saves the snapshot", "at or before its commit_index"),
         *("together with the shortened log", "Keep only the later entries", "sends InstallSnapshot"),
         *("sets both attributes", "Terms and the election timer work", "keeps the entries after", "is sent again"),
+        *("the end of that snapshot", "the end of that snapshot"),
     ],
     "membership": [
         *("A new server starts", "latest configuration", "steps down once", "until the previous one is committed"),

@@ -29,6 +29,9 @@ HIDDEN_BY_A_DESIGN = [
     ("ignores_term_of_refused_pre_vote", LIBRARY, "from an old term"),
     ("late_vote_joins_pre_votes", LIBRARY, "two rounds"),
     ("sent_snapshot_counts_as_stored", LIBRARY, "lost snapshot"),
+    ("pre_candidate_clears_vote", LIBRARY, "frees no vote"),
+    ("reply_acks_newest_snapshot", LIBRARY, "only its snapshot"),
+    ("snapshot_acks_whole_log", Design(64, True, "with heartbeats", "term"), "not acknowledged"),
 ]
 
 

@@ -148,7 +148,7 @@ def _fold(lines: Sequence[str]) -> Iterator[str]:
         while lines[start + 2 * count : start + 2 * count + 2] == pair:
             count += 1
         if count > MAX_REPEATS:
-            yield from (*pair, f"# These two lines run {count} times. --out saves the whole script.")
+            yield from (*pair, f"# The two lines above run {count} times. --out saves the whole script.")
             start += 2 * count
         else:
             yield lines[start]

@@ -159,8 +159,8 @@ class StageRunner:
             if number is not None and number < self._plan.schedules:
                 self._begins(stage, f"schedule {number}{RETRY}")
                 yield stage, None, self._schedules(stage, range(number, number + 1)).broken
-        for stage, own in groupby(scripts, key=lambda pair: pair[0]):
-            self._begins(stage, "each script once")
+        for (stage, runs), own in groupby(scripts, key=lambda pair: (pair[0], pair[1].runs)):
+            self._begins(stage, "each long script once" if runs else "each script once")
             for _, scene in own:
                 yield stage, scene, self._first_run(stage, scene).broken
 
@@ -176,7 +176,7 @@ class StageRunner:
         for scene in self._scenes(stage):
             if self._fatal is None:
                 self._run_scene(report, scene)
-        lacks_all = bool(report.skipped) and all(check.is_lacking for check in (*report.checks, *report.skipped))
+        lacks_all = bool(report.skipped) and all(each.is_lacking for each in report.checks + report.skipped)
         if self._has_schedules(stage) and self._fatal is None and not lacks_all:
             self._run_schedules(report)
         if report.skipped and not report.checks:

@@ -177,7 +177,7 @@ class StageRunner:
             if self._fatal is None:
                 self._run_scene(report, scene)
         lacks_all = bool(report.skipped) and all(each.is_lacking for each in report.checks + report.skipped)
-        if self._has_schedules(stage) and self._fatal is None and not lacks_all:
+        if not lacks_all and self._has_schedules(stage) and self._fatal is None:
             self._run_schedules(report)
         if report.skipped and not report.checks:
             return StageReport(stage, "not_attempted", says=report.skipped[0].says, skipped=report.skipped)

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Final
 
-from raft_core.explain import choosing, with_clause
+from raft_core.explain import Sentence, choosing, with_clause
 from raft_core.ids import ServerId
 from raft_core.messages import Message
 from raft_core.node import Node
@@ -26,6 +26,7 @@ def _change(rules: Rules) -> Rules:
     one_vote = next(clause for clause in rules.may_grant_vote.clauses if clause.name == "one_vote")
     if not one_vote.left_out:
         one_vote = one_vote.deciding_by(one_vote.condition)
+        one_vote.no = Sentence("its vote still belongs to {node.voted_for_name}")
         one_vote.objection = _objection
     return replace(
         rules,

@@ -50,7 +50,7 @@ timeout S1; run 40ms
 """
 AGREES = {
     "old term": (("current_term", "newer_term"), r"is in term (\d+) already", r"^\d+ [<≤] {0}\b"),
-    "already voted": (("one_vote",), r"has (voted for S\d in term \d+)", "{0} already"),
+    "already voted": (("one_vote",), r"has (voted for S\d in term \d+)|(still belongs to S\d)", "{0} already|{1}$"),
     "log is behind": (
         ("up_to_date",),
         r"is term (\d+), S\d's is term (\d+)|committed entry (\d+)",

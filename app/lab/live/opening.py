@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import asyncio
 import secrets
+import sys
 from dataclasses import dataclass, replace
 from errno import errorcode
 from functools import partial, reduce
@@ -237,6 +239,9 @@ async def _from_trace(text: str, builder: _Builder, history: LessonHistory) -> R
         legal = Legal.most_steps(f"{builder.settings.max_steps:,}")
         raise RequestError("too_large", says, where="trace", legal=legal, status=413)
     verification = await builder.workers.submit(verified, text)
+    if sys.platform != "emscripten":
+        # Parsing all revisions takes seconds, and they are cached in this process. A browser has no threads.
+        await asyncio.to_thread(history.preload, trace.header.lesson.partition("/")[0], trace.header.revision)
     # Anybody can upload a trace, and a room with a course's own lesson would give away its answers.
     versions = [] if is_private(trace.header.lesson) else history.scenarios_of(trace, builder.words.tag)
     lesson = versions[0] if versions else None

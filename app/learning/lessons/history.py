@@ -117,6 +117,13 @@ class LessonHistory:
         header = trace.header
         return self.scenarios_for(header.lesson, header.revision, header.created, trace.scenario, language)
 
+    def preload(self, lesson: str, revision: str) -> None:
+        """Parse and cache the packaged revisions that `candidates` will need."""
+        files, current = packaged_files(lesson), self.current(lesson)
+        if current is None or current.revision.id != revision:
+            for path in [files[revision]] if revision in files else files.values():
+                _packaged(path)
+
     def records(self, lesson: Lesson) -> list[Record]:
         """Return the records that store a revision, or none if the journal has it already."""
         stream = _stream(lesson.id, lesson.revision.id)

@@ -110,6 +110,10 @@ def _uploads(client: httpx.Client, latest: Callable[[], httpx.Response]) -> Iter
         yield path, partial(client.send, client.build_request("POST", path, json=body))
     for path in ("/lti/login", "/lti/launch", "/lti/enter", "/lti/choose"):
         yield path, partial(client.post, path, content="a&" * 130_000, headers=FORM_TYPE)
+    seat = client.post("/api/rooms", json={"lesson": "raft-in-practice"}).json()
+    header, _, rest = client.get(f"/api/rooms/{seat['room']}/trace?key={seat['control']}").text.partition("\n")
+    trace = json.dumps(json.loads(header) | {"revision": "0" * 12}) + "\n" + rest
+    yield "a trace of an unknown revision", partial(client.post, "/api/rooms", json={"trace": trace})
     lines = (json.dumps({"node": f"n{n % 9}", "term": n // 9, "role": "follower"}) for n in range(100_000))
     yield "a log of 100,000 lines", partial(client.post, "/api/imports", content="\n".join(lines), headers=LOG_TYPE)
     if latest().is_success:

@@ -33,6 +33,9 @@ def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, ro
     wrong = WRONG_RULES.get(round_.id, player.repair.start)
     player.test(wrong)
     player.watch_it_fall(wrong)
+    if round_.id == "the-change":
+        player.press("Go to the decision")
+        expect(page.get_by_role("paragraph").filter(has_text="S1 starts another change").first).to_be_visible()
     player.finish()
     assert not frames.faults, frames.report()
     if round_ is WHOSE_LOG:

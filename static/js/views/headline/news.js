@@ -163,7 +163,10 @@ function describe({ step, drag, followsFailure }, event, run) {
       }
       if (!state || step.cause.directive?.startsWith("force ")) break;
       if (previous?.servers[id].configuration.outgoing_voters.length) {
-        return t("{id} leaves the joint configuration, and proposes {ids} alone.", { id, ids: list(event.voters) });
+        const values = { id, ids: list(event.voters) };
+        return state.servers[id].configuration.outgoing_voters.length
+          ? t("{id} starts another change, to {ids}.", values)
+          : t("{id} leaves the joint configuration, and proposes {ids} alone.", values);
       }
       return t("{id} proposes {change}.", { id, change: describeChange(state, id, event.index) });
     case "EntriesAppended": {

@@ -61,6 +61,7 @@ def test_the_slowest_design_catches_up_on_the_long_log() -> None:
     assert try_once(program, STAGES[2], scene, SEED).broken is None
 
 
+@pytest.mark.slow
 def test_no_script_is_skipped_for_the_complete_raft_with_batches() -> None:
     program = InProcessCluster(source(fault("batches", "", *batches_of(8))))
     assert profile_of(program).lacks == set()

@@ -37,11 +37,11 @@ def whole_raft(folder):
     return folder
 
 
-def broken_scripts(command):
+def broken_scripts(command, stages=STAGES):
     with ProgramProcesses(command, Timeouts()) as processes:
         return [
             scene.name
-            for stage in STAGES
+            for stage in stages
             for scene in scenes(stage.name)
             if scene_breaks(processes, stage, scene, (1,))
         ]
@@ -58,8 +58,10 @@ def whole(tmp_path_factory):
 
 
 @pytest.mark.slow
-def test_a_whole_raft_passes_every_script(whole):
-    assert broken_scripts(whole) == []
+@pytest.mark.ci_sample("snapshots", "membership")
+@pytest.mark.parametrize("stage", STAGES, ids=lambda stage: stage.name)
+def test_a_whole_raft_passes_every_script(whole, stage):
+    assert broken_scripts(whole, [stage]) == []
 
 
 @pytest.mark.slow
@@ -134,6 +136,7 @@ def test_the_first_failure_is_in_rust_and_the_briefs_examples_compile(tmp_path, 
 
 
 @pytest.mark.slow
+@pytest.mark.ci_sample("commit")
 @pytest.mark.parametrize(
     ("correct", "wrong", "check", "named"),
     [

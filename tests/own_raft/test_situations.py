@@ -18,7 +18,7 @@ from raft_core.script import parse, run
 from tests.own_raft.designs import OWN_MESSAGES, hides
 from tests.own_raft.faults import fault, on_starter
 from tests.own_raft.features import USUAL, WITHOUT_TIMERS
-from tests.own_raft.sweep import LIBRARY, judge_correct
+from tests.own_raft.sweep import LIBRARY, judge_correct, try_until_tested
 from tests.own_raft.test_causes import run as run_check
 from tests.own_raft.test_sweep import FAULTS, SEED
 
@@ -49,6 +49,14 @@ def test_every_script_names_its_event():
 @pytest.mark.parametrize("features", [USUAL, WITHOUT_TIMERS], ids=["usual", "without_timers"])
 def test_every_script_tests_a_program_with_all_features(features):
     assert judge_correct(LIBRARY._replace(features=features)) == ([], [])
+
+
+@pytest.mark.slow
+@pytest.mark.exhaustive
+def test_every_script_tests_a_program_with_its_own_message_format():
+    program = LIBRARY.build(OWN_FORMAT)
+    tried = {scene.name: try_until_tested(program, stage, scene) for stage, scene in SCRIPTS}
+    assert [name for name, each in tried.items() if each.broken or each.unmet] == []
 
 
 def test_a_check_whose_snapshot_never_arrives_has_not_passed():
@@ -85,6 +93,7 @@ def test_an_event_that_the_program_hides_is_not_said_to_be_absent():
     assert '"log"' in Profile(frozenset({"log"})).why_not(scene.event_needs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "counts"), [(None, True), ("votes_twice", False)])
 def test_a_check_that_is_not_tested_earns_its_point_only_if_the_schedules_pass(name, counts):
     """This program ignores its first timeout, so the only script of the stage cannot elect its leader."""

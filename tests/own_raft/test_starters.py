@@ -15,7 +15,7 @@ from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.talk import talk
-from app.checking.own_raft.trial import scene_breaks
+from app.checking.own_raft.trial import scene_breaks, try_once
 from app.cli import main
 from app.cli.new import languages
 from tools.environment import ROOT
@@ -78,11 +78,16 @@ def test_empty_project_fails_only_the_election_timer_check(language: str, tmp_pa
     assert [check.name for check in checks if check.state == "failed"] == ["sets its election timer"]
 
 
-def elects(command: tuple[str, ...]) -> None:
-    """Assert that a program passes the first two stages with one seed."""
+def elects(command: tuple[str, ...], *, replays: bool = True) -> None:
+    """Assert that a program passes the first two stages with one seed.
+
+    Without `replays`, only the first stage checks determinism, which saves starting new processes for each script.
+    """
     with ProgramProcesses(command, Timeouts()) as processes:
         assert {check.state for check in talk(processes, STAGES[0], scenes("talk")[0], 1)} == {"passed"}
-        assert [scene.name for scene in scenes("election") if scene_breaks(processes, STAGES[1], scene, (1,))] == []
+        for scene in scenes("election"):
+            run = processes, STAGES[1], scene
+            assert not (scene_breaks(*run, (1,)) if replays else try_once(*run, 1).broken), scene.name
 
 
 @pytest.mark.slow

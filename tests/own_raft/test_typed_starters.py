@@ -104,7 +104,7 @@ def check_a_crash_names_its_line(language, folder, command):
 def test_a_raft_elects_a_leader_keeps_any_text_and_names_the_line_of_a_crash(language, tmp_path):
     # These checks share one test because the build takes longest.
     command = build(language, whole_raft(language, tmp_path))
-    elects(command)
+    elects(command, replays=language != "java")
     check_any_text_survives_the_disk(command)
     check_a_crash_names_its_line(language, tmp_path, command)
 

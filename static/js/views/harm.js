@@ -2,9 +2,11 @@
 
 /** @import { ViewModel } from "../types/view.js" */
 
+import { committedIn } from "../raft/committed.js";
 import { harmsIn } from "../raft/harm.js";
 import { isInventing } from "../state/view_model.js";
 import { t } from "../words/translate.js";
+import { entryAt, shortText } from "./logs/model.js";
 import { stepStart } from "./stage/client_model.js";
 
 /**
@@ -31,18 +33,43 @@ export function currentHarm(vm) {
 }
 
 /**
- * Return the leaders that were elected without a committed entry, and still lead that term.
+ * Return the leaders that were elected without a committed entry and still lead that term, with the first command that
+ * each lacks.
  * @param {ViewModel} vm
  */
-function incompleteLeaders({ state }) {
-  const found = state?.violations.filter(({ property, said, servers: [id] }) =>
-    property === "leader_completeness" && state.servers[id]?.role === "leader" &&
-    state.servers[id].term === Number(said?.values.term)
-  );
-  return Object.fromEntries(
-    found?.map(({ servers: [id] }) => [id, [t("lacks a committed entry"), t("lacks an entry")]]) ?? [],
-  );
+function incompleteLeaders({ state, awaitsAnswer }) {
+  // After a harm, later leaders lack the lost entry through no fault of their own.
+  if (!state || awaitsAnswer || harmsIn(state).length > 0) return [];
+  const committed = committedIn(state);
+  return state.violations.flatMap(({ property, said, servers: [id] }) => {
+    const server = state.servers[id];
+    const isLeading = server?.role === "leader" && server.term === Number(said?.values.term);
+    if (property !== "leader_completeness" || !isLeading) return [];
+    const entry = committed?.entries.find(({ index, term, kind }) =>
+      kind === "command" && index <= committed.index && index > server.log.snapshot.index &&
+      entryAt(server, index)?.term !== term
+    );
+    return { id, index: entry?.index ?? 0, write: entry ? shortText(entry) : "" };
+  });
 }
+
+/**
+ * Return the place in the logs of the harm, or else of a committed write whose loss no client has noticed.
+ * @param {ViewModel} vm
+ * @returns {import("../raft/harm.js").Trace|null}
+ */
+export function currentTrace(vm) {
+  const leader = incompleteLeaders(vm).find(({ write }) => write);
+  if (!leader) return currentHarm(vm)?.trace ?? null;
+  const { id, index, write } = leader;
+  return { indices: [index], text: write, label: t("Lost"), longLabel: t("Lost on {id}", { id }), isLost: true };
+}
+
+/** @param {string} write */
+const lackWordings = (write) =>
+  write
+    ? [t("leads without {write}", { write }), t("lacks {write}", { write })]
+    : [t("lacks a committed entry"), t("lacks an entry")];
 
 /**
  * Return the two candidates that a server has voted for in one term, or null.
@@ -65,8 +92,7 @@ export function doubleVote({ state }, id, term) {
 export function wrongServers(vm) {
   if (vm.culprits?.length) return Object.fromEntries(vm.culprits.map((id) => [id, [t("broke the rule")]]));
   const harm = currentHarm(vm);
-  // After a harm that the learner has seen, later leaders lack the lost entry through no fault of their own.
-  if (!harm) return vm.awaitsAnswer || (vm.state && harmsIn(vm.state).length > 0) ? {} : incompleteLeaders(vm);
+  if (!harm) return Object.fromEntries(incompleteLeaders(vm).map(({ id, write }) => [id, lackWordings(write)]));
   const voters = vm.violations.flatMap(({ said, servers }) => said?.key === "found.voted_twice" ? servers : []);
   return { ...harm.wrong, ...Object.fromEntries(voters.map((id) => [id, [t("voted twice")]])) };
 }

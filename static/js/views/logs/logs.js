@@ -8,7 +8,7 @@ import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { html, icon, mount, render } from "../../page/html.js";
 import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
-import { currentHarm } from "../harm.js";
+import { currentHarm, currentTrace } from "../harm.js";
 import { createTrace } from "./trace.js";
 import { markTargets, pointedEntries } from "../pointing.js";
 import { bandOf, bandWordings, createBandHead, firstDoubleCommit, rowBand } from "./band.js";
@@ -288,7 +288,7 @@ class LogMatrix {
     setHidden(this.#tail, this.#window.follow || !overflows);
     this.#drawHeads();
     this.#drawRows(vm, state);
-    this.#trace.update(this.#matrix, currentHarm(vm)?.trace ?? null, {
+    this.#trace.update(this.#matrix, currentTrace(vm), {
       base: columns.base,
       whole: this.#window.whole,
       fits: (text) => this.#window.fits(text, this.#cellWidth),
@@ -379,7 +379,7 @@ class LogMatrix {
     const active = document.activeElement === this.#matrix ? this.#active : null;
     const { asked, leader } = this.#columns;
     // The trace of a lost write replaces the marks and notes that would also point at the healthy servers.
-    const hasTrace = currentHarm(vm)?.trace?.isLost;
+    const hasTrace = currentTrace(vm)?.isLost;
     const broken = this.#findBroken(vm, state, asked || hasTrace ? null : leader, this.#window.built);
     const committed = hidesCounts(vm) ? null : bandOf(state);
     this.#drawBandHead(bandWordings(state, usesPlainWords(vm)), committed?.index ?? 0);

@@ -178,7 +178,9 @@ export function shortText(entry) {
   if (entry.kind === "noop") return t("no-op");
   if (entry.kind === "configuration") return t("config");
   const command = /** @type {Command} */ (entry.data);
-  return command ? command.text ?? SHORT_COMMANDS[command.op](command) : "";
+  if (!command) return "";
+  // A student's program logs a write as a text, such as "c1/2 put x 1".
+  return command.text?.replace(/^c\d+\/\d+ put (\S+) (\S+)$/, "$1=$2") ?? SHORT_COMMANDS[command.op](command);
 }
 
 /**

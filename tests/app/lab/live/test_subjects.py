@@ -92,6 +92,12 @@ def test_requests_of_the_same_instant_are_listed_in_the_order_in_which_they_were
     assert [answer.split()[1] for answer in pictures(f"{THREE}{WRITTEN}{reads}")[-1]["answers"]] == list("cbax")
 
 
+def test_a_loss_that_no_client_has_noticed_names_the_write():
+    end = pictures(list_scripts()["counts_old_terms"].read_text(encoding="utf-8"))[-1]
+    assert end["second"] == "No client has noticed yet."
+    assert end["tags"]["S5"][0] == "leads without x=1"
+
+
 def test_values_alone_are_drawn_as_state_machines():
     tags = pictures(f"{THREE} timers=manual\nisolate S3{WRITTEN}crash S2", pinned=["values"])[-1]["tags"]
     assert tags == {"S1": ["state machine: x = 1"], "S2": [], "S3": ["state machine: empty"]}

@@ -186,8 +186,12 @@ class RoomLog(NullRoomLog):
         self._place = self._place.next(unpacked(records))
 
     def begin(self, notes: Iterable[Note]) -> None:
-        """Queue the initial notes of a newly saved room."""
-        self._pending += [Record(self._stream, *note) for note in notes]
+        """Queue the initial notes of a newly saved room. Many are packed, so that other writes do not wait."""
+        first = list(notes)
+        if len(first) > PACK_AFTER:
+            self._pending += packed(self._stream, first)
+        else:
+            self._pending += [Record(self._stream, *note) for note in first]
 
     async def _pack(self) -> None:
         self._records = 0

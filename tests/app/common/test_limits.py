@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import select
+import shutil
 import socket
 from typing import TYPE_CHECKING
 
@@ -137,6 +138,17 @@ def test_a_long_script_and_its_mistakes_come_back_from_a_worker(serve):
     assert not room.session.world(room.branch).server(1).up
     error = person(served).ask("POST", "/api/rooms", {"script": script + "crush S1"}, 422)
     assert (error["code"], error["where"]) == ("bad_script", "script:2002:1")
+
+
+@pytest.mark.slow
+@pytest.mark.one_server(reason="deletes the checkpoints in the data folder")
+def test_a_script_with_many_actions_is_restored_from_the_journal(serve):
+    served = serve()
+    seat = served.open_room(script="cluster S1 S2\n" + "cut S1-S2; heal\n" * 300)
+    path = f"/api/rooms/{seat['room']}/script?key={seat['watch']}"
+    served.stop()
+    shutil.rmtree(served.data_folder() / "checkpoints", ignore_errors=True)
+    assert person(serve()).client.get(path).text.count("cut S1-S2") == 300
 
 
 def test_full_server_returns_503_with_retry_after(make_settings: MakeSettings) -> None:

@@ -211,7 +211,7 @@ class WaitingReply(Document):
 
 
 class Survives(Document):
-    """What a restart would begin from, under a variant that does not keep all that the server has written."""
+    """The state that survives a crash, under a variant that does not keep all that the server has written."""
 
     term: int
     voted_for: ServerName | None

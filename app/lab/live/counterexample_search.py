@@ -59,7 +59,7 @@ def _find_variant(name: str) -> Variant:
 
 
 def _stored_script(plan: Plan) -> Path | None:
-    """Return the demonstration that can stand in for a first search for one unsafe variant."""
+    """Return the demonstration that can replace a first search for one unsafe variant."""
     is_replaceable = plan.seed == FIRST_SEED and plan.wanted - {"liveness"}
     return list_scripts().get(",".join(plan.variant)) if is_replaceable else None
 

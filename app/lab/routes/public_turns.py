@@ -13,13 +13,16 @@ _PUBLIC_JOB: Final = re.compile(
 
 
 class PublicTurns:
-    """Even a refusal takes over a millisecond, so hundreds of requests in one iteration of the loop delay a class."""
+    """Starts one public job in each iteration of the event loop.
+
+    Even a refusal takes over a millisecond, so hundreds of requests in one iteration would delay a class.
+    """
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Let a public job wait for its turn. The path may begin with a proxy's prefix."""
+        """Queue the request if it starts a public job. The path may begin with a proxy's prefix."""
         if scope["type"] == "http" and _PUBLIC_JOB.search(scope["path"]):
             await wait_for_turn()
         await self._app(scope, receive, send)

@@ -21,7 +21,7 @@ from raft_core.sim.world import World
 
 
 class PlainEvents(Texts):
-    """What a server did."""
+    """Descriptions of a server's actions."""
 
     stepped_down = Text("{server} stepped down.")
     appended = Text("{server} added {entry} to its log.")

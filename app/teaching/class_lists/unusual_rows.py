@@ -15,7 +15,7 @@ MAX_RARE_ROWS: Final = 3
 
 
 class Differences(Texts):
-    """How a row differs from the rest."""
+    """The reasons for marking a row as unusual."""
 
     lacks = Text("“{column}” is empty, unlike in other rows")
     rare = Text("“{column}” is “{value}”, while most rows have “{usual}”")

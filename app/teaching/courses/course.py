@@ -44,7 +44,7 @@ class Staff:
 
 @dataclass(slots=True, frozen=True)
 class PendingRequest:
-    """What a student has asked staff for. `assignment` is an ID, or "" for all their work."""
+    """A student's request to staff. `assignment` is an ID, or "" for all their work."""
 
     kind: RequestKind
     assignment: str

@@ -98,7 +98,7 @@ async def note_deletion(
 
 
 async def delete_student(courses: Courses, course: Course, student: Student, *, by: str | None) -> None:
-    """Delete a student's work and roster entry. The record of changes keeps only that `by` deleted somebody."""
+    """Delete a student's work and roster entry. The record of changes keeps only that `by` deleted a student."""
     await courses.announce_deletion(Deletion(course, student=student))
     await delete_work(courses, course, student, by=by or "")
     await course.log.save()

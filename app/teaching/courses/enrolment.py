@@ -1,4 +1,4 @@
-"""Changes to a course's roster. `by` is the name of whoever makes them, and failures raise RequestError."""
+"""Changes to a course's roster. `by` is the name of their author, and failures raise RequestError."""
 
 from __future__ import annotations
 
@@ -160,13 +160,13 @@ async def mark_joined(course: Course, student: Student) -> None:
 
 
 async def release(course: Course, identity: str, *, by: str) -> None:
-    """Free a student's entry for somebody to claim, and invalidate their link and cookies."""
+    """Make a student's entry unclaimed again, and invalidate their link and cookies."""
     async with course.lock:
         await course.log.write("released", student=course.find_student(identity).id, by=by)
 
 
 def check_identifiable(people: Iterable[Person], asks: Asks) -> None:
-    """Raise RequestError if somebody lacks the identifier that the course asks for."""
+    """Raise RequestError if a student lacks the identifier that the course asks for."""
     lacking = next((person for person in people if not getattr(person, asks)), None)
     if lacking is not None:
         text = CourseErrors.roster_lacks_ids if asks == "id" else CourseErrors.roster_lacks_emails
@@ -174,7 +174,7 @@ def check_identifiable(people: Iterable[Person], asks: Asks) -> None:
 
 
 def check_space(course: Course, added: int) -> None:
-    """Raise RequestError if the roster cannot take so many more students."""
+    """Raise RequestError if the roster would exceed its maximum size."""
     if len(course.students) + added > MAX_ENTRIES:
         legal = Legal.most_students(f"{MAX_ENTRIES:,}")
         raise RequestError("bad_list", Errors.list_too_long(), where="roster", legal=legal, status=422)

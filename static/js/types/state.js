@@ -187,7 +187,7 @@
  */
 
 /**
- * What a restart would begin from, under a variant that does not keep all that the server has written.
+ * The state that survives a crash, under a variant that does not keep all that the server has written.
  * @typedef {object} Survives
  * @property {number} term
  * @property {string|null} voted_for

@@ -72,6 +72,7 @@ class RenderedLog:
     steps: int
     difference: Difference | None = None
     words: Words = ENGLISH
+    has_lesson: bool = False
 
 
 def page_of_log(text: str, name: str, progress: Progress | None = None) -> tuple[str, Observed]:

@@ -26,6 +26,8 @@ LINKED: Final = "offline/linked.{tag}.js"
 """The script as the static site provides it, because the linker does not run in a browser."""
 LIVE_ONLY: Final = frozenset({"views/side/rules.js", "views/side/setup.js", "views/side/diagnosis.js"})
 """Panels that are imported on demand and never open in a recording, because they need a room."""
+LESSON_ONLY: Final = re.compile(r"views/pictures/(?!pictures\.js)")
+"""The pictures, which `pictures.js` imports when a lesson step shows one."""
 POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'nonce-{nonce}'; img-src data: blob:; "
     "base-uri 'none'; form-action 'none'"
@@ -58,6 +60,8 @@ class RenderedSession(Protocol):
     def difference(self) -> Difference | None: ...
     @property
     def words(self) -> Words: ...
+    @property
+    def has_lesson(self) -> bool: ...
 
 
 @dataclass(slots=True, frozen=True)
@@ -105,8 +109,8 @@ class SavedFile:
 
 def offline_page(session: RenderedSession, origin: Origin, files: Sequence[SavedFile]) -> str:
     """Return the HTML of an offline page."""
-    static = data_folder("static")
-    modules = _packed([INDENTATION.sub("", offline_script(static / "js", session.words)).encode()])
+    script = offline_script(data_folder("static") / "js", session.words, has_lesson=session.has_lesson)
+    modules = _packed([INDENTATION.sub("", script).encode()])
     recording = _packed(recording_lines(session, origin, files))
     return standalone_page(
         "offline.html", session.words, recording, title=session.title, modules=modules, recording=recording
@@ -144,14 +148,15 @@ def policy_of(page: str) -> str:
     return unescape(found[1]) + "; frame-ancestors 'none'"
 
 
-def offline_script(folder: Path, words: Words) -> str:
+def offline_script(folder: Path, words: Words, *, has_lesson: bool = True) -> str:
     """Link the modules in `folder` into the page's script, with the translations of `words`."""
     if (linked := folder / LINKED.format(tag=words.tag)).is_file():
         return _text(linked)
     generated = words.browser_modules()
 
     def read(path: str) -> str:
-        return "" if path in LIVE_ONLY else generated.get(path) or _text(folder / path)
+        is_unused = path in LIVE_ONLY or (not has_lesson and LESSON_ONLY.match(path))
+        return "" if is_unused else generated.get(path) or _text(folder / path)
 
     # The translations must be defined before any module that uses them runs.
     return link_standalone(read, [*generated, ENTRY]).code

@@ -43,6 +43,7 @@ class RenderedSession:
     steps: int
     difference: Difference | None
     words: Words
+    has_lesson: bool
 
 
 def tell(recording: Recording, progress: Progress | None = None) -> RenderedSession:
@@ -78,7 +79,14 @@ class _Renderer:
             frames += self._play(recorded, branch, self.broadcast.stream(branch.id))
         frames = [self._welcome(), start, *frames, *self.recording.notices]
         return RenderedSession(
-            self.session, self.recording.title, frames, self.reasons, self.taken, self.difference, self.recording.words
+            self.session,
+            self.recording.title,
+            frames,
+            self.reasons,
+            self.taken,
+            self.difference,
+            self.recording.words,
+            has_lesson=self.recording.lesson is not None,
         )
 
     def _play(self, recorded: BranchRecording, branch: Branch, stream: Stream) -> list[str]:

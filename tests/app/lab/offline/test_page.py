@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from base64 import b64decode
+from dataclasses import replace
 from html.parser import HTMLParser
 
 import pytest
@@ -18,6 +19,7 @@ from raft_core.script.run import run
 from raft_core.trace.read import read_trace
 from raft_core.trace.record import Header, write_trace
 from tests.app.lab.offline.reading import about, lines_of, steps_of, unpacked
+from tests.catalogue import built_in_lessons
 
 SCRIPT = "cluster S1 S2 S3 seed=7\nrun 400ms\nclient c1 put x </script><script>alert(1)</script>\nrun 300ms\n"
 FETCHES = re.compile(r"\b(?:fetch|WebSocket|XMLHttpRequest|EventSource|sendBeacon|importScripts|Worker)\b *\(")
@@ -140,6 +142,18 @@ def test_icons_and_favicon_are_embedded(page: str) -> None:
     drawn = "".join(path.read_text(encoding="utf-8") for path in (data_folder("static") / "js").rglob("*.js"))
     for name in re.findall(r'icon\("(\w+)"\)', drawn):
         assert f'id="i-{name}"' in page
+
+
+def test_only_the_page_of_a_lesson_has_the_lesson_pictures(page):
+    lesson = next(each for each in built_in_lessons().working if each.id == "the-raft-algorithm")
+    outcome = run(parse(SCRIPT))
+    recording = recording_of_trace(read_trace(write_trace(outcome.session, outcome.branch, Header())), "A run", None)
+    of_lesson = offline_page(tell(replace(recording, lesson=(lesson, lesson.scenarios[0]))), Origin("run", 0, 0), [])
+    larger, smaller = (unpacked(each, "modules").decode() for each in (of_lesson, page))
+    assert "function createWaterfall" in larger
+    assert "function createWaterfall" not in smaller
+    for pattern in (FETCHES, ADDRESS):
+        assert pattern.findall(larger) == pattern.findall(smaller)
 
 
 @pytest.mark.slow

@@ -81,7 +81,7 @@ class Events(Texts):
     message_dropped = Text("{message} from {source} to {target} was dropped.")
     message_doubled = Text("{message} from {source} was duplicated.")
     message_delayed = Text("{message} from {source} to {target} was delayed by {delay}.")
-    message_waits = Text("{target} is paused and will read the message later.")
+    message_waits = Text("{target} cannot read the message now, and will read it later.")
 
 
 class Details(Texts):

@@ -27,7 +27,7 @@ class MessageDelivered:
 
 @dataclass(slots=True, eq=False)
 class MessageWaiting:
-    """A message arrived at a paused server, which reads it when it resumes."""
+    """A message arrived at a server that is paused or blocked by its disk, and reads it later."""
 
     interesting: ClassVar[bool] = False
     number: int

@@ -106,11 +106,11 @@ def _ask(world: World, client: Client, operation: Operation, target: ServerId) -
 
 
 def deliver_request(world: World, server: Server, name: str) -> None:
-    """Deliver a client's pending operation to a server, or queue it if the server is paused."""
+    """Deliver a client's pending operation to a server, or queue it if the server is paused or blocked."""
     operation = world.clients[name].pending
     if operation is None or operation.server != server.id:
         return
-    if server.paused:
+    if server.paused or world.is_blocked(server):
         server = world.own(server.id)
         server.requests = (*server.requests, name)
     elif operation.read == "local":

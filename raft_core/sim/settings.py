@@ -42,6 +42,7 @@ class Settings:
     variant: tuple[str, ...] = ()
     load: int = 0
     parallel_vote: bool = False
+    blocking_disk: bool = False
 
     @property
     def options(self) -> Options:
@@ -103,6 +104,7 @@ SETTING_KINDS: Final = {
     "max_inflight": "count",
     "parallel_disk": "on|off",
     "parallel_vote": "on|off",
+    "blocking_disk": "on|off",
     "snapshot_every": "off|count",
     "snapshot_trailing": "count0",
     "snapshot_chunk": "count",

@@ -12,7 +12,7 @@ from raft_core.protocol.durability import on_write_completed
 from raft_core.protocol.leadership import on_heartbeat_timer, on_leader_timer
 from raft_core.protocol.pre_votes import on_election_by_hand, on_election_timer
 from raft_core.role import LEADER, NEVER, Leader
-from raft_core.sim.clients import deliver_answers, on_client_timer
+from raft_core.sim.clients import deliver_answers, deliver_request, on_client_timer
 from raft_core.sim.load import on_load_timer
 from raft_core.sim.server import Flight, Server
 from raft_core.sim.world import CLIENT, LOAD, MESSAGE, TIMER, WRITE, Happening, World
@@ -171,13 +171,13 @@ def finish(world: World, cause: Cause) -> Step:
 
 
 def arrive(world: World, flight: Flight) -> Cause:
-    """Deliver a message. It is dropped if the target is down, and queued if the target is paused."""
+    """Deliver a message. It is dropped if the target is down, and queued if the target is paused or blocked."""
     number, message = flight.number, flight.message
     server = message.target
     target = world.server(server)
     if not target.up:
         world.events.append(MessageDropped(number, message, "down"))
-    elif target.paused:
+    elif target.paused or world.is_blocked(target):
         target = world.own(server)
         target.mailbox = (*target.mailbox, flight)
         world.events.append(MessageWaiting(number, message))
@@ -186,6 +186,19 @@ def arrive(world: World, flight: Flight) -> Cause:
             world.events.append(MessageDelivered(number, message))
         world.react(server, receive, message)
     return Cause(BY_MESSAGE, server, flight.sent_at_position, number, flight) if world.is_recorded else UNRECORDED
+
+
+def release_inputs(world: World, server: ServerId) -> None:
+    """Pass a server the messages, timers and client requests that waited while it was paused or blocked."""
+    machine = world.own(server)
+    mailbox, machine.mailbox = machine.mailbox, ()
+    requests, machine.requests = machine.requests, ()
+    for flight in mailbox:
+        world.launch(flight.released(world.time_us))
+    world.set_alarm(machine)
+    # A client that has retried meanwhile is in the queue several times.
+    for name in dict.fromkeys(requests) if world.settings.blocking_disk else requests:
+        deliver_request(world, machine, name)
 
 
 def expire(world: World, server: ServerId) -> Cause:
@@ -229,4 +242,6 @@ def _written(world: World, server: ServerId, write: Write) -> Cause:
         machine.finished = (*machine.finished, write)
     else:
         world.react(server, on_write_completed, write)
+        if world.settings.blocking_disk and not world.is_blocked(world.server(server)):
+            release_inputs(world, server)
     return Cause(BY_WRITE, server, write.started_at_position, write.number)

@@ -75,8 +75,9 @@ class DeltaWriter:
                 if before.clients.get(name) is not client
             }
         if before.settings is not after.settings:
-            old = settings_document(before.settings)
-            new = settings_document(after.settings)
+            # A document leaves this key out while it is off.
+            old = {"blocking_disk": False} | settings_document(before.settings)
+            new = {"blocking_disk": False} | settings_document(after.settings)
             document["settings"] = {key: value for key, value in new.items() if old[key] != value}
         if found:
             document["violations"] = [violation_document(finding) for finding in found]

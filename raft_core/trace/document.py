@@ -59,9 +59,10 @@ def settings_document(settings: Settings) -> Document:
             document[key] = value // 100 if value % 100 == 0 else value / 100
         else:
             document[key] = list(value) if isinstance(value, tuple) else value
-    if not settings.parallel_vote:
-        # Released documents have no such key, and must stay the same.
-        del document["parallel_vote"]
+    # Released documents do not have these keys, and must stay the same.
+    for key in ("parallel_vote", "blocking_disk"):
+        if not document[key]:
+            del document[key]
     return document
 
 

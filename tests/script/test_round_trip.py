@@ -250,6 +250,7 @@ def scenarios(draw: st.DrawFn) -> Scenario:
                 "pre_vote": st.booleans(),
                 "leader_stickiness": st.booleans(),
                 "parallel_vote": st.booleans(),
+                "blocking_disk": st.booleans(),
                 "snapshot_every": st.integers(0, 10_000),
                 "snapshot_trailing": st.integers(0, 10_000),
                 "load": st.integers(0, 100),

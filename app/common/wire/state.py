@@ -63,6 +63,7 @@ class Settings(Document):
     max_inflight: int
     parallel_disk: bool = OPTIONAL
     parallel_vote: bool = OPTIONAL
+    blocking_disk: bool = OPTIONAL
     snapshot_every: int = OPTIONAL
     snapshot_trailing: int = OPTIONAL
     snapshot_chunk: int = OPTIONAL

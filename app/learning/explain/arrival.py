@@ -17,7 +17,7 @@ def check_requests(world: World, target: ServerId) -> dict[int, Verdict]:
     """
     server = world.server(target)
     verdicts: dict[int, Verdict] = {}
-    if world.external is not None or not server.runs:
+    if world.external is not None or not server.runs or world.is_blocked(server):
         return verdicts
     for flight in world.flights():
         request = flight.message

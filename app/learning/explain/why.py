@@ -23,6 +23,7 @@ from raft_core.phrase import Phrase, Text, Texts
 from raft_core.programs.account import account_of
 from raft_core.role import LEADER, NEVER
 from raft_core.session import Session
+from raft_core.sim.blocking import describe_wait, explain_blocking
 from raft_core.sim.server import FULL, Server
 from raft_core.sim.step import BY_INTERVENTION, BY_WRITE, CAUSE_KINDS, Step
 from raft_core.sim.timeline import Branch
@@ -138,6 +139,7 @@ def account(
     notes = "".join(f" {t(note)}" for event in step.events if (note := client_note(world, event)))
     restarted = [world.server(event.server) for event in step.events if isinstance(event, ServerRestarted)]
     notes += "".join(f" {t(note)}" for each in restarted for note in _describe_restart(each))
+    notes += "".join(f" {t(note)}" for note in explain_blocking(step, world, with_messages=True))
     return Account(
         server or (server_name(step.cause.server) if step.cause.server else None),
         head,
@@ -271,6 +273,8 @@ def _waits_for(world: World, server: Server) -> str:
         return Steps.is_stopped(own)
     if server.paused:
         return Reasons.is_paused(own)
+    if world.is_blocked(server):
+        return describe_wait(server, world)
     if world.settings.timers == "manual":
         return Reasons.waits_by_hand(own)
     said: str = _timer(world, server)

@@ -15,9 +15,9 @@ _SCENARIO: Final = "the-path-of-one-write"
 WAITS_FOR_OWN_DISK: Final = WriteMistakes.declare(
     "waits-for-own-disk",
     key="own_disk",
-    title="A commit needs the leader's disk",
-    feedback="You waited for the leader's disk. Any majority of disks is enough, even without the leader's (diss. "
-    "10.2.1).",
+    title="Raft requires the leader's disk for a commit",
+    feedback="You waited for the leader's disk. etcd does that, but this leader commits as early as Raft allows: any "
+    "majority of disks is enough (diss. 10.2.1).",
     scenario=_SCENARIO,
 )
 

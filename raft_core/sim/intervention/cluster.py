@@ -10,6 +10,7 @@ from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.load import restart_load
 from raft_core.sim.settings import changed, format_setting
 from raft_core.sim.starting import start_timers
+from raft_core.sim.step import release_inputs
 from raft_core.sim.world import World
 
 
@@ -37,6 +38,10 @@ class SetSetting(Intervention):
             restart_load(world)
         if before.network != world.settings.network:
             world.switch_network()
+        if before.blocking_disk and not world.settings.blocking_disk:
+            for server in world.members():
+                if server.runs:
+                    release_inputs(world, server.id)
         if before.timers != world.settings.timers:
             self._switch_timers(world)
         elif before.check_quorum != world.settings.check_quorum:

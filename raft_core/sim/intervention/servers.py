@@ -16,11 +16,10 @@ from raft_core.log import Log
 from raft_core.node import Durable, Node
 from raft_core.protocol.durability import on_write_completed, restarted
 from raft_core.role import LEADER, NEVER
-from raft_core.sim.clients import deliver_request
 from raft_core.sim.intervention.base import Intervention, Refusal, missing_server, not_running
 from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.starting import on_restart
-from raft_core.sim.step import Cause, expire
+from raft_core.sim.step import Cause, expire, release_inputs
 from raft_core.sim.world import World, is_write_of
 from raft_core.snapshot import Snapshot
 
@@ -130,17 +129,11 @@ class Resume(_OnServer):
     def carry_out(self, world: World) -> None:
         server = world.own(self.server)
         server.paused = False
-        mailbox, server.mailbox = server.mailbox, ()
-        requests, server.requests = server.requests, ()
         finished, server.finished = server.finished, ()
         world.events.append(ServerResumed(self.server))
         for write in finished:
             world.react(self.server, on_write_completed, write)
-        for flight in mailbox:
-            world.launch(flight.arriving(world.time_us))
-        world.set_alarm(server)
-        for name in requests:
-            deliver_request(world, server, name)
+        release_inputs(world, self.server)
 
 
 class ExpireElectionTimer(_OnServer):
@@ -151,7 +144,7 @@ class ExpireElectionTimer(_OnServer):
         return f"timeout {self.name}"
 
     def refusal(self, world: World) -> Refusal | None:
-        refusal = missing_server(world, self.server) or not_running(world, self.server)
+        refusal = missing_server(world, self.server) or not_running(world, self.server) or _blocked(world, self.server)
         if refusal is None and world.server(self.server).node.role.kind == LEADER:
             return Refusal("leads", Refused.leader_has_no_election_timer(self.name), "5.2")
         return refusal
@@ -168,7 +161,7 @@ class ExpireHeartbeatTimer(_OnServer):
         return f"heartbeat {self.name}"
 
     def refusal(self, world: World) -> Refusal | None:
-        refusal = missing_server(world, self.server) or not_running(world, self.server)
+        refusal = missing_server(world, self.server) or not_running(world, self.server) or _blocked(world, self.server)
         if refusal is None and world.server(self.server).node.role.kind != LEADER:
             role = world.server(self.server).node.role_words
             return Refusal("does_not_lead", Refused.only_leaders_send_heartbeats(server=self.name, role=role), "5.2")
@@ -214,6 +207,12 @@ def stop(world: World, stopped: ServerId) -> None:
     if server.external is not None:
         server.external = server.external.stopped()
     world.events.append(ServerCrashed(stopped, lost))
+
+
+def _blocked(world: World, server: ServerId) -> Refusal | None:
+    if not world.is_blocked(world.server(server)):
+        return None
+    return Refusal("blocked", Refused.blocked_by_disk(SERVER_NAMES[server]))
 
 
 def _stopped(world: World, server: ServerId) -> Refusal | None:

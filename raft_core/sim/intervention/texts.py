@@ -29,6 +29,7 @@ class Refused(Texts):
     stopped_already = Text("{server} is stopped already")
     up_already = Text("{server} is running; only a stopped server can be restarted")
     up_keeps_disk = Text("{server} is running; stop it before you wipe its disk")
+    blocked_by_disk = Text("{server} waits for its disk; with blocking_disk=on, its timers wait too")
     paused_already = Text("{server} is paused already")
     program_has_its_rules = Text("a program plays the servers, with its own rules")
     not_paused = Text("{server} is not paused")

@@ -19,6 +19,10 @@ const SENTENCES = {
   network: (value) => value === "manual" ? t("Messages now move only by hand.") : t("Messages now move by themselves."),
   noop: (value) =>
     value === "on" ? t("A new leader now begins with an empty entry.") : t("A new leader now adds no empty entry."),
+  blocking_disk: (value) =>
+    value === "on"
+      ? t("A server now does nothing else while it waits for its disk.")
+      : t("A server now keeps working while it waits for its disk."),
   fsync: (value) => t("A write to disk now takes {value}.", { value }),
   latency: (value) => t("A message now takes {value}.", { value }),
   loss: (value) => t("The network now loses {value} of the messages.", { value }),

@@ -42,6 +42,7 @@
  * @property {number} max_inflight
  * @property {boolean} [parallel_disk]
  * @property {boolean} [parallel_vote]
+ * @property {boolean} [blocking_disk]
  * @property {number} [snapshot_every]
  * @property {number} [snapshot_trailing]
  * @property {number} [snapshot_chunk]

@@ -47,6 +47,7 @@ export const OPTIONS = {
   leader_stickiness: false,
   noop: true,
   parallel_disk: true,
+  blocking_disk: false,
 };
 
 /** @returns {Cluster} */

@@ -19,6 +19,7 @@ const OPTION_TEXTS = {
   ],
   noop: [t("No-op on election"), t("A new leader appends an empty entry of its term. §8")],
   parallel_disk: [t("Write in parallel"), t("The leader sends entries while it writes them. Dissertation 10.2.1")],
+  blocking_disk: [t("Blocking disk"), t("A server does nothing else while it waits for its disk, as in etcd")],
 };
 
 /** @type {Record<string, string>} */

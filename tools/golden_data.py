@@ -115,7 +115,7 @@ class Recorder:
         """Test a wrong repair and then a right one, each against the learner's attack and the lab's."""
         room = self.context.rooms.find(seat["room"])
         accepted = repair.answer.split(",")
-        mistake = next(option.id for option in repair.options if option.id not in accepted)
+        mistake = next(rule for rule in repair.rules() if rule not in accepted)
         for number, voter in enumerate(voters):
             self._send(voter, "answer", question=repair.id, choice=mistake if number else accepted[0])
         for option in [mistake] if gives_up else [mistake, accepted[0]]:
@@ -377,11 +377,16 @@ class CourseRecorder:
 
     def summary(self) -> Json:
         """Return the course's path, and its gradebook once everything is graded."""
-        while True:
-            gradebook = self._recorder.get("instructor", f"{self.path}/gradebook")
-            if not any(each["grading"] for each in gradebook["assignments"]) and gradebook["assignments"][0]["graded"]:
-                return {"path": self.path, "gradebook": gradebook}
-            time.sleep(1)
+        return {"path": self.path, "gradebook": final_gradebook(self._recorder, self.path)}
+
+
+def final_gradebook(recorder: Recorder, path: str) -> Json:
+    """Return a course's gradebook once everything is graded."""
+    while True:
+        gradebook = recorder.get("instructor", f"{path}/gradebook")
+        if not any(each["grading"] for each in gradebook["assignments"]) and gradebook["assignments"][0]["graded"]:
+            return gradebook
+        time.sleep(1)
 
 
 def teach_course(recorder: Recorder) -> Json:
@@ -408,6 +413,43 @@ def teach_course(recorder: Recorder) -> Json:
     }
 
 
+def teach_rounds(recorder: Recorder) -> Json:
+    """Set rounds as a course's homework, and merge two of its students. Return what its staff then see."""
+    roster = "Name,ID,Email\n" + "".join(f"student {each},ID-{each},{each}@example.edu\n" for each in "efg")
+    course = recorder.post("instructor", "/api/courses", title="Rounds", owner="instructor", ends=FUTURE, roster=roster)
+    path, options = f"/api/courses/{course['id']}", {"lesson": ROUNDS_LESSON, "scenarios": ROUNDS}
+    homework = recorder.post("instructor", f"{path}/assignments", kind="homework", title="Rounds", options=options)
+    work, problems, ids = f"/api/homework/{homework['target']}", ProblemRecorder(recorder), []
+    for name, wrong, series in (("student e", 0, "r"), ("student f", GIVES_UP, "w"), ("student g", 0, "w")):
+        ids.append(recorder.post(name, f"{path}/me", identity=name)["student"]["id"])
+        recorder.post(name, f"{path}/me/assignments/{homework['id']}/open")
+        for scenario in ROUNDS:
+            recorder.play(recorder.post(name, f"{work}/room", scenario=scenario)["seat"], wrong=wrong)
+        recorder.post(name, f"{work}/hints", scenario=ROUNDS[0], step="break", opened=len(ids))
+        problems.work_on_all(name, f"{work}/problems", series)
+        recorder.post(name, f"{work}/hand-in")
+    recorder.post("instructor", f"{path}/students/{ids[2]}/merge", into=ids[0])
+    return {
+        "path": path,
+        "gradebook": final_gradebook(recorder, path),
+        "rounds": recorder.get("instructor", f"{path}/understanding")["rounds"],
+    }
+
+
+def unlink_students(recorder: Recorder) -> str:
+    """Give a lecture in which one listed student is removed, and another becomes a presenter. Return its path."""
+    roster = "Name,ID\nstudent h,ID-h\nstudent i,ID-i\nstudent j,ID-j\n"
+    opened = recorder.post("instructor", "/api/classes", title="Unlinked", name="instructor", students=roster)
+    path = f"/api/classes/{opened['class']}"
+    removed, promoted, _ = (
+        recorder.post(name, "/api/classes/join", code=opened["code"], name=name)["member"]
+        for name in ("student h", "student i", "student j")
+    )
+    recorder.post("instructor", f"{path}/members/{removed}/remove")
+    recorder.post("instructor", f"{path}/members/{promoted}/role", role="presenter")
+    return path
+
+
 def grade(folder: Path) -> Json:
     """Return what `orbital-raft grade` gives for the traces: the score and the possible score of each lesson."""
     command = [sys.executable, "-c", GRADE, "grade", str(folder / "traces"), "--data-dir", str(folder / "data")]
@@ -430,6 +472,7 @@ def record(folder: Path) -> None:
             "homework": recorder.set_homework(ROUNDS_LESSON, ROUNDS),
         }
         course = teach_course(recorder)
+        merged, unlinked = teach_rounds(recorder), unlink_students(recorder)
         seats = recorder.open_lessons()
         for name, seat in seats.items():
             path = folder / "traces" / ("halfway" if name.startswith("half-") else "finished") / f"{name}.trace.jsonl"
@@ -442,6 +485,8 @@ def record(folder: Path) -> None:
             "homework": homework,
             "rounds": rounds,
             "course": course,
+            "merged": merged,
+            "unlinked": unlinked,
         }
     (folder / "expected.json").write_text(json.dumps({**expected, "grades": grade(folder)}), encoding="utf-8")
 

@@ -9,7 +9,7 @@ from tests.app.classmates import person
 from tests.app.released_data import FOREVER, RELEASES, unpack
 from tests.courses.term import Term
 
-pytestmark = [pytest.mark.slow, pytest.mark.parametrize("release", RELEASES[2:])]
+pytestmark = pytest.mark.slow
 
 CELL = ("status", "points", "late", "extended", "corrected", "self_reported")
 SETTINGS = ("id", "kind", "title", "state", "opens", "due", "closes", "late_per_day", "weights", "possible")
@@ -43,6 +43,7 @@ def grades_in(gradebook):
     )
 
 
+@pytest.mark.parametrize("release", RELEASES[2:])
 def test_grades_are_unchanged_even_when_they_are_computed_again(expected, term):
     then = expected["course"]
     assert {each["kind"] for each in then["gradebook"]["assignments"]} == set(term.served.context.courses.kinds)
@@ -61,6 +62,7 @@ def test_grades_are_unchanged_even_when_they_are_computed_again(expected, term):
     assert {each["student"]: [each["score"], each["possible"]] for each in totals} == then["homework"]["scores"]
 
 
+@pytest.mark.parametrize("release", RELEASES[2:])
 def test_problems_and_verdicts_are_unchanged_and_open_problems_can_be_solved(expected, term, students):
     for then in expected["course"]["problems"]:
         who, path = students[then["who"]], then["path"]
@@ -84,3 +86,16 @@ def test_problems_and_verdicts_are_unchanged_and_open_problems_can_be_solved(exp
     # An open quiz gives students no verdicts, but staff see its score.
     titles = [each["title"] for each in expected["course"]["gradebook"]["assignments"]]
     assert term.column(titles.index("Open quiz"))["student a"] == 100
+
+
+@pytest.mark.parametrize("release", RELEASES[7:])
+def test_merged_students_keep_their_points_and_tries(expected, term):
+    then = expected["merged"]
+    term = Term(term.served, then["path"].rpartition("/")[2], term.admin, term.admin)
+    term.settle()
+    assert grades_in(term.owner.ask("GET", f"{term.path}/gradebook")) == grades_in(then["gradebook"])
+    rounds = term.owner.ask("GET", f"{term.path}/understanding")["rounds"]
+    for summary, before in zip(rounds, then["rounds"], strict=True):
+        assert summary["mistakes"] == before["mistakes"]
+        for row, old in zip(summary["students"], before["students"], strict=True):
+            assert row.items() >= old.items()

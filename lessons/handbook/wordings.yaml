@@ -410,12 +410,23 @@ questions:
     - the WAL or database size keeps growing
     - memory usage grows without bound with the log
     - log retention while a follower is offline
+  follower-stays-behind:
+    - the leader sends a full snapshot again and again
+    - installing a snapshot takes so long that the follower never catches up
+    - a restarted server is in a snapshot install loop, and its replication lag keeps growing
+  follower-index-higher:
+    - the raft index of a follower is greater than the leader's in the endpoint status
+    - a follower is ahead of the leader, is the data inconsistent
+    - members report different raft indexes
+  applied-stays-behind:
+    - the applied index lags behind the committed index, and the difference grows
+    - proposals committed and proposals applied diverge, apply took too long
+    - lastApplied does not advance
   when-to-snapshot:
     - what is a good snapshot interval, threshold or frequency, and what triggers a snapshot
     - does taking a snapshot block writes
     - startup is slow, because replaying the log takes long
-    - the leader sends a full snapshot again and again, how many trailing entries should it retain
-    - installing a snapshot takes so long that the follower never catches up
+    - how many trailing entries should the leader retain
     - snapshot count and snapshot policy settings
     - trigger a snapshot manually or periodically
     - snapshots are too frequent, or cause latency spikes

@@ -264,7 +264,7 @@ def _surroundings(world: World) -> tuple[object, ...]:
         for server in world.servers
         if server is not None
     ]
-    return world.settings, world.network, servers
+    return world.settings, world.network, servers, [server.election_timeout for server in world.members()]
 
 
 def _meets_timing(settings: Settings) -> bool:

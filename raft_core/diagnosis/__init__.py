@@ -1,4 +1,4 @@
-"""The answer to "Why is there no progress?": who asked whom, who can be elected, and what would help.
+"""Whether a cluster makes progress, why it does not, and what would help.
 
-Read `answer` first.
+Read `answer` first. `reach`, `timing` and `trial` are the model of progress, which the predicates of scripts use too.
 """

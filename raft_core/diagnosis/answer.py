@@ -1,26 +1,32 @@
 """The diagnosis of a run at one position."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from raft_core.diagnosis.case import Case, Outcome
 from raft_core.diagnosis.chances import Chance, find_chance
 from raft_core.diagnosis.cures import Cure, find_cures
 from raft_core.diagnosis.elections import Elections
 from raft_core.diagnosis.exchange import Attempt
 from raft_core.diagnosis.reach import leaders_of
 from raft_core.diagnosis.replication import try_write
-from raft_core.diagnosis.summary import summarize
+from raft_core.diagnosis.summary import summarize, summarize_lag
 from raft_core.diagnosis.texts import Cures, Stalls
-from raft_core.diagnosis.trial import AUTOMATIC, Trials, format_time
-from raft_core.ids import server_name
+from raft_core.diagnosis.timing import format_time
+from raft_core.diagnosis.trial import AUTOMATIC
+from raft_core.ids import ServerId, server_name
 from raft_core.phrase import Phrase
-from raft_core.sim.timeline import Branch, Timeline
-from raft_core.sim.world import World
+from raft_core.session import Session
+from raft_core.sim.intervention import Wipe
+from raft_core.sim.timeline import Branch
 
 
 @dataclass(slots=True, frozen=True)
 class Diagnosis:
-    """The reason why no write commits. If one can, there is only a `summary`. `caveats` say what does not help."""
+    """The reason why no write commits, or why the followers in `behind` never catch up although writes commit.
+
+    A healthy cluster has only a `summary`. `caveats` say what does not help.
+    """
 
     is_stalled: bool
     summary: Sequence[Phrase]
@@ -28,33 +34,63 @@ class Diagnosis:
     chances: Sequence[Chance] = ()
     caveats: Sequence[Phrase] = ()
     cures: Sequence[Cure] = ()
+    behind: Sequence[ServerId] = ()
 
 
-def diagnose(timeline: Timeline, branch: Branch, position: int) -> Diagnosis:
-    """Explain why no present leader can commit a write. The servers must run the built-in protocol."""
-    return diagnose_state(*collect_evidence(timeline, branch, position))
+def diagnose(session: Session, branch: Branch, position: int) -> Diagnosis:
+    """Explain a lack of progress. The servers must run the built-in protocol."""
+    return diagnose_case(*collect_evidence(session, branch, position))
 
 
-def collect_evidence(timeline: Timeline, branch: Branch, position: int) -> tuple[World, int, list[Attempt]]:
-    """Return the arguments of `diagnose_state`: a copy of the world, its time, and each server's latest election."""
+def collect_evidence(session: Session, branch: Branch, position: int) -> tuple[Case, list[Attempt]]:
+    """Return the arguments of `diagnose_case`: a copy of the cluster, and each server's latest election."""
+    timeline, checks = session.timeline, session.checks_at(branch, position)
+    checks.meter = None
     world = timeline.world(branch, position).copy()
     now_us = branch.now_us if position == branch.last_position else world.time_us
-    return world, now_us, Elections(timeline, branch, position).latest_attempts()
+    done = [record.intervention for record in timeline.recorded(branch) if record.position <= position]
+    nodes = [world.server(server).node for server in sorted({one.server for one in done if isinstance(one, Wipe)})]
+    # A server that has received the committed entries again is as good as any other.
+    wiped = [
+        node.id for node in nodes if not node.configuration.members or node.log.last_index < checks.committed_index
+    ]
+    return Case(world, now_us, checks, wiped), Elections(timeline, branch, position).latest_attempts()
 
 
-def diagnose_state(world: World, now_us: int, elections: Sequence[Attempt]) -> Diagnosis:
+def diagnose_case(case: Case, elections: Sequence[Attempt]) -> Diagnosis:
     """Run the trials of a diagnosis. They need no timeline, so another process can run them."""
-    trials = Trials(world, now_us)
-    commit, leaders = trials.run([AUTOMATIC]), leaders_of(world)
-    if commit and any((leader.id, leader.node.current_term) == (commit.leader, commit.term) for leader in leaders):
-        return Diagnosis(False, [Stalls.commits(server=server_name(commit.leader), time=format_time(commit.after_us))])
-    caveats = [] if commit else [Cures.waiting_fails(format_time(trials.waited_us))]
+    world, waiting = case.world, case.try_out([AUTOMATIC])
+    if (commit := waiting.commit) and case.is_by_present_leader(commit):
+        says = Stalls.commits(server=server_name(commit.leader), time=format_time(commit.after_us))
+        return _diagnose_followers(case, commit.leader, says)
     chances = [find_chance(world, server, recovers=commit is not None) for server in world.members()]
-    attempts = [try_write(trials, leader.id) for leader in leaders if leader.runs]
+    attempts = [try_write(case, leader.id) for leader in leaders_of(world) if leader.runs]
     attempts += _select(elections, chances)
-    summary = list(summarize(world, chances)) + ([] if attempts else [Stalls.no_attempt()])
-    cures = find_cures(trials, commit)
-    return Diagnosis(True, summary, attempts, chances, caveats if cures else [*caveats, Cures.none_found()], cures)
+    cures = find_cures(case, waiting)
+    summary = list(summarize(case, chances, blames_timing=any(cure.changes_timeouts for cure in cures)))
+    summary += [] if attempts else [Stalls.no_attempt()]
+    return Diagnosis(True, summary, attempts, chances, _list_caveats(waiting, cures), cures)
+
+
+def _diagnose_followers(case: Case, leader: ServerId, commits: Phrase) -> Diagnosis:
+    """Explain why members never catch up with a leader that commits."""
+    members = [member for member in case.world.server(leader).node.configuration.members if member != leader]
+    waiting = replace(case, followers=members).try_out([AUTOMATIC])
+    if not waiting.behind:
+        return Diagnosis(False, [commits])
+    case = replace(case, followers=list(waiting.behind))
+    cures = find_cures(case, waiting)
+    summary = [*summarize_lag(case, leader, waiting), commits]
+    return Diagnosis(
+        False, summary, [try_write(case, leader)], (), _list_caveats(waiting, cures), cures, case.followers
+    )
+
+
+def _list_caveats(waiting: Outcome, cures: Sequence[Cure]) -> list[Phrase]:
+    caveats = [] if waiting.commit else [Cures.waiting_fails(format_time(waiting.waited_us))]
+    if waiting.harm and cures and all(cure.script for cure in cures) and not any(cure.harm for cure in cures):
+        caveats.append(Cures.waiting_harms(waiting.harm))
+    return caveats if cures else [*caveats, Cures.none_found()]
 
 
 def _select(attempts: Sequence[Attempt], chances: Sequence[Chance]) -> list[Attempt]:

@@ -1,173 +1,155 @@
-"""The search for small changes after which a write commits."""
+"""The search for small changes after which the cluster makes progress, and loses nothing if that is possible."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import reduce
 from itertools import combinations, islice
-from math import ceil
-from typing import Final
+from typing import Final, TypeAlias
 
-from raft_core.diagnosis.reach import leaders_of
+from raft_core.diagnosis import changes
+from raft_core.diagnosis.case import Case, Outcome
+from raft_core.diagnosis.changes import Change, change_setting
 from raft_core.diagnosis.texts import Cures
-from raft_core.diagnosis.trial import AUTOMATIC, Commit, Trials, format_time, longest_timeout_us
-from raft_core.ids import server_name
+from raft_core.diagnosis.timing import format_time, timing_of
+from raft_core.diagnosis.trial import AUTOMATIC
+from raft_core.ids import server_name, server_names
 from raft_core.phrase import Phrase
-from raft_core.sim.intervention import (
-    ChangeClock,
-    ChangeDisk,
-    Crash,
-    ExpireElectionTimer,
-    ExpireHeartbeatTimer,
-    ForceNewCluster,
-    HealLink,
-    Intervention,
-    Restart,
-    Resume,
-    SetSetting,
-)
-from raft_core.sim.world import World
-from raft_core.units import format_range
+from raft_core.sim.intervention import Intervention, Restart, SetSetting
+
+Plan: TypeAlias = tuple[Change, ...]
 
 MAX_CURES: Final = 3
-ROUND_TIMEOUT_US: Final = 50_000
-MAX_SMALL_PLANS: Final = 100
-"""The number of single repairs, and of pairs, that are tried in place of a longer list."""
+MAX_SMALL_PLANS: Final = 200
+"""The number of single changes, and of pairs, that are tried in place of a longer list."""
+MAX_SEARCH_STEPS: Final = 80_000
+CURE_TIMEOUTS: Final = 10
+"""The number of election timeouts within which a change must lead to a commit."""
 SHORT_WAIT_TIMEOUTS: Final = 3
 """The number of election timeouts that an ordinary election may take, with a split vote."""
 
 
 @dataclass(slots=True, frozen=True)
 class Cure:
-    """Advice that worked on a copy of the cluster. `script` carries it out, and is empty if waiting is enough."""
+    """Advice that worked on a copy of the cluster. `script` carries it out, and is empty if waiting is enough.
+
+    If it loses a write or breaks a property, `harm` is the warning with which `says` ends.
+    """
 
     says: Phrase
     script: str
+    harm: Phrase | None = None
+    changes_timeouts: bool = False
 
 
-class _Change:
-    """One sentence of advice, with its interventions."""
-
-    def __init__(self, says: Phrase, *actions: Intervention) -> None:
-        self.says = says
-        self.actions = actions
-
-
-def find_cures(trials: Trials, by_waiting: Commit | None) -> list[Cure]:
-    """Return alternative cures. `by_waiting` is the commit that comes without one, if there is any."""
-    plans: list[list[_Change]] = []
-    if by_waiting is None or by_waiting.after_us > SHORT_WAIT_TIMEOUTS * longest_timeout_us(trials.world):
-        plans += islice(_working_plans(trials, by_waiting), MAX_CURES)
-    if by_waiting is not None:
-        plans.append([])
-    return [cure for plan in plans if (cure := _complete(trials, plan))]
+def find_cures(case: Case, waiting: Outcome) -> list[Cure]:
+    """Return alternative cures: only safe ones, if there are any. `waiting` is the outcome without a change."""
+    search = _Search(case, waiting)
+    is_short = waiting.waited_us <= SHORT_WAIT_TIMEOUTS * timing_of(case.world).longest_timeout_us
+    plans = [] if search.may_wait and is_short else list(islice(search.list_plans(search.is_safe), MAX_CURES))
+    cures = [cure for plan in [*plans, *([()] if waiting.is_cured else [])] if (cure := _complete(case, plan))]
+    if not cures:
+        plans = list(islice(search.list_plans(search.helps), 1)) or list(_Search(case, waiting).list_last_resorts())
+        cures = [cure for plan in plans if (cure := _complete(case, plan))]
+    return [cure for cure in cures if cure.harm is None] or cures
 
 
-def _working_plans(trials: Trials, by_waiting: Commit | None) -> Iterator[list[_Change]]:
-    """Yield a minimal set of repairs, then each setting that helps by itself, or else a more drastic plan."""
-    world = trials.world
-    other_seed = SetSetting((("seed", str(world.settings.seed ^ 1)),))
+class _Search:
+    """Trials of plans, within `MAX_SEARCH_STEPS` in total."""
 
-    def helps(plan: Sequence[_Change]) -> bool:
-        actions = [*_actions(plan), AUTOMATIC]
-        commit = trials.attempt(actions)
-        if commit is None or (by_waiting is not None and commit.after_us >= by_waiting.after_us):
-            return False
-        # Any change shifts the random draws, so one success may be luck.
-        return trials.attempt([other_seed, *actions]) is not None
+    def __init__(self, case: Case, waiting: Outcome) -> None:
+        self._case, self._waiting = case, waiting
+        self.may_wait = waiting.is_cured and waiting.harm is None
+        self._steps_left = MAX_SEARCH_STEPS
+        self._outcomes: dict[Plan, list[Outcome]] = {}
+        self._repairs = tuple(changes.list_repairs(case.world))
+        self._timeouts = tuple(changes.list_timeouts(case.world))
+        self._settings = tuple(changes.list_settings(case))
+        # Servers that come back can need longer timeouts than those that work now.
+        self._all_settings = (*changes.list_timeouts(case.world_after(_actions(self._repairs))), *self._settings)
 
-    def minimize(plan: list[_Change]) -> list[_Change]:
-        for change in plan[::-1]:
-            if (rest := [other for other in plan if other is not change]) and helps(rest):
-                plan = rest
-        return plan
+    def helps(self, plan: Plan) -> bool:
+        """Return whether a plan restores progress. Any change shifts the random draws, so two seeds are tried."""
+        if plan not in self._outcomes:
+            outcomes = self._outcomes[plan] = []
+            actions, seed = [*_actions(plan), AUTOMATIC], str(self._case.world.settings.seed ^ 1)
+            if self._steps_left > 0 and self._case.is_promising(actions):
+                outcomes.append(self._case.try_out(actions, CURE_TIMEOUTS))
+                # Longer timeouts are slower than a lucky election, but they last.
+                is_sooner = outcomes[0].waited_us < self._waiting.waited_us or plan == self._timeouts
+                if outcomes[0].is_cured and (is_sooner or not self.may_wait):
+                    outcomes.append(self._case.try_out([SetSetting((("seed", seed),)), *actions], CURE_TIMEOUTS))
+            self._steps_left -= sum(outcome.steps for outcome in outcomes)
+        return sum(outcome.is_cured for outcome in self._outcomes[plan]) == 2
 
-    repairs, settings = list(_repairs(world)), list(_settings(world))
-    is_repairable = bool(repairs) and helps(repairs)
-    if is_repairable:
-        small = (list(plan) for size in (1, 2) for plan in islice(combinations(repairs, size), MAX_SMALL_PLANS))
-        minimal = minimize(repairs)
-        yield next((plan for plan in small if len(plan) < len(minimal) and helps(plan)), minimal)
-    helpful = [[setting] for setting in settings if helps([setting])]
-    yield from helpful
-    if not is_repairable and not helpful and by_waiting is None:
-        plans = [repairs + settings, *([*repairs, *settings, last] for last in _last_resorts(world))]
-        yield from map(minimize, islice(filter(helps, plans), 1))
+    def is_safe(self, plan: Plan) -> bool:
+        """Return whether a plan restores progress, and does no harm."""
+        return self.helps(plan) and not any(outcome.harm for outcome in self._outcomes[plan])
+
+    def list_plans(self, accepts: Callable[[Plan], bool]) -> Iterator[Plan]:
+        """Yield the fewest repairs, then each setting that helps by itself, or else the fewest changes of any kind."""
+        case, repairs = self._case, self._repairs
+        settings = [(setting,) for setting in (*self._timeouts, *self._settings) if accepts((setting,))]
+        repaired = list(_shrink(repairs, [repairs], accepts)) if repairs and self.helps(repairs) else []
+        yield from repaired + settings
+        if repaired or settings or self.may_wait:
+            return
+        reboots, stops = tuple(changes.list_reboots(case.world)), tuple(changes.list_stops(case))
+        everything = (*repairs, *self._all_settings)
+        wiped = [(Restart(server),) for server in case.wiped]
+        without_wiped = (*(change for change in everything if change.actions not in wiped), *stops)
+        wholes = dict.fromkeys(plan + extra for plan in (everything, without_wiped) for extra in ((), reboots))
+        yield from _shrink((*repairs, *stops, *reboots, *self._timeouts, *self._settings), list(wholes), accepts)
+
+    def list_last_resorts(self) -> Iterator[Plan]:
+        """Yield the fewest changes that let a forced new cluster commit."""
+        for last in changes.list_last_resorts(self._case):
+            yield from _shrink((), [(*self._repairs, *self._all_settings, last)], self.helps)
 
 
-def _complete(trials: Trials, plan: list[_Change]) -> Cure | None:
+def _shrink(parts: Plan, wholes: Sequence[Plan], accepts: Callable[[Plan], bool]) -> Iterator[Plan]:
+    """Yield one small plan, if there is any: the needed part of a long one, or else one or two of `parts`.
+
+    More changes are not always better. Restarting every server may lose a write that restarting one would keep.
+    """
+    best = next(filter(accepts, filter(None, wholes)), ())
+    for change in best[::-1]:
+        if (rest := tuple(other for other in best if other is not change)) and accepts(rest):
+            best = rest
+    sizes = [size for size in (1, 2) if not best or size < len(best)]
+    small = (plan for size in sizes for plan in islice(combinations(parts, size), MAX_SMALL_PLANS))
+    if best := next(filter(accepts, small), best):
+        yield best
+
+
+def _complete(case: Case, plan: Plan) -> Cure | None:
     """Add what a manual network or manual timers need, and try exactly the advice that is given."""
-    world = trials.world
-    if world.settings.network == "manual":
-        plan = [*plan, _set(Cures.network(), "network", "auto")]
+    settings = case.world.settings
+    if settings.network == "manual":
+        plan = (*plan, change_setting(Cures.network(), "network", "auto"))
     plans = [plan]
-    if world.settings.timers == "manual":
-        timers = [*_timers(trials.copy_after(_actions(plan))), _set(Cures.timers(), "timers", "auto")]
-        plans += [[*plan, timer] for timer in timers]
-    for changes in plans:
-        if commit := trials.run(_actions(changes)):
-            sentences = [change.says for change in changes] or [Cures.wait()]
-            advice = reduce(lambda first, second: Cures.both(first=first, second=second), sentences)
-            says = Cures.works(actions=advice, server=server_name(commit.leader), time=format_time(commit.after_us))
-            return Cure(says, "; ".join(action.directive for action in _actions(changes)))
-    return None
+    if settings.timers == "manual":
+        timers = changes.list_timers(case.world_after(_actions(plan)))
+        plans += [(*plan, timer) for timer in (*timers, change_setting(Cures.timers(), "timers", "auto"))]
+    harmful = None
+    for each in plans:
+        if (cure := _describe(case, each, case.try_out(_actions(each)))) and cure.harm is None:
+            return cure
+        harmful = harmful or cure
+    return harmful
 
 
-def _repairs(world: World) -> Iterator[_Change]:
-    """Yield the repair of every fault."""
-    settings = world.settings
-    for server in world.members():
-        name = server.node.name
-        if not server.up:
-            yield _Change(Cures.restart(name), Restart(server.id))
-        if server.paused:
-            yield _Change(Cures.resume(name), Resume(server.id))
-        if server.disk or (server.fsync is not None and server.fsync[1] > settings.fsync[1]):
-            yield _Change(Cures.disk(name), ChangeDisk(server.id, settings.fsync))
-        if server.clock_percent != 100:
-            yield _Change(Cures.clock(name), ChangeClock(server.id, 100))
-    for one, other in sorted({(min(link), max(link)) for link in world.network.changed}):
-        yield _Change(Cures.heal(one=server_name(one), other=server_name(other)), HealLink(one, other))
-    if settings.loss:
-        yield _set(Cures.loss(), "loss", "0%")
+def _describe(case: Case, plan: Plan, outcome: Outcome) -> Cure | None:
+    if outcome.commit is None or outcome.behind:
+        return None
+    time, leader = format_time(outcome.waited_us), server_name(outcome.commit.leader)
+    result = Cures.commits(server=leader, time=time)
+    if case.followers:
+        result = Cures.catches_up(servers=server_names([*case.followers]), time=time)
+    sentences = [*([change.says for change in plan] or [Cures.wait()]), result, *filter(None, [outcome.harm])]
+    says = reduce(lambda first, second: Cures.both(first=first, second=second), sentences)
+    changes_timeouts = any(change.says.key in (Cures.timeouts.key, Cures.all_timeouts.key) for change in plan)
+    return Cure(says, "; ".join(action.directive for action in _actions(plan)), outcome.harm, changes_timeouts)
 
 
-def _settings(world: World) -> Iterator[_Change]:
-    """Yield the changes of settings that could matter."""
-    settings = world.settings
-    if settings.variant:
-        yield _set(Cures.variant(), "variant", "none")
-    if not settings.check_quorum and leaders_of(world):
-        yield _set(Cures.check_quorum(), "check_quorum", "on")
-    low, high = settings.election_timeout
-    one_way = settings.latency[1] + settings.fsync[1]
-    needed = max(3 * one_way, 2 * settings.heartbeat)
-    if low < needed or high - low < 2 * one_way:
-        shortest = max(low, ceil(needed / ROUND_TIMEOUT_US) * ROUND_TIMEOUT_US)
-        timeouts = format_range((shortest, 2 * shortest))
-        yield _set(Cures.timeouts(old=format_range((low, high)), new=timeouts), "election_timeout", timeouts)
-    elif not settings.pre_vote:
-        yield _set(Cures.pre_vote(), "pre_vote", "on")
-
-
-def _last_resorts(world: World) -> Iterator[_Change]:
-    """Yield what is left when servers have lost their disks, or a leader's record of them is wrong."""
-    for leader in leaders_of(world):
-        yield _Change(Cures.reboot(leader.node.name), Crash(leader.id), Restart(leader.id))
-    newest = max(world.members(), key=lambda server: (server.node.log.last_term, server.node.log.last_index))
-    yield _Change(Cures.force(newest.node.name), ForceNewCluster(newest.id))
-
-
-def _timers(world: World) -> Iterator[_Change]:
-    """Yield the timers that can be fired by hand, heartbeats first."""
-    for text, expire in ((Cures.heartbeat, ExpireHeartbeatTimer), (Cures.timeout, ExpireElectionTimer)):
-        for server in world.members():
-            if expire(server.id).refusal(world) is None:
-                yield _Change(text(server.node.name), expire(server.id))
-
-
-def _set(says: Phrase, key: str, value: str) -> _Change:
-    return _Change(says, SetSetting(((key, value),)))
-
-
-def _actions(plan: Sequence[_Change]) -> list[Intervention]:
+def _actions(plan: Plan) -> list[Intervention]:
     return [action for change in plan for action in change.actions]

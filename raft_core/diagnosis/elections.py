@@ -18,7 +18,7 @@ from raft_core.diagnosis.exchange import (
 )
 from raft_core.diagnosis.reach import count, describe_count
 from raft_core.diagnosis.texts import Attempts
-from raft_core.diagnosis.trial import format_time
+from raft_core.diagnosis.timing import format_time
 from raft_core.event import BecameLeader, ElectionStarted, PreVoteStarted
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.messages import PreVote, PreVoteReply, RequestVote, RequestVoteReply
@@ -42,7 +42,7 @@ class Elections:
                 break
             self._steps.append(step)
         self._steps.reverse()
-        self._transmissions = list_transmissions(self._steps)
+        self._transmissions = list_transmissions(self._steps, timeline.world(branch, position))
         self._starts = [
             (step, event)
             for step in self._steps

@@ -20,6 +20,7 @@ from raft_core.node import Node
 from raft_core.phrase import Phrase, Text
 from raft_core.sim.server import Server
 from raft_core.sim.step import Step
+from raft_core.sim.world import World
 
 Result: TypeAlias = Literal["agreed", "refused", "unheard", "unanswered", "late"]
 _TEMPORARY: Final = (Attempts.in_flight.key, Attempts.disk.key)
@@ -67,8 +68,8 @@ class Transmission:
         return self.delivered is None and self.obstacle == Attempts.in_flight()
 
 
-def list_transmissions(steps: Iterable[Step]) -> list[Transmission]:
-    """Return the messages that some steps sent, in order. A duplicate counts as its original."""
+def list_transmissions(steps: Iterable[Step], world: World) -> list[Transmission]:
+    """Return the messages of the steps up to a world, in order. A duplicate counts as its original."""
     # Recomputed steps have other message objects, so only the numbers identify them.
     by_number: dict[int, Transmission] = {}
     transmissions = []
@@ -84,7 +85,9 @@ def list_transmissions(steps: Iterable[Step]) -> list[Transmission]:
             elif isinstance(event, MessageDelivered):
                 known.delivered = known.delivered or step
             elif isinstance(event, MessageWaiting):
-                known.obstacle = Attempts.paused(server_name(event.message.target))
+                target = world.server(event.message.target)
+                is_blocked = world.settings.blocking_disk and not target.paused
+                known.obstacle = describe_disk(target) if is_blocked else Attempts.paused(target.node.name)
             elif isinstance(event, MessageDropped):
                 known.obstacle = _describe_loss(event)
     return transmissions

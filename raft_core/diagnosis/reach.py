@@ -1,11 +1,12 @@
 """The servers that can exchange messages, and whether they are enough under the rules of the run."""
 
 from collections.abc import Iterable
+from itertools import combinations
 
 from raft_core.diagnosis.texts import Stalls
 from raft_core.ids import ServerId
 from raft_core.node import Node
-from raft_core.quorum import Tally
+from raft_core.quorum import Tally, majority
 from raft_core.role import LEADER
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
@@ -41,6 +42,23 @@ def describe_count(tally: Tally) -> str:
 def reaches_quorum(world: World, server: Server) -> bool:
     """Return whether a server works, and can exchange messages with a quorum."""
     return server.runs and not server.disk and count(world, server.node, reach_of(world, server.id)).is_reached
+
+
+def has_connected_majority(world: World) -> bool:
+    """Return whether some working servers all reach each other, and are a majority by the newest of their logs.
+
+    Raft makes progress with such a group, so it counts a plain majority even if a variant asks for another quorum.
+    """
+    reach = {server: set(reach_of(world, server)) for server in working_servers(world)}
+    for size in range(len(reach), 0, -1):
+        for group in combinations(reach, size):
+            if all(reach[server].issuperset(group) for server in group):
+                nodes = [world.server(server).node for server in group]
+                newest = max(nodes, key=lambda node: (node.log.last_term, node.log.last_index))
+                groups = newest.configuration.majorities
+                if all(len(set(group) & set(voters)) >= majority(len(voters)) for voters in groups):
+                    return True
+    return False
 
 
 def leaders_of(world: World) -> list[Server]:

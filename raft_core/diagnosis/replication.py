@@ -1,5 +1,6 @@
 """A leader's attempt to commit a test write."""
 
+from raft_core.diagnosis.case import Case
 from raft_core.diagnosis.exchange import (
     Attempt,
     Response,
@@ -13,7 +14,7 @@ from raft_core.diagnosis.exchange import (
 )
 from raft_core.diagnosis.reach import count, describe_count
 from raft_core.diagnosis.texts import Attempts, cite
-from raft_core.diagnosis.trial import AUTOMATIC, MAX_TRIAL_STEPS, Trials, longest_timeout_us, send_test_write
+from raft_core.diagnosis.trial import AUTOMATIC, MAX_TRIAL_STEPS, Trial
 from raft_core.event import MatchAdvanced
 from raft_core.explain import Verdict
 from raft_core.ids import ServerId, server_name
@@ -24,18 +25,18 @@ from raft_core.role import LEADER, NEVER
 from raft_core.sim.step import happen
 
 
-def try_write(trials: Trials, leader: ServerId) -> Attempt:
+def try_write(case: Case, leader: ServerId) -> Attempt:
     """Give a running leader a write on a copy of the cluster, and describe how far it gets in an election timeout.
 
     The run itself may contain no write, and heartbeats show neither a stopped disk nor a follower that lags.
     """
-    node = trials.world.server(leader).node
-    verdict = trials.world.rules.accepts_command.explain(node, Command("put", "test"))
+    node = case.world.server(leader).node
+    verdict = case.world.rules.accepts_command.explain(node, Command("put", "test"))
     if not verdict.holds and (clause := verdict.deciding):
         return Attempt(
             leader, Attempts.no_writes(server=node.name, reason=clause.says, citation=cite(clause.citation)), (), ()
         )
-    write = _Write(trials, leader)
+    write = _Write(case, leader)
     responses = [write.response_of(voter) for voter in node.configuration.electors if voter != leader]
     holders = [each.servers[0] for each in responses if each.result == "agreed"]
     notes = list_notes(node, write.steps)
@@ -43,7 +44,7 @@ def try_write(trials: Trials, leader: ServerId) -> Attempt:
         holders.append(leader)
     elif not notes:
         notes.append(Attempts.own_disk(node.name))
-    tally = count(trials.world, node, holders)
+    tally = count(case.world, node, holders)
     says = Attempts.write(server=node.name, count=describe_count(tally))
     return Attempt(leader, says, merge_unheard(responses), tuple(notes))
 
@@ -51,21 +52,23 @@ def try_write(trials: Trials, leader: ServerId) -> Attempt:
 class _Write:
     """The `steps` after a leader has appended a test write at `index`, and the `world` at their end."""
 
-    def __init__(self, trials: Trials, leader: ServerId) -> None:
+    def __init__(self, case: Case, leader: ServerId) -> None:
         self._leader = leader
-        self.world = world = trials.copy_after([AUTOMATIC])
-        self.steps = [send_test_write(world, leader)]
+        trial = Trial(case.world, case.now_us, [AUTOMATIC])
+        self.world = world = trial.world
+        world.is_recorded = True
+        self.steps = [trial.send_write(leader)]
         self.index = world.server(leader).node.log.last_index
         self._verdicts: dict[int, list[Verdict]] = {}
         world.listener = listener = Listener()
-        until_us = world.time_us + longest_timeout_us(world)
+        until_us = world.time_us + trial.timeout_us
         while world.server(leader).node.role.kind == LEADER and len(self.steps) < MAX_TRIAL_STEPS:
             if not NEVER < world.next_us() <= until_us:
                 break
             listener.begin()
             self.steps.append(happen(world))
             self._verdicts[world.position] = listener.verdicts
-        self._transmissions = list_transmissions(self.steps)
+        self._transmissions = list_transmissions(self.steps, world)
 
     def response_of(self, voter: ServerId) -> Response:
         """Return whether a follower has acknowledged the write, or else what became of the last request to it."""

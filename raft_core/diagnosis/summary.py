@@ -2,32 +2,71 @@
 
 from collections.abc import Iterator, Sequence
 
+from raft_core.diagnosis.case import Case, Outcome
 from raft_core.diagnosis.chances import Chance, describe_fault
 from raft_core.diagnosis.reach import count, leaders_of, reach_of, reaches_quorum, working_servers
 from raft_core.diagnosis.texts import Stalls
-from raft_core.diagnosis.trial import format_time
-from raft_core.ids import ServerId, server_names
+from raft_core.diagnosis.timing import format_time, fsync_us, latency_us, timing_of
+from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
+from raft_core.quorum import majority
 from raft_core.sim.world import World
 from raft_core.units import format_range
 from raft_core.variant import find
 
 
-def summarize(world: World, chances: Sequence[Chance]) -> Iterator[Phrase]:
-    """Describe a stalled cluster."""
-    leaders = leaders_of(world)
+def summarize(case: Case, chances: Sequence[Chance], *, blames_timing: bool) -> Iterator[Phrase]:
+    """Describe a stalled cluster. Timing is to blame only if other timeouts were found to help."""
+    world, leaders = case.world, leaders_of(case.world)
     if leaders:
         yield Stalls.cannot_commit(server=leaders[0].node.name, term=leaders[0].node.current_term)
     else:
         yield Stalls.no_leader()
     yield from _quorum_faults(world, chances)
-    if any(chance.can_win for chance in chances):
-        yield from _timing_faults(world) if world.settings.timers == "auto" else [Stalls.manual_timers()]
+    yield from _raised_majority(case)
+    yield from (Stalls.wiped(server_name(server)) for server in case.wiped)
+    if blames_timing:
+        yield from _timing_faults(world)
+    if world.settings.timers == "manual" and any(chance.can_win for chance in chances):
+        yield Stalls.manual_timers()
     if world.held:
         yield Stalls.held()
+    yield from _variants(world)
+
+
+def summarize_lag(case: Case, leader: ServerId, waiting: Outcome) -> Iterator[Phrase]:
+    """Describe the followers that never catch up with a leader."""
+    world, name = case.world, server_name(leader)
+    yield Stalls.behind(servers=server_names([*case.followers]), time=format_time(waiting.waited_us))
+    for server in map(world.server, case.followers):
+        if fault := describe_fault(server):
+            yield fault
+        elif server.id not in reach_of(world, leader):
+            yield Stalls.follower_cut_off(server=server.node.name, leader=name)
+        elif server.id in case.wiped:
+            yield Stalls.follower_wiped(server=server.node.name, leader=name)
+        elif waiting.behind[server.id] > 1:
+            yield Stalls.snapshot_loop(server=server.node.name, leader=name)
+        elif not world.settings.variant:
+            latency, fsync = latency_us(world, leader, server.id), fsync_us(world, server)
+            yield Stalls.follower_slow(server=server.node.name, latency=format_time(latency), fsync=format_time(fsync))
+    yield from _variants(world)
+
+
+def _variants(world: World) -> Iterator[Phrase]:
     for name in world.settings.variant:
         title = find(name).title
         yield Stalls.variant(Phrase(title, english=title))
+
+
+def _raised_majority(case: Case) -> Iterator[Phrase]:
+    """Name an uncommitted change of members that needs more voters than the committed configuration did."""
+    nodes = [server.node for server in leaders_of(case.world) or case.world.members()]
+    node = max(nodes, key=lambda node: (node.log.last_term, node.log.last_index))
+    old, new = case.checks.committed_configuration.voters, node.configuration.voters
+    if node.configuration_index > case.checks.committed_index and majority(len(new)) > majority(len(old)):
+        added = server_names([voter for voter in new if voter not in old])
+        yield Stalls.raised_majority(servers=added, old=majority(len(old)), new=majority(len(new)))
 
 
 def _quorum_faults(world: World, chances: Sequence[Chance]) -> Iterator[Phrase]:
@@ -48,19 +87,17 @@ def _quorum_faults(world: World, chances: Sequence[Chance]) -> Iterator[Phrase]:
 
 def _timing_faults(world: World) -> Iterator[Phrase]:
     """Yield the violations of Raft's timing requirement (5.6), which no single refusal reveals."""
-    settings, working = world.settings, working_servers(world)
-    low, high = settings.election_timeout
-
-    def latency(source: ServerId, target: ServerId) -> int:
-        link = world.network.link(source, target)
-        return (link.effective_settings(settings)[0] if link else settings.latency)[1]
-
-    pairs = [(one, other) for one in working for other in reach_of(world, one) if one < other]
-    round_trip = max((latency(one, other) + latency(other, one) for one, other in pairs), default=0)
-    if round_trip >= low:
-        yield Stalls.slow_messages(time=format_time(round_trip), timeout=format_time(low))
-    elif high - low < settings.latency[0] and not leaders_of(world):
+    timing, working = timing_of(world), working_servers(world)
+    low, high, timeout = timing.shortest_timeout_us, timing.longest_timeout_us, format_time(timing.shortest_timeout_us)
+    pairs = [(one, other) for one in working for other in reach_of(world, one)]
+    round_trip = max((latency_us(world, one, other) + latency_us(world, other, one) for one, other in pairs), default=0)
+    slow_disks = [server for server in map(world.server, working) if fsync_us(world, server) >= low]
+    for server in slow_disks:
+        yield Stalls.slow_disk(server=server.node.name, time=format_time(fsync_us(world, server)), timeout=timeout)
+    if round_trip >= low or (not slow_disks and round_trip + 2 * timing.fsync_us >= low):
+        time = round_trip if round_trip >= low else round_trip + 2 * timing.fsync_us
+        yield Stalls.slow_messages(time=format_time(time), timeout=timeout)
+    elif timing.heartbeat_us + timing.latency_us >= low:
+        yield Stalls.rare_heartbeats(time=format_time(timing.heartbeat_us + timing.latency_us), timeout=timeout)
+    elif high - low < timing.latency_us and not leaders_of(world):
         yield (Stalls.equal_timeouts if low == high else Stalls.close_timeouts)(format_range((low, high)))
-    for server in map(world.server, working):
-        if (fsync := (server.fsync or settings.fsync)[1]) >= low:
-            yield Stalls.slow_disk(server=server.node.name, time=format_time(fsync), timeout=format_time(low))

@@ -24,6 +24,20 @@ class Stalls(Texts):
     close_timeouts = Text("The election timeouts ({timeouts}) differ too little to give one candidate a head start.")
     joint_count = Text("{new} of the new voters ({new_needed} needed) and {old} of the old ({old_needed} needed)")
     no_attempt = Text("No server has asked for votes recently.")
+    rare_heartbeats = Text("Heartbeats can be {time} apart, but an election timer can run out after {timeout}.")
+    wiped = Text("{server} has lost its disk, and with it its log and its vote, but it still counts as a voter.")
+    raised_majority = Text(
+        "An uncommitted change of members adds {servers}, and has raised the majority from {old} to {new}. "
+        "No other change can start until it commits."
+    )
+
+    behind = Text("{servers} would not catch up in the next {time}.")
+    follower_cut_off = Text("{server} cannot exchange messages with {leader} in both directions.")
+    follower_wiped = Text("{server} has lost its disk, and {leader} does not resend entries that were acknowledged.")
+    follower_slow = Text("Entries reach {server} too slowly: its link can take {latency}, and its disk {fsync}.")
+    snapshot_loop = Text(
+        "{server} gets snapshot after snapshot: by the time one has arrived, {leader} has discarded the next entries."
+    )
 
     down = Text("{server} is down.")
     paused = Text("{server} is paused.")
@@ -81,10 +95,16 @@ class Attempts(Texts):
 class Cures(Texts):
     """The actions that restore progress."""
 
-    works = Text("{actions} Then {server} can commit a write after {time}.")
+    commits = Text("Then {server} can commit a write after {time}.")
+    catches_up = Text("Then {servers} can catch up within {time}.")
+    loses = Text("Warning: this loses {count:confirmed write|confirmed writes}: {writes}.")
+    loses_many = Text("Warning: this loses {count} confirmed writes, among them {writes}.")
+    may_lose = Text("Warning: {server} could be elected, which would lose committed entries.")
+    breaks = Text("Warning: this breaks a safety property. {finding}")
+    waiting_harms = Text("Waiting lets a write commit, but is not safe. {warning}")
     both = Text("{first} {second}")
     waiting_fails = Text("Waiting does not help: with all timers running, no write is confirmed in the next {time}.")
-    none_found = Text("None of the repairs that were tried lets a write commit.")
+    none_found = Text("None of the repairs that were tried helps.")
 
     wait = Text("Wait.")
     restart = Text("Restart {server}.")
@@ -95,6 +115,10 @@ class Cures(Texts):
     heal = Text("Heal {one}–{other}.")
     loss = Text("Stop the loss of messages.")
     timeouts = Text("Change the election timeout from {old} to {new}.")
+    all_timeouts = Text("Change every server's election timeout to {new}.")
+    trailing = Text("Keep {count} entries of the log behind each snapshot.")
+    send_more = Text("Send more at once: raise {key} to {value}.")
+    stop = Text("Stop {server}, so that it cannot vote.")
     check_quorum = Text("Turn on CheckQuorum, so that a leader without a majority steps down.")
     pre_vote = Text("Turn on PreVote, so that a server that cannot win raises no term.")
     variant = Text("Restore Raft's own rules.")

@@ -8,12 +8,13 @@ from raft_core.ids import NOBODY, ServerId
 from raft_core.script import arguments as read
 from raft_core.script.arguments import Arguments
 from raft_core.script.error import ScriptError, shown, unknown_word
-from raft_core.script.settings import SETTABLE, setting_text
+from raft_core.script.settings import SETTABLE, setting_text, settings_of
 from raft_core.script.texts import Expected, Problems, WordKinds
 from raft_core.script.words import Word
 from raft_core.sim.intervention import (
     ChangeClock,
     ChangeDisk,
+    ChangeElectionTimeout,
     ChangeLink,
     Crash,
     CutLink,
@@ -151,6 +152,11 @@ def _clock(words: Arguments) -> Intervention:
     return ChangeClock(server, read.rate(_only_option(words, "rate")))
 
 
+def _timer(words: Arguments) -> Intervention:
+    server, key = _server(words), "election_timeout"
+    return ChangeElectionTimeout(server, settings_of({key: _only_option(words, key)}).election_timeout)
+
+
 def _only_option(words: Arguments, key: str) -> Word:
     if words.peek() is None:
         words.take(f"{key}=")
@@ -254,6 +260,7 @@ FORMS: Final = (
     Form("disk", "S1 hang", _disk),
     Form("disk", "S1 full", _disk),
     Form("clock", "S1 rate=1.5", _clock),
+    Form("timer", "S1 election_timeout=1s..2s", _timer),
     Form("timeout", "S1", lambda words: ExpireElectionTimer(_server(words))),
     Form("heartbeat", "S1", lambda words: ExpireHeartbeatTimer(_server(words))),
     Form("deliver", "S1>S2 [TYPE] [all]", _deliver),

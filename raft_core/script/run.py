@@ -136,7 +136,7 @@ class _Run:
         self._observe = observe
         self._describes_steps = describes_steps
         self._directive: Directive | None = None
-        self._stalls = StallReporter(session.timeline, self.branch)
+        self._stalls = StallReporter(session, self.branch)
 
     def to_the_end(self, expand: Expander | None) -> Outcome:
         """Run every directive and return the outcome."""

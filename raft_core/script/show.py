@@ -56,7 +56,7 @@ def show_server(world: World, server: ServerId) -> list[str]:
 def _server_line(server: Server) -> str:
     node = server.node
     role = node.role_name if server.up else "stopped"
-    role += ", stalled" if server.paused else ""
+    role += ", paused" if server.paused else ""
     state = [f"term {node.current_term}"]
     state += [f"voted for {node.voted_for_name}"] if node.voted_for else []
     terms = written(SERVER_FIELDS["log"].read(server))

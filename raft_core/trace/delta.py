@@ -99,7 +99,7 @@ class DeltaWriter:
             fields = _changed_fields(old, new, known, after) if same_rules else server_fields(new, after)
             change: Document = {}
             for key, value in fields.items():
-                if value != known[key]:
+                if value != known.get(key):
                     change[key] = known[key] = value
             if old.node.log is not new.node.log or old.node.snapshot is not new.node.snapshot:
                 _add_log(change, old, new)
@@ -159,6 +159,7 @@ def _only_replicates(old: Server, new: Server, world: World) -> bool:
         and new.clock_anchor_us == old.clock_anchor_us
         and new.disk == old.disk
         and new.fsync == old.fsync
+        and new.election_timeout == old.election_timeout
     )
 
 

@@ -6,7 +6,9 @@ import pytest
 
 from raft_core.diagnosis.answer import diagnose
 from raft_core.diagnosis.reach import leaders_of
-from raft_core.diagnosis.texts import Attempts
+from raft_core.diagnosis.texts import Attempts, Cures
+from raft_core.diagnosis.timing import timing_of
+from raft_core.diagnosis.trial import TRIAL_TIMEOUTS
 from raft_core.event import BecameLeader, CandidateIgnored, PreVoteAnswered, TransferEnded, VoteGranted, VoteRefused
 from raft_core.explore import run_schedule
 from raft_core.script import parse_directive
@@ -22,10 +24,10 @@ def replay(seed):
     """Return the timeline of one of the explorer's schedules, and its branch."""
     schedule = run_schedule(seed)
     session, deeds = Session(schedule.scenario), {deed.position: deed.intervention for deed in schedule.deeds}
-    timeline, branch = session.timeline, session.main
+    branch = session.main
     for position in range(1, schedule.steps + 1):
-        timeline.intervene(branch, deeds[position]) if position in deeds else timeline.advance(branch, FOREVER)
-    return timeline, branch
+        session.intervene(branch, deeds[position]) if position in deeds else session.advance(branch, FOREVER)
+    return session, branch
 
 
 def commits_after(script, timeline, branch, position, must_confirm=False):
@@ -36,7 +38,7 @@ def commits_after(script, timeline, branch, position, must_confirm=False):
     fork = timeline.fork(branch, position)
     for line in filter(None, script.split("; ")):
         assert not isinstance(timeline.intervene(fork, parse_directive(line)), Refusal), line
-    until_us = fork.now_us + 10 * timeline.edge(fork).settings.election_timeout[1]
+    until_us = fork.now_us + TRIAL_TIMEOUTS * timing_of(timeline.edge(fork)).longest_timeout_us
     leaders = [server.id for server in leaders_of(timeline.edge(fork))]
 
     def has_applied(node):
@@ -72,16 +74,17 @@ def check_election(attempt, events):
 
 def check_schedule(seed):
     """Check the stalls of a schedule, and count their kinds."""
-    (timeline, branch), seen = replay(seed), Counter()
+    (session, branch), seen = replay(seed), Counter()
+    timeline = session.timeline
     for position in range(20, branch.last_position, 37):
-        world, diagnosis = timeline.world(branch, position), diagnose(timeline, branch, position)
+        world, diagnosis = timeline.world(branch, position), diagnose(session, branch, position)
         if not diagnosis.is_stalled:
             assert commits_after(WAIT, timeline, branch, position), (seed, position)
             continue
         assert diagnosis.cures, (seed, position)
         for cure in diagnosis.cures:
             assert commits_after(cure.script, timeline, branch, position), (seed, position, cure)
-        if diagnosis.caveats:
+        if any(caveat.key == Cures.waiting_fails.key for caveat in diagnosis.caveats):
             assert not commits_after(WAIT, timeline, branch, position, must_confirm=True), (seed, position)
         for attempt in diagnosis.attempts:
             if "term" in attempt.says.values:

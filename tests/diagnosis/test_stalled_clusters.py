@@ -27,7 +27,7 @@ EXPECTED = {
     "leader's disk": ("S1 was still waiting for its own disk.", ["disk S1 fsync=1ms..2ms"]),
     "wiped": ("S2 refused (§5.3). S2 has no entry 2.", ["crash S1; restart S1"]),
     "leader crashed": ("Wait. Then S2 can commit", [""]),
-    "slow disks": ("S1 agreed, but too late", ["disk S2 fsync=1ms..2ms"]),
+    "slow disks": ("S1 agreed, but too late", ["disk S2 fsync=1ms..2ms", "set election_timeout=1250ms..2500ms"]),
     "held": ("S2 never heard the request: the message was dropped by hand.", ["set network=auto"]),
     "loss": ("the network lost the message", ["set loss=0%"]),
 }
@@ -35,7 +35,7 @@ EXPECTED = {
 
 def diagnose_end(script):
     outcome = run(parse(script))
-    return diagnose(outcome.session.timeline, outcome.branch, outcome.branch.last_position)
+    return diagnose(outcome.session, outcome.branch, outcome.branch.last_position)
 
 
 @pytest.mark.parametrize("name", STALLS)

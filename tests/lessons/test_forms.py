@@ -1,9 +1,12 @@
 """Tests for the errors in a form that the parser and `lessons check` report."""
 
+from types import SimpleNamespace
+
 import pytest
 
 from app.learning.lesson_tools.proof import prove
 from app.learning.lesson_tools.trial import solve
+from app.learning.lesson_tools.wording import old_names
 from app.learning.lessons.files import StoredFiles
 from app.learning.lessons.load import read_lesson
 from tests.catalogue import built_in_lessons
@@ -51,3 +54,16 @@ def test_the_check_finds_a_false_verdict(old, new, problem):
 )
 def test_a_malformed_form_is_refused_with_what_is_allowed(old, new, reason):
     assert reason in edited(old, new).reasons[0]
+
+
+def test_the_check_suggests_the_name_to_use_for_stuck(tmp_path):
+    (tmp_path / "scenario.md").write_text(
+        "harm: stuck\nIt is stuck until stuck votes arrive.\nwhen: {old}.up and not stuck\n[Go]{play until stuck}\n"
+        "when: stuck_while_idle\n"
+    )
+    (tmp_path / "solution.raft").write_text("# stuck\nrun until stuck within 2s\n")
+    assert [warning.split(" instead")[0] for warning in old_names(SimpleNamespace(folder=tmp_path))] == [
+        "scenario.md:3: write stuck_while_idle",
+        "scenario.md:4: write stuck_while_idle",
+        "solution.raft:2: write stalled",
+    ]

@@ -8,11 +8,14 @@ import re
 import subprocess
 import sys
 from collections import Counter
+from dataclasses import astuple
 from pathlib import Path
 from random import Random
 
 import pytest
 
+from raft_core.diagnosis.reach import reach_of, working_servers
+from raft_core.diagnosis.timing import timing_of
 from raft_core.event import BecameLeader, ClientCompleted, MessageDelivered
 from raft_core.ids import SERVER_NAMES, server_number
 from raft_core.script import parse, parse_directive
@@ -22,6 +25,7 @@ from raft_core.trace.document import state_document
 SCRIPT = Path(__file__).parents[1] / "js" / "fixtures" / "availability.js"
 SERVERS = ("S1", "S2", "S3", "S4", "S5")
 OPTIONS = ("", "", "pre_vote=on", "check_quorum=on", "pre_vote=on check_quorum=on", "snapshot_every=3")
+OWN_TIMES = ("link S1-S2 latency=600ms", "disk S3 fsync=150ms", "timer S4 election_timeout=3s..5s", "clock S5 rate=1.1")
 SEEDS = 18
 FAULTS_PER_RUN = 12
 TRIAL_US = 60_000_000
@@ -58,6 +62,8 @@ def moments(seed):
     start = f"cluster {' '.join(SERVERS)} seed={seed} timing=classroom {OPTIONS[seed % len(OPTIONS)]}"
     session = Session(parse(start, "random.raft").scenario)
     branch = session.main
+    for line in OWN_TIMES if seed % 4 == 0 else ():
+        session.intervene(branch, parse_directive(line))
     for _ in range(FAULTS_PER_RUN):
         until_us = branch.now_us + random.choice((0, 300_000, 1_000_000, 6_000_000))
         while session.advance(branch, until_us):
@@ -100,6 +106,15 @@ def check_line(said, events, world):
         assert (int(count[1]), int(count[2])) in [(len(some & up), len(some)) for some in voters]
 
 
+def check_model(said, world):
+    """Compare the browser's reach and timing with those of the diagnosis."""
+    working = working_servers(world)
+    assert said["reach"] == {
+        SERVER_NAMES[one]: [SERVER_NAMES[other] for other in reach_of(world, one)] for one in working
+    }
+    assert not working or tuple(said["timing"]) == astuple(timing_of(world))
+
+
 def check_labels(said, events, world):
     for name, short in said["leaders"].items():
         if short is None:
@@ -134,6 +149,7 @@ def test_the_lab_says_truly_whether_writes_can_commit():
     for (session, position), world, said in zip(cases, worlds, json.loads(output), strict=True):
         events = try_writes(session, position)
         try:
+            check_model(said, world)
             check_line(said, events, world)
             check_labels(said, events, world)
         except AssertionError as error:

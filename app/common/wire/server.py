@@ -297,7 +297,7 @@ class Arrival(Document):
 
 
 class Diagnosis(ServerFrame):
-    """The reason why no write commits. Unless the cluster is `stalled`, there is only a `summary`."""
+    """The reason why the cluster is `stalled`, or why a follower stays behind. Otherwise it has only a `summary`."""
 
     type: Literal["diagnosis"] = "diagnosis"
     request: int

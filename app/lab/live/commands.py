@@ -31,7 +31,7 @@ from app.common.wire.server import Accepted, Refused, ServerFrame
 from app.lab.live import branching
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
-from app.lab.live.directives import check_due, count_steps, run_directive
+from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
 from app.lab.live.lesson_actions import act_of, end_of_test, line_now, moment_of, play_turn
 from app.lab.live.questions import check_question, submit_answer
 from app.lab.live.read_only import check_writable
@@ -42,7 +42,7 @@ from app.lab.live.viewer import Viewer
 from app.lab.saving.notes import NAMED
 from app.learning.explain.why import explain
 from app.learning.lessons.acts import is_no_op
-from raft_core.script import Expect, ScriptError, View, parse_directive
+from raft_core.script import Expect, ScriptError, parse_directive
 from raft_core.script.directive import Action
 from raft_core.sim.intervention import Intervention, Refusal
 from raft_core.sim.timeline import Branch
@@ -151,7 +151,7 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
         branch = room.broadcast.stream(frame.branch).branch
         position = branch.last_position if frame.position is None else frame.position
         check_position(branch, position)
-        refusal = _refusal(room, branch, position, action)
+        refusal = await _refusal(room, branch, position, action)
         if refusal is not None:
             room.metrics.interventions.labels("refused").inc()
             if branch is room.branch and position == branch.last_position:
@@ -363,7 +363,7 @@ def _parse(line: str) -> Action:
         raise RequestError("bad_directive", says, where=where, legal=error.legal) from None
 
 
-def _refusal(room: Room, branch: Branch, position: int, action: Action) -> Refusal | None:
+async def _refusal(room: Room, branch: Branch, position: int, action: Action) -> Refusal | None:
     """Return the reason why an action cannot run at a position, or None if it can.
 
     Interventions check their own preconditions. Other actions run only at the end of a branch.
@@ -373,6 +373,6 @@ def _refusal(room: Room, branch: Branch, position: int, action: Action) -> Refus
     if position < branch.last_position:
         return Refusal("edge_only", Parts.edge_only(action.directive))
     if isinstance(action, Expect):
-        view = View(room.session.world(branch), room.session.checks(branch))
-        return None if action.predicate.holds(view) else Refusal("expect", Parts.does_not_hold(action.predicate.text))
+        holds = await evaluate(room, branch, action.predicate)
+        return None if holds else Refusal("expect", Parts.does_not_hold(action.predicate.text))
     return None

@@ -5,7 +5,7 @@ from app.common.languages import Words
 from app.common.wire import diagnosis as wire
 from app.common.wire.server import Diagnosis
 from app.lab.live.room import Room
-from raft_core.diagnosis.answer import collect_evidence, diagnose_state
+from raft_core.diagnosis.answer import collect_evidence, diagnose_case
 from raft_core.diagnosis.chances import Chance
 from raft_core.diagnosis.exchange import Attempt
 from raft_core.ids import server_name
@@ -22,12 +22,11 @@ class Diagnoses(Texts):
 
 async def diagnosis_frame(room: Room, branch: Branch, position: int, request: int, words: Words) -> Diagnosis:
     """Diagnose a position in the viewer's language. Raises RequestError if a student's program runs the servers."""
-    timeline = room.session.timeline
-    if timeline.start.external is not None:
+    if room.session.timeline.start.external is not None:
         raise RequestError("has_own_rules", Diagnoses.own_program())
-    found = await room.job_workers.submit(diagnose_state, *collect_evidence(timeline, branch, position))
+    found = await room.job_workers.submit(diagnose_case, *collect_evidence(room.session, branch, position))
     # A goal often is to get the cluster going again.
-    is_graded = room.owner is not None and room.guide is not None and found.is_stalled
+    is_graded = room.owner is not None and room.guide is not None and (found.is_stalled or bool(found.behind))
     return Diagnosis(
         request=request,
         branch=branch.id,

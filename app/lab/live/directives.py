@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from time import monotonic
 from typing import Final
 
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import ENGLISH, Words
 from app.common.texts import Errors, Legal, Parts
-from app.lab.live.room import Room
+from app.lab.live.room import SLICE_S, Room
 from app.lab.saving.notes import DID
-from raft_core.script import Expect, RunFor, RunUntil, Settle, View
+from raft_core.script import Expect, Predicate, RunFor, RunUntil, Settle, View
 from raft_core.script import StepOn as StepDirective
 from raft_core.script.directive import Action
+from raft_core.script.predicate.outlook import TRIALS
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
@@ -43,17 +45,49 @@ async def run_directive(room: Room, branch: Branch, action: Action) -> None:
         case RunFor(duration_us=duration_us):
             await room.run(branch.now_us + duration_us, _never)
         case RunUntil(predicate=predicate, within_us=within_us):
-
-            def holds(_: Step | None = None) -> bool:
-                return predicate.holds(View(session.world(branch), session.checks(branch)))
-
-            if not holds():
-                await room.run(branch.now_us + within_us, holds)
+            await _run_until(room, branch, predicate, branch.now_us + within_us)
         case Expect():
             pass
         case _:
             says = Errors.only_in_script_files(action.directive)
             raise RequestError("not_here", says, where="directive", legal=Legal.an_action())
+
+
+async def evaluate(room: Room, branch: Branch, predicate: Predicate) -> bool:
+    """Return whether a predicate holds at the end of a branch, running its trials in slices. Hold the write lock."""
+    view = View(room.session.world(branch), room.session.checks(branch))
+    for name in list_trials(predicate):
+        deadline, holds = 0.0, True
+        for holds in TRIALS[name](view.world):
+            if monotonic() > deadline:
+                await room.give_way()
+                if room.is_over:
+                    raise RequestError("room_over", Errors.room_over())
+                deadline = monotonic() + SLICE_S
+            if not holds:
+                break
+        view.trials[name] = holds
+    return predicate.holds(view)
+
+
+def list_trials(predicate: Predicate) -> set[str]:
+    """Return the names in a predicate that need a trial."""
+    return {name.text for name in predicate.names} & TRIALS.keys()
+
+
+async def _run_until(room: Room, branch: Branch, predicate: Predicate, until_us: int) -> None:
+    session, has_trials = room.session, bool(list_trials(predicate))
+    asked_at = -1
+
+    def stops(step: Step) -> bool:
+        nonlocal asked_at
+        asked_at = step.position
+        return has_trials or predicate.holds(View(session.world(branch), session.checks(branch)))
+
+    while not await evaluate(room, branch, predicate):
+        # A violation or a question stops the run without asking `stops`, and ends it.
+        if not await room.run(until_us, stops) or asked_at != branch.last_position:
+            return
 
 
 async def _settle(room: Room, branch: Branch, count: int | None) -> None:

@@ -6,6 +6,7 @@ from typing import Final
 
 from app.common.errors import RequestError, as_sentence
 from app.common.texts import Errors, Legal
+from app.lab.live.directives import list_trials
 from app.lab.live.playback_clock import Moment
 from app.lab.live.room import Room
 from app.learning.lessons.acts import Act, NoSuchServerError, filled_now, read_act
@@ -55,6 +56,10 @@ def moment_of(room: Room, act: Act) -> Moment | None:
         until = predicate(line_now(room, branch, branch.last_position, act.until), {})
     except ScriptError as error:
         raise RequestError("bad_act", as_sentence(error.says), where="text", legal=error.legal) from None
+    # Playback evaluates the condition after every step and cannot wait for a trial, so only authors may ask for one.
+    steps = room.guide.scenario.steps if room.guide is not None else ()
+    if list_trials(until) and not any(act.until == own.until for step in steps for own in step.acts):
+        raise RequestError("bad_act", Errors.unexpected(act.until), where="text", legal=f"run until {act.until}")
     return Moment(until.holds, branch.now_us + round(CONDITION_TIMEOUT_US * _pace(room, branch)))
 
 

@@ -19,7 +19,7 @@ from app.learning.lesson_tools.proof import prove
 from app.learning.lesson_tools.recordings import unused_recordings, wrong_recordings
 from app.learning.lesson_tools.rehearsal import can_be_rehearsed, false_claims, play_detours, rehearse
 from app.learning.lesson_tools.trial import IDLE_US, Trial, do_nothing, solution_place, solve
-from app.learning.lesson_tools.wording import style_warnings, wording, wording_of
+from app.learning.lesson_tools.wording import old_names, style_warnings, wording, wording_of
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.files import FOLDER
 from app.learning.lessons.load import LESSON_FILE, SCENARIO_FILE, load, misnamed
@@ -100,7 +100,7 @@ def check_lesson(lesson: Lesson) -> list[str]:
 
 def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     """Run all checks on a scenario."""
-    report = Report(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario)])
+    report = Report(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario), *old_names(scenario)])
     report.problems.extend(wording(scenario, lesson.works))
     report.problems.extend(wrong_recordings(scenario))
     report.problems.extend(misquoted_claims(scenario))

@@ -7,10 +7,13 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from app.learning.lessons.citations import LEGAL, citations_in, is_known
+from app.learning.lessons.error import ScriptError
+from app.learning.lessons.load import SCENARIO_FILE
 from app.learning.lessons.model import Lesson, Scenario, Step
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.render import plain_html, word_count
 from app.learning.lessons.words import explained
+from raft_core.script import parse_predicate
 
 MAX_WORDS: Final = 45
 """The word limit for a step's text, a question, its feedback, a hint or a reveal."""
@@ -21,6 +24,10 @@ MAX_STEP_WORDS: Final = 100
 MAX_NEW_WORDS: Final = 4
 """The maximum number of glossary terms that one step introduces."""
 _WORD_LIMITS: Final = {"line": MAX_LINE_WORDS, "paragraph": MAX_WORDS, "two paragraphs": 2 * MAX_WORDS}
+_CONDITION: Final = re.compile(
+    r"(?:^(?!title|answer|harm)\w+:|\b(?:expect|until|always|never)\b)(.*?)(?= within |[;#}]|$)", re.IGNORECASE
+)
+"""The value of a field, or the end of a directive or action, which may be a predicate."""
 _EXPLAINED: Final = re.compile(r'<span class="word"[^>]*>([^<]+)<')
 
 
@@ -48,6 +55,22 @@ def style_warnings(scenario: Scenario) -> Iterator[str]:
             yield f"{says}; explain at most {MAX_NEW_WORDS}"
         if (count := words_at_once(step)) > MAX_STEP_WORDS:
             yield f"step {step.id} and its question have {count} words; use at most {MAX_STEP_WORDS}"
+
+
+def old_names(scenario: Scenario) -> Iterator[str]:
+    """Yield a message for each use of the predicate `stuck`, whose meaning differs between lessons and scripts."""
+    for path in sorted([scenario.folder / SCENARIO_FILE, *scenario.folder.glob("*.raft")]):
+        name = "stalled" if path.suffix == ".raft" else "stuck_while_idle"
+        for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
+            if any(map(_reads_stuck, _CONDITION.findall(re.sub(r"\{\w+\}", "S1", line)))):
+                yield f"{path.name}:{number}: write {name} instead of stuck, which here means the same"
+
+
+def _reads_stuck(condition: str) -> bool:
+    try:
+        return any(name.text == "stuck" for name in parse_predicate(condition).names)
+    except ScriptError:
+        return False
 
 
 def new_words(scenario: Scenario) -> list[list[str]]:

@@ -44,8 +44,10 @@ _MESSAGES: Final = (
         is_generic=True,
     ),
     Message(
-        rf"ignored {_VOTE} from {_PEER} \[log.{{0,100}}lease is not expired",
-        "Ignored the {ballot} request of {peer}, because its own election timeout had not passed (diss. 4.2.3).",
+        rf"ignored {_VOTE} from {_PEER} \[log.{{0,100}}lease is not expired"
+        r"(?: \(remaining ticks: (?P<ticks>\d+)\))?",
+        "Ignored the {ballot} request of {peer}, because it still believes that someone leads"
+        "[, for {ticks} more ticks of silence] (diss. 4.2.3).",
     ),
     Message(
         rf"received {_VOTE} rejection from {_PEER} {_TERM}",

@@ -51,6 +51,7 @@ class Summary:
         if (missing := voters - servers.keys()) and (log.members or missing != voters):
             self.notes.append(f"no line is known to come from {', '.join(sorted(missing))}")
         self.notes += filter(None, (_unanswered(log, lines) for name, lines in servers.items() if name))
+        self.notes += filter(None, (_unchanged_lease(log, lines) for name, lines in servers.items() if name))
         selected = {
             line.number for line in log.lines if not line.is_fatal and (count <= MAX_EXCERPT or line.is_notable)
         }
@@ -126,6 +127,17 @@ def _unanswered(log: ServiceLog, lines: Sequence[ServiceLine]) -> str:
     first, last = (log.files.place(line.number) for line in (attempts[0], attempts[-1]))
     asks = f"{lines[0].server} asked for {attempts[0].values['ballot']}s {len(attempts):,} times in a row"
     return f"{asks} ({first} to {last}), and the log shows no answer"
+
+
+def _unchanged_lease(log: ServiceLog, lines: Sequence[ServiceLine]) -> str:
+    """Describe a server that keeps ignoring candidates with the same time left, or return "" if it does not."""
+    ignored = [line for line in lines if "ticks" in line.values]
+    if len({line.time for line in ignored}) < 3 or len({line.values["ticks"] for line in ignored}) > 1:
+        return ""
+    return (
+        f"{lines[0].server} has {ignored[0].values['ticks']} ticks left every time, from {log.cite(ignored[0])} to "
+        f"{log.cite(ignored[-1])}: either a leader keeps reaching it, or its clock does not tick"
+    )
 
 
 def _overview(lines: Sequence[ServiceLine]) -> Section:

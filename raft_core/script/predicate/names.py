@@ -6,11 +6,12 @@ from itertools import combinations
 from typing import Final, Generic, TypeAlias, TypeVar
 
 from raft_core.check import PROPERTIES
+from raft_core.diagnosis.harm import find_lost_writes
 from raft_core.ids import NOBODY, SERVER_NAMES, SIMULATED, ServerId, server_number
 from raft_core.machine import Result
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
 from raft_core.role import Leader, Progress
-from raft_core.script.predicate.outlook import count_lost_writes, is_idle, is_stuck, is_stuck_while_idle
+from raft_core.script.predicate.outlook import holds_in_trial, is_idle
 from raft_core.script.predicate.view import View, converged, count_spare_voters, leader, leaders
 from raft_core.sim.client import Client
 from raft_core.sim.intervention import REFUSAL_RULES
@@ -115,7 +116,7 @@ def _metric(view: View, name: str, server: ServerId = NOBODY) -> int | None:
 
 SERVER_FIELDS: Final[dict[str, Field[Server]]] = {
     "role": Field("follower, pre_candidate, candidate or leader", lambda server: server.node.role_name),
-    "up": Field("whether it runs, stalled or not", lambda server: server.up, is_boolean=True),
+    "up": Field("whether it runs, paused or not", lambda server: server.up, is_boolean=True),
     "clock": Field("the rate of its clock, in percent", lambda server: server.clock_percent),
     "term": Field("its current term", lambda server: server.node.current_term),
     "voted_for": Field("its vote in that term", lambda server: _name(server.node.voted_for)),
@@ -166,19 +167,20 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
     "quiet": Field("whether no message is in flight", lambda view: not view.world.flights(), is_boolean=True),
     "cuts": Field("how many links are cut, in one direction or both", lambda view: _count_cuts(view.world)),
     "idle": Field("whether nothing is scheduled", lambda view: is_idle(view.world), is_boolean=True),
-    "stuck": Field(
+    "stalled": Field(
         "whether a majority works and is connected, yet would confirm no write with all timers running",
-        lambda view: is_stuck(view.world),
+        lambda view: holds_in_trial(view, "stalled"),
         is_boolean=True,
     ),
-    "stalled": Field("the same as a script's stuck", lambda view: is_stuck(view.world), is_boolean=True),
+    "stuck": Field("an earlier name for stalled", lambda view: holds_in_trial(view, "stuck"), is_boolean=True),
     "stuck_while_idle": Field(
         "whether it is idle with a working majority, and would confirm no write even with timers",
-        lambda view: is_stuck_while_idle(view.world),
+        lambda view: holds_in_trial(view, "stuck_while_idle"),
         is_boolean=True,
     ),
     "lost_writes": Field(
-        "at how many confirmed writes' indices a server has applied something else", count_lost_writes
+        "at how many confirmed writes' indices a server has applied something else",
+        lambda view: len(find_lost_writes(view.world, view.checks)),
     ),
     "violations": Field("how many violations were found", lambda view: len(view.checks.findings)),
     "safety_violations": Field(

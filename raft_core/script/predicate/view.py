@@ -1,6 +1,6 @@
 """The input of a predicate: the world, the checkers' history, and the last refusal."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from raft_core.check import Checks
 from raft_core.ids import NOBODY, ServerId
@@ -12,11 +12,15 @@ from raft_core.sim.world import World
 
 @dataclass(slots=True, frozen=True)
 class View:
-    """A run at one position. `refused_by` is the rule that refused the last intervention, or "" if none did."""
+    """A run at one position. `refused_by` is the rule that refused the last intervention, or "" if none did.
+
+    `trials` caches the values of names such as `stalled`.
+    """
 
     world: World
     checks: Checks
     refused_by: str = ""
+    trials: dict[str, bool] = field(default_factory=dict, compare=False, repr=False)
 
 
 def leaders(world: World) -> list[Server]:

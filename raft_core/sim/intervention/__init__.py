@@ -31,6 +31,7 @@ from raft_core.sim.intervention.messages import (
 )
 from raft_core.sim.intervention.servers import (
     ChangeClock,
+    ChangeElectionTimeout,
     Crash,
     ExpireElectionTimer,
     ExpireHeartbeatTimer,
@@ -46,6 +47,7 @@ __all__ = [
     "REFUSAL_RULES",
     "ChangeClock",
     "ChangeDisk",
+    "ChangeElectionTimeout",
     "ChangeLink",
     "ChangeMembership",
     "Crash",

@@ -10,6 +10,7 @@ from raft_core.event import (
     ServerPaused,
     ServerRestarted,
     ServerResumed,
+    SettingChanged,
 )
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.log import Log
@@ -22,6 +23,7 @@ from raft_core.sim.starting import on_restart
 from raft_core.sim.step import Cause, expire, release_inputs
 from raft_core.sim.world import World, is_write_of
 from raft_core.snapshot import Snapshot
+from raft_core.units import format_range
 
 
 @dataclass(slots=True, frozen=True)
@@ -192,6 +194,26 @@ class ChangeClock(Intervention):
         world.events.append(ClockChanged(self.server, self.percent))
         world.alarms[self.server] = NEVER
         world.set_alarm(server)
+
+
+@dataclass(slots=True, frozen=True)
+class ChangeElectionTimeout(Intervention):
+    """Give a server its own range of election timeouts, from the next time that it starts its timer."""
+
+    server: ServerId
+    election_timeout: tuple[int, int]
+
+    @property
+    def directive(self) -> str:
+        return f"timer {SERVER_NAMES[self.server]} election_timeout={format_range(self.election_timeout)}"
+
+    def refusal(self, world: World) -> Refusal | None:
+        return missing_server(world, self.server)
+
+    def carry_out(self, world: World) -> None:
+        world.own(self.server).election_timeout = self.election_timeout
+        key = f"{SERVER_NAMES[self.server]}.election_timeout"
+        world.events.append(SettingChanged(key, format_range(self.election_timeout)))
 
 
 def stop(world: World, stopped: ServerId) -> None:

@@ -28,7 +28,7 @@ export const isWorking = (server) => isRunning(server) && (server.disk ?? "works
  * @param {State} state
  * @param {string} id
  */
-const workingReach = (state, id) => reachOf(state, id).filter((other) => isWorking(state.servers[other]));
+export const workingReach = (state, id) => reachOf(state, id).filter((other) => isWorking(state.servers[other]));
 
 /**
  * Return the running servers that are connected to a server in any direction, directly or through each other.
@@ -47,19 +47,41 @@ function componentOf(state, id) {
 }
 
 /**
+ * Return the extremes of some servers' times and of the links between them, as `raft_core/diagnosis/timing.py` does.
+ * @param {State} state
+ * @param {string[]} ids
+ */
+export function timingOf({ settings, servers, links }, ids) {
+  const inWorld = (/** @type {string} */ id, /** @type {number} */ us) =>
+    Math.floor(us * 100 / servers[id].clock_rate_percent);
+  const timeouts = ids.flatMap((id) =>
+    (servers[id].election_timeout_us ?? settings.election_timeout).map((us) => inWorld(id, us))
+  );
+  const inside = links.filter(({ from, to, up }) => up && ids.includes(from) && ids.includes(to));
+  return {
+    shortest: Math.min(...timeouts),
+    longest: Math.max(...timeouts),
+    heartbeat: Math.max(...ids.map((id) => inWorld(id, settings.heartbeat))),
+    latency: Math.max(0, ...inside.map((link) => (link.latency ?? settings.latency)[1])),
+    fsync: Math.max(...ids.map((id) => (servers[id].fsync_us ?? settings.fsync)[1])),
+  };
+}
+
+/**
  * Return whether messages between some servers arrive, and early enough for the timers.
  * @param {State} state
  * @param {string[]} ids
  */
-function isTimely({ settings, servers, links }, ids) {
+function isTimely(state, ids) {
+  const { settings, links } = state;
+  const { shortest, longest, heartbeat, latency, fsync } = timingOf(state, ids);
   const inside = links.filter(({ from, to, up }) => up && ids.includes(from) && ids.includes(to));
-  const latency = Math.max(0, ...inside.map((link) => (link.latency ?? settings.latency)[1]));
-  const fsync = Math.max(...ids.map((id) => (servers[id].fsync_us ?? settings.fsync)[1]));
-  const [shortest, longest] = settings.election_timeout;
+  // CheckQuorum uses the cluster's timeout, even on a server that has its own.
+  const fastest = Math.max(...ids.map((id) => state.servers[id].clock_rate_percent));
+  const limit = Math.min(shortest, settings.check_quorum ? settings.election_timeout[0] * 100 / fastest : Infinity);
   return settings.network === "auto" && settings.timers === "auto" &&
     inside.every((link) => (link.loss ?? settings.loss) === 0) &&
-    ids.every((id) => servers[id].clock_rate_percent === 100 && !servers[id].election_timeout_us) &&
-    Math.max(2 * (latency + fsync), settings.heartbeat + latency) <= shortest && longest - shortest >= latency;
+    Math.max(2 * (latency + fsync), heartbeat + latency) <= limit && longest - shortest >= latency;
 }
 
 /**

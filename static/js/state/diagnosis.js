@@ -3,9 +3,12 @@
 /** @import { State } from "../types/state.js" */
 /** @import { ViewModel } from "../types/view.js" */
 
-import { availabilityOf, isWorking } from "../raft/availability.js";
+import { availabilityOf, isRunning, isWorking } from "../raft/availability.js";
 import { isEnough } from "../raft/partitions.js";
 import { hidesCounts, isInventing, usesPlainWords } from "./view_model.js";
+
+/** The number of committed entries that a follower lacks before the lab offers to explain it. */
+const FAR_BEHIND = 10;
 
 /**
  * Return whether the user may ask. The answer needs a live room, and must not give away that of a question.
@@ -28,6 +31,17 @@ export function looksStalled(state, isPlaying) {
   const server = state.servers[informed];
   if (server.role !== "leader" || !isWorking(server) || !isEnough(server.quorums, group)) return true;
   return !isPlaying && (Boolean(server.transfer) || (server.log.entries.at(-1)?.index ?? 0) > server.commit_index);
+}
+
+/**
+ * Return a running follower that is far behind its leader, or undefined.
+ * @param {State} state
+ */
+export function findLaggard(state) {
+  const { progress, commit_index } = state.servers[availabilityOf(state).informed];
+  return Object.keys(progress).find((id) =>
+    isRunning(state.servers[id]) && commit_index - state.servers[id].commit_index >= FAR_BEHIND
+  );
 }
 
 /**

@@ -293,7 +293,7 @@
  */
 
 /**
- * The reason why no write commits. Unless the cluster is `stalled`, there is only a `summary`.
+ * The reason why the cluster is `stalled`, or why a follower stays behind. Otherwise it has only a `summary`.
  * @typedef {object} Diagnosis
  * @property {number} request
  * @property {string} branch

@@ -48,7 +48,7 @@ FRAMES: Final[dict[str, list[dict[str, object]]]] = {
     "seek": [{"type": "seek", "position": position} for position in POSITIONS],
     "explain": [{"type": "explain", "position": position, "server": None} for position in POSITIONS],
     "diagnose": [{"type": "diagnose", "position": 10_000}] * 3,
-    "a condition": [{"type": "intervene", "position": None, "directive": "expect stuck" + " and stuck" * 30}],
+    "a condition": [{"type": "intervene", "position": None, "directive": "expect stalled" + " and stalled" * 30}],
     "fork": [{"type": "fork", "position": 15_000}],
 }
 LOG_TYPE: Final = {"content-type": "application/x-ndjson"}

@@ -44,7 +44,7 @@ HARMS: Final = {
     "skipped": Harm(RuleVerdicts.skipped, "lost_writes > 0"),
     "stale": Harm(RuleVerdicts.stale, "violated.linearizability"),
     "diverged": Harm(RuleVerdicts.diverged, "violated.state_machine_safety"),
-    "stuck": Harm(RuleVerdicts.stuck, "stuck"),
+    "stuck": Harm(RuleVerdicts.stuck, "stuck_while_idle"),
 }
 
 

@@ -7,7 +7,7 @@
 
 import { button } from "../../page/buttons.js";
 import { html, render } from "../../page/html.js";
-import { looksStalled, mayDiagnose } from "../../state/diagnosis.js";
+import { findLaggard, looksStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts, isFreePlay } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
@@ -169,7 +169,9 @@ export function createHeadline(root, send, announce) {
     if (situation && isTrouble(situation) !== isTrouble(next) && next.verdict !== "unknown") announce(next.wordings[0]);
     // A frame has no room for the answer.
     const mayAsk = vm.position > 0 && mayDiagnose(vm) && !next.remedies && document.body.matches(".lab:not(#compact)");
-    return mayAsk && looksStalled(state, vm.playing) ? { ...next, question: t("Why no progress?") } : next;
+    if (mayAsk && looksStalled(state, vm.playing)) return { ...next, question: t("Why no progress?") };
+    const id = mayAsk && !vm.playing && findLaggard(state);
+    return id ? { ...next, question: t("Why is {id} behind?", { id }) } : next;
   }
 
   return {

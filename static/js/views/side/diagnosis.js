@@ -65,7 +65,7 @@ function detailsTemplate({ attempts, drawn, chances, caveats, cures }, vm, send)
   const caption = t("Who would accept each candidate’s log. Votes in brackets are out of reach.");
   return html`
     ${attempts.map((attempt, at) => attemptTemplate(attempt, control(at)))}
-    <details ?open="${attempts.length < 2}">
+    <details ?hidden="${chances.length === 0}" ?open="${attempts.length < 2}">
       <summary>${t("Who can be elected?")}</summary>
       <div class="diagnosis-table" tabindex="0">${voteTable(chances, { caption, later: t("out of reach") })}</div>
       <ul>${chances.map(({ says }) => html`<li>${says}</li>`)}</ul>
@@ -109,7 +109,7 @@ export function createDiagnosis(root, send) {
           <p role="status">${diagnosis
             ? html`<b>${diagnosis.summary[0]}</b> ${diagnosis.summary.slice(1).join(" ")}`
             : describeWait(vm)}</p>
-          ${diagnosis?.stalled && detailsTemplate(diagnosis, vm, send)}
+          ${diagnosis && (diagnosis.stalled || diagnosis.attempts.length > 0) && detailsTemplate(diagnosis, vm, send)}
         </div>
       `;
       render(template, root);

@@ -1,12 +1,13 @@
 """A room explains a stall, unless that would answer a question or solve a graded goal."""
 
 import asyncio
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from app.common.errors import RequestError
 from app.lab.live.diagnosis import diagnosis_frame
+from raft_core.event import BecameLeader
 from tests.app.lesson_rooms import room_at_the_choice
 from tests.app.watching import ask, room_of
 
@@ -37,5 +38,23 @@ def test_a_diagnosis_is_refused_while_a_question_is_open(make_settings):
         with pytest.raises(RequestError) as raised:
             await ask(room, viewer, type="diagnose", request=1, branch="main", position=0)
         assert raised.value.code == "question_open"
+
+    asyncio.run(story())
+
+
+def test_a_condition_with_a_trial_lets_other_tasks_run(make_settings, monkeypatch):
+    async def story():
+        room = room_of(make_settings(), "cluster S1 S2 S3 variant=refuses_equal_logs")
+        viewer, asked = room.enter("control"), {"request": 1, "branch": "main", "position": None}
+        monkeypatch.setattr("app.lab.live.directives.SLICE_S", 0)
+        room.give_way = AsyncMock()
+        assert (await ask(room, viewer, type="intervene", directive="expect stalled", **asked))["type"] == "accepted"
+        assert room.give_way.await_count > 100
+        for line in ("set variant=none", "run until leaders = 1 and not stalled"):
+            await ask(room, viewer, type="intervene", directive=line, **asked)
+        assert any(isinstance(event, BecameLeader) for event in room.branch.steps[-1].events)
+        with pytest.raises(RequestError) as raised:
+            await ask(room, viewer, type="act", text="play until stalled", speed=1, **asked)
+        assert raised.value.code == "bad_act"
 
     asyncio.run(story())

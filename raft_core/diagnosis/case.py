@@ -1,0 +1,91 @@
+"""A cluster at one position, and the result of trying actions on it."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from itertools import islice
+from typing import Final
+
+from raft_core.check import Checks
+from raft_core.diagnosis.harm import describe_harm, describe_risk
+from raft_core.diagnosis.reach import leaders_of, reach_of, reaches_quorum
+from raft_core.diagnosis.trial import MAX_TRIAL_STEPS, TRIAL_TIMEOUTS, Commit, Trial
+from raft_core.event import SnapshotInstalled
+from raft_core.ids import ServerId
+from raft_core.phrase import Phrase
+from raft_core.sim.intervention import Intervention
+from raft_core.sim.world import World
+
+AFTERMATH_TIMEOUTS: Final = 2
+AFTERMATH_STEPS: Final = 300
+"""The limits for the part of a trial after its commit, in which the other servers can still break a property."""
+
+
+@dataclass(slots=True)
+class Outcome:
+    """The end of a trial after `waited_us`. `behind` has the followers that never caught up, with their snapshots."""
+
+    commit: Commit | None
+    waited_us: int
+    steps: int = 0
+    harm: Phrase | None = None
+    behind: dict[ServerId, int] = field(default_factory=dict)
+
+    @property
+    def is_cured(self) -> bool:
+        """Whether a write was confirmed, and the followers in question caught up."""
+        return self.commit is not None and not self.behind
+
+
+@dataclass(slots=True, frozen=True)
+class Case:
+    """A world at `now_us` with its checkers. `wiped` have lost their disks, and `followers` must catch up."""
+
+    world: World
+    now_us: int
+    checks: Checks
+    wiped: Sequence[ServerId] = ()
+    followers: Sequence[ServerId] = ()
+
+    def world_after(self, actions: Sequence[Intervention]) -> World:
+        """Return a copy of the world on which the possible ones of some actions were carried out."""
+        return Trial(self.world, self.now_us, actions).world
+
+    def is_promising(self, actions: Sequence[Intervention]) -> bool:
+        """Return whether some server would reach a quorum and the followers, without which a trial must fail."""
+        world = self.world_after(actions)
+        return any(
+            reaches_quorum(world, server) and {*self.followers} <= {*reach_of(world, server.id)}
+            for server in world.members()
+        )
+
+    def try_out(self, actions: Sequence[Intervention], timeouts: int = TRIAL_TIMEOUTS) -> Outcome:
+        """Run a trial that waits some election timeouts for a commit, and judge it like any run."""
+        trial = Trial(self.world, self.now_us, actions, self.checks)
+        list(trial.run_until_commit(timeouts))
+        if trial.commit is None or trial.checks is None:
+            return Outcome(None, trial.waited_us, trial.steps_taken)
+        behind, waited_us = self._catch_up(trial, trial.checks), trial.waited_us
+        list(islice(trial.run_for(AFTERMATH_TIMEOUTS), AFTERMATH_STEPS))
+        leader = next(iter(leaders_of(trial.world)), trial.world.server(trial.commit.leader))
+        harm = describe_harm(self.world, self.checks, trial.checks, leader.node)
+        if harm is None and not self.is_by_present_leader(trial.commit):
+            harm = describe_risk(self.world_after(actions), self.checks)
+        return Outcome(trial.commit, waited_us, trial.steps_taken, harm, behind)
+
+    def is_by_present_leader(self, commit: Commit) -> bool:
+        """Return whether a commit needed no election."""
+        return any((one.id, one.node.current_term) == (commit.leader, commit.term) for one in leaders_of(self.world))
+
+    def _catch_up(self, trial: Trial, checks: Checks) -> dict[ServerId, int]:
+        """Run until each member has applied all that was committed a timeout earlier. Return those that never do."""
+        behind, snapshots = list(self.followers), Counter[ServerId]()
+        for _ in range(TRIAL_TIMEOUTS):
+            if not behind or trial.steps_taken >= MAX_TRIAL_STEPS:
+                break
+            committed = checks.committed_index
+            events = (event for step in trial.run_for(1) for event in step.events)
+            snapshots.update(event.server for event in events if isinstance(event, SnapshotInstalled))
+            members = [server for server in behind if server in checks.committed_configuration.members]
+            behind = [server for server in members if trial.world.server(server).node.last_applied < committed]
+        return {server: snapshots[server] for server in behind}

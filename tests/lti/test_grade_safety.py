@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import logging
+import time
 
 import httpx
 import pytest
 
 from app.cli import main
-from app.teaching.lti import auto_submit
+from app.teaching.lti import auto_submit, grade_sync
 from raft_core import ENGINE_VERSION
 from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_for_next_second, wait_until
+from tests.courses.term import move
 from tests.lti.students import (
     assignment_api,
     connections_of,
@@ -151,7 +153,12 @@ def test_a_teachers_grade_is_not_replaced_while_it_cannot_be_read(served, school
 
 
 @pytest.mark.parametrize(
-    "says", ["Invalid Developer Key", "Access Token not linked to a Tool associated with this Context"]
+    "says",
+    [
+        "Invalid Developer Key",
+        "Unknown or inactive Developer Key",
+        "Access Token not linked to a Tool associated with this Context",
+    ],
 )
 def test_a_tool_that_canvas_has_disabled_is_reported_and_not_tried_again(served, school, says):
     school.product = "canvas"
@@ -162,6 +169,28 @@ def test_a_tool_that_canvas_has_disabled_is_reported_and_not_tried_again(served,
     wait_until_sent(served)
     assert not link_status(served, teacher)["retrying"]
     assert school.scores == []
+
+
+@pytest.mark.one_server(reason="sets the server's clock")
+@pytest.mark.parametrize("path", [RESULTS, "/token"])
+def test_any_401_is_reported_after_a_day_even_across_a_restart(served, serve, school, path):
+    teacher = launch(served, school, "okafor", "week-3")
+    school.failures = {path: (401, "Words that no platform has used so far")}
+    served.context.lti.services._tokens.clear()
+    work(open_room(served, launch(served, school, "ada", "week-3")))
+    wait_until(lambda: link_status(served, teacher)["retrying"])
+    served.stop()
+    school.requests, served = [], serve()
+    served.context.courses.clock = lambda: time.time() + grade_sync.MAX_UNAUTHORIZED_S
+    school.register(served.http)
+    teacher = move(teacher, served)
+    wait_until(lambda: refusals(served, teacher) == ["unauthorized"])
+    wait_until_sent(served)
+    assert (link_status(served, teacher)["retrying"], school.scores) == (0, [])
+
+    school.failures = {}
+    teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "unauthorized"})
+    wait_until(lambda: school.scores)
 
 
 def test_a_first_score_waits_for_moodles_grade_and_then_arrives(served, school):

@@ -23,11 +23,12 @@ TIMEOUT_S: Final = 15.0
 MAX_RESPONSE_BYTES: Final = 8 * 1024 * 1024
 USER_AGENT: Final = f"orbital-raft/{ENGINE_VERSION}"
 """Hosted Canvas rejects requests without a User-Agent."""
+UNAUTHORIZED: Final = 401
 TEMPORARY_STATUSES: Final = (408, 409, 423, 425, 429)
 """The statuses below 500 after which the same request may succeed later."""
 _MISSING_SCOPE: Final = re.compile(rb"(invalid|insufficient)_scope|insufficient permissions", re.IGNORECASE)
 """Matches the errors of OAuth (RFC 6749 and 6750) and of Canvas for a permission that the tool does not have."""
-_TOOL_DISABLED: Final = re.compile(rb"invalid developer key|not linked to a tool", re.IGNORECASE)
+_TOOL_DISABLED: Final = re.compile(rb"(invalid|inactive) developer key|not linked to a tool", re.IGNORECASE)
 """Matches Canvas's errors for a key that is switched off, and for a tool that was removed from the course."""
 
 
@@ -129,7 +130,7 @@ def _refusal_code(status: int, content: bytes) -> str:
     # Canvas may report its rate limit as 403.
     if status >= 500 or status in TEMPORARY_STATUSES or b"rate limit exceeded" in content.lower():
         return ""
-    if status == 401 and _TOOL_DISABLED.search(content):
+    if status == UNAUTHORIZED and _TOOL_DISABLED.search(content):
         return "tool_disabled"
     return {401: "forbidden", 403: "forbidden", 404: "no_column", 410: "no_column"}.get(status, "rejected")
 

@@ -24,6 +24,7 @@ class Delivery:
 
     `error` describes a failed attempt, and `refusal` is its code if retrying cannot help.
     `accepted` is the last accepted score, as a fraction. `comment` is a digest of the last accepted comment.
+    `unauthorized_since` is when the platform first responded with 401 to a score that is still being retried.
     """
 
     given: float
@@ -35,6 +36,7 @@ class Delivery:
     accepted_at: int = 0
     has_submission: bool = False
     comment: str = ""
+    unauthorized_since: int = 0
 
 
 @dataclass(slots=True)
@@ -103,7 +105,10 @@ class Connection(EventSourced):
     async def record_delivery(self, link: Link, student: str, delivery: Delivery) -> None:
         """Store the outcome of sending a score."""
         if delivery != link.deliveries.get(student):
-            await self.log.write("delivered", link=link.id, member=student, delivery=asdict(delivery))
+            fields = asdict(delivery)
+            # During an upgrade, a server of an earlier version may read this. It refuses unknown fields of a delivery.
+            since = fields.pop("unauthorized_since")
+            await self.log.write("delivered", link=link.id, member=student, delivery=fields, unauthorized_since=since)
 
     async def record_due(self, link: Link, student: str, due: int) -> None:
         """Store the due date that the platform gives a student."""
@@ -121,7 +126,8 @@ class Connection(EventSourced):
             setattr(link, name, value)
 
     def _on_delivered(self, data: Mapping[str, Any]) -> None:
-        self.links[data["link"]].deliveries[data["member"]] = Delivery(**data["delivery"])
+        delivery = Delivery(**data["delivery"], unauthorized_since=data.get("unauthorized_since", 0))
+        self.links[data["link"]].deliveries[data["member"]] = delivery
 
     def _on_dated(self, data: Mapping[str, Any]) -> None:
         self.links[data["link"]].student_due[data["member"]] = data["due"]

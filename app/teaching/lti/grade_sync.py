@@ -20,7 +20,7 @@ from app.common.monitoring.logging_json import LOGGER
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.registry import Courses
-from app.teaching.lti.client import PlatformError
+from app.teaching.lti.client import UNAUTHORIZED, PlatformError
 from app.teaching.lti.connection import Connection, Delivery, Link
 from app.teaching.lti.connections import Connections
 from app.teaching.lti.reports import report_path
@@ -30,6 +30,8 @@ from app.teaching.lti.tool import Tool
 POLL_S: Final = 0.25
 MAX_CONCURRENT: Final = 4
 RETRY_DELAYS_S: Final = (10.0, 30.0, 60.0, 300.0, 900.0, 3_600.0)
+MAX_UNAUTHORIZED_S: Final = 24 * 3_600
+"""The time for which a 401 is retried. No standard says which of them are permanent, and their texts vary."""
 PENDING_S: Final = 30.0
 """The interval at which withheld or unfinished grades, and newly loaded courses, are checked."""
 
@@ -203,7 +205,7 @@ class GradeSync:
             await sender.send(score, previous)
         except PlatformError as error:
             self._log.warning("score not sent: %s", error)
-            return replace(attempt, error=str(error), refusal=error.refusal, is_sent=False)
+            return self._failed(attempt, error)
         return Delivery(
             score.given,
             score.possible,
@@ -212,6 +214,16 @@ class GradeSync:
             accepted_at=int(self._courses.now()),
             has_submission=attempt.has_submission or score.submitted_at is not None,
             comment=score.comment_digest,
+        )
+
+    def _failed(self, attempt: Delivery, error: PlatformError) -> Delivery:
+        """Return the outcome of a failed attempt. A 401 that has lasted too long becomes a refusal."""
+        now, refusal, since = int(self._courses.now()), error.refusal, attempt.unauthorized_since
+        if error.status == UNAUTHORIZED and not refusal:
+            since = since or now
+            refusal = "unauthorized" if now - since >= MAX_UNAUTHORIZED_S else ""
+        return replace(
+            attempt, error=str(error), refusal=refusal, is_sent=False, unauthorized_since=0 if refusal else since
         )
 
     def _changed_at(self, key: GradeKey) -> int:

@@ -7,13 +7,12 @@ from hashlib import sha256
 from time import time
 from typing import Any, Final
 
-from app.teaching.lti.client import PlatformError
+from app.teaching.lti.client import UNAUTHORIZED, PlatformError
 from app.teaching.lti.connection import Delivery, Link
 from app.teaching.lti.platforms import Platform
 from app.teaching.lti.services import Services, format_time
 
 CANVAS_SUBMISSION: Final = "https://canvas.instructure.com/lti/submission"
-UNAUTHORIZED: Final = 401
 OUT_OF_ATTEMPTS: Final = 422
 ROUNDING: Final = 0.001
 """The fraction of the maximum by which a platform's grade may differ from the score that it was made from."""

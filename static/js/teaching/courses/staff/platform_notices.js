@@ -13,9 +13,6 @@ const WARNING_TITLES = {
   past_due: (/** @type {string} */ title) => t("“{title}” was already due when it was added", { title }),
   copied: (/** @type {string} */ title) => t("“{title}” was copied from another course", { title }),
   invalid_due: (/** @type {string} */ title) => t("The due date in the link to “{title}” cannot be read", { title }),
-  tool_disabled: t(
-    "The lab's developer key is switched off, or the lab is not installed in this course. Ask the platform's administrator.",
-  ),
   no_column: (/** @type {string} */ title) => t("“{title}” has no column in the platform's gradebook", { title }),
 };
 
@@ -34,6 +31,12 @@ const REFUSAL_ADVICE = {
     "The platform rejects the score. The user may not be a student of the course, or the assignment may be closed or out of attempts.",
   ),
   forbidden: t("The platform does not let the lab write grades. Ask its administrator to allow that."),
+  tool_disabled: t(
+    "The lab's developer key is switched off, or the lab is not installed in this course. Ask the platform's administrator.",
+  ),
+  unauthorized: t(
+    "The platform has refused the lab's credentials for a day, so the server has stopped trying. Ask the platform's administrator whether the lab is still registered and switched on.",
+  ),
   no_column: t("The gradebook has no column for this link. Make the activity graded, and open it once."),
   unknown_site: t(
     "The gradebook is at an address that is not registered. Ask the operator of this server to add it.",

@@ -20,6 +20,7 @@ from app.teaching.roster.texts import RosterErrors
 from app.teaching.spreadsheets import TooManyRowsError
 
 MAX_ENTRIES: Final = 5_000
+MAX_MB: Final = 3
 MAX_ROWS: Final = 4 * MAX_ENTRIES
 """Parsing stops here. A table may have several rows per student, as the index of a class archive does."""
 MAX_CELL_LENGTH: Final = 190
@@ -30,6 +31,8 @@ def parse_class_list(text: str, choices: TableChoices | None = None) -> RosterTa
     """Parse a CSV file or rows copied from a spreadsheet. Raises RequestError if it is no table, or too large."""
     if not text.strip():
         return RosterTable((), 0, (), ())
+    if len(text.encode(errors="replace")) > MAX_MB * 1_000_000:
+        raise _invalid(RosterErrors.too_large(MAX_MB), Legal.class_list())
     # Invisible characters go first, so that they cannot hide a repeated identifier.
     visible = text.translate({ord(each): None for each in set(text) if not (each.isspace() or printable(each))})
     options = choices.model_dump(include=set(TableChoices.model_fields)) if choices is not None else {}

@@ -7,6 +7,7 @@ class RosterErrors(Texts):
     """Reasons why a class list, a name or an attempt to join is refused."""
 
     refused = Text("The list cannot be used: {reason}.")
+    too_large = Text("The list is larger than {size} MB. Remove the columns that do not identify students.")
     control_character = Text(
         "The text contains an invisible control character ({code}). Type it again instead of pasting it."
     )

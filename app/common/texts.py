@@ -255,6 +255,7 @@ class Report(Texts):
     attack = Text("The attack, in another run")
     rules_tried = Text("Rules tried")
     tries = Text("{tries:try|tries} and {hints:hint|hints}, which do not affect the points.")
+    may_lack_hints = Text("Hints from before the upgrade are not counted.")
     saw_solution = Text("The attack's solution was opened.")
     first_rule_held = Text("First rule held")
     first_rule_failed = Text("First rule failed")

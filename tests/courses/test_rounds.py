@@ -2,6 +2,7 @@
 
 import pytest
 
+from app.teaching.courses import rounds
 from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import enter
 from tests.app.released_data import FOREVER, unpack
@@ -75,3 +76,27 @@ def test_earlier_homework_claims_neither_problems_nor_an_event_that_did_no_harm(
     best = max(term.rows().values(), key=lambda row: row["total"])
     report = admin.client.get(f"{term.path}/assignments/{homework['id']}/students/{best['id']}/report")
     assert "Met in the attack before this run." in report.text
+
+
+@pytest.mark.one_server(reason="opens a data folder")
+def test_rules_from_before_they_were_recorded_are_read_from_the_rooms(serve, tmp_path, monkeypatch):
+    def summary():
+        return term.owner.ask("GET", f"{term.path}/understanding")["rounds"][0]
+
+    expected = unpack("88d0f181", tmp_path)
+    term = Term.of(sign_in(serve(**FOREVER), expected), f"/api/homework/{expected['rounds']['homework']['id']}")
+    with monkeypatch.context() as patch:
+        patch.setattr(rounds, "READING_S", 0)
+        assert (summary()["students"], summary()["unread"]) == ([], 3)
+    before, read = term.rows(), summary()
+    names = ("label", "is_first_accepted", "is_solved", "tries", "may_lack_hints")
+    assert [tuple(map(each.get, names)) for each in read["students"]] == [
+        ("student a", False, True, 2, True),
+        ("student b", False, False, 1, True),
+    ]
+    assert (read["unread"], read["mistakes"][0]["students"], term.rows()) == (0, 2, before)
+
+    term.served.stop()
+    monkeypatch.setattr(rounds, "READING_S", 0)
+    term = term.again(serve(**FOREVER))
+    assert summary() == read

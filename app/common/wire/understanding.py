@@ -66,7 +66,10 @@ class MisconceptionSummary(TypedDict):
 
 
 class RoundTries(TypedDict):
-    """A student's way through a round. `first_rule` is in words, and `tries` counts the different rules tested."""
+    """A student's way through a round. `first_rule` is in words, and `tries` counts the different rules tested.
+
+    It `may_lack_hints` if it began under a version that did not count them.
+    """
 
     first_rule: str
     mistakes: list[str]
@@ -75,6 +78,7 @@ class RoundTries(TypedDict):
     tries: int
     hints: int
     saw_solution: bool
+    may_lack_hints: bool
 
 
 class RoundWork(NamedStudent, RoundTries):
@@ -89,12 +93,16 @@ class CommonMistake(TypedDict):
 
 
 class RoundSummary(TypedDict):
-    """A round of a homework, with the students who have tested a rule or opened a hint."""
+    """A round of a homework, with the students who have tested a rule or opened a hint.
+
+    `unread` is the number of students whose work from before an upgrade is not counted yet.
+    """
 
     assignment: str
     title: str
     students: list[RoundWork]
     mistakes: list[CommonMistake]
+    unread: int
 
 
 class Understanding(TypedDict):

@@ -3,36 +3,57 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain
+from time import monotonic
+from typing import Final
 
 from app.common.wire.understanding import RoundSummary, RoundWork
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.registry import Courses
-from app.teaching.homework.tries import count_tries
+from app.teaching.homework.session import HomeworkSession
+from app.teaching.homework.tries import count_tries, has_unread_rules, read_earlier_rules
+
+READING_S: Final = 5.0
+"""The time that one request may spend on reading rules from rooms. The next request continues."""
 
 
-def summarize_rounds(
-    courses: Courses, assignment: Assignment, labels: Mapping[str, str], language: str
+async def summarize_rounds(
+    courses: Courses, assignments: Iterable[Assignment], labels: Mapping[str, str], language: str
+) -> list[RoundSummary]:
+    """Return a summary of each repair that some students have worked on. `labels` has their names by ID."""
+    deadline, summaries = monotonic() + READING_S, list[RoundSummary]()
+    for assignment in list(assignments):
+        if (homework := courses.homework.session(assignment)) is None or not homework.rounds:
+            continue
+        members = chain(*courses.homework.groups(homework, assignment, labels).values())
+        for member in [homework.state.students[each] for each in members]:
+            if monotonic() < deadline:
+                await read_earlier_rules(homework, member)
+        summaries += _summarize(homework, courses.homework.groups(homework, assignment, labels), labels, language)
+    return summaries
+
+
+def _summarize(
+    homework: HomeworkSession, groups: Mapping[str, Sequence[str]], labels: Mapping[str, str], language: str
 ) -> Iterator[RoundSummary]:
-    """Yield a summary of each repair that some students have worked on. `labels` has their names by ID."""
-    homework = courses.homework.session(assignment)
-    if homework is None or not (rounds := homework.rounds):
-        return
     translated = homework.catalogue.spoken(language).lesson(homework.state.lesson)
-    groups = courses.homework.groups(homework, assignment, labels)
-    for scenario in (translated.scenario(each.id) for each in rounds):
+    members = {student: [homework.state.students[each] for each in own] for student, own in groups.items()}
+    for scenario in (translated.scenario(each.id) for each in homework.rounds):
+        unread = {student for student, own in members.items() if any(has_unread_rules(each, scenario) for each in own)}
         for repair in scenario.repairs.values():
             rows: list[RoundWork] = [
                 {"id": student, "label": labels[student], **tries}
-                for student, members in groups.items()
-                if (tries := count_tries((homework.state.students[each] for each in members), scenario, repair))
+                for student, own in members.items()
+                if student not in unread and (tries := count_tries(own, scenario, repair))
             ]
             # Later rules may be experiments. The first shows what the student believed.
             mistakes = Counter(says for row in rows for says in row["mistakes"])
-            if rows:
+            if rows or unread:
                 yield {
-                    "assignment": assignment.title,
+                    "assignment": homework.state.settings.title,
                     "title": scenario.title,
                     "students": rows,
                     "mistakes": [{"says": says, "students": count} for says, count in mistakes.most_common()],
+                    "unread": len(unread),
                 }

@@ -39,7 +39,7 @@ from app.teaching.grading.weights import rubric_keys, with_problem_share
 from app.teaching.homework.inbox import Recording
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Student
-from app.teaching.homework.tries import count_tries
+from app.teaching.homework.tries import count_tries, read_earlier_rules
 
 NOT_COLLECTED: Final = Grades.not_collected()
 
@@ -96,6 +96,8 @@ async def _create_job(
     matching = state.roster.grouped(groups)
     people, same = matching.people, matching.primary
     students = list(people)
+    for member in [state.students[each] for each in students] if wanted.is_detailed else ():
+        await read_earlier_rules(homework, member)
     handed_in = await asyncio.to_thread(lambda: {student: homework.inbox.read(student) for student in students})
     return _GradingJob(
         assignments_of(homework, wanted),

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import secrets
-from collections.abc import Awaitable, Callable, Iterable, Sequence
-from contextlib import suppress
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
+from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any, Final
@@ -142,7 +142,7 @@ class HomeworkSession:
             room = await open_room()
             self._rooms.attach(room.id, self)
             await self._rooms.keep(room)
-            await self.log.write("began", member=student.id, scenario=scenario, room=room.id)
+            await self.log.write("began", member=student.id, scenario=scenario, room=room.id, has_tries=True)
         return self.seat(student, room.id)
 
     def disconnect(self, member: str) -> None:
@@ -358,25 +358,32 @@ class HomeworkSession:
 
         Return nothing if the room or its lesson is lost. A trace without its answers must not replace an earlier one.
         """
-        was_awake = self._rooms.is_awake(name)
+        found, days = [], self.state.days_late(student, now)
+        async with self.loaded(student, name) as room:
+            if room is None or room.guide is None:
+                return []
+            for entry in entries_of_private_room(room, None):
+                header = replace(room.header(entry.branch), participant=student.identity, created=now)
+                trace = await trace_in_slices(room.session, entry.branch, header, entry.extras, room.give_way)
+                late = f"-late{days}" if days else ""
+                stem = f"{room.lesson_name.partition('/')[2]}-{room.id[:6]}-{entry.branch.id}{late}"
+                found.append(Recording(stem, sign(trace, self._signer), now))
+                await asyncio.sleep(0)
+        return found
+
+    @asynccontextmanager
+    async def loaded(self, student: Student, name: str) -> AsyncIterator[Room | None]:
+        """Load a student's room for as long as it is needed. Yield None if it is lost. Raises RequestError."""
+        was_awake, room = self._rooms.is_awake(name), None
         try:
             await self._rooms.wake(name, self.seat(student, name).key, over_limit=True)
             room = self._rooms.find(name)
         except RequestError as error:
-            if error.code in LOST:
-                return []
-            raise
-        found, days = [], self.state.days_late(student, now)
-        for entry in entries_of_private_room(room, None) if room.guide is not None else ():
-            header = replace(room.header(entry.branch), participant=student.identity, created=now)
-            trace = await trace_in_slices(room.session, entry.branch, header, entry.extras, room.give_way)
-            late = f"-late{days}" if days else ""
-            stem = f"{room.lesson_name.partition('/')[2]}-{room.id[:6]}-{entry.branch.id}{late}"
-            found.append(Recording(stem, sign(trace, self._signer), now))
-            await asyncio.sleep(0)
-        if not was_awake and not room.viewers:
+            if error.code not in LOST:
+                raise
+        yield room
+        if room is not None and not was_awake and not room.viewers:
             self._rooms.close(room, "idle", Errors.room_closed_after_viewing())
-        return found
 
     # Deletion
 

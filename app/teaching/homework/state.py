@@ -31,6 +31,10 @@ class Attempt:
     """For each repair, the different rules that the student has tested, in order."""
     hints: dict[str, int] = field(default_factory=dict)
     """For each step of a round, the number of opened hints. Its solution counts as the last one."""
+    is_early: bool = False
+    """Whether a version before 0.7.0 began it. Those before 0.6.0 recorded neither rules nor hints."""
+    has_read_rules: bool = False
+    """Whether the rules of such an attempt were read from its rooms."""
 
 
 @dataclass(slots=True)
@@ -269,7 +273,9 @@ class HomeworkState(RosterState):
 
     def _on_began(self, data: Mapping[str, Any]) -> None:
         student = self.students[data["member"]]
-        student.attempts.setdefault(data["scenario"], Attempt()).rooms.append(data["room"])
+        student.attempts.setdefault(data["scenario"], Attempt(is_early="has_tries" not in data)).rooms.append(
+            data["room"]
+        )
         self.room_owners[data["room"]] = student, data["scenario"]
         self._on_acted(data)
 
@@ -293,6 +299,12 @@ class HomeworkState(RosterState):
     def _on_tried(self, data: Mapping[str, Any]) -> None:
         attempt = self.students[data["member"]].attempts[data["scenario"]]
         attempt.rules.setdefault(data["question"], []).append(data["rule"])
+
+    def _on_rules_read(self, data: Mapping[str, Any]) -> None:
+        attempt = self.students[data["member"]].attempts[data["scenario"]]
+        attempt.has_read_rules = True
+        for question, rules in data["rules"].items():
+            attempt.rules[question] = list(dict.fromkeys([*rules, *attempt.rules.get(question, ())]))
 
     def _on_hinted(self, data: Mapping[str, Any]) -> None:
         hints = self.students[data["member"]].attempts[data["scenario"]].hints

@@ -3,10 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
 
+from app.common.errors import RequestError
 from app.common.wire.understanding import RoundTries
+from app.lab.live.own_work import tested_rules
 from app.learning.lessons import Scenario
+from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import Repair
+from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Attempt, Student
 
 
@@ -27,4 +32,29 @@ def count_tries(members: Iterable[Student], scenario: Scenario, repair: Repair) 
         "tries": len(rules),
         "hints": sum(min(opened, offered) for opened, offered in hints),
         "saw_solution": any(opened > offered for opened, offered in hints),
+        "may_lack_hints": any(_may_predate_tries(each, scenario) for each in attempts),
     }
+
+
+def has_unread_rules(member: Student, scenario: Scenario) -> bool:
+    """Return whether a member may have tested rules that only their rooms know of."""
+    attempt = member.attempts.get(scenario.id, Attempt())
+    return _may_predate_tries(attempt, scenario) and not attempt.has_read_rules
+
+
+async def read_earlier_rules(homework: HomeworkSession, member: Student) -> None:
+    """Record the rules that a member tested before tries were recorded. A room that is busy is left for later."""
+    for scenario in (each for each in homework.rounds if has_unread_rules(member, each)):
+        rules: dict[str, list[str]] = {}
+        with suppress(RequestError):
+            async with homework.lock_of(member):
+                for name in member.attempts[scenario.id].rooms:
+                    async with homework.loaded(member, name) as room:
+                        for question, rule in tested_rules(room) if room is not None else ():
+                            rules.setdefault(question, []).append(rule)
+                await homework.log.write("rules_read", member=member.id, scenario=scenario.id, rules=rules)
+
+
+def _may_predate_tries(attempt: Attempt, scenario: Scenario) -> bool:
+    # Forms came with the version that first recorded tries.
+    return attempt.is_early and not any(isinstance(each, RuleForm) for each in scenario.repairs.values())

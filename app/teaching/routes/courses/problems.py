@@ -99,11 +99,7 @@ def understanding_router(context: Context) -> APIRouter:
             "students": len(attempts),
             "outcomes": summarize_outcomes(attempts, _stored_attempts(context, course, "lecture"), labels),
             "misconceptions": [_misconception_document(*each, labels) for each in zip(common, found, strict=True)],
-            "rounds": [
-                each
-                for assignment in course.assignments.values()
-                for each in summarize_rounds(context.courses, assignment, by_name, language)
-            ],
+            "rounds": await summarize_rounds(context.courses, course.assignments.values(), by_name, language),
         }
         return respond(translate(document, context.words(request)))
 

@@ -40,7 +40,7 @@ def review_router(context: Context) -> APIRouter:
         problems = find_problems(courses, course, found, student)
         labels = {student: course.label(course.students[student])}
         work: Work = {
-            "rounds": list(summarize_rounds(courses, found, labels, context.words(request).tag)),
+            "rounds": await summarize_rounds(courses, [found], labels, context.words(request).tag),
             "runs": [run.summary for run in await find_runs(courses, found, student, context.signer)],
             "exercises": [
                 {"id": each["id"], "title": each["title"], "level": each["level"], "results": each["results"]}

@@ -5,6 +5,7 @@
 import { classes, html } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
+import { warning } from "../../shared/templates.js";
 import { factLine } from "../templates.js";
 
 const SHOWN_MISTAKES = 3;
@@ -24,11 +25,13 @@ function withMistakes(rule, [mistake, ...others]) {
  * @param {unknown} title
  * @param {RoundWork} work
  */
-export function roundRow(title, { first_rule, mistakes, is_first_accepted, is_solved, tries, hints, saw_solution }) {
+export function roundRow(title, work) {
+  const { first_rule, mistakes, is_first_accepted, is_solved, tries, hints, saw_solution, may_lack_hints } = work;
   const facts = [
     t("{n:try|tries}", { n: tries }),
     !is_solved && t("not repaired yet"),
-    t("{n:hint|hints}", { n: hints }),
+    (hints > 0 || !may_lack_hints) && t("{n:hint|hints}", { n: hints }),
+    may_lack_hints && t("hints from before the upgrade are not counted"),
     saw_solution && t("opened the attack's solution"),
   ];
   const verdict = is_first_accepted ? t("First rule held") : t("First rule failed");
@@ -46,12 +49,13 @@ export function roundRow(title, { first_rule, mistakes, is_first_accepted, is_so
  * Return a round's common mistakes. The names are folded, because the page may be on the projector.
  * @param {RoundSummary} round
  */
-export function roundSummary({ assignment, title, students, mistakes }) {
+export function roundSummary({ assignment, title, students, mistakes, unread }) {
   const counted = (/** @type {keyof RoundWork} */ name) => count(students.filter((each) => each[name]).length);
   const facts = [
     assignment,
     t("{n} of {all} first rules held", { n: counted("is_first_accepted"), all: counted("tries") }),
     t("{n} opened the attack's solution", { n: counted("saw_solution") }),
+    students.some((each) => each.may_lack_hints) && t("hints from before the upgrade are not counted"),
   ];
   const common = mistakes.slice(0, SHOWN_MISTAKES).map(({ says, students: n }) =>
     html`<p class="round-rule"><span class="chip fault">${
@@ -63,6 +67,10 @@ export function roundSummary({ assignment, title, students, mistakes }) {
     <li>
       <h4>${title}</h4>
       <p class="muted">${factLine(facts)}</p>
+      ${unread > 0 && warning(
+        t("The work of {n:student|students} from before the upgrade is not counted yet.", { n: unread }),
+        t("Reload the page to count more of it."),
+      )}
       ${common}
       <details>
         <summary>${t("Each student's first rule, tries and hints")}</summary>

@@ -91,7 +91,7 @@ export async function workOf(path) {
   // A problem that is shown stays until its row has new results.
   const answers = exercises.map((each) => guard([each.id, ...each.results], () => exerciseRow(path, each)));
   return [
-    ...list(t("Rules tried"), rounds.map(({ title, students: [work] }) => roundRow(title, work))),
+    ...list(t("Rules tried"), rounds.flatMap(({ title, students }) => students.map((work) => roundRow(title, work)))),
     ...list(t("Runs"), runs.map((run, index) => runRow(path, run, index + 1))),
     ...list(t("Answers to generated problems"), answers),
   ];

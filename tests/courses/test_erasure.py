@@ -96,7 +96,11 @@ def test_each_person_is_erased_in_turn(installation):
         values |= {each if each.startswith("ID") else f'"id":"{each}","login"' for each in ids}
         assert set(found_in(stored(), values)) == values
         for term, row in own:
-            term.owner.ask("DELETE", f"{term.path}/students/{row['id']}")
+            path = f"{term.path}/students/{row['id']}"
+            members = (
+                f"member={each['member']}" for each in term.owner.ask("GET", f"{path}/name-matches")["name_matches"]
+            )
+            term.owner.ask("DELETE", f"{path}?{'&'.join(members)}")
         assert found_in(stored(), values) == []
 
     for term in terms:
@@ -157,18 +161,21 @@ def test_work_that_an_earlier_version_moved_keeps_its_own_class_list(serve, tmp_
 
     term, folder = Term.create(serve()), tmp_path / "data"
     homework, people = term.assign("homework"), [{"name": "Ada Lovelace"}, {"name": "Ben Stone"}, PEOPLE[0]]
+    # Her login is somebody else's name.
+    term.owner.ask("PATCH", f"{term.path}/students/{term.rows()['Ada Lovelace']['id']}", {"login": "Lace"})
+    people.append({"name": "Lace"})
     term.served.stop()
     append(folder, f"homework:{homework['target']}", ("listed", {"people": PEOPLE}), ("listed", {"people": people}))
     if was_erased:
         append(folder, f"course:{term.course.id}", ("student_deleted", {"by": "Owner"}))
-    outsiders = [] if was_erased else ["student a"]
+    outsiders = [] if was_erased else ["student a", "Lace"]
 
     term = term.again(serve())
     tick(term.served)
     assert names() == ["Ada Lovelace", "Ben Stone", *outsiders]
     term.owner.ask("DELETE", f"{term.path}/students/{term.rows()['Ada Lovelace']['id']}")
     term.served.stop()
-    assert found_in(files_in(folder), ["Ada Lovelace", *(each["name"] for each in PEOPLE)]) == outsiders
+    assert found_in(files_in(folder), ["Ada Lovelace", *(each["name"] for each in PEOPLE), "Lace"]) == outsiders
     term = term.again(serve())
     assert names() == ["Ben Stone", *outsiders]
 
@@ -189,6 +196,23 @@ def test_a_student_who_is_no_longer_graded_is_erased_with_wrong_links_to_them(se
     erase_ada(term := Term.of(owner, owner.path), tmp_path / "data")
     term.served.stop()
     assert term.again(serve()).column()["Ben Stone"] == 0
+
+
+def test_a_name_from_an_earlier_version_is_erased_only_after_a_confirmation(serve, tmp_path):
+    expected = unpack("1a60e709", tmp_path)
+    admin = sign_in(serve(**FOREVER), expected)
+    admin.ask("POST", f"{expected['unlinked']}/owner", {})
+    term = Term.of(admin, expected["unlinked"])
+    removed, presenting = (f"{term.path}/students/{term.rows()[f'student {each}']['id']}" for each in "hi")
+    (match,) = term.owner.ask("GET", f"{presenting}/name-matches")["name_matches"]
+    assert (match["name"], match["lecture"], match["is_removed"]) == ("student i", "Unlinked", False)
+
+    # A member who does not match cannot be confirmed.
+    (kept,) = term.owner.ask("DELETE", f"{removed}?member={match['member']}")["name_matches"]
+    assert (kept["name"], kept["is_removed"]) == ("student h", True)
+    assert found_in(files_in(tmp_path / "data"), ["student h", "ID-h", "student i"]) == ["student h", "student i"]
+    assert term.owner.ask("DELETE", f"{presenting}?member={match['member']}") == {"name_matches": []}
+    assert found_in(files_in(tmp_path / "data"), ["student i"]) == []
 
 
 def test_a_name_that_another_student_picked_by_mistake_is_erased(serve, tmp_path):

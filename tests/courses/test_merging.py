@@ -17,7 +17,9 @@ def merge(term, duplicate, kept):
     path, body = f"{term.path}/students/{rows[duplicate]['id']}/merge", {"into": rows[kept]["id"]}
     preview = term.owner.ask("POST", path, {**body, "accepted_effects": ""}, 409)
     assert term.rows() == rows
-    term.owner.ask("POST", path, {**body, "accepted_effects": preview["digest"]})
+    term.owner.ask(
+        "POST", path, {**body, "accepted_effects": preview["digest"], "same_person": preview["may_be_two_people"]}
+    )
     assert duplicate not in term.rows()
     return {each["name"]: (each["before"], each["after"], each["is_loss"]) for each in preview["effects"]}
 
@@ -76,6 +78,45 @@ def test_the_preview_shows_points_that_the_kept_entrys_correction_hides(term):
     term.owner.ask("PUT", f"{term.grade_path(homework, ben)}/correction", {"points": 1, "comment": ""})
     assert term.owner.refused("POST", f"{term.path}/students/{ada.id}/merge", {"into": ada.id}) == (409, "cannot_merge")
     assert merge(term, "Ada Lovelace", "Ben Stone") == {"Ada Lovelace": ([2, 15], [1, 15], True)}
+
+
+@pytest.mark.parametrize(
+    ("fields", "may_be_two"),
+    [
+        ({"sis_id": "S9", "email": "ben@example.org"}, True),
+        ({"sis_id": "S9"}, True),
+        ({"login": "bstone"}, True),
+        (None, False),
+    ],
+)
+def test_every_merge_has_a_preview_and_two_possible_people_need_another_confirmation(serve, fields, may_be_two):
+    term = Term.create(serve(), self_enrol=True)
+    if fields is None:
+        term.join("Benny", sure=True)
+    else:
+        term.owner.ask("POST", f"{term.path}/students", {"name": "Benny", **fields}, 201)
+    rows = term.rows()
+    path, body = f"{term.path}/students/{rows['Benny']['id']}/merge", {"into": rows["Ben Stone"]["id"]}
+    preview = term.owner.ask("POST", path, {**body, "accepted_effects": "", "same_person": True}, 409)
+    assert (preview["effects"], preview["may_be_two_people"]) == ([], may_be_two)
+    assert preview["duplicate"] == {"name": "Benny", "sis_id": "", "login": "", "email": "", **(fields or {})}
+    assert preview["kept"] == {"name": "Ben Stone", "sis_id": "S2", "login": "", "email": "ben@example.edu"}
+    assert preview["result"] == {**preview["kept"], "login": preview["duplicate"]["login"]}
+
+    body["accepted_effects"] = preview["digest"]
+    if may_be_two:
+        assert term.owner.ask("POST", path, body, 409)["code"] == "may_be_two_people"
+        assert term.rows() == rows
+    term.owner.ask("POST", path, {**body, "same_person": may_be_two})
+    assert "Benny" not in term.rows()
+
+
+def test_a_preview_does_not_hold_for_an_entry_that_was_edited_since(term):
+    ada, ben = (term.rows()[name]["id"] for name in ("Ada Lovelace", "Ben Stone"))
+    path, body = f"{term.path}/students/{ada}/merge", {"into": ben, "same_person": True}
+    digest = term.owner.ask("POST", path, {**body, "accepted_effects": ""}, 409)["digest"]
+    term.owner.ask("PATCH", f"{term.path}/students/{ada}", {"sis_id": "S9"})
+    assert term.owner.ask("POST", path, {**body, "accepted_effects": digest}, 409)["duplicate"]["sis_id"] == "S9"
 
 
 def test_the_kept_name_is_claimed_and_its_link_leads_to_the_work(serve):

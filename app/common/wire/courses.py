@@ -210,9 +210,13 @@ class StudentChange(CourseRequest):
 
 
 class StudentMerge(PreviewedChange):
-    """A request to merge a roster entry `into` another one, which keeps its name."""
+    """A request to merge a roster entry `into` another one, which keeps its name.
+
+    A preview is given even if no score changes. If it says `may_be_two_people`, only `same_person` accepts it.
+    """
 
     into: Line
+    same_person: bool = False
 
 
 class Identify(CourseRequest):
@@ -454,6 +458,37 @@ class Student(TypedDict):
     dropped: bool
     deletions: list[int]
     request: StudentRequest | None
+
+
+class MergedEntry(TypedDict):
+    """The name and identifiers of a roster entry in the preview of a merge."""
+
+    name: str
+    sis_id: str
+    login: str
+    email: str
+
+
+class MergePreview(TypedDict):
+    """The entries of a merge, the one that results, and the effects on scores. `digest` accepts all of them."""
+
+    duplicate: MergedEntry
+    kept: MergedEntry
+    result: MergedEntry
+    may_be_two_people: bool
+    effects: list[NamedEffect]
+    digest: str
+
+
+class NameMatch(TypedDict):
+    """A member of a lecture who has a student's name, but belongs to no student. `joined` is a time."""
+
+    member: str
+    name: str
+    lecture: str
+    joined: int
+    is_removed: bool
+    has_work: bool
 
 
 class Course(CourseSummary):

@@ -56,7 +56,8 @@ class Assignment:
     """An assignment. Its kind defines the keys of `weights` and `options`.
 
     `target` is the ID of its class or homework. `members` has the IDs of the members who joined that by name,
-    under their student's ID. With `voids_late_work`, what was handed in after the due date earns nothing.
+    under their student's ID. `former_members` has those who belonged to a student and now count for nobody, because
+    they were removed or made presenters. With `voids_late_work`, what was handed in after the due date earns nothing.
     """
 
     id: str
@@ -71,6 +72,7 @@ class Assignment:
     revision: str = ""
     target: str = ""
     members: dict[str, list[str]] = field(default_factory=dict)
+    former_members: dict[str, list[str]] = field(default_factory=dict)
     extensions: dict[str, Extension] = field(default_factory=dict)
     corrections: dict[str, Correction] = field(default_factory=dict)
     excuses: dict[str, Excuse] = field(default_factory=dict)

@@ -116,8 +116,8 @@ class Course(EventSourced):
         self.history: list[Change] = []
         self.on_sign_out: Callable[[Staff | Student], None] = lambda _person: None
         """Called when a user's link and cookies become invalid."""
-        self.known_as: dict[str, set[str]] = {}
-        """By student, every name and identifier that they have had."""
+        self.known_as: dict[str, set[Person]] = {}
+        """By student, every version of their entry, and the names of the entries that were merged into it."""
         self.stored_logins: set[str] = set()
         """The staff members, present or removed, whose login or platform account is in a record."""
         self._staff_changes: dict[str, list[Change]] = {}
@@ -323,7 +323,7 @@ class Course(EventSourced):
         student = self.students.setdefault(values["id"], Student(values["id"], values["person"]))
         was_dropped = student.dropped
         _update(student, values)
-        self.known_as.setdefault(student.id, set()).update(filter(None, fields["person"].values()))
+        self.known_as.setdefault(student.id, set()).add(student.person)
         if student.dropped and not was_dropped:
             self.on_sign_out(student)
         if student.account:
@@ -383,12 +383,13 @@ class Course(EventSourced):
             change.effects[:] = [each for each in change.effects if each["id"] != student.id]
         for assignment in self.assignments.values():
             assignment.members.pop(student.id, None)
+            assignment.former_members.pop(student.id, None)
             assignment.extensions.pop(student.id, None)
             assignment.corrections.pop(student.id, None)
             assignment.excuses.pop(student.id, None)
 
     def _on_merged(self, data: Mapping[str, Any]) -> None:
-        self._put(data["fields"])
+        self.known_as[self._put(data["fields"]).id].add(Person(data["name"]))
         self._remember(data, "students_merged", before={"name": data["name"]})
 
     def _on_student_deleted(self, data: Mapping[str, Any]) -> None:
@@ -421,6 +422,9 @@ class Course(EventSourced):
                 members[student.id] = fields["members"]
         if data.get("by"):
             self._remember(data, "work_linked")
+
+    def _on_unlinked(self, data: Mapping[str, Any]) -> None:
+        self.assignments[data["assignment"]].former_members[data["student"]] = data["members"]
 
     def _on_presented(self, data: Mapping[str, Any]) -> None:
         assignment = self.assignments[data["assignment"]]

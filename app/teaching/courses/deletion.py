@@ -6,10 +6,12 @@ in, so every deletion of work that has begun needs an owner's approval.
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import Any
 
 from app.common.errors import RequestError
-from app.common.wire.courses import RequestKind
+from app.common.wire.courses import NameMatch, RequestKind
+from app.teaching.classroom.forgetting import forget_member, has_work
 from app.teaching.courses import enrolment, erasure
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
@@ -97,14 +99,35 @@ async def note_deletion(
         )
 
 
-async def delete_student(courses: Courses, course: Course, student: Student, *, by: str | None) -> None:
+def name_matches(courses: Courses, course: Course, student: Student) -> list[NameMatch]:
+    """Return the members who may be a student, and whom `delete_student` erases only if they are `confirmed`."""
+    return [
+        {
+            "member": member.id,
+            "name": member.name,
+            "lecture": session.state.settings.title,
+            "joined": member.joined,
+            "is_removed": member.removed,
+            "has_work": has_work(session, member),
+        }
+        for session, member in erasure.find_name_matches(courses.sessions(course), student)
+    ]
+
+
+async def delete_student(
+    courses: Courses, course: Course, student: Student, *, by: str | None, confirmed: Collection[str] = ()
+) -> None:
     """Delete a student's work and roster entry. The record of changes keeps only that `by` deleted a student."""
     await courses.announce_deletion(Deletion(course, student=student))
+    for lecture, member in list(erasure.find_name_matches(courses.sessions(course), student)):
+        if member.id in confirmed:
+            await forget_member(lecture, member)
     await delete_work(courses, course, student, by=by or "")
     await course.log.save()
     await courses.erase_unused_data(course)
     # A student who gives up a mistyped name must not affect other members.
     for session in courses.sessions(course) if by is not None else ():
+        await erasure.erase_members(session, student)
         await erasure.erase_mentions(session, student)
     async with course.lock:
         await course.log.erase(course.find_student(student.id).id)

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import asdict, replace
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import asdict, astuple, replace
+from itertools import chain
 
 from app.storage import Record
-from app.teaching.class_lists.people import plain
+from app.teaching.class_lists.people import Person, identifiers_of, plain
 from app.teaching.classroom.forgetting import forget_member
 from app.teaching.classroom.session import ClassSession
+from app.teaching.classroom.state import Member
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.enrolment import find_entries
-from app.teaching.courses.ownership import ownership_of
+from app.teaching.courses.ownership import members_of, ownership_of
 from app.teaching.roster.entries import Entry, key_of
 from app.teaching.roster.registry import Session
 
@@ -51,33 +53,71 @@ async def _replace_stored_list(session: Session, kept: Sequence[Entry] | None) -
     owner.share_class_list()
 
 
-async def erase_mentions(session: Session, student: Student) -> None:
-    """Erase a student's name and identifiers from the records of members whose work does not count for them."""
-    state, owner = session.state, ownership_of(session.state)
-    course = owner.course
-    shared = {plain(value) for other, values in course.known_as.items() if other != student.id for value in values}
-    own = {plain(value) for value in (student.label, *course.known_as.get(student.id, ())) if value} - shared
+def find_name_matches(sessions: Iterable[Session], student: Student) -> Iterator[tuple[ClassSession, Member]]:
+    """Yield the members of lectures who belong to no student, but have one of a student's names or identifiers.
+
+    Versions before 0.7.0 did not record whose member was removed or made a presenter. A name proves nothing, so only
+    staff can decide that such a member is the student.
+    """
+    for session in (each for each in sessions if isinstance(each, ClassSession)):
+        owner = ownership_of(session.state)
+        course = owner.course
+        names = {plain(value) for each in course.known_as[student.id] for value in (student.label, *astuple(each))}
+        known = set(chain(*owner.assignment.members.values(), *owner.assignment.former_members.values()))
+        for member in session.state.members.values():
+            has_student = member.id in known or member.account in course.students
+            if member.role != "owner" and not has_student and plain(member.name) in names:
+                yield session, member
+
+
+async def erase_members(session: Session, student: Student) -> None:
+    """Erase a student's members who were removed from a lecture or made presenters, and so have no graded work."""
     if isinstance(session, ClassSession):
-        # A student who was removed from a lecture, or made a presenter, is no longer linked to their member.
-        for member in list(session.state.members.values()):
-            if member.role != "owner" and plain(member.name) in own and owner.student(member.id) is None:
-                await forget_member(session, member)
+        for member in members_of(session.state, student.id):
+            await forget_member(session, session.state.members[member])
+
+
+async def replace_person(session: Session, members: Collection[str], person: Person) -> None:
+    """Replace the copy of a roster entry that members got when they were admitted."""
+
+    def edit(record: Record) -> Record:
+        has_copy = record.data.get("member") in members and "person" in record.data
+        return replace(record, data={**record.data, "person": asdict(person)}) if has_copy else record
+
+    async with session.lock:
+        admitted = (each for each in session.state.roster.members.values() if each.id in members and each.account)
+        notes = [session.log.record("person_replaced", member=each.id, person=asdict(person)) for each in admitted]
+        await session.log.rewrite(lambda records: map(edit, records), *notes)
+
+
+async def erase_mentions(session: Session, student: Student) -> None:
+    """Erase a student's entry from a stored class list, and other members' links to that entry."""
+    state, course = session.state, ownership_of(session.state).course
+    own = {item for each in course.known_as.get(student.id, ()) for item in _identifiers(each)}
+    for other, people in course.known_as.items():
+        if other != student.id:
+            own.difference_update(*map(_identifiers, people))
+    keys = {value for _, value in own}
     async with session.lock:
         if state.roster.stored_ids and not course.is_implicit:
             students, entry = find_entries(course, state.roster.class_list), state.former_entries.get(student.id)
             others = [
                 each
                 for at, each in enumerate(state.roster.listed)
-                if students.get(at) is not student and each.id != entry and plain(key_of(each.person)) not in own
+                if students.get(at) is not student and each.id != entry and own.isdisjoint(_identifiers(each.person))
             ]
             await _replace_stored_list(session, others)
         for each in list(state.roster.members.values()):
-            if plain(each.entry or "") in own:
+            if plain(each.entry or "") in keys:
                 await session.log.write("identified", member=each.id, entry=None)
-        # The signed work of a member who began under this name has the name too, so that it has to stay.
-        await session.log.rewrite(
-            lambda records: _without_old_names(list(_without_old_links(records)), state.former_identities)
-        )
+
+        def edit(records: Sequence[Record]) -> Iterator[Record]:
+            # A removed member's link has no effect, but is still stored.
+            kept = [each for each in _without_old_links(records) if not _links_to(each, keys)]
+            # The signed work of a member who began under this name has the name too, so that it has to stay.
+            return _without_old_names(kept, state.former_identities)
+
+        await session.log.rewrite(edit)
 
 
 async def erase_former_logins(course: Course) -> None:
@@ -94,6 +134,15 @@ async def erase_former_logins(course: Course) -> None:
     if removed := course.stored_logins - course.staff.keys():
         changes = (course.log.record("login_erased", staff=each) for each in removed)
         await course.log.rewrite(lambda records: map(edit, records), *changes)
+
+
+def _identifiers(person: Person) -> set[tuple[str, str]]:
+    """Return a person's identifiers with their kinds, or else their name. One person's login can be another's name."""
+    return {(kind, plain(value)) for kind, value in (identifiers_of(person) or {"name": person.name}).items()}
+
+
+def _links_to(record: Record, keys: Collection[str]) -> bool:
+    return record.kind == "identified" and plain(record.data["entry"] or "") in keys
 
 
 def _without_old_links(records: Sequence[Record]) -> Iterator[Record]:

@@ -7,7 +7,7 @@ The links follow from the members, so a link that a crash has lost is made again
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import astuple, replace
 from typing import Final, TypeVar
 
 from app.common.wire.courses import PreviewedChange
@@ -47,7 +47,7 @@ async def link_members(
             if members != assignment.members.get(student) or students[student] != course.students.get(student)
         ]:
             linked = course.log.record("linked", assignment=assignment.id, students=changed, **history)
-            await course.log.commit(linked, *_merge_records(course, merged))
+            await course.log.commit(linked, *_unlinked_records(owner, links), *_merge_records(course, merged))
         empty = (each for each in course.students.values() if not (each.listed or course.has_joined(each)))
         if unused := [each.id for each in empty if each.id in merged or not (each.deletions or _is_noted(owner, each))]:
             await gradebook.delete(assignment, *unused)
@@ -117,7 +117,7 @@ def _newly_listed(owner: Ownership) -> Iterator[str]:
     for member in owner.roster.members.values():
         key = member.entry or ""
         student = owner.student(member.id) if key in listed else None
-        if student is None or key in owner.course.known_as[student.id]:
+        if student is None or any(key in astuple(each) for each in owner.course.known_as[student.id]):
             continue
         if not student.listed or is_same_name(student.person, listed[key]):
             yield member.id
@@ -154,6 +154,16 @@ def _members_by_student(owner: Ownership, links: Links) -> dict[str, list[str]]:
         if member in links:
             members.setdefault(links[member].id, []).append(member)
     return members
+
+
+def _unlinked_records(owner: Ownership, links: Links) -> Iterator[Record]:
+    """Yield the records that keep the last student of each member who no longer has one, so that erasure finds them."""
+    assignment = owner.assignment
+    for student in assignment.members | assignment.former_members:
+        before = assignment.former_members.get(student, [])
+        after = [each for each in (*before, *assignment.members.get(student, ())) if each not in links]
+        if after != before:
+            yield owner.course.log.record("unlinked", assignment=assignment.id, student=student, members=after)
 
 
 def _merged_students(owner: Ownership, links: Links) -> dict[str, str]:

@@ -11,19 +11,21 @@ from dataclasses import asdict, dataclass, replace
 from typing import TypeVar
 
 from app.common.errors import RequestError
-from app.common.wire.courses import Effect, PreviewedChange
+from app.common.wire.courses import Effect, MergedEntry, MergePreview, StudentMerge
 from app.storage import Record
-from app.teaching.class_lists.people import merged
+from app.teaching.class_lists.people import Person, changed_identifiers, identifiers_of, merged
+from app.teaching.courses import erasure
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.deletion import note_deletion
-from app.teaching.courses.effects import ROUNDING, Scores, check_accepted
+from app.teaching.courses.effects import ROUNDING, Scores, check_accepted, name_effects
 from app.teaching.courses.enrolment import entry_fields, mark_joined
 from app.teaching.courses.kind import Marks
 from app.teaching.courses.kinds.session_kind import SessionKind
-from app.teaching.courses.ownership import ownership_of
+from app.teaching.courses.ownership import members_of, ownership_of
 from app.teaching.courses.registry import Courses, Deletion
 from app.teaching.courses.texts import CourseErrors
+from app.teaching.courses.versions import digest_of
 from app.teaching.grading.formats.telling import number
 
 T = TypeVar("T")
@@ -49,7 +51,7 @@ class Merge:
     duplicate: Student
     kept: Student
 
-    async def apply(self, request: PreviewedChange, *, by: str) -> None:
+    async def apply(self, request: StudentMerge, *, by: str) -> None:
         """Merge the entries, if the request accepts the effects. Raises RequestError."""
         courses, course, duplicate = self.courses, self.course, self.duplicate
         gradebook = courses.gradebook(course)
@@ -58,7 +60,7 @@ class Merge:
         # Grading takes too long to hold the lock, which signing in needs.
         plans = [await self._plan(each) for each in list(course.assignments.values())]
         effects = self._effects(plans)
-        check_accepted(course, effects, request)
+        self._check_accepted(effects, request)
         async with course.lock:
             self._check()
             if self._versions() != versions:
@@ -75,6 +77,12 @@ class Merge:
                 if plan.chosen is not None:
                     await courses.kinds[plan.assignment.kind].delete_work(course, plan.assignment, duplicate.id)
                 await gradebook.delete(plan.assignment, duplicate.id)
+        # A session's lock is never taken while the course's is held.
+        for session in courses.sessions(course):
+            if members := members_of(session.state, duplicate.id):
+                await erasure.replace_person(session, members, self.kept.person)
+            await erasure.erase_mentions(session, duplicate)
+        async with course.lock:
             await course.log.erase(duplicate.id)
         for session in courses.sessions(course):
             ownership_of(session.state).share_class_list()
@@ -92,10 +100,39 @@ class Merge:
             if is_refused:
                 raise RequestError("cannot_merge", says(), where="into", status=409)
 
+    def _check_accepted(self, effects: list[Effect], request: StudentMerge) -> None:
+        """Raise RequestError if a request asks for a preview, and has not confirmed everything in it."""
+        if request.accepted_effects is None:
+            check_accepted(self.course, effects, request)
+            return
+        old, new = self.duplicate.person, self.kept.person
+        preview: MergePreview = {
+            "duplicate": _describe(old),
+            "kept": _describe(new),
+            "result": _describe(merged(old, new)),
+            "may_be_two_people": self._may_be_two_people(),
+            "effects": name_effects(self.course, effects),
+            "digest": digest_of([effects, asdict(old), asdict(new)]),
+        }
+        if request.accepted_effects != preview["digest"]:
+            code, says, where = "effects_not_accepted", CourseErrors.merge_not_accepted(), "accepted_effects"
+        elif preview["may_be_two_people"] and not request.same_person:
+            code, says, where = "may_be_two_people", CourseErrors.merge_of_two_people(), "same_person"
+        else:
+            return
+        raise RequestError(code, says, where=where, status=409, details=dict(preview))
+
+    def _may_be_two_people(self) -> bool:
+        """Return whether an identifier differs, or the roster lists both entries and none shows them to be one."""
+        old, new = self.duplicate.person, self.kept.person
+        has_common_identifier = identifiers_of(old).keys() & identifiers_of(new).keys()
+        are_listed = self.duplicate.listed and self.kept.listed
+        return bool(changed_identifiers(old, new)) or (are_listed and not has_common_identifier)
+
     def _versions(self) -> list[object]:
-        """Return values that change with the work of either entry."""
+        """Return values that change with either entry or its work."""
         course, kinds = self.course, self.courses.kinds
-        return [
+        return [self.duplicate.person, self.kept.person] + [
             (kinds[each.kind].version(course, each, student), kinds[each.kind].has_started(course, each, student))
             for each in course.assignments.values()
             for student in (self.duplicate.id, self.kept.id)
@@ -158,6 +195,13 @@ class Merge:
             kind = self.courses.kinds[plan.assignment.kind]
             await kind.copy_work(self.course, plan.assignment, self.duplicate.id, self.kept.id)
 
+    def _former_members(self, plan: _Plan) -> list[str]:
+        """Return the members of both entries who were removed from a lecture, or unlinked as its presenters."""
+        if (session := self.courses.lecture.session(plan.assignment)) is None:
+            return []
+        members = (member for each in (self.kept, self.duplicate) for member in members_of(session.state, each.id))
+        return [each for each in dict.fromkeys(members) if each not in plan.updated.members[self.kept.id]]
+
     def _records(self, plans: Sequence[_Plan], effects: list[Effect], by: str) -> Iterator[Record]:
         """Yield the records that give the kept entry the duplicate's identifiers, members and adjustments."""
         old, new, record = self.duplicate, self.kept, self.course.log.record
@@ -168,6 +212,8 @@ class Merge:
             if members := plan.updated.members.get(new.id):
                 yield record("linked", assignment=assignment.id, students=[{**fields, "members": members}])
             about = {"assignment": assignment.id, "student": new.id}
+            if former := self._former_members(plan):
+                yield record("unlinked", **about, members=former)
             if new.id not in assignment.extensions and (extension := assignment.extensions.get(old.id)):
                 yield record("extended", **about, **asdict(extension))
             if new.id not in assignment.corrections and (correction := assignment.corrections.get(old.id)):
@@ -176,8 +222,14 @@ class Merge:
                 yield record("excused", **about, **asdict(excuse))
         for past in self.course.log.read():
             if past.kind == "work_deleted" and past.data["student"] == old.id:
-                yield replace(past, data={**past.data, "student": new.id})
+                # The label of a namesake contains an identifier.
+                author = old.person.name if past.data["by"] == self.course.label(old) else past.data["by"]
+                yield replace(past, data={**past.data, "student": new.id, "by": author})
         yield record("merged", student=new.id, fields=fields, name=old.person.name, effects=effects, by=by)
+
+
+def _describe(person: Person) -> MergedEntry:
+    return {"name": person.name, "sis_id": person.id, "login": person.login, "email": person.email}
 
 
 def _rank(marks: Marks | None) -> tuple[float, int]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final, Literal
@@ -15,9 +15,10 @@ from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.assignments import check_space
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.linking import ADJUSTMENT_RECORDS
-from app.teaching.courses.ownership import Ownership, ownership_of
+from app.teaching.courses.ownership import Ownership, members_of, ownership_of
 from app.teaching.courses.registry import Courses
 from app.teaching.courses.texts import CourseErrors
+from app.teaching.roster.state import RosterState
 
 MOVED_RECORDS: Final = ("assigned", "assignment_changed", "work_deleted", *ADJUSTMENT_RECORDS)
 
@@ -55,7 +56,7 @@ async def move(
             check_space(course)
             removal = source.course.log.record("assignment_deleted", assignment=source.assignment.id, by=by)
             await course.log.commit(
-                *_records(source, course, by), session.log.record("adopted", course=course.id), removal
+                *_records(session.state, course, by), session.log.record("adopted", course=course.id), removal
             )
             source.course.apply(removal.kind, removal.data)
             courses.kinds[kind].load(course)
@@ -72,8 +73,9 @@ def _check_movable(source: Course, course: Course) -> None:
         raise RequestError("already_in_course", CourseErrors.already_in_course(), where="target", status=409)
 
 
-def _records(source: Ownership, course: Course, by: str) -> Iterator[Record]:
+def _records(state: RosterState, course: Course, by: str) -> Iterator[Record]:
     """Yield the records that give a course the assignment, with its past changes under the course's student IDs."""
+    source = ownership_of(state)
     assignment, record = source.assignment.id, course.log.record
     members: dict[str, list[str]] = {}
     for member in source.roster.members:
@@ -95,10 +97,25 @@ def _records(source: Ownership, course: Course, by: str) -> Iterator[Record]:
         yield record(past.kind, **data | {"effects": [each | {"id": students[each["id"]].id} for each in effects]})
     links = [{**enrolment.entry_fields(students[student]), "members": own} for student, own in members.items()]
     yield record("linked", assignment=assignment, students=links)
+    yield from _unlinked_records(state, course, students, {each for own in members.values() for each in own})
     for old, new in students.items():
         if (request := source.course.students[old].request) is not None and new.request is None:
             moved = replace(request, kind="delete_work", assignment=assignment)
             yield course.request_record(new.id, moved, by=new.person.name)
+
+
+def _unlinked_records(
+    state: RosterState, course: Course, students: Mapping[str, Student], linked: Collection[str]
+) -> Iterator[Record]:
+    """Yield the records of the members who count for nobody. Their student may be in the course without moving."""
+    source = ownership_of(state)
+    others = [each for each in source.course.students.values() if each.id not in students]
+    found = enrolment.find_entries(course, [each.person for each in others])
+    taken = {each.id for each in students.values()}
+    known = {others[at].id: each for at, each in found.items() if each.id not in taken}
+    for old, new in (*students.items(), *known.items()):
+        if former := [each for each in members_of(state, old) if each not in linked]:
+            yield course.log.record("unlinked", assignment=source.assignment.id, student=new.id, members=former)
 
 
 def _match_students(source: Ownership, members: Mapping[str, list[str]], course: Course) -> dict[str, Student]:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import Final
 
+from app.teaching.classroom.state import ClassState
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.storage import unknown_course
@@ -102,6 +103,14 @@ def ownership_of(state: RosterState) -> Ownership:
     if not isinstance(state.owner, Ownership):
         raise unknown_course()
     return state.owner
+
+
+def members_of(state: RosterState, student: str) -> list[str]:
+    """Return the IDs of all members who belong or last belonged to a student, including those who were removed."""
+    assignment = ownership_of(state).assignment
+    linked = {*assignment.members.get(student, ()), *assignment.former_members.get(student, ())}
+    members = state.members if isinstance(state, ClassState) else state.roster.members
+    return [identity for identity, each in members.items() if each.account == student or identity in linked]
 
 
 def staff_account(staff: Staff) -> str:

@@ -25,6 +25,8 @@ class CourseErrors(Texts):
     merge_needs_other = Text("Choose another student, who has not dropped the course.")
     merge_of_accounts = Text("These are two accounts on the learning platform, so they cannot be merged here.")
     merge_with_request = Text("One of the two has an open request. Approve or decline it first.")
+    merge_not_accepted = Text("A merge cannot be undone, so it must be confirmed.")
+    merge_of_two_people = Text("These entries may be two different people. Confirm that they are one.")
     merge_outdated = Text("New work has just arrived from this student. Try again.")
     no_such_lesson_taught = Text("This assignment is not a lecture in which that lesson was taught.")
     identity_taken = Text(

@@ -136,6 +136,10 @@ class RosterState(EventSourced, ABC):
         if data["member"] in self.roster.members:
             self.roster.identify(data["member"], data["entry"])
 
+    def _on_person_replaced(self, data: Mapping[str, Any]) -> None:
+        if (member := self.roster.members.get(data["member"])) is not None:
+            self.roster.enrol(replace(member, person=Person(**data["person"])))
+
     def _on_deletion_requested(self, data: Mapping[str, Any]) -> None:
         if data["member"] in self.roster.members:
             self.stored_requests.add(data["member"])

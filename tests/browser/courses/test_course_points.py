@@ -140,11 +140,14 @@ def test_staff_see_the_tries_and_hints_of_a_round_and_merge_its_student(page, wa
     expect(page.locator(".round-rule b")).to_contain_text("shorter")
     page.get_by_role("link", name="Ben Stone").click()
     page.get_by_role("button", name="Merge into another student").click()
-    page.get_by_label("The work counts for").select_option(label="Wei Wang (S3)")
-    page.get_by_role("button", name="Merge", exact=True).click()
-    expect(page.get_by_role("row", name="Wei Wang")).to_contain_text("20 / 100")
+    page.get_by_label("The work counts for").select_option(label="Wei Wang (S3) · w1@example.edu")
+    page.get_by_role("button", name="Preview", exact=True).click()
+    expect(page.get_by_role("row", name="Wei Wang (S3)")).to_contain_text("20 / 100")
     assert "409" in watch.errors.pop()
-    page.get_by_role("button", name="Apply", exact=True).click()
+    expect(page.get_by_role("row", name="ben@example.edu")).to_contain_text("w1@example.edu")
+    page.get_by_role("button", name="Merge", exact=True).click()
+    page.get_by_label("I have checked that both are the same person").check()
+    page.get_by_role("button", name="Merge", exact=True).click()
     expect(page.get_by_role("heading", name="Wei Wang (S3)")).to_be_visible()
     page.get_by_text("Points and feedback").click()
     expect(page.locator(".grade-card")).to_contain_text(
@@ -164,3 +167,17 @@ def test_a_lecture_says_why_it_has_no_points_and_exports_one_lesson(page, serve)
     with page.expect_download() as download:
         page.get_by_role("button", name="Download").click()
     assert "Tuesday group: Invent Raft,Feedback comments" in download.value.path().read_text(encoding="utf-8")
+
+
+def test_erasing_asks_about_a_participant_who_only_has_the_students_login_as_a_name(page, serve):  # noqa: F811
+    owner = presenter(serve(), students="Name,Login\nSamantha Reed,sam\n")
+    owner.ask("POST", f"{owner.path}/members/{student(owner, 'Sam').id}/remove", {})
+    term = Term.of(owner, owner.path)
+    open_as(page, term, owner, f"#students/{term.rows()['Samantha Reed']['id']}")
+    page.get_by_role("button", name="Erase the student").click()
+    match = page.get_by_label(re.compile(r"Sam joined “Tuesday group” on .*, was removed"))
+    expect(match).not_to_be_checked()
+    match.check()
+    page.get_by_role("dialog").get_by_role("button", name="Erase the student").click()
+    expect(page.get_by_role("heading", name="Students")).to_be_visible()
+    assert [each.role for each in term.served.context.classes.sessions[0].state.members.values()] == ["owner"]

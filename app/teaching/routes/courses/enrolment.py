@@ -109,13 +109,21 @@ def roster_router(context: Context) -> APIRouter:
         await deletion.delete_work(courses, course, course.find_student(student), by=owner.name)
         return await page(course, student)
 
+    @router.get("/students/{student}/name-matches")
+    async def name_matches(request: Request, identity: str, student: str) -> JSONResponse:
+        """List the members of lectures who have a student's name, but are not known to be the student."""
+        course, _ = auth.owner(request, identity)
+        return respond({"name_matches": deletion.name_matches(courses, course, course.find_student(student))})
+
     @router.delete("/students/{student}")
     async def delete(request: Request, identity: str, student: str) -> JSONResponse:
-        """Delete a student's work and their entry."""
+        """Delete a student's work and their entry, and each `member` that matches their name. List those who stay."""
         auth.check_origin(request)
         course, owner = auth.owner(request, identity)
-        await deletion.delete_student(courses, course, course.find_student(student), by=owner.name)
+        found, confirmed = course.find_student(student), request.query_params.getlist("member")
+        kept = [each for each in deletion.name_matches(courses, course, found) if each["member"] not in confirmed]
+        await deletion.delete_student(courses, course, found, by=owner.name, confirmed=confirmed)
         await auth.link_members(course)
-        return respond({})
+        return respond({"name_matches": kept})
 
     return router

@@ -144,10 +144,13 @@
 
 /**
  * A request to merge a roster entry `into` another one, which keeps its name.
+ *
+ * A preview is given even if no score changes. If it says `may_be_two_people`, only `same_person` accepts it.
  * @typedef {object} StudentMerge
  * @property {string|null} [accepted_effects]
  * @property {string|null} [accepted_losses]
  * @property {string} into
+ * @property {boolean} [same_person]
  */
 
 /**
@@ -424,6 +427,37 @@
  * @property {boolean} dropped
  * @property {number[]} deletions
  * @property {StudentRequest|null} request
+ */
+
+/**
+ * The name and identifiers of a roster entry in the preview of a merge.
+ * @typedef {object} MergedEntry
+ * @property {string} name
+ * @property {string} sis_id
+ * @property {string} login
+ * @property {string} email
+ */
+
+/**
+ * The entries of a merge, the one that results, and the effects on scores. `digest` accepts all of them.
+ * @typedef {object} MergePreview
+ * @property {MergedEntry} duplicate
+ * @property {MergedEntry} kept
+ * @property {MergedEntry} result
+ * @property {boolean} may_be_two_people
+ * @property {NamedEffect[]} effects
+ * @property {string} digest
+ */
+
+/**
+ * A member of a lecture who has a student's name, but belongs to no student. `joined` is a time.
+ * @typedef {object} NameMatch
+ * @property {string} member
+ * @property {string} name
+ * @property {string} lecture
+ * @property {number} joined
+ * @property {boolean} is_removed
+ * @property {boolean} has_work
  */
 
 /**
@@ -887,6 +921,8 @@
 
 /**
  * A student's way through a round. `first_rule` is in words, and `tries` counts the different rules tested.
+ *
+ * It `may_lack_hints` if it began under a version that did not count them.
  * @typedef {object} RoundTries
  * @property {string} first_rule
  * @property {string[]} mistakes
@@ -895,6 +931,7 @@
  * @property {number} tries
  * @property {number} hints
  * @property {boolean} saw_solution
+ * @property {boolean} may_lack_hints
  */
 
 /**
@@ -909,6 +946,7 @@
  * @property {number} tries
  * @property {number} hints
  * @property {boolean} saw_solution
+ * @property {boolean} may_lack_hints
  */
 
 /**
@@ -920,11 +958,14 @@
 
 /**
  * A round of a homework, with the students who have tested a rule or opened a hint.
+ *
+ * `unread` is the number of students whose work from before an upgrade is not counted yet.
  * @typedef {object} RoundSummary
  * @property {string} assignment
  * @property {string} title
  * @property {RoundWork[]} students
  * @property {CommonMistake[]} mistakes
+ * @property {number} unread
  */
 
 /**

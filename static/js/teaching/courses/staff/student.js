@@ -18,6 +18,7 @@ import { gradeCard } from "../grade_card.js";
 import { api, reporting, say, showPath } from "../page.js";
 import { backLink, factLine } from "../templates.js";
 import { sendWithPreview } from "./effects.js";
+import { openErase } from "./erase.js";
 import { openMerge } from "./merge.js";
 import { standingOf, studentFields, studentState } from "./roster.js";
 import { viewHead } from "./view.js";
@@ -39,14 +40,6 @@ const DELETE_WORK_DIALOG = {
     "All their answers are deleted for good. They stay on the roster, and the record of changes keeps the scores.",
   ),
   submit: t("Delete their work"),
-};
-
-const ERASE_DIALOG = {
-  title: t("Erase this student?"),
-  text: t(
-    "Their roster entry and all their work are deleted for good. Their name stays only where somebody else typed it, such as in a comment, and on changes that they made as a presenter. To keep the work, mark them as dropped instead.",
-  ),
-  submit: t("Erase the student"),
 };
 
 /** @param {{reason: string}} state */
@@ -216,15 +209,14 @@ function rareActions({ course, isOwner, refresh }, student) {
     /** @type {typeof RELEASE_DIALOG} */ texts,
     /** @type {"POST"|"DELETE"} */ method,
     /** @type {string} */ route,
-    /** @type {() => unknown} */ onDone = refresh,
-  ) => button(texts.submit, () => confirmAction(texts, () => api(method, route), onDone), { look: "ghost" });
+  ) => button(texts.submit, () => confirmAction(texts, () => api(method, route), refresh), { look: "ghost" });
   return html`
     <div class="course-actions course-foot">
       ${linkButton(t("Changes for this student"), `#changes/${id}`, { look: "ghost" })}
       ${joined && !course.is_implicit && action(RELEASE_DIALOG, "POST", `${path}/release`)}
       ${isOwner && button(t("Merge into another student"), reporting(() => openMerge(student)), { look: "ghost" })}
       ${isOwner && action(DELETE_WORK_DIALOG, "DELETE", `${path}/work`)}
-      ${isOwner && action(ERASE_DIALOG, "DELETE", path, () => location.replace("#students"))}
+      ${isOwner && button(t("Erase the student"), reporting(() => openErase(student)), { look: "ghost" })}
     </div>
   `;
 }

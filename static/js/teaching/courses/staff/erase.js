@@ -1,0 +1,46 @@
+// The dialog that erases a student, and asks about the participants of lectures who only have the same name.
+
+/** @import { NameMatch, Student } from "../../shared/documents.js" */
+
+import { shownDate } from "../../../words/dates.js";
+import { clauses } from "../../../words/punctuation.js";
+import { t } from "../../../words/translate.js";
+import { openDialog } from "../../shared/dialog.js";
+import { checkbox, fieldset } from "../../shared/fields.js";
+import { hint, muted } from "../../shared/templates.js";
+import { api } from "../page.js";
+
+/** @param {NameMatch} match */
+const describe = ({ name, lecture, joined, is_removed, has_work }) =>
+  clauses([
+    t("{name} joined “{lecture}” on {date}", { name, lecture, date: shownDate(joined) }),
+    is_removed && t("was removed"),
+    has_work && t("has answers or runs"),
+  ]);
+
+/** @param {Student} student */
+export async function openErase({ id, label: name }) {
+  /** @type {NameMatch[]} */
+  const matches = (await api("GET", `/students/${id}/name-matches`)).name_matches;
+  /** @type {Record<string, boolean>} */
+  const confirmed = {};
+  openDialog(t("Erase {name}?", { name }), {
+    fields: () => [
+      muted(t(
+        "Their roster entry and all their work are deleted for good. Their name stays only where somebody else typed it, such as in a comment, and on changes that they made as a presenter. To keep the work, mark them as dropped instead.",
+      )),
+      matches.length > 0 && fieldset(
+        t("Is this the same person?"),
+        hint(t("Only the name matches. Those whom you tick are erased too, and the others stay.")),
+        matches.map((each) => checkbox(describe(each), confirmed, each.member)),
+      ),
+    ],
+    submit: t("Erase the student"),
+    destructive: true,
+    onSubmit() {
+      const members = matches.filter(({ member }) => confirmed[member]).map(({ member }) => ["member", member]);
+      return api("DELETE", `/students/${id}?${new URLSearchParams(members)}`);
+    },
+    onDone: () => location.replace("#students"),
+  });
+}

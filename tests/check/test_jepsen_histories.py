@@ -1,12 +1,13 @@
 """Tests for reading the histories of Jepsen, Knossos, Maelstrom and Porcupine."""
 
+import os
 from pathlib import Path
 
 import pytest
 
 from app.cli import main
 
-PUBLISHED = Path(__file__).parents[3] / "shared" / "outside"
+PUBLISHED = Path(os.environ.get("ORBITAL_HISTORIES") or Path(__file__).parents[3] / "shared" / "outside")
 STALE = [
     "0 :invoke :write 1",
     "0 :ok :write 1",
@@ -142,11 +143,12 @@ def test_invalid_history_is_refused_with_its_place(check, capsys, lines, says):
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not PUBLISHED.is_dir(), reason="the published histories are not in ../shared/outside")
+@pytest.mark.skipif(not PUBLISHED.is_dir(), reason="no published histories: see docs/contributors/testing.md")
 def test_published_histories_give_their_published_verdicts():
     published = dict(line.split("\t") for line in (PUBLISHED / "verdicts.tsv").read_text().splitlines()[1:])
     assert len(published) == 229
-    published |= {f"derived/{name}.jsonl": "1" for name in ("c50-bad", "c50-bad-key8", "etcd_057")}
+    derived = (f"derived/{name}.jsonl" for name in ("c50-bad", "c50-bad-key8", "etcd_057"))
+    published |= {name: "1" for name in derived if (PUBLISHED / "derived").is_dir()}
     for name, status in published.items():
         options = ["--initial", "0"] if name.startswith("knossos") else []
         assert main(["check-history", str(PUBLISHED / name), *options]) == int(status), name

@@ -12,7 +12,7 @@ from raft_core.script import View
 from raft_core.script.stalls import format_diagnosis
 from tests.diagnosis.clusters import FIVE, LED, STALLS, THREE
 
-REPORTS = sorted((Path(__file__).parents[3] / "shared/findings/cases/elections").glob("*.raft"))
+REPORTS = sorted((Path(__file__).parents[1] / "cases" / "elections").glob("*.raft"))
 EXPECTED = {
     "bridge": ("S2 refused (dissertation §9.6). S2 has heard from a leader", ["heal S1-S3", "set check_quorum=on"]),
     "majority down": ("S4 never heard the request: S4 was paused.", ["restart S1"]),
@@ -133,7 +133,11 @@ def test_a_reported_bug_passes_with_correct_raft_and_fails_with_its_variant(path
     script = path.read_text(encoding="utf-8")
     outcome = run(parse(script))
     assert outcome.passed
-    if variant := {"173": "ignores_term_in_reply", "174": "forgets_waiting_reads"}.get(path.stem[:3]):
+    variants = {
+        "newer-term-in-a-reply": "ignores_term_in_reply",
+        "read-waits-then-quorum-shrinks": "forgets_waiting_reads",
+    }
+    if variant := variants.get(path.stem):
         assert not run(parse(script.replace(" seed=", f" variant={variant} seed="))).passed
     else:
         assert sum("S2 refused (dissertation §9.6)" in line for line in outcome.transcript) == 1

@@ -18,7 +18,7 @@ from raft_core.observe.services.line import LIBRARIES
 from raft_core.observe.verdict import check_run
 from tests.importing.services import PREFIXES, etcd, report
 
-CASES = Path(__file__).parents[3] / "shared" / "findings" / "cases"
+CASES = Path(__file__).parents[1] / "cases" / "service-logs"
 A, B = "5a11c0de00000001", "6b22c0de00000002"
 OWN, THEIRS = "[logterm: 3, index: 9, vote: 0]", f"{B} [logterm: 3, index: 7] at term 4"
 ETCD = {
@@ -263,28 +263,30 @@ def test_command_and_lessons_write_a_page_without_a_verdict(tmp_path, capsys):
         assert not re.search(r"\bholds?\b|no findings|quorum", text)
 
 
-@pytest.mark.skipif(not CASES.is_dir(), reason="the reported logs are not in ../shared/findings")
 @pytest.mark.parametrize(
     ("name", "says"),
     [
-        ("84", f"(last of 3): Asked {B} for its pre-vote"),
-        ("86", "had a leader, 192.0.2.15"),
-        ("87", "only after an overflow"),
-        ("109", f"higher term, 65, from {B}"),
-        ("109c", f"higher term, 65, from {B}"),
-        ("110", "lost entries that it had acknowledged"),
-        ("115", "Started to hand over"),
-        ("136", "higher term from node-c"),
-        ("137", "its own log was more up to date"),
-        ("137b", "in every role"),
-        ("181", "to 2, because it had already voted for 3 in term 6 (5.2)."),
-        ("183", "702 asked for pre-votes 3 times in a row (line 3 to line 9), and the log shows no answer"),
-        ("183", "9 lines, 9 recognised"),
-        ("139", "(last of 4): Asked d5a8317f60c2e94b"),
+        ("k3s-two-of-three-gone", f"(last of 3): Asked {B} for its pre-vote"),
+        ("consul-journal-cut-off-server", "had a leader, 192.0.2.15"),
+        ("rqlite-term-wraps-to-zero", "only after an overflow"),
+        ("etcd-leader-deposed-by-higher-term", f"higher term, 65, from {B}"),
+        ("etcd-leader-deposed-plain-prefix", f"higher term, 65, from {B}"),
+        ("etcd-member-lost-its-log", "lost entries that it had acknowledged"),
+        ("etcd-paused-leader", "Started to hand over"),
+        ("vault-leader-deposed-by-restarted-follower", "higher term from node-c"),
+        ("consul-candidate-refuses-old-log", "its own log was more up to date"),
+        ("follower-called-leader", "in every role"),
+        ("raft-rs-terminal-log", "to 2, because it had already voted for 3 in term 6 (5.2)."),
+        (
+            "tikv-pre-votes-unanswered",
+            "702 asked for pre-votes 3 times in a row (line 3 to line 9), and the log shows no answer",
+        ),
+        ("tikv-pre-votes-unanswered", "9 lines, 9 recognised"),
+        ("etcd-second-member-never-started", "(last of 4): Asked d5a8317f60c2e94b"),
     ],
 )
 def test_reported_logs_are_explained(name, says, capsys):
-    assert main(["import", *map(str, sorted(CASES.glob(f"*/{name}-*.log")))]) == 0
+    assert main(["import", *map(str, sorted(CASES.glob(f"{name}*.log")))]) == 0
     said = capsys.readouterr().out
     assert says in said
-    assert ("Became leader" in said) == (name == "115")
+    assert ("Became leader" in said) == (name == "etcd-paused-leader")

@@ -20,7 +20,7 @@ from tests.app.waiting import wait_until
 from tests.importing.services import ETCD_FILES, consul
 from tests.servers import free_port, require
 
-CASES = Path(__file__).parents[3] / "shared" / "findings" / "cases" / "logs-and-histories"
+CASES = Path(__file__).parents[1] / "cases" / "healthy-logs"
 
 
 def result(text, *pattern, **options):
@@ -175,17 +175,16 @@ def test_error_names_its_file_and_names_alone_are_refused(tmp_path, capsys, monk
     assert "nothing could be checked" in capsys.readouterr().out
 
 
-@pytest.mark.skipif(not CASES.is_dir(), reason="the reported logs are not in ../shared/findings")
 def test_reported_logs_of_healthy_clusters_break_nothing(capsys):
-    logs = [*CASES.glob("3*.jsonl"), *CASES.glob("6*.log")]
+    logs = [each for each in CASES.iterdir() if each.suffix != ".pattern" and not each.name.startswith("etcd")]
     assert len(logs) >= 8
     for log in logs:
-        if not log.name.startswith("64"):
+        if not log.name.startswith("student-log"):
             assert main(["import", str(log)]) == 0, log.name
         if log.with_suffix(".pattern").exists():
             assert main(["import", str(log), "--pattern-file", str(log.with_suffix(".pattern"))]) == 0, log.name
     assert "Nobody" not in capsys.readouterr().out
-    text = join_files([(log.name, log.read_text()) for log in sorted(CASES.glob("75*.log"))])
+    text = join_files([(log.name, log.read_text()) for log in sorted(CASES.glob("etcd*.log"))])
     assert [term for _, term in leaders(text)] == [2, 3]
 
 

@@ -17,6 +17,7 @@ TEXTS: Final = {
     "question": ".predict.open",
     "verdict": ".predict:is(.right, .wrong, .told):not(.left)",
     "conclusion": ".reveal",
+    "figure": ".to-figure",
 }
 SHOWN: Final = """(texts) => Object.keys(texts).filter((kind) =>
   document.querySelector(`#lesson ${texts[kind]}:not([hidden])`))"""
@@ -108,6 +109,7 @@ class Photographer:
         page.evaluate(PAINT, False)
         (self._folder / name).write_bytes(b64decode(image))
         panel, headline = (page.evaluate(VISIBLE_TEXT, part) for part in ("#lesson .lesson-body", "#headline"))
+        headline += "\n" + page.evaluate(VISIBLE_TEXT, "#notes")
         self._sheet.pictures.append(Picture(step, kinds, name, _lines(panel), _lines(headline)))
 
 

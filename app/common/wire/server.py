@@ -351,12 +351,29 @@ class Goal(Document):
     missed_at_us: int | None = None
 
 
+class FigureNote(Document):
+    """A sentence on a figure, and the things that it points at."""
+
+    says: str
+    targets: list[str]
+
+
+class StepFigure(Document):
+    """The moment on which a lesson step ends, what stays in focus there, and the notes that are true in this run."""
+
+    step: str
+    branch: str
+    position: int
+    focus: list[str]
+    notes: list[FigureNote]
+
+
 class Goals(ServerFrame):
     """All goals of the scenario, sent when one changes. `step` is the current one, or the number of steps at the end.
 
     `points` are for met goals and right answers, out of `possible_points`. `began` lists the position at which each
     step of the lesson has begun on the branch. `unexpected` has the latest interventions on the branch that the lesson
-    did not ask for.
+    did not ask for. `figures` has those that the branch has reached, and those of the detours that it has left.
     """
 
     type: Literal["goals"] = "goals"
@@ -367,6 +384,7 @@ class Goals(ServerFrame):
     possible_points: int
     began: list[int] = []
     unexpected: list[str] = []
+    figures: list[StepFigure] = []
 
 
 class Option(Document):
@@ -490,7 +508,8 @@ class Question(ServerFrame):
     what it assumes. The lab then asks them to restart the step, because the active branch may give no verdict.
 
     A verdict describes the run at `position`. If a line of an action decided it, the action's other lines follow at the
-    same instant, up to `stopped_at`.
+    same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is
+    absent unless the run went as the lesson expects.
 
     A design with `repair` is tested where the step before it began. An option's ID replays the learner's attack,
     `ID/search` lets the learner attack it, and `ID/attack` runs the lab's attack.
@@ -516,6 +535,7 @@ class Question(ServerFrame):
     decided: Decided | None
     decided_on: str | None = None
     stopped_at: int | None = None
+    because: str = OPTIONAL
     disturbed: bool = False
     repair: RepairStatus = OPTIONAL
     details: dict[str, Any] = OPTIONAL

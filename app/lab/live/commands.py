@@ -206,11 +206,12 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
     decided = room.guide.note_stop(branch, began) if room.guide is not None else []
     for question in decided:
         room.tell_question(question)
+    has_verdict = room.guide is not None and any(room.guide.stops_for_verdict(branch, each) for each in decided)
     if wanted.plays:
         room.check_steps()
-        room.clock.play_until(moment_of(room, wanted), starts_paused=bool(decided))
+        room.clock.play_until(moment_of(room, wanted), starts_paused=has_verdict)
     elif ran:
-        room.clock.play_until(room.clock.moment, starts_paused=bool(decided))
+        room.clock.play_until(room.clock.moment, starts_paused=has_verdict)
     return Accepted(request=frame.request, branch=branch.id, position=branch.last_position)
 
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import ENGLISH, Words
-from app.common.wire.server import Decided, Goal, Goals, RepairTest
+from app.common.wire.server import Decided, Goal, Goals, RepairTest, StepFigure
 from app.common.wire.server import Question as QuestionFrame
 from app.lab.live.repair_tests import RepairTests, verdict_document
 from app.learning.explain.evidence import evidence, refusal_evidence
@@ -15,7 +15,14 @@ from app.learning.lessons import AnswerRefused, Answers, Changes, Lesson, Progre
 from app.learning.lessons.answers import Answer, deciding_condition
 from app.learning.lessons.conditions import operand
 from app.learning.lessons.designing import WHO, Plan, plan_of, rest_of
-from app.learning.lessons.document import asked_questions, feedback, goals_document, lesson_document, question_document
+from app.learning.lessons.document import (
+    asked_questions,
+    feedback,
+    figures_document,
+    goals_document,
+    lesson_document,
+    question_document,
+)
 from app.learning.lessons.judging import Asked
 from app.learning.lessons.marks import LEARNER
 from app.learning.lessons.questions.repair import Repair, option_id
@@ -259,7 +266,24 @@ class Guide:
             possible_points=progress.possible_points,
             began=progress.began,
             unexpected=[record.directive for record in self._unexpected(branch)[-MAX_UNEXPECTED:]],
+            figures=self._figures(branch),
         )
+
+    def _figures(self, branch: Branch) -> list[StepFigure]:
+        """Return the figures of a branch, and those of the detours that it has left by going back."""
+        progress = self._progress[branch.id]
+        figures = {each["step"]: each for each in figures_document(progress, branch.id)}
+        # Until the step after a detour is complete, the learner may be taking the detour again.
+        left = {step.id for step in self.scenario.steps[: max(0, progress.step - 1)] if step.is_detour} - figures.keys()
+        for identity, other in self._progress.items() if left else ():
+            figures |= {each["step"]: each for each in figures_document(other, identity) if each["step"] in left}
+        return [StepFigure.model_validate(each) for each in figures.values()]
+
+    def stops_for_verdict(self, branch: Branch, question: Question) -> bool:
+        """Return whether a decided question is shown at once. Otherwise its verdict waits for the step's figure."""
+        answer = self._progress[branch.id].answer_to(question.id)
+        has_fallen = question.is_per_branch and answer is not None and not answer.correct
+        return self.scenario.steps[question.step].figure is None or has_fallen
 
     def question(self, branch: Branch, question: Question) -> QuestionFrame:
         """Return a frame with a question, its answer and its outcome."""

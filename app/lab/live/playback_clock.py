@@ -202,6 +202,13 @@ class PlaybackClock:
             self._take_moment()
             self.hold()
 
+    def hold_for_figure(self, *, is_turn: bool) -> None:
+        """End playback at a step's figure. An action that plays for a given time ends by itself."""
+        is_timed = self.moment is not None and self.moment.holds is None and not is_turn
+        if self.pauses_for_texts and (self.playing or self._interrupted) and not is_timed:
+            self.moment = None
+            self.hold()
+
     def pause(self) -> None:
         """Pause playback at the user's request."""
         self.catch_up()

@@ -411,6 +411,8 @@ class Room:
             self.notify_owner()
         if (held := guide.held(branch)) is not None:
             self.clock.hold_for(held)
+        elif changes.figures:
+            self.clock.hold_for_figure(is_turn=guide.scenario.steps[changes.figures[-1]].turn_us is not None)
         elif (changes and self._has_text_to_read(guide, changes, step)) or self._is_at_decision(guide):
             self.clock.hold_for_reading()
         return held is not None
@@ -418,10 +420,11 @@ class Room:
     def _has_text_to_read(self, guide: Guide, changes: Changes, step_before: int) -> bool:
         """Return whether a verdict or a conclusion has just appeared. A conclusion waits for the end of an action."""
         progress = guide.progress(self.branch)
-        if any(progress.is_decided(question.id) for question in changes.questions):
+        decided = (question for question in changes.questions if progress.is_decided(question.id))
+        if any(guide.stops_for_verdict(self.branch, question) for question in decided):
             return True
         finished = guide.scenario.steps[step_before : progress.step]
-        return self.clock.moment is None and any(step.reveal for step in finished)
+        return self.clock.moment is None and any(step.reveal and step.figure is None for step in finished)
 
     def _is_at_decision(self, guide: Guide) -> bool:
         """Return whether an attack has just reached the decision that does the harm, or that a repair changes."""

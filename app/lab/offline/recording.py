@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from typing import Final
 
 from app.common.languages import ENGLISH, Words
-from app.common.wire.server import Goal, Goals, Question
+from app.common.wire.server import Goal, Goals, Question, StepFigure
 from app.lab.live.room import Room
 from app.learning.lessons import AnswerRefused, Answers, Lesson, Progress, Scenario
-from app.learning.lessons.document import asked_questions, goals_document, question_document
+from app.learning.lessons.document import asked_questions, figures_document, goals_document, question_document
 from app.learning.lessons.recorded import RecordedAnswers
 from raft_core.check import Checks
 from raft_core.script import View
@@ -169,5 +169,7 @@ class _Learner:
             step=progress.step,
             points=progress.points,
             possible_points=progress.possible_points,
+            began=progress.began,
+            figures=[StepFigure.model_validate(each) for each in figures_document(progress, MAIN)],
         )
         return [frame.encode() for frame in (told, *asked)]

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Final, Literal
 
+from app.learning.lesson_tools.figures import false_notes
 from app.learning.lessons.conditions import filled, predicate
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.model import Claim, Scenario, Step
@@ -51,7 +52,8 @@ class ClaimChecker:
     """Evaluates each claim once, when its passage appears during a run.
 
     A question and its feedback are read at once. A step's text and reveal are read at the next pause, because the
-    action that completed the step may still be playing.
+    action that completed the step may still be playing. In a step with a figure, the notes and the reveal are read
+    there.
     """
 
     def __init__(self, scenario: Scenario) -> None:
@@ -63,6 +65,7 @@ class ClaimChecker:
             for passage in passages(step)
             if passage.contains(claim)
         ]
+        self._figures: set[int] = set()
         self.problems: list[str] = []
 
     @property
@@ -72,6 +75,9 @@ class ClaimChecker:
 
     def observe(self, progress: Progress, view: View, is_paused: bool) -> None:
         """Evaluate the claims that have become visible."""
+        for at in progress.figures.keys() - self._figures:
+            self._figures.add(at)
+            self.problems += false_notes(self._scenario, at, progress, view)
         unread = []
         for at, passage, claim in self._unread:
             values = self._values_if_shown(at, passage, progress, is_paused)
@@ -94,6 +100,8 @@ class ClaimChecker:
         if passage.part == "feedback":
             is_shown = answer is not None and answer.came_true is not None and passage.design in (None, answer.choice)
             return answer.told if answer is not None and is_shown else None
+        if passage.part == "reveal" and self._scenario.steps[at].figure is not None:
+            return progress.known_in(at) if at in progress.figures else None
         if not is_paused or progress.step < at + (passage.part == "reveal"):
             return None
         return {**progress.remembered_in(at), **(answer.told if answer is not None else {})}

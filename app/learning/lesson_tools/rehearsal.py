@@ -15,6 +15,7 @@ from random import Random
 from typing import Final
 
 from app.learning.lesson_tools.claims import ClaimChecker
+from app.learning.lesson_tools.figures import misplaced_figure
 from app.learning.lesson_tools.trial import Chooser, Trial, beginning, fork, right, try_design
 from app.learning.lessons.acts import Act, NoSuchServerError, filled_now, is_no_op
 from app.learning.lessons.conditions import predicate
@@ -60,6 +61,8 @@ class _Learner:
             missing = [goal.id for goal in step.goals if goal.required and not self.trial.progress.mark(goal.id).met]
             if missing:
                 raise _Stuck(f"step {step.id}: following its text does not meet {', '.join(missing)}")
+            if problem := misplaced_figure(at, self.trial.progress, self.trial.branch.last_position):
+                raise _Stuck(problem)
             marks = {goal.id: self.trial.progress.mark(goal.id) for goal in step.goals if goal.missed}
             late = [goal for goal, mark in marks.items() if mark.missed_at is not None]
             if late:
@@ -154,7 +157,7 @@ def play_detours(trial: Trial, choose: Chooser = right) -> Trial:
     """
     for at, step in enumerate(trial.progress.scenario.steps):
         is_missing = step.question is not None and step.question.id not in trial.asked
-        if is_missing and at in trial.began and any(act.rewinds for act in step.acts):
+        if is_missing and at in trial.began and (step.is_detour or any(act.rewinds for act in step.acts)):
             learner = _Learner(replace(fork(trial, trial.began[at]), asked=trial.asked), Random(0), choose)  # noqa: S311
             # `rehearse` reports an action that fails.
             with suppress(_Stuck):

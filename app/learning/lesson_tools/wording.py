@@ -19,6 +19,8 @@ MAX_WORDS: Final = 45
 """The word limit for a step's text, a question, its feedback, a hint or a reveal."""
 MAX_LINE_WORDS: Final = 15
 """The word limit for a title, a goal or an option."""
+MAX_NOTE_WORDS: Final = 16
+"""The word limit for a note on a figure."""
 MAX_STEP_WORDS: Final = 100
 """The word limit for a step, its question and all options together."""
 MAX_NEW_WORDS: Final = 4
@@ -95,6 +97,8 @@ def _of_step(step: Step, works: Mapping[str, str]) -> Iterator[str]:
         yield from _too_long(f"{where}: hint {number}", plain_html(hint), MAX_WORDS)
     yield from _too_long(f"{where}: its solution", plain_html(step.solution), MAX_WORDS)
     yield from _too_long(f"{where}: what it reveals", plain_html(step.reveal), MAX_WORDS)
+    for number, note in enumerate(step.figure.notes if step.figure is not None else (), 1):
+        yield from _too_long(f"{where}: note {number}", note.says, MAX_NOTE_WORDS)
     for goal in step.goals:
         yield from _too_long(f"goal {goal.id}: its title", goal.title, MAX_LINE_WORDS)
     told = " ".join([step.text, *[plain_html(text) for text in (*step.hints, step.reveal, step.notes)]])

@@ -22,6 +22,7 @@ from raft_core.units import parse_duration
 
 SERVER_STATES: Final = {
     "follower": "follower",
+    "candidate": "candidate",
     "down": "server that is down",
     "deposed": "leader that was replaced",
 }
@@ -105,7 +106,7 @@ def check_act(text: str, place: Place, scope: Scope) -> Act:
     """Parse an action and validate its directives and predicate. Raises ScriptError."""
     try:
         act = read_act(text)
-        examples = {**_examples(act.text, scope), **scope.examples}
+        examples = examples_of(act.text, scope)
         for line in act.lines:
             if not isinstance(parse_directive(_lead_as_timeout(filled(line, examples))), Intervention):
                 raise LessonError(Place("", 1, 1), shown(line), LEGAL)
@@ -116,21 +117,23 @@ def check_act(text: str, place: Place, scope: Scope) -> Act:
     return act
 
 
-def _examples(text: str, scope: Scope) -> dict[str, str]:
-    """Return a sample value for each placeholder that is resolved at run time. Raises ScriptError if unknown."""
-    examples = {}
+def examples_of(text: str, scope: Scope) -> dict[str, str]:
+    """Return a sample value for each placeholder, also if it is resolved at run time. Raises ScriptError if unknown."""
+    examples = scope.examples
     for name in _NAMES.findall(text):
-        if name in SERVER_STATES:
-            examples[name] = scope.members[0]
-        elif name not in dict(scope.known):
-            examples[name] = scope.example(operand(name).text)
+        if name not in examples:
+            examples[name] = scope.members[0] if name in SERVER_STATES else scope.example(operand(name).text)
     return examples
+
+
+def values_now(text: str, known: Mapping[str, str], view: View) -> dict[str, str]:
+    """Return the remembered or current value of each placeholder in a text. Raises NoSuchServerError."""
+    return {name: known.get(name) or _value(name, view) for name in _NAMES.findall(text)}
 
 
 def filled_now(text: str, known: Mapping[str, str], view: View) -> str:
     """Expand the placeholders in a line or predicate with their current values. Raises NoSuchServerError."""
-    values = {name: known.get(name) or _value(name, view) for name in _NAMES.findall(text)}
-    line = filled(text, values)
+    line = filled(text, values_now(text, known, view))
     if line.startswith(LEAD) and operand("leader").value(view) not in (None, line.removeprefix(LEAD)):
         return f"transfer {line.removeprefix(LEAD)}"
     return _lead_as_timeout(line)

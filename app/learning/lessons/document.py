@@ -140,6 +140,8 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "hints": list(step.hints),
         "solution": {"html": step.solution, "moves": _count_moves(step)} if step.solution else None,
         "reveal": step.reveal,
+        "figure": {"subjects": list(step.figure.subjects or step.subjects)} if step.figure is not None else None,
+        "is_detour": step.is_detour,
     }
 
 
@@ -166,6 +168,20 @@ def _goal(goal: Goal, progress: Progress) -> dict[str, Any]:
     }
 
 
+def figures_document(progress: Progress, branch: str) -> list[dict[str, Any]]:
+    """Serialize the figures that a branch has reached, as the `figures` field of the goals frame."""
+    return [
+        {
+            "step": progress.scenario.steps[at].id,
+            "branch": branch,
+            "position": taken.position,
+            "focus": list(taken.focus),
+            "notes": [{"says": note.says, "targets": list(note.targets)} for note in taken.notes],
+        }
+        for at, taken in progress.figures.items()
+    ]
+
+
 def question_document(question: Question, progress: Progress) -> dict[str, Any]:
     """Serialize an asked question as a question frame, without the `type` field.
 
@@ -190,6 +206,7 @@ def question_document(question: Question, progress: Progress) -> dict[str, Any]:
         "chosen": choice,
         "came_true": answer.came_true if answer is not None else None,
         "feedback": feedback(answer) if answer is not None else None,
+        **_expected_reason(answer),
         "position": answer.decided_at if answer is not None else None,
         "again": question.is_per_branch and answer is not None and progress.asked(question.id) is not None,
         **question.frame_fields(choice),
@@ -222,3 +239,12 @@ def feedback(answer: Answer) -> str | None:
         told.append(question.instead(answer.choice))
     told.append(question.because(answer.choice, answer.came_true))
     return filled(" ".join(part for part in told if part), answer.told) or None
+
+
+def _expected_reason(answer: Answer | None) -> dict[str, str]:
+    """Return the part of the feedback that everybody gets, if the run went as the lesson's author expects."""
+    if answer is None or answer.came_true is None or answer.question.is_per_branch:
+        return {}
+    question, choice, came_true = answer.question, answer.choice, answer.came_true
+    reason = filled(question.because(choice, came_true), answer.told)
+    return {"because": reason} if question.is_expected(choice, came_true) else {}

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 from app.learning.lessons.answers import Answer
+from app.learning.lessons.figures import TakenFigure
 from app.learning.lessons.judging import Asked
 from app.learning.lessons.questions.base import Question
 
@@ -56,7 +57,8 @@ class Changes:
     """The changes caused by one observation. `questions` lists those that were opened or decided, in order.
 
     `asked_again` lists undecided questions that were answered on another branch. Their texts may name different servers
-    on this one. `disturbed` lists those that this branch can no longer decide.
+    on this one. `disturbed` lists those that this branch can no longer decide. `figures` lists the steps whose figures
+    were taken.
     """
 
     goals: bool = False
@@ -64,9 +66,10 @@ class Changes:
     began: list[int] = field(default_factory=list)
     asked_again: list[Question] = field(default_factory=list)
     disturbed: list[Question] = field(default_factory=list)
+    figures: list[int] = field(default_factory=list)
 
     def __bool__(self) -> bool:
-        return self.goals or bool(self.questions) or bool(self.began) or bool(self.disturbed)
+        return self.goals or bool(self.questions or self.began or self.disturbed or self.figures)
 
 
 @dataclass(slots=True)
@@ -74,7 +77,8 @@ class Marks:
     """The state of a branch: its current step, remembered values, goals, asked questions and chosen designs.
 
     `disturbed` has the questions with a fixed answer that the branch has contradicted. `began_us` is the time at which
-    the current step began.
+    the current step began. `figures` has those that were taken, by step, and `awaited` the completed steps whose
+    figures are still to come.
     """
 
     step: int
@@ -84,7 +88,9 @@ class Marks:
     designs: dict[str, Answer]
     disturbed: frozenset[str] = frozenset()
     began_us: int = 0
+    figures: Mapping[int, TakenFigure] = field(default_factory=dict)
+    awaited: tuple[int, ...] = ()
 
     def copy(self) -> Marks:
         asked, designs = dict(self.asked), dict(self.designs)
-        return Marks(self.step, self.values[:], self.goals[:], asked, designs, self.disturbed, self.began_us)
+        return replace(self, values=self.values[:], goals=self.goals[:], asked=asked, designs=designs)

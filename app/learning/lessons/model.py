@@ -14,6 +14,7 @@ from typing import Any, Final, Literal
 
 from app.learning.lessons.acts import Act
 from app.learning.lessons.conditions import Remembered
+from app.learning.lessons.figures import Figure
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.revision import Revision
@@ -81,6 +82,7 @@ class Step:
     HTML has the step's actions, and is shown after the last hint. A step with a `viewpoint` opens with the cluster as
     that server sees it. A step with `moves` is played in turns: the lab offers those moves, and runs the cluster after
     each one for `turn_us`, or else until it is idle. The stage draws the `subjects` large, and leaves out the rest.
+    A step with a `figure` ends there. If it `is_detour`, the next step begins where it does, and rewinds its actions.
     """
 
     id: str
@@ -107,6 +109,8 @@ class Step:
     moves: tuple[str, ...] = ()
     turn_us: int | None = None
     subjects: tuple[str, ...] = ()
+    figure: Figure | None = None
+    is_detour: bool = False
 
 
 @dataclass(slots=True, frozen=True)

@@ -29,6 +29,7 @@ from app.learning.lessons.error import LessonError, Place, shown
 from app.learning.lessons.front_matter import FrontMatter
 from app.learning.lessons.model import MODES, Challenge, Claim, Goal, Mode, Scenario, Step
 from app.learning.lessons.moves import parse_moves
+from app.learning.lessons.parse_figure import parse_figure
 from app.learning.lessons.parse_question import parse_question
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.registry import KINDS
@@ -38,7 +39,7 @@ from app.learning.lessons.views import parse_gestures, parse_shows, parse_subjec
 from raft_core.units import parse_duration
 
 IN_SCENARIO: Final = ("step", "notes")
-IN_STEP: Final = ("task", *KINDS, "goal", "hint", "solution", "reveal", "claim", "notes")
+IN_STEP: Final = ("task", *KINDS, "goal", "hint", "solution", "reveal", "figure", "claim", "notes")
 
 SCENARIO_KEYS: Final = (
     "id",
@@ -65,6 +66,7 @@ STEP_FIELDS: Final = (
     "viewpoint",
     "moves",
     "turn",
+    "detour",
 )
 SLOWEST: Final = 0.1
 FASTEST: Final = 20.0
@@ -100,6 +102,7 @@ def parse_scenario(source: Source) -> Scenario:
     scope = Scope(source.members)
     parsed = tuple(_step(step, at, scope) for at, step in enumerate(steps))
     _check_repairs(steps, parsed)
+    _check_detours(steps, parsed)
     return Scenario(
         front.name("id"),
         source.number,
@@ -134,6 +137,17 @@ def _check_repairs(blocks: Sequence[Block], steps: Sequence[Step]) -> None:
             raise LessonError(block.place, f"a repair after the graded goal {graded[0]}", "points: 0 for that goal")
 
 
+def _check_detours(blocks: Sequence[Block], steps: Sequence[Step]) -> None:
+    """Check that each detour earns no points, and that the next step leaves its branch."""
+    for block, step, following in zip(blocks, steps, (*steps[1:], None), strict=True):
+        if not step.is_detour:
+            continue
+        if step.goals or (step.question is not None and step.question.points) or step.figure is None:
+            raise LessonError(block.place, "this detour", "a figure, no goals, and points: 0 for its question")
+        if following is None or not following.acts or not following.acts[0].rewinds:
+            raise LessonError(block.place, "a detour that never ends", "a next step whose first action is rewind")
+
+
 def _challenge(front: FrontMatter, key: str) -> Challenge | None:
     """Parse a problem. `lessons check` looks it up, so that a stored revision loads even if its type is gone."""
     if key not in front.values:
@@ -162,7 +176,7 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
     if not any(isinstance(part, Prose) or part.kind == "task" for part in block.parts):
         raise LessonError(block.place, "a step without text", "a few sentences for the learner")
     question = parse_question(questions[0], at, scope) if questions else None
-    shows = parse_shows(block.fields.get("shows"))
+    shows, acts = parse_shows(block.fields.get("shows")), _acts(block, scope)
     return Step(
         block.name,
         required(block, "title").value,
@@ -175,7 +189,7 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         html_of_all(block, "reveal"),
         html_of_all(block, "notes"),
         remember,
-        _acts(block, scope),
+        acts,
         _pace(block),
         shows.parts,
         _duration(block, "begins"),
@@ -188,6 +202,8 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         parse_moves(block.fields.get("moves")),
         _duration(block, "turn"),
         parse_subjects(block.fields.get("subjects")),
+        parse_figure(block, acts, question, scope),
+        is_yes(block, "detour"),
     )
 
 

@@ -16,11 +16,13 @@ that nobody can watch a disturbed run and then answer again. Another branch deci
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
 from app.learning.lessons.answers import Answer, AnswerRefused, Answers, check_choice
 from app.learning.lessons.conditions import outcome, recall
+from app.learning.lessons.figures import MAX_WAIT_US, TakenFigure, take_figure
 from app.learning.lessons.judging import Asked, Judge, Moment
 from app.learning.lessons.marks import PRESENTER, Changes, GoalMark, Marks, Values
 from app.learning.lessons.model import Goal, Scenario
@@ -98,22 +100,29 @@ class Progress:
         if self.is_over:
             return changes
         moment = Moment(view, position, time_us, step)
-        before = self._marks
+        before, first = self._marks, self._marks.step
         self._decide(moment, changes)
         self._watch_earlier(moment)
+        if self._marks.step > 0 and self.scenario.steps[self._marks.step - 1].is_detour:
+            self._ask(self._marks.step - 1, moment, changes)
         while self._marks.step < len(self.scenario.steps):
             self._follow(moment)
-            self._ask(moment, changes)
+            self._ask(self._marks.step, moment, changes)
             if not self._is_done(self._marks.step):
                 break
             self._change().step += 1
             self._change().began_us = time_us
             if self._marks.step < len(self.scenario.steps):
                 changes.began.append(self._marks.step)
+        if self._marks.step > first:
+            completed = range(first, self._marks.step)
+            self._change().awaited = tuple(at for at in completed if self.scenario.steps[at].figure is not None)
+        for at in self._marks.awaited:
+            self._take_figure(at, moment, changes)
         if self._marks is not before or not self._history:
             changes.goals = self._marks.goals != before.goals
             self._note(position)
-        self.is_over = self.is_complete and self._is_settled()
+        self.is_over = self.is_complete and not self._marks.awaited and self._is_settled()
         return changes
 
     def answer(self, question: str, choice: str | None) -> Answer:
@@ -201,6 +210,18 @@ class Progress:
     def remembered_in(self, step: int) -> Values:
         """Return the values that a step remembered when it began."""
         return self._marks.values[step] or {}
+
+    def known_in(self, step: int) -> Values:
+        """Return the values that a step and its question have remembered."""
+        question = self.scenario.steps[step].question
+        asked = self.asked(question.id) if question is not None else None
+        answer = self.answer_to(question.id) if question is not None else None
+        return {**self.remembered_in(step), **(answer.told if answer else {}), **(asked.values if asked else {})}
+
+    @property
+    def figures(self) -> Mapping[int, TakenFigure]:
+        """The figures that this branch has reached, by the index of their step."""
+        return self._marks.figures
 
     @property
     def began(self) -> list[int]:
@@ -361,6 +382,8 @@ class Progress:
     def _is_done(self, step: int) -> bool:
         """Return whether the next step may begin."""
         question = self.scenario.steps[step].question
+        if self.scenario.steps[step].is_detour:
+            return True
         if self.answers.open is not None and self.answers.open is question:
             return False
         if question is not None and question.rewinds:
@@ -379,12 +402,30 @@ class Progress:
             self.mark(goal.id).is_settled for goals in self._optional for goal in goals
         )
 
+    # Figures.
+
+    def _take_figure(self, at: int, moment: Moment, changes: Changes) -> None:
+        """Take the figure of a completed step if its moment has come, or if the run will not get there."""
+        step, held = self.scenario.steps[at], self.answers.open
+        question, figure, known = step.question, step.figure, self.known_in(at)
+        if figure is None:
+            return
+        is_asked = question is not None and (step.is_detour or question.id in self._marks.asked)
+        is_waiting = question is not None and is_asked and not self.is_decided(question.id)
+        has_come = not is_waiting and (not figure.when or self._judge.holds(figure.when, known, moment.view))
+        # A step without goals is complete before its actions have begun.
+        is_late = bool(step.goals) and moment.time_us > self._marks.began_us + MAX_WAIT_US
+        if has_come or is_late or (held is not None and held.step > at and not step.is_detour):
+            marks = self._change()
+            marks.figures = {**marks.figures, at: take_figure(figure, known, moment.view)}
+            marks.awaited = tuple(other for other in marks.awaited if other != at)
+            changes.figures.append(at)
+
     # Questions.
 
-    def _ask(self, moment: Moment, changes: Changes) -> None:
-        """Ask the current step's question if its trigger holds and no other question is open."""
-        question = self.scenario.steps[self._marks.step].question
-        outer = self._marks.values[self._marks.step]
+    def _ask(self, at: int, moment: Moment, changes: Changes) -> None:
+        """Ask a step's question if its trigger holds and no other question is open."""
+        question, outer = self.scenario.steps[at].question, self._marks.values[at]
         if question is None or question.id in self._marks.asked or self.answers.open is not None or outer is None:
             return
         if question.ask != START and not self._judge.holds(question.ask, outer, moment.view):

@@ -10,7 +10,7 @@ from raft_core.diagnosis.harm import find_lost_writes
 from raft_core.ids import NOBODY, SERVER_NAMES, SIMULATED, ServerId, server_number
 from raft_core.machine import Result
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
-from raft_core.role import Leader, Progress
+from raft_core.role import Candidate, Leader, Progress
 from raft_core.script.predicate.outlook import holds_in_trial, is_idle
 from raft_core.script.predicate.view import View, converged, count_spare_voters, leader, leaders
 from raft_core.sim.client import Client
@@ -59,6 +59,11 @@ class ClusterContext(Generic[T]):
 
 def _name(server: ServerId) -> str | None:
     return SERVER_NAMES[server] if server != NOBODY else None
+
+
+def _count_votes(server: Server) -> int:
+    role = server.node.role
+    return len(role.votes) if server.up and isinstance(role, Candidate | Leader) else 0
 
 
 def _names(servers: tuple[ServerId, ...]) -> str | None:
@@ -120,6 +125,7 @@ SERVER_FIELDS: Final[dict[str, Field[Server]]] = {
     "clock": Field("the rate of its clock, in percent", lambda server: server.clock_percent),
     "term": Field("its current term", lambda server: server.node.current_term),
     "voted_for": Field("its vote in that term", lambda server: _name(server.node.voted_for)),
+    "votes": Field("the votes that it has counted in that term", _count_votes),
     "leader_id": Field("who it thinks leads", lambda server: _name(server.node.leader_id)),
     "commit": Field("its commit index", lambda server: server.node.commit_index),
     "applied": Field("the last index it applied", lambda server: server.node.last_applied),

@@ -16,6 +16,7 @@ import { Store } from "../state/store.js";
 import { createBanner } from "../views/banner.js";
 import { createClientCard } from "../views/client/card.js";
 import { createColumn } from "../views/column.js";
+import { createFigure } from "../views/figure/figure.js";
 import { createHeadline } from "../views/headline/headline.js";
 import { createHelp } from "../views/help.js";
 import { createInspector } from "../views/inspector/inspector.js";
@@ -161,6 +162,7 @@ const makeViews = (send, asSeen) => [
   createInspector(landmark("inspector"), send),
   createLesson(landmark("lesson"), send, landmark("spoken-lesson")),
   createSide(landmark("lesson"), send),
+  createFigure(landmark("notes")),
   createPhoneBar(landmark("panels"), send),
   createLaser(landmark("overlay")),
   createSounds(),

@@ -357,6 +357,7 @@ export function createReceive(lab) {
       uiState.goals = frame.goals;
       uiState.judged = frame.branch;
       uiState.began = frame.began ?? [];
+      uiState.figures = frame.figures ?? [];
       uiState.unexpected = frame.unexpected ?? [];
     },
     question: (frame) => {

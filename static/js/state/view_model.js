@@ -35,6 +35,7 @@ import { speedAfter } from "./pacing.js";
  * @property {boolean} [acting]
  * @property {string|null} [viewpoint]
  * @property {number[]} began
+ * @property {ViewModel["figures"]} [figures]
  * @property {string[]} [unexpected]
  * @property {string} judged
  * @property {"ring"|"spacetime"} view
@@ -129,10 +130,10 @@ export const isVoting = ({ inClass, role }) => role !== "control" && Boolean(inC
 
 /**
  * Return whether the run waits for an answer that the picture could give away. The harm that a repair must prevent
- * gives nothing away.
+ * gives nothing away, and neither does the figure of the step before.
  * @param {Partial<ViewModel>} vm
  */
-export const hidesAnswer = (vm) => Boolean(vm.held || isVoting(vm)) && !vm.question?.repair;
+export const hidesAnswer = (vm) => Boolean(vm.held || isVoting(vm)) && !vm.question?.repair && !vm.figure;
 
 /**
  * Return whether counts and causes could answer an open question or a puzzle.
@@ -191,6 +192,9 @@ export function viewModel(store, playhead, uiState, at_ms) {
   const edge = store.edge(branch);
   const steps = store.stepsOf(branch);
   const open = openQuestion(uiState, branch);
+  const figure = uiState.needs?.figure ?? null;
+  // The next step may begin with a question, which must not mark this step's figure.
+  const picked = figure ? null : open;
   return {
     state,
     previous: position > 0 ? store.stateAt(branch, position - 1) : null,
@@ -231,6 +235,8 @@ export function viewModel(store, playhead, uiState, at_ms) {
     // A rewind can go back to before the server was added.
     viewpoint: state?.servers[uiState.viewpoint ?? ""] ? uiState.viewpoint : null,
     began: uiState.began,
+    figures: uiState.figures,
+    figure,
     unexpected: uiState.unexpected,
     live: playhead.live,
     held: open !== null && !uiState.recorded,
@@ -255,7 +261,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     question: open ?? uiState.questions.get(uiState.told ?? "") ?? null,
     questions: uiState.questions,
     // A projector shows the class what it can pick.
-    picking: mayAnswer(uiState) ? pickingOf(open, uiState.pick) : pickingOf(uiState.projector ? open : null, null),
+    picking: mayAnswer(uiState) ? pickingOf(picked, uiState.pick) : pickingOf(uiState.projector ? picked : null, null),
     pickVotes: uiState.inClass?.splits.get(uiState.needs?.pick ?? ""),
     lesson: uiState.lesson,
     title: uiState.title,

@@ -345,11 +345,28 @@
  */
 
 /**
+ * A sentence on a figure, and the things that it points at.
+ * @typedef {object} FigureNote
+ * @property {string} says
+ * @property {string[]} targets
+ */
+
+/**
+ * The moment on which a lesson step ends, what stays in focus there, and the notes that are true in this run.
+ * @typedef {object} StepFigure
+ * @property {string} step
+ * @property {string} branch
+ * @property {number} position
+ * @property {string[]} focus
+ * @property {FigureNote[]} notes
+ */
+
+/**
  * All goals of the scenario, sent when one changes. `step` is the current one, or the number of steps at the end.
  *
  * `points` are for met goals and right answers, out of `possible_points`. `began` lists the position at which each
  * step of the lesson has begun on the branch. `unexpected` has the latest interventions on the branch that the lesson
- * did not ask for.
+ * did not ask for. `figures` has those that the branch has reached, and those of the detours that it has left.
  * @typedef {object} Goals
  * @property {string} branch
  * @property {Goal[]} goals
@@ -358,6 +375,7 @@
  * @property {number} possible_points
  * @property {number[]} began
  * @property {string[]} unexpected
+ * @property {StepFigure[]} figures
  */
 
 /**
@@ -479,7 +497,8 @@
  * what it assumes. The lab then asks them to restart the step, because the active branch may give no verdict.
  *
  * A verdict describes the run at `position`. If a line of an action decided it, the action's other lines follow at the
- * same instant, up to `stopped_at`.
+ * same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is
+ * absent unless the run went as the lesson expects.
  *
  * A design with `repair` is tested where the step before it began. An option's ID replays the learner's attack,
  * `ID/search` lets the learner attack it, and `ID/attack` runs the lab's attack.
@@ -503,6 +522,7 @@
  * @property {Decided|null} decided
  * @property {string|null} [decided_on]
  * @property {number|null} stopped_at
+ * @property {string} [because]
  * @property {boolean} disturbed
  * @property {RepairStatus} [repair]
  * @property {{[key: string]: unknown}} [details]

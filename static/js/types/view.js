@@ -46,7 +46,8 @@
 
 /**
  * @typedef {{step: string, views: string[], targets: string[], awaitsAnswer?: boolean, hasTurns?: boolean,
- *   pick?: string|null, gestures?: Gesture[]|null, viewpoint?: string|null, subjects?: Subject[]}} Needs a lesson
+ *   pick?: string|null, gestures?: Gesture[]|null, viewpoint?: string|null, subjects?: Subject[],
+ *   figure?: import("./frames.js").StepFigure|null}} Needs a lesson
  *   step's views and targets, and whether its question is still unanswered. `pick` is its question, while the picture
  *   can show the class's picks
  */
@@ -114,6 +115,8 @@
  * @property {boolean} [full] the expert's full view, with every panel and control
  * @property {boolean} [stepping] the user has moved the playhead by a single event
  * @property {readonly string[]} [opened] the panels that the user has opened in this lesson step
+ * @property {import("./frames.js").StepFigure[]} [figures] the figures that the run has reached
+ * @property {import("./frames.js").StepFigure|null} [figure] the figure that the picture shows
  * @property {string} [lessonStep] the ID of the lesson step on screen
  * @property {readonly string[]} [targets] the things that the lesson points at
  * @property {Subject[]} [subjects] the subjects of the lesson step
@@ -243,6 +246,7 @@
  *   {type: "client", client: string} | {type: "panel", panel: Panel} | {type: "rail", side: "lesson"|"inspector"} |
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
  *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
+ *   {type: "watch_again", from: number, to: number} |
  *   {type: "watch_harm", variant: string} | {type: "play_branch", branch: string, position: number} |
  *   {type: "show_break", branch: string, position: number}
  * )} Action

@@ -25,7 +25,7 @@ export function serversNamedIn(text) {
  * @param {State|null} state
  * @returns {string[]}
  */
-function selectorsOf(target, state) {
+export function selectorsOf(target, state) {
   const name = target === "leader" ? state && currentLeader(state) : target;
   if (!name || ENTRIES.test(name)) return [];
   if (/^S\d+$/.test(name)) return [`:is(.node, .mx-g, .sname)[data-server="${name}"]`];

@@ -17,6 +17,8 @@ export function showStep({ uiState }, parts, needs) {
   uiState.shown = parts && new Set(parts);
   uiState.needs = needs;
   showParts(parts);
+  // The server that was picked as an answer would stand out in the figure.
+  if (needs.figure && !before?.figure && uiState.selection?.kind !== "event") uiState.selection = null;
   if (before?.step === needs.step) return;
   uiState.closed = [];
   uiState.viewpoint = needs.viewpoint ?? null;

@@ -107,7 +107,7 @@ export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong
       hasNotes && !isHarmed(outcome) && note !== answer && note,
     ];
     return html`
-      <li class="${classes(kind, isHarmed(outcome) && "harmed")}" data-rank="${ranked.indexOf(
+      <li class="${classes(kind, isHarmed(outcome) && "harmed")}" data-client="${client}" data-rank="${ranked.indexOf(
         outcome,
       )}" title="${note}">
           ${hasNames && html`<span class="cname">${client}</span>${" "}`}

@@ -97,6 +97,7 @@ export function createHeadline(root, send, announce) {
   function draw() {
     if (!drawn) return;
     root.toggleAttribute("data-alarming", drawn.alarming);
+    root.toggleAttribute("data-harm", Boolean(shown?.isHarm));
     if (drawn.viewpoint) document.body.dataset.viewpoint = drawn.viewpoint;
     else delete document.body.dataset.viewpoint;
     const focused = root.querySelector(":focus");

@@ -10,6 +10,8 @@ import { toTop } from "./reading.js";
  * evidence.
  */
 const LEVELS = [null, "finished", "finished text", "finished text evidence"];
+/** The value at a step's figure, which leaves only the verdict and the explanation. */
+const ENDED = "finished text evidence question";
 /** The parts that must be visible. */
 const IMPORTANT = ".predict, .reveal, .act.next";
 
@@ -20,6 +22,7 @@ export class Collapse {
   #maxLevel = 0;
   /** Whether the user has asked for the whole step. */
   #expanded = false;
+  #isEnded = false;
   #key = "";
   /** @type {string[]} */
   #finished = [];
@@ -49,10 +52,13 @@ export class Collapse {
    * @param {string} key changes whenever the step's content may have changed its height
    * @param {string[]} finished the labels of the finished actions, or else of the goals that are met
    * @param {boolean} isTextDone whether the step's text asks for nothing more
+   * @param {boolean} isEnded whether the step has reached its figure
    */
-  update(key, finished, isTextDone) {
-    const now = `${key} ${finished.length} ${isTextDone}`;
+  update(key, finished, isTextDone, isEnded) {
+    const now = `${key} ${finished.length} ${isTextDone} ${isEnded}`;
     if (now === this.#key) return;
+    if (isEnded !== this.#isEnded) this.#expanded = false;
+    this.#isEnded = isEnded;
     this.#key = now;
     this.#finished = finished;
     this.#maxLevel = isTextDone ? LEVELS.length - 1 : Math.min(1, finished.length);
@@ -71,11 +77,11 @@ export class Collapse {
     if (this.#expanded || body.clientHeight === 0) return;
     // Evidence that the user has opened stays.
     const maxLevel = Math.min(this.#maxLevel, LEVELS.length - (body.querySelector("details[open]") ? 2 : 1));
-    while (!this.#fits() && this.#level < maxLevel) {
+    while (!this.#isEnded && !this.#fits() && this.#level < maxLevel) {
       this.#level++;
       this.#draw();
     }
-    if (this.#level > 0 && this.#fits()) toTop(body);
+    if ((this.#level > 0 || this.#isEnded) && this.#fits()) toTop(body);
     if (focused && body.contains(focused) && getComputedStyle(focused).visibility === "hidden") {
       body.focus({ preventScroll: true });
     }
@@ -90,13 +96,14 @@ export class Collapse {
   }
 
   #draw() {
-    setData(this.#body, "collapsed", this.#expanded ? null : LEVELS[this.#level]);
+    setData(this.#body, "collapsed", this.#expanded ? null : this.#isEnded ? ENDED : LEVELS[this.#level]);
     const title = this.#expanded ? "" : t("Show the whole step");
-    const summary = this.#finished.length > 0
+    const summary = this.#finished.length > 0 && !this.#isEnded
       ? t("Done so far: {items}", { items: this.#finished.join(" · ") })
       : title;
     const says = this.#expanded ? t("Hide what is finished") : summary;
-    Object.assign(this.node, { hidden: this.#level === 0, ariaExpanded: String(this.#expanded), title });
+    const hidden = this.#level === 0 && !this.#isEnded;
+    Object.assign(this.node, { hidden, ariaExpanded: String(this.#expanded), title });
     const show = (/** @type {string} */ text) =>
       render(html`${icon("check")}<span>${text}</span>${icon("chevd")}`, this.node);
     show(says);

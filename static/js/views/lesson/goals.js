@@ -134,8 +134,7 @@ const describeLost = (met_us) =>
  */
 function note({ met_at_us, partial, required }, state) {
   if (state === "lost") return html`<em class="lostnote">${describeLost(met_at_us)}</em>`;
-  if (state === "met" && met_at_us !== null) return html`<em class="num">${seconds(met_at_us)}</em>`;
-  return html`<em>${state === "partial" ? partial : !required && t("optional")}</em>`;
+  return html`<em>${state === "partial" ? partial : state === "open" && !required && t("optional")}</em>`;
 }
 
 /**

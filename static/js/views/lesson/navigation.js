@@ -82,7 +82,8 @@ export function lessonNavigation(status, acts, { showsReason, hasMore, hint, bac
   // While an action is paused, "Go on" replaces the disabled Next, because the action's own button may be out of view.
   const resumes = awaitsPlay(status, acts);
   const hidesNext = resumes || !onward.follow || (isLast && vm.recorded);
-  const waits = waiting > status.at && describeWaitingQuestion(waiting + 1, waiting === status.at + 1);
+  const waits = waiting > status.at + (status.step.figure ? 1 : 0) &&
+    describeWaitingQuestion(waiting + 1, waiting === status.at + 1);
   // Ignore events caused by the page changing under a stationary pointer.
   const hover = (/** @type {PointerEvent} */ { movementX, movementY }) => (movementX || movementY) && explain(true);
   const leave = () => explain(false);

@@ -2,7 +2,9 @@
 
 import { isProjecting } from "../../page/projector.js";
 import { onPhone } from "../../page/shell.js";
+import { panelOf } from "../../state/layout.js";
 import { isVoting } from "../../state/view_model.js";
+import { targetsOf } from "../figure/targets.js";
 import { serversNamedIn } from "../pointing.js";
 import { ifLeft, verdictMoment } from "./moments.js";
 import { gesturesFor } from "./moves.js";
@@ -33,27 +35,57 @@ function needsStageFirst({ step: { views, subjects = [], moves = [], targets } }
 }
 
 /**
+ * Return the views that an earlier step has opened and that stay, so that the layout does not change back and forth.
+ * @param {StepStatus} status
+ */
+function keptViews({ scenario, step, at }) {
+  if (!step.figure || onPhone()) return [];
+  const earlier = scenario.steps.slice(0, at).flatMap(({ views }) => views);
+  const isColumnFree = step.views.every((view) => !["inspector", "picture"].includes(panelOf(view)));
+  return ["timeline", ...isColumnFree ? ["logs"] : []].filter((view) => earlier.includes(view));
+}
+
+/**
+ * Return the view that a phone must show for a figure, because its notes point there.
+ * @param {import("../../types/frames.js").StepFigure} figure
+ * @param {string[]} views
+ */
+function mainView({ notes }, views) {
+  const targets = notes.flatMap((note) => note.targets);
+  const named = targets.map((target) => target.split(".")[0]).find((name) => views.includes(name));
+  return named ?? (targets.some((target) => /^(S\d+($|[.>-])|c\d|majority)/.test(target)) && "stage");
+}
+
+/**
  * @param {StepStatus} status
  * @param {import("./step_text.js").StepText} text
  */
 export function needsOf(status, text) {
-  const { vm, step, question } = status;
+  const { vm, step, question, ending } = status;
+  const figure = ending?.isShown ? ending.figure : null;
   // The sheet of rules is part of the lesson panel.
-  const listed = step.views.filter((view) => view !== "sheet");
+  const listed = [...step.views.filter((view) => view !== "sheet"), ...keptViews(status)];
   const named = onPhone() && needsStageFirst(status) ? ["stage", ...listed] : listed;
-  const views = question?.picks ? [question.picks === "entries" ? "logs" : "stage", ...named] : named;
+  const picks = question?.picks && (question.picks === "entries" ? "logs" : "stage");
+  const first = figure ? onPhone() && mainView(figure, listed) : picks;
+  const views = first ? [first, ...named] : named;
   const isOpen = question?.state === "open" || (isVoting(vm) && vm.inClass?.vote?.question === step.question);
   return {
     step: step.id,
     // On a phone, the logs and the whole timeline together would leave only a few lines for the text.
     views: views.includes("logs") && onPhone() ? views.filter((view) => view !== "timeline") : views,
-    targets: step.targets.length > 0 ? step.targets : serversNamedIn(textBeingRead(status, text)),
+    figure,
+    targets: figure
+      ? targetsOf(figure).filter((target) => !/^S\d+(-S\d+)?$/.test(target))
+      : step.targets.length > 0
+      ? step.targets
+      : serversNamedIn(textBeingRead(status, text)),
     // The harm that a repair must prevent gives nothing away.
     awaitsAnswer: !vm.recorded && !question?.repair && (question ? isOpen : step.question !== null),
     pick: question?.picks && !ifLeft(verdictMoment(question, vm), vm) ? question.id : null,
     hasTurns: status.hasTurns,
     gestures: status.moves ? gesturesFor(status.moves) : step.moves?.length ? [] : step.gestures,
-    subjects: step.subjects,
+    subjects: figure ? step.figure?.subjects : step.subjects,
     viewpoint: step.viewpoint,
   };
 }

@@ -52,7 +52,8 @@ export function conclusionNotice(status, send) {
 }
 
 /** @param {StepStatus} status */
-function offersOtherTime({ vm: { recorded, live, shown, began }, at, farthest, interventions }) {
+function offersOtherTime({ vm: { recorded, live, shown, began }, at, farthest, interventions, ending }) {
+  if (ending?.figure) return false;
   // A beginner who has not acted since is already seeing the end of that step.
   const isSame = live && shown && !shown.has("tools") && (interventions.at(-1) ?? 0) <= (began?.[at + 1] ?? 0);
   return !recorded && at < farthest && !isSame;

@@ -10,6 +10,7 @@ import { LessonActs } from "./acts.js";
 import { Bookmark } from "./bookmark.js";
 import { Collapse } from "./collapse.js";
 import { Disturbance } from "./disturbance.js";
+import { figureButton } from "./ending.js";
 import { goalList } from "./goals.js";
 import { lessonHead } from "./head.js";
 import { Conclusions } from "./moments.js";
@@ -92,7 +93,8 @@ export function createLessonPanel(root, draw, send, region) {
 
     const [goals, question] = [goalsOf(step, vm), questionOf(step, vm)];
     const isDecided = question ? question.state === "right" || question.state === "wrong" : areMet(goals);
-    const nextAction = acts.update(vm, !isDecided);
+    const isOnItsWay = Boolean(step.figure) && !status?.ending && bookmark.at === bookmark.farthest;
+    const nextAction = acts.update(vm, !isDecided || (isOnItsWay && acts.begun));
     acts.hideLater(vm, Boolean(step.question && !question && !step.solution), vm.began?.[bookmark.at] ?? 0);
     if (question && !vm.recorded && (question.state === "open" || acts.begun)) text.splitAtQuestion();
 
@@ -100,7 +102,7 @@ export function createLessonPanel(root, draw, send, region) {
     const before = status;
     status = statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, interventions.sync(vm.branch, vm.steps));
     // Until the first action, the learner is still reading.
-    questionBox.update(question, vm, isNew || !status.hasBegun, areMet(goals), acts.pressed);
+    questionBox.update(status, isNew || !status.hasBegun, acts.pressed);
     const isNewlyDisturbed = disturbance.update(status);
     for (const { id, met } of goals) if (!met) unmet.add(id);
     showsReason &&= before?.at === status.at && blockingReason(status, acts) !== "";
@@ -150,6 +152,7 @@ export function createLessonPanel(root, draw, send, region) {
       ${lateResultNotice(status, go)}
       ${text.conclusion}
       ${conclusionNotice(status, send)}
+      ${figureButton(status, send)}
       ${sheet.update(status)}
       ${!(step.moves?.length && status.isReached) && hints}
       <button class="hintb" type="button" ?hidden="${!mayRestart}" @click="${restartStep}">
@@ -160,6 +163,7 @@ export function createLessonPanel(root, draw, send, region) {
     setData(text.narrative, "caption", isTextPast(status) ? t("At the start of this step:") : null);
     text.rest.classList.toggle("asking", isAsking(vm) && (status.waiting === status.at || isVoting(vm)) && !vm.pending);
     text.conclusion.toggleAttribute("hidden", !status.showsConclusion);
+    body.classList.toggle("moved-on", Boolean(status.ending?.figure && !status.ending.isShown && !vm.showing));
     if (Boolean(body.ariaBusy) !== Boolean(vm.pending)) body.ariaBusy = vm.pending ? "true" : null;
     const lab = /** @type {HTMLElement} */ (root.closest(".lab"));
     setData(lab, "asks", questionBox.asks);
@@ -196,7 +200,8 @@ export function createLessonPanel(root, draw, send, region) {
     const isTextDone = acts.begun ? !hasActionsLeft && (isReached || question !== null || showsConclusion) : isReached;
     const hidden = [...body.querySelectorAll(":scope > :not(.sofar, .hintb)")].map((part) => part.matches("[hidden]"));
     const content = [hidden, met.length, questionBox.node.textContent, acts.ready?.textContent].join();
-    collapse.update(content, acts.some ? acts.finished : met, isTextDone);
+    const isEnded = status.ending !== null && !status.vm.recorded && (showsConclusion || question !== null);
+    collapse.update(content, acts.some ? acts.finished : met, isTextDone, isEnded);
   }
 
   /**

@@ -8,14 +8,17 @@ import { optionOf } from "../question/choices.js";
 import { drawDecided, eventLink, isPast } from "../question/decided.js";
 import { describeAnswer, isPerBranch, kindOf } from "../question/registry.js";
 import { drawSplit } from "../question/split.js";
+import { mistakeOf } from "./ending.js";
 import { ifLeft, verdictMoment } from "./moments.js";
 import { bringIntoView, keepEquations } from "./reading.js";
+import { areMet } from "./scenario.js";
 
 /**
  * @import { Question } from "../../types/frames.js"
  * @import { Send, ViewModel } from "../../types/view.js"
  * @import { QuestionContext } from "../question/asking.js"
  * @import { Moment } from "./moments.js"
+ * @import { StepStatus } from "./status.js"
  */
 
 const VERDICTS = { right: t("That is what happened."), wrong: t("That is not what happened.") };
@@ -103,11 +106,13 @@ const describeLocked = (chosen, later) =>
 /**
  * Draw what follows an answer that is locked in: a waiting note, or the result and its explanation.
  * @param {QuestionContext} asking
- * @param {boolean} isStepDone whether the step is done, so that a later step decides the answer
+ * @param {StepStatus} status
  * @param {() => void} retry
  */
-function drawFeedback({ question, kind, vm, mayAnswer, send }, isStepDone, retry) {
+function drawFeedback({ question, kind, vm, mayAnswer, send }, { step, goals, ending, showsConclusion }, retry) {
   const { position, state } = question;
+  // Once the goals are met without a verdict, a later step decides the answer.
+  const isStepDone = areMet(goals) && (!step.figure || ending !== null);
   // The notice below the question says why there is no verdict.
   if (question.disturbed) return null;
   if (state === "locked" && !question.polled && voteOn(question, vm)) {
@@ -115,24 +120,45 @@ function drawFeedback({ question, kind, vm, mayAnswer, send }, isStepDone, retry
   }
   const says = state === "locked"
     ? describeLocked(question.chosen !== null || question.polled === true, isStepDone)
+    : ending && showsConclusion
+    ? mistakeOf(question)
     : question.feedback ?? VERDICTS[state === "right" ? "right" : "wrong"];
   const isHere = isPast(vm, question.decided_on ?? null, position ?? 0);
   const decided = drawDecided(question, isHere ? send : null);
   // A design that timed out has no deciding event.
   const hasEvent = position !== null && !(kind.isPerBranch && state === "wrong");
-  const link = hasEvent && isHere && !decided && eventLink(position, send);
+  const link = hasEvent && isHere && !decided && !ending && eventLink(position, send);
   // Repeat the chosen option, because the feedback refers to it and it may be scrolled out of view.
-  const chosen = state === "wrong" && kind.hasOptions && !kind.isPerBranch &&
+  const chosen = state === "wrong" && !ending && kind.hasOptions && !kind.isPerBranch &&
     question.options.find(({ id }) => id === question.chosen);
   const split = isJudged(question) && vm.inClass?.splits.get(question.id);
   const again = question.again && mayAnswer &&
     button(t("Try another design"), retry, { look: classes("sm again", state === "wrong" && "primary"), icon: "fork" });
   return html`
-    <p class="feedback">${chosen && t("You said: “{option}”. ", { option: chosen.says })}${says}${" "}${link}</p>
+    <p class="feedback" ?hidden="${!says}">${chosen &&
+      t("You said: “{option}”. ", { option: chosen.says })}${says}${" "}${link}</p>
     ${split && drawSplit(split, (answer) => describeAnswer(question, answer))}
     ${decided}
     ${again}
   `;
+}
+
+/**
+ * Draw the learner's answer and the right one, for a verdict that is shown without its question.
+ * @param {Question} question
+ */
+function drawBriefly(question) {
+  const { chosen, came_true, state } = question;
+  const name = (/** @type {string} */ answer) => describeAnswer(question, answer);
+  // The explanation says what happened, so only a short answer is repeated.
+  const hasRight = state === "wrong" && came_true && came_true !== "none" && question.options.length === 0;
+  const isLong = question.options.length > 0 && !kindOf(question).hasOptions;
+  const parts = [
+    chosen !== null && !isLong &&
+    (state === "right" ? name(chosen) : t("You said: “{option}”. ", { option: name(chosen) })),
+    hasRight && t("Right answer: {answer}", { answer: name(came_true) }),
+  ];
+  return html`<p class="briefly">${parts}</p>`;
 }
 
 /**
@@ -156,7 +182,7 @@ export class QuestionBox {
   #onResize;
   /**
    * The arguments of the last update.
-   * @type {{question: Question, vm: ViewModel, isStepDone: boolean}|null}
+   * @type {{question: Question, status: StepStatus, vm: ViewModel}|null}
    */
   #shown = null;
   /**
@@ -188,20 +214,19 @@ export class QuestionBox {
   }
 
   /**
-   * @param {Question|null} question
-   * @param {ViewModel} vm
+   * @param {StepStatus} status
    * @param {boolean} isUnread whether the learner has just opened the step, and will reach the question by reading
-   * @param {boolean} isStepDone whether the step is done, so that a later step decides the answer
    * @param {number} pressed the number of action buttons pressed
    */
-  update(question, vm, isUnread, isStepDone, pressed) {
+  update(status, isUnread, pressed) {
+    const { question, vm } = status;
     const before = this.#shown?.question;
     if (question !== before) this.#isRetry = false;
     if (question?.chosen && question.chosen !== before?.chosen) this.#drafts.delete(question.id);
     if (pressed !== this.#judgedAfter || question?.id !== before?.id) this.#judgedAfter = null;
     const heading = () => this.node.querySelector(".predict-h")?.textContent;
     const oldHeading = heading();
-    this.#shown = question && { question, vm, isStepDone };
+    this.#shown = question && { question, status, vm };
     this.#draw();
     if (question?.state === "open") {
       // A newly opened question blocks playback.
@@ -257,7 +282,8 @@ export class QuestionBox {
   #draw(focus) {
     const asking = this.#asking;
     this.node.toggleAttribute("hidden", asking === null);
-    if (!asking) return void render(null, this.node);
+    if (!asking || !this.#shown) return void render(null, this.node);
+    const { status } = this.#shown;
     const { question, kind } = asking;
     const isRetry = this.#isRetry;
     const stage = isRetry ? "open" : stageOf(question);
@@ -274,16 +300,17 @@ export class QuestionBox {
     const isVerdict = stage === "right" || stage === "wrong";
     const foot = stage === "open"
       ? drawButtons(asking, isRetry, () => isRetry ? this.#retry(question, false) : this.#answer(question, null))
-      : drawFeedback(asking, Boolean(this.#shown?.isStepDone), () => this.#retry(question, true));
-    const left = isRetry ? null : ifLeft(verdictMoment(question, asking.vm), asking.vm);
+      : drawFeedback(asking, status, () => this.#retry(question, true));
+    const left = isRetry || status.ending ? null : ifLeft(verdictMoment(question, asking.vm), asking.vm);
     // A prompt describes the moment at which it was asked, and the picture shows the verdict's.
-    const caption = isJudged(question) && !isRetry ? t("Asked earlier:") : null;
+    const caption = isJudged(question) && !isRetry && !status.step.figure ? t("Asked earlier:") : null;
     const content = html`
       ${!isVerdict && heading}
       <p id="question" data-caption="${caption}">${question.prompt}</p>
       ${kind.draw(asking)}
       ${split && drawSplit(split, (answer) => describeAnswer(question, answer))}
       ${isVerdict && heading}
+      ${status.ending && isJudged(question) && !isRetry && drawBriefly(question)}
       ${left && drawWayBack(left, this.#send)}
       ${foot}
     `;

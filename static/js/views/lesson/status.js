@@ -1,6 +1,7 @@
 // The status of the current step, from which the lesson panel is drawn. It is recomputed at every update.
 
 import { t } from "../../words/translate.js";
+import { endingOf, wentAsExpected, withoutVerdict } from "./ending.js";
 import { ifLeft, isUnderWay, verdictMoment } from "./moments.js";
 import { areMet, firstIncomplete, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
 import { isPerBranch } from "../question/registry.js";
@@ -26,21 +27,30 @@ import { isPerBranch } from "../question/registry.js";
 export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, interventions) {
   const { at, farthest, lateResult } = bookmark;
   const step = scenario.steps[at];
-  const [goals, question] = [goalsOf(step, vm), questionOf(step, vm)];
+  const [goals, asked] = [goalsOf(step, vm), questionOf(step, vm)];
   const doneElsewhere = bookmark.doneElsewhere(step, vm);
   const isReached = areMet(goals) || doneElsewhere !== null;
   // A student who has answered or skipped may still vote again.
   const isVoting = vm.inClass?.vote?.question === step.question;
-  const awaitsVerdict = !vm.recorded && (isVoting || isUndecided(step, question, goals));
+  const awaitsVerdict = !vm.recorded && (isVoting || isUndecided(step, asked, goals));
   const incomplete = vm.recorded ? -1 : firstIncomplete(scenario, vm);
   const isComplete = Boolean(step.reveal) && !awaitsVerdict && !acts.unfinished;
   // Nothing completes a step without required goals or a question, so its conclusion describes no particular moment.
   const isTimeless = Boolean(vm.recorded) || !(hasRequired(goals) || step.question);
-  const concluded = isTimeless ? null : conclusions.update(step, isComplete && areMet(goals), vm);
-  const hasConclusion = isComplete && isReached && (isTimeless || concluded !== null);
+  const concluded = isTimeless || step.figure ? null : conclusions.update(step, isComplete && areMet(goals), vm);
+  // Whoever has met the goals without the buttons has no use for the rest of them.
+  const isLeftToPlay = at === farthest && acts.next !== null && (acts.begun || !hasRequired(goals));
+  const ending = step.figure && isReached && !awaitsVerdict ? endingOf(step, vm, isLeftToPlay) : null;
+  const hasFigure = Boolean(step.figure) && !vm.recorded;
+  const question = hasFigure && !ending && at === farthest ? withoutVerdict(asked) : asked;
+  const hasConclusion = hasFigure
+    ? ending !== null && Boolean(step.reveal) && wentAsExpected(question)
+    : isComplete && isReached && (isTimeless || concluded !== null);
   const leftConclusion = hasConclusion ? ifLeft(concluded, vm) : null;
   return {
     ...{ vm, lesson, scenario, step, at, farthest, goals, question, lateResult, interventions },
+    /** The end of a step that has a figure, once the run has got there. */
+    ending,
     isLast: at === scenario.steps.length - 1,
     hasTurns: Boolean(step.moves?.length || question?.repair),
     /** The moves that the learner can make now, if the step is played in turns. */
@@ -106,7 +116,7 @@ function isUndecided(step, question, goals) {
  */
 export function isTextPast({ vm, lesson, hasTurns, step, question, goals, showsConclusion, leftConclusion, hasActed }) {
   // These texts state a rule or a goal, which is the same at every moment.
-  if (vm.recorded || hasTurns || lesson.sheet?.length) return false;
+  if (vm.recorded || hasTurns || lesson.sheet?.length || step.figure) return false;
   const isConcluded = (showsConclusion || leftConclusion !== null) && (hasRequired(goals) || Boolean(step.question));
   return isConcluded || verdictMoment(question, vm) !== null || (hasActed && question !== null);
 }
@@ -117,7 +127,8 @@ export function isTextPast({ vm, lesson, hasTurns, step, question, goals, showsC
  * @param {StepStatus} status
  * @param {LessonActs} acts
  */
-export function blockingReason({ vm, step, at, farthest, goals, question, isReached, hidesGoals, waiting }, acts) {
+export function blockingReason(status, acts) {
+  const { vm, step, at, farthest, goals, question, isReached, hidesGoals, waiting, ending } = status;
   if (vm.recorded) return "";
   if (question?.repair && question.state !== "right") return t("First find a repair that holds.");
   if (question?.disturbed && (question.state === "open" || step.goals.length === 0)) {
@@ -132,6 +143,7 @@ export function blockingReason({ vm, step, at, farthest, goals, question, isReac
   if (at === farthest && acts.begun && isUnderWay(vm)) {
     return t("The last action is still running. Press again when time has stopped.");
   }
+  if (at === farthest && acts.next && step.figure && !ending) return t("First: {act}", { act: acts.next });
   // A step without goals may still have a question that only its actions can decide.
   const isOpen = at === farthest && !hasRequired(goals) && question?.state === "locked" && !acts.begun;
   return (vm.edge.position === 0 || isOpen) && acts.next ? t("First: {act}", { act: acts.next }) : "";

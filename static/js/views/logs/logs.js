@@ -9,6 +9,7 @@ import { button } from "../../page/buttons.js";
 import { html, icon, mount, render } from "../../page/html.js";
 import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
 import { currentHarm, currentTrace } from "../harm.js";
+import { createRemoved } from "./removed.js";
 import { createTrace } from "./trace.js";
 import { markTargets, pointedEntries } from "../pointing.js";
 import { bandOf, bandWordings, createBandHead, firstDoubleCommit, rowBand } from "./band.js";
@@ -74,6 +75,7 @@ class LogMatrix {
   #snapHead = el("span", { class: "mx-h snapcol", role: "columnheader", "aria-colindex": 2, hidden: true });
   #headRow = el("div", { class: "mx-row mx-head", role: "row", "aria-rowindex": 1 });
   #trace = createTrace();
+  #removed = createRemoved();
   #cellWidth = 0;
   #bandHead = createBandHead();
   /**
@@ -293,6 +295,7 @@ class LogMatrix {
       whole: this.#window.whole,
       fits: (text) => this.#window.fits(text, this.#cellWidth),
     });
+    this.#removed.update(this.#matrix, vm, { base: columns.base, whole: this.#window.whole });
     markTargets(this.#matrix, vm);
     const marksOf = vm.viewpoint ? null : progressShown(vm, state);
     this.#bar.update({
@@ -412,7 +415,8 @@ class LogMatrix {
       const place = this.#matrix.children[order + 2] ?? null;
       if (place !== row.node) this.#matrix.insertBefore(row.node, place);
       row.update(rows[order], inRows.find(({ server }) => server === id));
-      drawPointed(row.node, pointedEntries(vm.targets ?? [], id, this.#columns.leader), this.#columns.base);
+      const ranges = pointedEntries(vm.targets ?? [], id, this.#columns.leader);
+      drawPointed(row.node, ranges, this.#columns.base, lastIndex(state.servers[id]));
     });
     setAttribute(this.#matrix, "aria-activedescendant", active ? `cell-${active.server}-${active.index}` : null);
     this.#shown = { position: vm.position, branch: vm.branch };

@@ -1,4 +1,5 @@
-// The frames around the entries that a lesson points at. A frame may also surround a place that a log has not filled yet.
+// The frames around the entries that a lesson points at. A place that a log has not filled yet is only underlined, so that it
+// does not look like an entry.
 
 import { el, setProperty } from "../../page/elements.js";
 
@@ -6,19 +7,19 @@ import { el, setProperty } from "../../page/elements.js";
  * @param {HTMLElement} row
  * @param {[first: number, last: number][]} ranges
  * @param {number} base the index before the first column
+ * @param {number} end the log's last index
  */
-export function drawPointed(row, ranges, base) {
-  const columns = ranges.filter(([, last]) => last > base).map((
-    [first, last],
-  ) => [Math.max(0, first - base - 1), last - base]);
-  const key = columns.join(" ");
+export function drawPointed(row, ranges, base, end) {
+  const shown = ranges.filter(([, last]) => last > base);
+  const key = shown.length > 0 ? `${shown.join(" ")} ${base} ${end}` : "";
   if ((row.dataset.frames ?? "") === key) return;
   row.dataset.frames = key;
   for (const frame of row.querySelectorAll(".pointed")) frame.remove();
-  for (const [from, to] of columns) {
-    const frame = el("span", { class: "pointed", "aria-hidden": "true" });
-    setProperty(frame, "--a", String(from));
-    setProperty(frame, "--b", String(to));
+  for (const [first, last] of shown) {
+    const look = first > end ? "pointed vacant" : "pointed";
+    const frame = el("span", { class: look, "aria-hidden": "true", "data-range": `${first} ${last}` });
+    setProperty(frame, "--a", String(Math.max(0, first - base - 1)));
+    setProperty(frame, "--b", String((first > end ? last : Math.min(last, end)) - base));
     row.append(frame);
   }
 }

@@ -65,7 +65,10 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
       <p>${caption}${isEarly && html`<b>${` ${tc("promise", "too early")}`}</b>`}</p>
       <div class="lease-lane" aria-hidden="true">
         ${isEarly && html`<span class="lease-gap" .style="${place(until_ms, leaseEnd)}"></span>`}
-        <span class="lease-bar" ?data-leader="${isLeader}" .style="${place(from_ms, until_ms)}"></span>
+        <span class="lease-bar" data-target="${server}" ?data-leader="${isLeader}" .style="${place(
+          from_ms,
+          until_ms,
+        )}"></span>
         ${seconds}
       </div>
       ${own.length > 0 && html`<div class="lease-pins">${own.map(pin)}</div>`}

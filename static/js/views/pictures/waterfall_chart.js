@@ -111,7 +111,7 @@ export function waterfallChart(
       <div class="fall-lane" data-owner="${owner}" ?data-disk="${isDisk}" role="group"
         aria-label="${isDisk ? t("{server}'s disk", { server: owner }) : owner}">
         <span class="fall-name">${isDisk ? tc("lane", "disk") : html`<b>${owner}</b>`}${role && ` ${role}`}</span>
-        <div class="fall-track">${bars}${pins}</div>
+        <div class="fall-track" data-target="${isDisk ? `disk-${owner}` : owner}">${bars}${pins}</div>
       </div>
     `;
   }
@@ -127,7 +127,7 @@ export function waterfallChart(
     const isEarlier = typeof other_us === "number" && at_us < other_us;
     const isRaised = typeof other_us === "number" && !isEarlier;
     return html`
-      <span class="fall-line" data-kind="${kind}" ?data-left="${isEarlier || at_us > length / 2}"
+      <span class="fall-line" data-kind="${kind}" data-target="${kind}" ?data-left="${isEarlier || at_us > length / 2}"
         ?data-raised="${isRaised}" .style="${place(at_us)}"><span>${t("{what} at {time}", {
           what: says,
           time: formatTime(at_us),

@@ -66,7 +66,7 @@ export class MessageSprite {
   setMessage(message, name) {
     this.message = message;
     if (message.id >= 0) this.node.dataset.message = String(message.id);
-    this.node.dataset.to = message.to;
+    Object.assign(this.node.dataset, { from: message.from, to: message.to });
     this.hit.setAttribute("aria-label", name);
   }
 

@@ -88,6 +88,13 @@ function land({ node, art, message }, ring) {
  */
 const isSelected = ({ id }, { selection }) => selection?.kind === "message" && selection.id === String(id);
 
+/**
+ * Return whether a message may have words. A figure labels only those that it names.
+ * @param {Message} message
+ * @param {ViewModel} vm
+ */
+const isLabelled = ({ from, to }, { figure, targets }) => !figure || Boolean(targets?.includes(`${from}>${to}`));
+
 export class Messages {
   /** @type {Map<number, MessageSprite>} */
   #sprites = new Map();
@@ -126,7 +133,8 @@ export class Messages {
       awaitsAnswer: vm.awaitsAnswer,
       hidesTerms: vm.shown?.has("terms") === false,
     };
-    const wordings = (/** @type {Message} */ message) => wordingsOf(message, state, context);
+    const wordings = (/** @type {Message} */ message) =>
+      isLabelled(message, vm) ? wordingsOf(message, state, { ...context, isNamed: Boolean(vm.figure) }) : [];
     // A question may ask when the acknowledgement is sent, so one that waits for the disk is hidden meanwhile.
     const held = heldMessages(state, ring).filter(({ message }) =>
       !hidesAnswer(vm) || message.type !== "AppendEntriesReply"
@@ -229,9 +237,10 @@ export class Messages {
      * An ordinary disk write is over before its words could be read.
      * @param {Message} message
      */
-    const heldWordings = ({ from }) => {
-      const { fsync_us, disk } = state.servers[from];
-      return (rests || fsync_us || disk === "hangs") && !hidesCounts(vm) ? [t("Waits for the disk"), ""] : [];
+    const heldWordings = (message) => {
+      const { fsync_us, disk } = state.servers[message.from];
+      if (!(rests || fsync_us || disk === "hangs") || hidesCounts(vm) || !isLabelled(message, vm)) return [];
+      return [message.vote_granted === false ? t("No: waits for the disk") : t("Waits for the disk"), ""];
     };
     const texts = new Map(placed.map((one) => [one, (one.message.id < 0 ? heldWordings : wordings)(one.message)]));
     const isBatched = (/** @type {Placed} */ one) =>

@@ -20,6 +20,13 @@ import { clientsOnShow } from "./client_model.js";
 const isEnough = ({ circles }) => circles.every(({ yes, needed }) => yes >= needed);
 
 /**
+ * Return whether the lesson points at a server's meter.
+ * @param {string} id
+ * @param {ViewModel} vm
+ */
+export const pointsAtMeter = (id, { targets = [] }) => targets.includes("majority") || targets.includes(`${id}.meter`);
+
+/**
  * Return whether the votes are still the last thing that a leader has counted.
  * @param {Server} leader
  * @param {Server[]} followers
@@ -33,6 +40,18 @@ function hasJustWon(leader, followers) {
   return last?.term === term
     ? last.kind === "noop" && last.index > leader.commit_index
     : followers.some(({ leader_id }) => leader_id === null);
+}
+
+/**
+ * Return the tally of all votes for a leader. It stopped counting when it had a majority.
+ * @param {string} id
+ * @param {State} state
+ */
+function electionResult(id, state) {
+  const { servers, servers: { [id]: leader } } = state;
+  const late = Object.keys(servers).filter((one) => servers[one].term === leader.term && servers[one].voted_for === id);
+  const votes = { ...leader.votes, granted: [...new Set([...leader.votes.granted, ...late])] };
+  return election({ ...state, servers: { ...servers, [id]: { ...leader, votes } } }, id);
 }
 
 /**
@@ -67,7 +86,7 @@ function decidedTally(id, followers, vm, state) {
     .flatMap((client) => client.server === id && client.isAnswered ? state.clients[client.id].operation ?? [] : [])
     .sort((one, two) => (two.completed_at_us ?? 0) - (one.completed_at_us ?? 0));
   if (reply?.read && reply.read !== "log") return confirmedRead(id, reply.completed_at_us ?? 0, vm);
-  const isPointedAt = vm.targets?.includes("majority");
+  const isPointedAt = pointsAtMeter(id, vm);
   const copies = holding(state, id, leader.commit_index);
   // An entry that an earlier leader committed was not decided by this one's count.
   if (leader.commit_index === 0 || !isEnough(copies)) return isPointedAt ? election(state, id) : null;
@@ -96,6 +115,8 @@ function leaderTally(id, vm, state) {
   const followers = reachOf(state, id).filter((other) => other in leader.progress && other !== id)
     .map((other) => state.servers[other]).filter(({ up, paused }) => up && !paused);
   const read = confirming(state, id);
+  const isAboutVotes = vm.figure && pointsAtMeter(id, vm) && vm.subjects?.[0] === "votes";
+  if (isAboutVotes) return electionResult(id, state);
   if (!read && hasJustWon(leader, followers)) return election(state, id);
   // Many questions ask what a leader waits for, or whom it counts.
   if (isAsking(vm)) return null;

@@ -308,7 +308,8 @@ class Stage {
         reserved: [...labels, ...reserved],
         texts: [...labels, ...tags],
       });
-      this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
+      if (vm.figure && !vm.targets?.includes("losses")) this.#losses.clear();
+      else this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
     }
     // The client's place may be empty, and its figure covers an outline anyway.
     const { client } = this.#space;

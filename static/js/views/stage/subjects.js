@@ -115,7 +115,7 @@ export function subjectsOf(vm) {
 
 /**
  * @param {ViewModel} vm
- * @returns {{subjects?: Subject[], views: string[]}[]}
+ * @returns {import("../lesson/scenario.js").LessonStep[]}
  */
 const lessonSteps = ({ lesson }) =>
   /** @type {import("../lesson/scenario.js").Scenario|undefined} */ (lesson?.scenario)?.steps ?? [];
@@ -128,7 +128,7 @@ const lessonSteps = ({ lesson }) =>
 export function reservedRoom(vm) {
   const subjects = !followsRun(vm) && subjectsOf(vm);
   if (!subjects) return 0;
-  const rooms = [subjects, ...lessonSteps(vm).map((step) => step.subjects ?? [])]
+  const rooms = [subjects, ...lessonSteps(vm).flatMap((step) => [step.subjects ?? [], step.figure?.subjects ?? []])]
     .map((names) => names.reduce((sum, name) => sum + SUBJECTS[name].room, 0));
   return Math.min(MAX_ROOM, Math.max(MIN_ROOM, ...rooms));
 }

@@ -28,7 +28,7 @@ import { clockFigure, isPromising } from "./figures/clock.js";
 import { machineFigures, snapshotFigures } from "./figures/data.js";
 import { diskFigure, memoryFigures } from "./figures/disk.js";
 import { logFigure, remainderFigure } from "./figures/log.js";
-import { countWordings, subjectWordings, tallyAt } from "./meter_model.js";
+import { countWordings, pointsAtMeter, subjectWordings, tallyAt } from "./meter_model.js";
 import { refusedBy } from "./refusals.js";
 import { followsRun, reservedRoom, subjectsOf } from "./subjects.js";
 import { newestKey, valueTexts } from "./values.js";
@@ -172,7 +172,7 @@ function meterLines(id, vm, state) {
   const wordings = countWordings(tally, isAsked || usesPlainWords(vm));
   /** @type {Line[]} */
   const count = tally.circles.length > 1 ? [] : [{ look: "count", wordings }];
-  return { meter, count, kind: tally.kind, comesFirst: !tally.decided || vm.targets?.includes("majority") };
+  return { meter, count, kind: tally.kind, comesFirst: !tally.decided || pointsAtMeter(id, vm) };
 }
 
 /**
@@ -335,7 +335,7 @@ function subjectLines(id, vm, state, subjects, value) {
   const isCounted = kind.endsWith("vote")
     ? has("votes")
     : has("copies") || (kind === "read" && has("client") && !has("clocks"));
-  const tally = isCounted || vm.targets?.includes("majority") || (isFree && comesFirst) ? [...meter, ...count] : [];
+  const tally = isCounted || pointsAtMeter(id, vm) || (isFree && comesFirst) ? [...meter, ...count] : [];
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
   const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
   const hasLog = !isUnknown(server, "log") && !has("disk");

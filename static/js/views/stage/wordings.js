@@ -107,17 +107,21 @@ function plainWordings(message, state, isAsked) {
  * Return the wordings of a message, the longest one first. A heartbeat has none, unless it is late or from an old term.
  * @param {Message} message
  * @param {State} state
- * @param {{isAsked?: boolean, awaitsAnswer?: boolean, hidesTerms?: boolean}} [context] whether a question or a puzzle
- *   is open, whether a step's question is unanswered, and whether the lesson has yet to introduce terms
+ * @param {{isAsked?: boolean, awaitsAnswer?: boolean, hidesTerms?: boolean, isNamed?: boolean}} [context] whether a
+ *   question or a puzzle is open, whether a step's question is unanswered, whether the lesson has yet to introduce terms,
+ *   and whether a figure names the message
  */
-export function wordingsOf(message, state, { isAsked = false, awaitsAnswer = false, hidesTerms = false } = {}) {
+export function wordingsOf(message, state, context = {}) {
+  const { isAsked = false, awaitsAnswer = false, hidesTerms = false, isNamed = false } = context;
   const { term, type, to } = message;
   // These name the way in which a server solves a problem, which is what the step asks.
   if (awaitsAnswer && (type === "InstallSnapshot" || type === "ReadIndex")) return [];
   const plain = plainWordings(message, state, isAsked);
   // A pre-vote is about a term that has not begun.
   const isOld = !hidesTerms && !type.startsWith("PreVote") && term < state.servers[to]?.term;
-  if (!isOld && !isLate(message, state)) return plain;
+  if (!isOld && !isLate(message, state)) {
+    return isNamed && plain.length === 0 && isHeartbeat(message) ? [t("Heartbeat")] : plain;
+  }
   const [long, short] = isOld ? [t("term {term}", { term }), `T${term}`] : Array(2).fill(tc("message", "late"));
   if (plain.length === 0) return isHeartbeat(message) && message.id >= 0 ? [`${t("Heartbeat")} · ${long}`, long] : [];
   return [`${plain[0]} · ${long}`, `${plain.at(-1)} · ${short}`];

@@ -7,7 +7,7 @@ import { html, mount } from "../../../page/html.js";
 /**
  * @typedef {{id: string, does: string, says: string}} Act
  * @typedef {{id: string, title: string, html: string, text: string, reveal?: string, goals: string[],
- *   question: string|null, acts: Act[], moves?: string[], views?: string[]}} Step
+ *   question: string|null, acts: Act[], moves?: string[], views?: string[], figure?: object|null}} Step
  */
 
 /** @type {WeakMap<Lesson, Step[]>} */

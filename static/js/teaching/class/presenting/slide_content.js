@@ -6,6 +6,7 @@
 /** @import { Conclusions } from "../../../views/lesson/moments.js" */
 /** @import { Step } from "./script.js" */
 
+import { endingOf, wentAsExpected, withoutVerdict } from "../../../views/lesson/ending.js";
 import { ifLeft, isUnderWay, verdictMoment } from "../../../views/lesson/moments.js";
 import { scenarioOf } from "../../../views/lesson/scenario.js";
 import { describeAnswer, isPerBranch, kindOf } from "../../../views/question/registry.js";
@@ -141,15 +142,18 @@ function explainTest(question, test, vm) {
 export function stepContent(step, vm, splits, conclusions) {
   const { title, acts } = step;
   const found = vm.questions?.get(step.question ?? "");
-  const question = found?.branch && found.branch !== vm.branch ? undefined : found;
+  const asked = found?.branch && found.branch !== vm.branch ? null : found ?? null;
   const done = acts.findLastIndex(({ id }) => vm.acted?.has(id));
-  const isOpen = question?.state === "open";
+  const isOpen = asked?.state === "open";
   const isOver = isReached(step, vm.goals) && done === acts.length - 1 && !isUnderWay(vm) && !isOpen;
-  const isComplete = isOver && Boolean(question || !step.question) && !question?.disturbed;
-  const moment = conclusions.update(step, isComplete, vm);
-  const isAtEnd = isComplete && !ifLeft(moment, vm) && vm.position >= (moment?.position ?? 0);
+  const isComplete = isOver && Boolean(asked || !step.question) && !asked?.disturbed;
+  const ending = step.figure && isReached(step, vm.goals) && !isOpen ? endingOf(step, vm, !isComplete) : null;
+  const question = step.figure && !ending ? withoutVerdict(asked) : asked;
+  const moment = step.figure ? ending?.figure ?? null : conclusions.update(step, isComplete, vm);
+  const hasEnded = step.figure ? ending !== null && wentAsExpected(question) : isComplete;
+  const isAtEnd = hasEnded && !ifLeft(moment, vm) && vm.position >= (moment?.position ?? 0);
   const conclusion = isAtEnd ? step.reveal : undefined;
-  const isEarlier = Boolean(ifLeft(verdictMoment(question ?? null, vm), vm));
+  const isEarlier = Boolean(ifLeft(ending ? moment : verdictMoment(question, vm), vm));
   if (conclusion && (!question || isEarlier)) return { title, conclusion };
   if (!question) return { title, text: step.text, prompt: pointOf(step, vm) };
 
@@ -158,6 +162,8 @@ export function stepContent(step, vm, splits, conclusions) {
   const isDecided = isJudged && (isEarlier || vm.position >= (question.position ?? 0));
   const answers = kindOf(question).hasOptions ? choiceAnswers : freeAnswers;
   const { test, form } = question.repair ?? {};
+  // At a figure, the conclusion is the one explanation.
+  const isExplained = isDecided && !isEarlier && !(ending && conclusion && !isPerBranch(question));
   const rule = form && { form, rule: question.chosen, marked: markedBlank(question, vm), votes: split };
   return {
     title,
@@ -166,7 +172,7 @@ export function stepContent(step, vm, splits, conclusions) {
     prompt: question.prompt,
     ...(rule ? { rule } : answers(question, split, isDecided || Boolean(test))),
     split,
-    ...(test ? explainTest(question, test, vm) : { explanation: isDecided && !isEarlier ? question.feedback : null }),
+    ...(test ? explainTest(question, test, vm) : { explanation: isExplained ? question.feedback : null }),
     conclusion,
     isEarlier,
   };

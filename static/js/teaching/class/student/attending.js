@@ -53,6 +53,7 @@ const PAUSED = [
   "play_branch",
   "show_break",
   "show_moment",
+  "watch_again",
 ];
 
 export class Attending {

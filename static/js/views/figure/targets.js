@@ -1,0 +1,118 @@
+// Finds the elements that a figure names, and fades the others. lessons/README.md lists the targets.
+
+import { pointedEntries, selectorsOf } from "../pointing.js";
+
+/** @import { StepFigure } from "../../types/frames.js" */
+
+/** @type {Record<string, string>} */
+const NAMED = {
+  band: ".mx-band-h",
+  losses: ".loss",
+  majority: ".meter",
+  progress: ".mx-row > .mk",
+  clients: ".ccard",
+  logs: ".mx",
+  timeline: ".lanes",
+  ...Object.fromEntries(["inspector", "state", "why", "safety", "metrics"].map((tab) => [tab, ".insp-f"])),
+};
+
+/** @param {Element} node */
+export const isDrawn = (node) => node.getClientRects().length > 0 && getComputedStyle(node).visibility !== "hidden";
+
+/** @param {string} selector */
+const drawn = (selector) => [...document.querySelectorAll(selector)].filter(isDrawn);
+
+/** @param {string} target */
+const serversIn = (target) => target.match(/^S\d+|(?<=^S\d+[->])S\d+/g) ?? [];
+
+/**
+ * Return the selectors of a target. The first one that matches counts, because a phone shows only some of the views.
+ * @param {string} target
+ */
+function alternatives(target) {
+  const [[server, other], [view, ...part]] = [serversIn(target), target.split(".")];
+  const [node, row] = [`.node[data-server="${server}"]`, `.mx-g[data-server="${server}"] > b`];
+  if (/^c\d+$/.test(target)) return [`.outcomes > [data-client="${target}"]`];
+  if (target.includes(">")) return [`.msg[data-from="${server}"][data-to="${other}"] .shape`, `${node} > .body`, row];
+  if (other) return [selectorsOf(target, null).map((link) => `${link} .ln`).join(), row];
+  if (part[0] === "meter") return [`${node} .meter`, row];
+  if (part[0] === "label") return [`${node} > .tag`, row];
+  if (part[0] === "commit" && server) return [`.mx-row[data-server="${server}"] > .front`, `${node} > .body`];
+  if (target.endsWith("removed")) return [".mx-removed > .cell"];
+  if (server) return [`${node} > .body`, row];
+  if (part.length > 0) return [`[data-target="${part.join(".")}"]`];
+  return [NAMED[view] ?? `[data-picture="${view}"] > *, ${selectorsOf(view, null)}`];
+}
+
+/**
+ * Return the elements that stand for a target, and whether a note points at all of them together.
+ * @param {string} target
+ * @returns {{nodes: Element[], isGroup: boolean}}
+ */
+export function findTarget(target) {
+  const [owner] = target.split(":");
+  if (owner !== target) {
+    const rows = owner === "all" ? ".mx-row" : `.mx-row[data-server="${owner}"]`;
+    const [[first, last]] = pointedEntries([target], owner, null);
+    const frames = drawn(`${rows} > .pointed`).filter((frame) => {
+      const [from, to] = (frame.getAttribute("data-range") ?? "").split(" ").map(Number);
+      return from === first && to === last;
+    });
+    return { nodes: frames.length > 0 ? frames : drawn(`.node[data-server="${owner}"] > .body`), isGroup: true };
+  }
+  const nodes = alternatives(target).map(drawn).find((found) => found.length > 0) ?? [];
+  // A client's latest request is its last row.
+  return { nodes: /^c\d+$/.test(target) ? nodes.slice(-1) : nodes, isGroup: target.endsWith("removed") };
+}
+
+/**
+ * Return the targets of a figure's focus and of its notes.
+ * @param {StepFigure} figure
+ */
+export const targetsOf = ({ focus, notes }) => [...new Set([...focus, ...notes.flatMap(({ targets }) => targets)])];
+
+/**
+ * Return the elements that are not part of a figure. Servers fade only if the focus names some, and so do the entries
+ * of a log.
+ * @param {StepFigure} figure
+ */
+function unfocused(figure) {
+  const targets = targetsOf(figure);
+  const servers = new Set(targets.flatMap(serversIn));
+  const isSingledOut = figure.focus.some((target) => serversIn(target).length > 0);
+  const isOut = (/** @type {string} */ id) => isSingledOut && !servers.has(id);
+  const all = (
+    /** @type {string} */ selector,
+  ) => /** @type {(HTMLElement|SVGElement)[]} */ ([...document.querySelectorAll(selector)]);
+  const cells = all(".mx-row[data-server]").flatMap((row) => {
+    const id = row.dataset.server ?? "";
+    const isPointedAt = pointedEntries(targets, id, null).length > 0;
+    if (isOut(id) && !isPointedAt) return [...row.querySelectorAll(":scope > :not(.mx-band, .mx-g), .mx-g > *")];
+    const ranges = pointedEntries(figure.focus, id, null).length > 0 ? pointedEntries(targets, id, null) : null;
+    const isKept = (/** @type {number} */ index) => ranges?.some(([first, last]) => first <= index && index <= last);
+    return [...row.querySelectorAll(".cell[data-index]")].filter((cell) =>
+      isKept(Number(cell.getAttribute("data-index"))) === false
+    );
+  });
+  const isNamed = (/** @type {string[]} */ [a, b]) =>
+    [`${a}-${b}`, `${b}-${a}`, `${a}>${b}`, `${b}>${a}`].some((name) => targets.includes(name));
+  return [
+    ...cells,
+    ...all("#stage .node").filter(({ dataset }) => isOut(dataset.server ?? "")),
+    // A broken link is part of the situation.
+    ...all("#stage .link.up").filter(({ dataset }) => !isNamed(dataset.link?.split("-") ?? [])),
+    ...all("#stage .msg").filter(({ dataset }) => !targets.includes(`${dataset.from}>${dataset.to}`)),
+  ];
+}
+
+/**
+ * Give the attribute `data-faded` to whatever a figure is not about, and remove it from all other elements.
+ * @param {StepFigure|null} figure
+ */
+export function fadeOthers(figure) {
+  const wanted = new Set(figure ? unfocused(figure) : []);
+  for (const node of document.querySelectorAll("[data-faded]")) {
+    if (!wanted.delete(node)) node.removeAttribute("data-faded");
+  }
+  for (const node of wanted) node.setAttribute("data-faded", "");
+}

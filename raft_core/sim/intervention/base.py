@@ -30,6 +30,7 @@ REFUSAL_RULES: Final = (
     "not_asked_for",
     "not_caught_up",
     "not_paused",
+    "blocked",
     "not_running",
     "nothing_of_own_term",
     "nothing_to_change",

@@ -184,6 +184,16 @@ def test_a_field_that_would_be_lost_is_an_error(language, tmp_path, capfd):
     assert error in output
 
 
+@pytest.mark.slow
+@pytest.mark.exhaustive
+def test_a_term_and_an_index_cannot_be_swapped_in_cpp(tmp_path, capfd):
+    handler = "void Raft::on_snapshot(Index index, const std::string& data) {"
+    swap = "raft.cpp", handler, handler + "state.set_last_included(state.current_term(), index);"
+    with pytest.raises(subprocess.CalledProcessError):
+        build("cpp", edit_all(new("cpp", tmp_path), [swap]))
+    assert "Term" in capfd.readouterr().err
+
+
 @pytest.mark.parametrize("tag", ["en", "zh-CN"])
 @pytest.mark.parametrize("language", TYPED_STARTERS)
 def test_the_briefs_use_only_the_starters_names(language, tag):

@@ -1,7 +1,7 @@
 // The messages of Figures 2 and 13.
 //
 // You can add fields and messages. List each field in RECORD, and each message in Message. A field may be an integer,
-// a bool, a std::string, a Duration, a ServerId, an Entry, another struct with a RECORD, or a std::optional,
+// a bool, a std::string, a Term, a Duration, a ServerId, an Entry, another struct with a RECORD, or a std::optional,
 // std::vector or std::set of these. Keep the existing names, because the tests use them to compare messages with the
 // paper.
 #pragma once

@@ -3,6 +3,8 @@
 
 #include <array>
 #include <chrono>
+#include <compare>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -13,8 +15,24 @@
 
 #include "protocol/record.hpp"
 
-// A term. The first election is in term 1.
-using Term = std::int64_t;
+// A term. The first election is in term 1. An int converts to it but an Index does not, so the two cannot be swapped.
+class Term {
+public:
+    constexpr Term() = default;
+    constexpr Term(std::same_as<int> auto number) : number_(number) {}
+    constexpr explicit Term(std::int64_t number) : number_(number) {}
+
+    constexpr std::int64_t number() const { return number_; }
+    constexpr Term operator+(int count) const { return Term(number_ + count); }
+    constexpr Term operator-(int count) const { return Term(number_ - count); }
+    constexpr Term& operator++() { return *this = *this + 1; }
+    constexpr auto operator<=>(const Term&) const = default;
+
+private:
+    std::int64_t number_ = 0;
+};
+
+inline std::ostream& operator<<(std::ostream& out, Term term) { return out << term.number(); }
 
 // A position in the log. The first entry has index 1, and 0 stands for the empty log. It is signed, like std::ssize.
 using Index = std::ptrdiff_t;

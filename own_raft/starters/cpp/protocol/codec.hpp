@@ -67,6 +67,12 @@ struct Codec<T> {
 };
 
 template <>
+struct Codec<Term> {
+    static Json write(Term term) { return encode(term.number()); }
+    static Term read(const Json& json) { return Term(json.as<std::int64_t>()); }
+};
+
+template <>
 struct Codec<Duration> {
     static Json write(Duration duration) { return encode(duration.count()); }
     static Duration read(const Json& json) { return Duration(json.as<std::int64_t>()); }

@@ -53,7 +53,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     group.add_argument(
         "--seed", type=int, metavar="N", help="what everything is drawn from (a new one for each archive)"
     )
-    group.add_argument("--schedules", type=int, default=300, metavar="N", help="schedules of faults a stage (300)")
+    group.add_argument("--schedules", type=int, default=200, metavar="N", help="schedules of faults a stage (200)")
     parser.set_defaults(execute=execute)
 
 

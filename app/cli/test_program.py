@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 FAILED: Final = 1
 BAD_INPUT: Final = 2
 DEFAULT_SEED: Final = 1
-DEFAULT_SCHEDULES: Final = 300
+DEFAULT_SCHEDULES: Final = 200
 MIT: Final = "--mit-6.5840"
 
 
@@ -53,7 +53,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "--seed", type=_number, default=DEFAULT_SEED, metavar="N", help="what everything is drawn from (1)"
     )
     parser.add_argument(
-        "--schedules", type=_count, default=DEFAULT_SCHEDULES, metavar="N", help="schedules of faults a stage (300)"
+        "--schedules", type=_count, default=DEFAULT_SCHEDULES, metavar="N", help="schedules of faults a stage (200)"
     )
     parser.add_argument("--workers", type=_count, default=os.cpu_count() or 1, metavar="N", help="processes (all)")
     add_cluster_option(parser)

@@ -18,10 +18,12 @@ from raft_core.role import NEVER
 from raft_core.sim.intervention import Intervention, carry_out
 from raft_core.sim.players import Players
 from raft_core.sim.settings import EDITION, Scenario
-from raft_core.sim.step import Step, happen
+from raft_core.sim.step import BY_TIMER, Step, happen
 from raft_core.sim.world import World
 
 STEPS: Final = 200
+TICKS_PER_STEP: Final = 4
+"""The number of a program's idle timers that a schedule passes over, for each of its steps."""
 STRATEGIES: Final = ("faults", "priorities", "prefix", "removals", "compactions")
 PORTFOLIO: Final = "portfolio"
 REMOVALS_EVERY: Final = 8
@@ -148,9 +150,9 @@ def _play(
     spares: Callable[[Intervention], bool] | None,
 ) -> None:
     step: Step | None = None
-    idle = 0
+    idle = ticks = 0
     longest = max(steps, removals.STEPS)
-    while world.position < (longest if opponent.is_busy else steps) and idle < steps:
+    while world.position - ticks < (longest if opponent.is_busy else steps) and idle < steps:
         act = opponent.next(step)
         if act is not None and spares is not None and spares(act):
             act = None
@@ -159,6 +161,11 @@ def _play(
         elif world.next_us() != NEVER:
             step = happen(world)
             found = checks.fold(world, step)
+            # A program's ticks that do nothing would otherwise use up the schedule before anything has happened.
+            while not found and ticks < TICKS_PER_STEP * steps and _is_idle_tick(world, step):
+                ticks += 1
+                step = happen(world)
+                found = checks.fold(world, step)
         else:
             # Timers are manual or all servers are down, so only the adversary can make progress.
             step = None
@@ -166,6 +173,11 @@ def _play(
             continue
         if found and (not wanted or any(finding.property in wanted for finding in found)):
             return
+
+
+def _is_idle_tick(world: World, step: Step) -> bool:
+    """Return whether a program's timer fired without any effect, and something else is due."""
+    return world.external is not None and step.cause.kind == BY_TIMER and not step.events and world.next_us() != NEVER
 
 
 def _do(world: World, checks: Checks, deeds: list[RecordedAction], act: Intervention) -> tuple[Step, list[Finding]]:

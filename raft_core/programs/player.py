@@ -12,7 +12,7 @@ from raft_core.sim.server import Server
 from raft_core.sim.world import World
 
 MANUAL_TIMERS: Final = ("election", "heartbeat")
-"""The timers that `timers=manual` holds back. No directive fires a program's other timers, so they keep running."""
+"""The timers that `timers=manual` holds back by their names. It holds back others by their effects."""
 
 
 class Held:
@@ -38,18 +38,23 @@ class Player(ExternalServer):
     - `asked_until`: the index of the last snapshot scheduled by `snapshot_every`.
     - `sent`: the number of messages since `sent_since_us`, to detect flooding.
     - `tells`: the fields that the program has ever reported, and the habits that `reveals` derives state from.
+    - `ahead_us`: the time by which the program's clock is ahead of the server's, because timers fired early.
+    - `stopped_us`: the server's time at which `timers=manual` stopped the program's clock, or NEVER.
+    - `idle_until_us`: the time at which a server has forgotten its leader, so that `timers=manual` can stop that clock.
     - `members`: the initial voters, as far as this server knew them.
     """
 
     __slots__ = (
         "_due",
         "accepted",
+        "ahead_us",
         "asked_until",
         "at",
         "context",
         "conversation",
         "disk",
         "held",
+        "idle_until_us",
         "issued",
         "latest",
         "members",
@@ -57,6 +62,7 @@ class Player(ExternalServer):
         "sent",
         "sent_since_us",
         "starts",
+        "stopped_us",
         "tells",
         "timers",
         "took_effect_at",
@@ -71,6 +77,7 @@ class Player(ExternalServer):
         self.disk: dict[str, Any] = {}
         self.members: tuple[ServerId, ...] | None = None
         self.starts = 0
+        self.ahead_us = 0
         self.issued = 0
         self.took_effect_at = NEVER
         self.wants: frozenset[str] = frozenset()
@@ -85,6 +92,8 @@ class Player(ExternalServer):
         self.sent = self.sent_since_us = 0
         # For each timer: its deadline, and the range from which its duration was drawn.
         self.timers: dict[str, tuple[int, int, int]] = {}
+        self.stopped_us = NEVER
+        self.idle_until_us = 0
         self._due: tuple[int, str] = (NEVER, "")
 
     def copy(self) -> "Player":
@@ -94,6 +103,7 @@ class Player(ExternalServer):
         twin.offers, twin.asked_until = self.offers, self.asked_until
         twin.sent, twin.sent_since_us = self.sent, self.sent_since_us
         twin.timers, twin._due = self.timers.copy(), self._due
+        twin.stopped_us, twin.idle_until_us = self.stopped_us, self.idle_until_us
         return twin
 
     def stopped(self, wiped: bool = False) -> "Player":
@@ -106,7 +116,7 @@ class Player(ExternalServer):
         twin = type(self)(self.conversation, self.context)
         twin.disk, twin.members = self.disk, self.members
         twin.starts, twin.issued, twin.took_effect_at = self.starts, self.issued, self.took_effect_at
-        twin.wants, twin.tells = self.wants, self.tells
+        twin.wants, twin.tells, twin.ahead_us = self.wants, self.tells, self.ahead_us
         return twin
 
     def takes(self, input_: str) -> bool:
@@ -141,6 +151,23 @@ class Player(ExternalServer):
         if self.due_us() != NEVER:
             self._due = self.due_us() + by_us, self.due_timer
 
+    def shift_clock(self, by_us: int) -> None:
+        """Move the program's clock against the server's, and its timers with it."""
+        self.ahead_us += by_us
+        self.delay(-by_us)
+
+    def stop_clock(self, world: World, machine: Server) -> None:
+        """Stop the program's clock, and so all its timers."""
+        self.stopped_us = machine.local_us(world.time_us)
+        self.find_due(world)
+
+    def resume_clock(self, world: World, machine: Server) -> None:
+        """Let the program's clock run on from where it stopped, for another input."""
+        if self.stopped_us != NEVER:
+            self.shift_clock(self.stopped_us - machine.local_us(world.time_us))
+            self.stopped_us = NEVER
+            self.find_due(world)
+
     def set_timer(self, world: World, machine: Server, name: str, least: int, most: int) -> None:
         """Start a timer with a random duration in the given range. Call `find_due` after setting timers."""
         node = machine.node
@@ -153,4 +180,5 @@ class Player(ExternalServer):
         """Update the cached next timer."""
         held_back = MANUAL_TIMERS if world.settings.timers == "manual" else ()
         due = [(timer[0], name) for name, timer in self.timers.items() if name not in held_back]
-        self._due = min(due) if due else (NEVER, "")
+        # Running ahead can leave a deadline before time 0, which must not be taken for NEVER.
+        self._due = (max(0, min(due)[0]), min(due)[1]) if due and self.stopped_us == NEVER else (NEVER, "")

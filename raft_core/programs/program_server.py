@@ -3,6 +3,8 @@
 Answers follow the output commit rule: their messages, applied entries, replies and reported state take effect only when
 all writes so far are durable. Each answer gets its own step, because the checkers only see the world after a step.
 Timers are set immediately, since they are not visible to other servers.
+
+A directive that fires timers by hand has its whole effect in its own step, however many timers that takes.
 """
 
 import json
@@ -22,6 +24,15 @@ from raft_core.programs.exchange import Exchange
 from raft_core.programs.moment import Conversation, Moment, ProgramError
 from raft_core.programs.player import MANUAL_TIMERS, Held, Player
 from raft_core.programs.texts import packed
+from raft_core.programs.timer_effects import (
+    Election,
+    Heartbeats,
+    Response,
+    Standing,
+    TimerEffect,
+    may_be_queued,
+    may_restart_election_timer,
+)
 from raft_core.protocol.clients import on_command, on_local_read
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.durability import on_write_completed
@@ -37,7 +48,8 @@ from raft_core.sim.server import Server
 from raft_core.sim.starting import on_restart, on_start, start_timers
 from raft_core.sim.world import WRITE, ExternalCluster, World
 
-BY_HAND: Final[dict[object, str]] = {on_heartbeat_timer: "heartbeat", on_election_by_hand: "election"}
+MAX_FIRINGS: Final = 2_000
+"""The maximum number of timers that fire for one effect."""
 PER_SERVER: Final = 1_000_000_000
 """The multiplier of the server ID in a write's queue key, as in `World`."""
 A_SECOND: Final = 1_000_000
@@ -65,10 +77,14 @@ class ProgramServer(Player):
                 state = machine.node
                 reply(world, machine.id, input_, "ok", state.machine.read(input_.key), state.last_applied)
             elif handle is start_timers:
-                for name, (_, least, most) in self.timers.items():
-                    if name in MANUAL_TIMERS:
-                        self.set_timer(world, machine, name, least, most)
-                self.find_due(world)
+                self._restart_held_timers(world, machine)
+            elif handle is on_election_timer or handle is on_leader_timer:
+                self._fire_due_timer(world, machine)
+            elif handle is on_election_by_hand:
+                self._fire_by_hand(world, machine, "election", Election(self._standing(machine), world))
+            elif handle is on_heartbeat_timer:
+                heartbeats = Heartbeats(self._standing(machine), world, machine.node)
+                self._fire_by_hand(world, machine, "heartbeat", heartbeats)
             else:
                 self._tell(world, machine, handle, input_)
         except ProgramError as trouble:
@@ -79,16 +95,133 @@ class ProgramServer(Player):
         else:
             world.set_alarm(machine)
 
+    def _restart_held_timers(self, world: World, machine: Server) -> None:
+        stopped_us = self.stopped_us
+        held = [name for name, timer in self.timers.items() if name in MANUAL_TIMERS or timer[0] <= stopped_us]
+        self.resume_clock(world, machine)
+        for name in held:
+            self.set_timer(world, machine, name, *self.timers[name][1:])
+        self.find_due(world)
+
     def _tell(self, world: World, machine: Server, handle: Callable[..., None], input_: object) -> None:
         told = self._told(world, machine, handle, input_)
         if told is None:
             return
-        line = _encoded({"now": machine.local_us(world.time_us), **told}).encode() + b"\n"
+        was_stopped = self.stopped_us != NEVER
+        self.resume_clock(world, machine)
+        moment = self._ask(world, machine, told, input_)
+        self._advance_to(world, machine, moment)
+        cause = input_.command if isinstance(input_, ReadRequest) else input_
+        if world.settings.timers != "manual" or moment.starts:
+            self._begin_idling(world, machine)
+            self._carry_out(world, machine, moment, cause)
+            return
+        standing = self._standing(machine)
+        has_own_timers = self.timers.keys().isdisjoint(MANUAL_TIMERS)
+        is_queued = may_be_queued(standing, cause, moment.answer, has_own_timers=has_own_timers)
+        role = standing.role
+        if may_restart_election_timer(cause, moment.answer):
+            self._begin_idling(world, machine)
+        standing.update(moment.answer)
+        self._carry_out(world, machine, moment, cause)
+        if is_queued:
+            # Scripts cannot know when a program's next tick is due, so they do not wait for it.
+            self._run_ahead(world, machine, Response(standing, world), skipped={standing.timer})
+        elif was_stopped and role == standing.role == "leader" and self.due_us() <= machine.local_us(world.time_us):
+            # Its heartbeat is still due. Asking again would cost a replay of all its inputs.
+            self.stop_clock(world, machine)
+        if was_stopped and not standing.leads and self.idle_until_us <= machine.local_us(world.time_us):
+            self.stop_clock(world, machine)
+
+    def _fire_due_timer(self, world: World, machine: Server) -> None:
+        """Fire the next timer, or stop the program's clock if `timers=manual` cannot hold back a timer by its name.
+
+        The clock stops before a timer that does the work of Figure 2's. A server that does not lead also stops once it
+        has forgotten its leader, so that it has ticks left for replying before its election begins.
+        """
+        due_us, name, now_us = self.due_us(), self.due_timer, machine.local_us(world.time_us)
+        if due_us == NEVER or due_us > now_us:
+            return
+        moment = self._ask(world, machine, {"timer": name})
+        if world.settings.timers == "manual" and (standing := self._standing(machine)).timer not in self.timers:
+            if standing.must_wait(moment.answer):
+                self.stop_clock(world, machine)
+                return
+            if not standing.leads and now_us >= self.idle_until_us:
+                self.stop_clock(world, machine)
+        self._advance_to(world, machine, moment, fired=name)
+        self._carry_out(world, machine, moment, None)
+
+    def _fire_by_hand(self, world: World, machine: Server, name: str, effect: TimerEffect) -> None:
+        """Fire the timer with Figure 2's name, if it is running, and then as many as the effect still takes."""
+        self.resume_clock(world, machine)
+        self._begin_idling(world, machine)
+        if name in self.timers:
+            moment = self._ask(world, machine, {"timer": name})
+            self._advance_to(world, machine, moment, fired=name)
+            effect.add(moment.answer)
+            self._carry_out(world, machine, moment, None)
+        self._run_ahead(world, machine, effect, skipped=set())
+
+    def _run_ahead(self, world: World, machine: Server, effect: TimerEffect, skipped: set[str]) -> None:
+        """Advance the program's clock from timer to timer until an effect is complete. Undo that if it is in vain."""
+        if effect.is_complete:
+            return
+        earlier = self.at, self.timers.copy(), self.ahead_us, machine.node.timer_draws
+        now_us, until_us, progress = machine.local_us(world.time_us), self.ahead_us + effect.within_us, effect.progress
+        moments: list[Moment] = []
+        while not effect.is_complete and len(moments) < MAX_FIRINGS and (names := self.timers.keys() - skipped):
+            due_us, name = min((self.timers[name][0], name) for name in names)
+            wait_us = max(0, due_us - now_us)
+            if self.ahead_us + wait_us > until_us:
+                break
+            moment = self._ask(world, machine, {"timer": name}, after_us=wait_us)
+            if not effect.allows(moment.answer):
+                skipped.add(name)
+                if effect.is_entangled(moment.answer):
+                    self.note("entangled")
+                continue
+            self.shift_clock(wait_us)
+            self._advance_to(world, machine, moment, fired=name)
+            effect.add(moment.answer)
+            moments.append(moment)
+        if effect.progress == progress:
+            self.at, self.timers, self.ahead_us, machine.node.timer_draws = earlier
+            self.find_due(world)
+            return
+        for moment in moments:
+            if moment.answer.vote is not None or moment.answer.role is not None:
+                self._begin_idling(world, machine)
+            # Observers take the step's events for those of one answer.
+            events, world.events, self.took_effect_at = world.events, [], NEVER
+            try:
+                self._carry_out(world, machine, moment, None)
+            finally:
+                world.events = events + world.events
+
+    def _begin_idling(self, world: World, machine: Server) -> None:
+        self.idle_until_us = machine.local_us(world.time_us) + world.settings.election_timeout[0]
+
+    def _standing(self, machine: Server) -> Standing:
+        return Standing(machine.node, [waiting.moment.answer for waiting in self.held])
+
+    def _ask(
+        self, world: World, machine: Server, told: dict[str, object], cause: object = None, after_us: int = 0
+    ) -> Moment:
+        """Return the program's answer to an input. Nothing changes until `_advance_to` accepts it."""
+        now_us = machine.local_us(world.time_us) + self.ahead_us + after_us
+        line = _encoded({"now": now_us, **told}).encode() + b"\n"
         try:
-            moment = self.at = self.conversation.ask(machine.id, self.at, line)
+            return self.conversation.ask(machine.id, self.at, line)
         except ProgramError:
-            self._note_rejection(world, machine.node, Moment(self.at, line, b"", Answer()), input_)
+            self._note_rejection(world, machine.node, Moment(self.at, line, b"", Answer()), cause)
             raise
+
+    def _advance_to(self, world: World, machine: Server, moment: Moment, fired: str | None = None) -> None:
+        """Make an answer the program's state, and set its timers."""
+        self.at = moment
+        if fired is not None:
+            del self.timers[fired]
         for name, span in moment.answer.timers.items():
             if span is None:
                 self.timers.pop(name, None)
@@ -97,10 +230,11 @@ class ProgramServer(Player):
                 machine.node.timer_armed_at_position = world.position
                 if name in MANUAL_TIMERS:
                     self.note(name)
-        if moment.answer.timers or "timer" in told:
+        if fired is not None or moment.answer.timers:
             self.find_due(world)
+
+    def _carry_out(self, world: World, machine: Server, moment: Moment, cause: object) -> None:
         self._count(world, moment)
-        cause = input_.command if isinstance(input_, ReadRequest) else input_
         if moment.answer.write or self.held or self.took_effect_at == world.position:
             self._hold(world, machine, moment, cause)
         else:
@@ -120,14 +254,6 @@ class ProgramServer(Player):
         """Return the program's input for a handler call, or None if the program does not need one."""
         if handle is receive and isinstance(input_, Carrier):
             return {"receive": {"from": SERVER_NAMES[input_.source], "message": input_.payload}}
-        if handle is on_election_timer or handle is on_leader_timer:
-            due_us, name = self.due_us(), self.due_timer
-            if due_us == NEVER or due_us > machine.local_us(world.time_us):
-                return None
-            del self.timers[name]
-            return {"timer": name}
-        if handle in BY_HAND:
-            return {"timer": BY_HAND[handle]} if self.timers.pop(BY_HAND[handle], None) is not None else None
         if handle is on_command and isinstance(input_, Command):
             return {"request": self.context.texts.request(input_)}
         if handle is on_read and isinstance(input_, ReadRequest):

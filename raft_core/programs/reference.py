@@ -54,6 +54,11 @@ DECIDES: Final[dict[str, tuple[str, ...]]] = {
 }
 """The rules that determine each compared value."""
 TIMER: Final = "election timer"
+CLEARED_VOTE: Final = "Your program cleared its vote"
+REMOVED_CANDIDATE: Final = (
+    "A server that the latest configuration removes still stands for election until it knows that to be committed, "
+    "without counting its own vote (dissertation 4.2.2)."
+)
 _FOLLOWS_FROM: Final[dict[str, tuple[str, ...]]] = {
     "vote granted": ("currentTerm",),
     "success": ("currentTerm",),
@@ -198,6 +203,13 @@ class Reference:
         if row.what == "vote granted" and row.yours == "no" and was.voted_for and node.current_term > was_in:
             name = SERVER_NAMES[was.voted_for]
             clause = f"A new term clears votedFor, which was {name} in term {was_in} (Figure 2, State). {clause}"
+        elif row.what == "votedFor" and was.voted_for and not node.voted_for and node.current_term == was_in:
+            differs = f"{CLEARED_VOTE} within term {was_in}"
+        elif (row.yours, row.reference) == ("leader", "candidate") and not node.configuration.is_voter(node.id):
+            clause = f"{node.name} is no longer a member. {REMOVED_CANDIDATE}"
+        elif exchange.timer == "election" and not exchange.sent and node.current_term == was_in:
+            # The timer may only make the program look at its clock.
+            is_cautious = True
         elif row.what == "commitIndex":
             clause = (_late_commit_rule(row, cause) if is_cautious else self._commit_rule(cause, was, node)) or clause
             if node.commit_index < was.commit_index:
@@ -278,6 +290,8 @@ def compare(
     else:
         rows, verdicts = _run_reference(world, player, before, exchange, match, listener or Listener())
     rows += compare_requirements(exchange, player)
+    if not moment.starts and all(row.what != "votedFor" for row in rows):
+        rows += _compare_kept_vote(exchange.before, after)
     return Comparison(exchange.about, rows, verdicts) if rows else None
 
 
@@ -300,7 +314,7 @@ def _run_reference(
         receive(reaction, cause)
     elif _is_election_timeout(before, after, moment, cause):
         on_election_by_hand(reaction, None)
-        if after.role.kind == CANDIDATE:
+        if after.role.kind == CANDIDATE and exchange.timer == "election":
             timer = [_compare_timer(moment, is_due=True, otherwise="stopped")]
     else:
         return [], []
@@ -334,6 +348,14 @@ def _compare_pre_vote_reply(before: Node, after: Node, reply: PreVoteReply, vote
         rule = "A server adopts the newer term of a refused pre-vote (5.1)."
         return [Compared("currentTerm", str(after.current_term), str(reply.term), rule=rule)]
     return []
+
+
+def _compare_kept_vote(before: Node, after: Node) -> list[Compared]:
+    """Compare the vote after an input that the reference does not have, such as a timer of the program's own."""
+    if after.current_term != before.current_term or before.voted_for in (NOBODY, after.voted_for):
+        return []
+    rule = "Only a newer term clears votedFor (Figure 2, State)."
+    return [Compared("votedFor", SERVER_NAMES[after.voted_for], SERVER_NAMES[before.voted_for], rule=rule)]
 
 
 def _compare_restart(player: Player, before: Node, after: Node) -> list[Compared]:
@@ -427,7 +449,10 @@ def _is_election_timeout(before: Node, after: Node, moment: Moment, cause: objec
     if cause is not None or before.role.kind == LEADER or after.role.kind == PRE_CANDIDATE:
         return False
     voters = before.configuration.voters
-    return before.id in voters and len(voters) > 1 and json.loads(moment.line).get("timer") == "election"
+    timer = json.loads(moment.line).get("timer")
+    # Another timer is the election timer if it starts an election, and no queued message has raised the term too.
+    stands = timer is not None and after.role.kind != FOLLOWER and after.current_term == before.current_term + 1
+    return before.id in voters and len(voters) > 1 and (timer == "election" or stands)
 
 
 def _as_leader(node: Node, match: Mapping[ServerId, int]) -> Leader:

@@ -1,4 +1,4 @@
-"""Detection of a server that keeps using a configuration after removing it from its log.
+"""Detection of a server that keeps using a configuration after removing it from its log, or after a snapshot.
 
 A program does not report whom it counts, so this mistake shows only later, in whom it asks for votes.
 """
@@ -16,6 +16,9 @@ _RULE: Final = (
     "When a configuration is removed from the log, a server goes back to the previous one (dissertation 4.1)."
 )
 _SNAPSHOT_RULE: Final = "A snapshot stores the configuration as of its last entry, and not a later one (7)."
+SNAPSHOT_SERVERS: Final = "snapshot's servers"
+_LOAD_RULE: Final = "Does it save the servers with its snapshot, and load them when it starts (7)?"
+_INSTALL_RULE: Final = "InstallSnapshot carries the configuration, which a follower uses from then on (7)."
 
 
 class RemovedConfigurations:
@@ -25,6 +28,8 @@ class RemovedConfigurations:
         self._removals: dict[ServerId, Exchange] = {}
         # The snapshots that were taken during a change. A server may have the removed configuration from there.
         self._snapshots: dict[ServerId, Exchange] = {}
+        # The answer with which each server last loaded a snapshot, and the peers that it knew without that.
+        self._loads: dict[ServerId, tuple[Exchange, set[ServerId]]] = {}
 
     def note(self, exchange: Exchange) -> Deviation | None:
         """Record an answer, and return the earlier one that it shows to be wrong, if any."""
@@ -38,6 +43,8 @@ class RemovedConfigurations:
             self._removals[node.id] = exchange
         removal = self._removals.get(node.id)
         asked = {message.target for message in exchange.sent if isinstance(message, PreVote | RequestVote)}
+        if removal is None and (unloaded := self._find_unloaded(exchange, asked)):
+            return unloaded
         if removal is None or not asked or asked != _peers(removal.before) or asked >= _peers(node):
             return None
         del self._removals[node.id]
@@ -49,6 +56,30 @@ class RemovedConfigurations:
             f"Your program removed the configuration {row.yours} at index {index}, but used it in a later election"
         )
         return Deviation(removal, row, differs, _RULE, "configuration", index)
+
+    def _find_unloaded(self, exchange: Exchange, asked: set[ServerId]) -> Deviation | None:
+        """Return the answer that loaded a snapshot, if its server asks for votes as if that had no configuration."""
+        node = exchange.after
+        if exchange.moment.answer.restore is not None:
+            first = {SERVER_NAMES.index(name) for name in exchange.input.get("start", {}).get("servers", ())}
+            self._loads[node.id] = exchange, first - {node.id} if exchange.moment.starts else _peers(exchange.before)
+        if not asked or node.id not in self._loads or node.configurations[-1][0] > node.snapshot.index:
+            return None
+        load, earlier = self._loads.pop(node.id)
+        if asked != earlier or asked == _peers(node):
+            return None
+        names, since = _names(asked), "its restart from a snapshot" if load.moment.starts else "that snapshot"
+        differs = f"Since {since}, {node.name} has asked {names} for votes"
+        if missing := _peers(node) - asked:
+            differs += f", but not {_names(missing)}"
+        else:
+            differs += f", although the snapshot no longer has {_names(asked - _peers(node))}"
+        row = Compared(SNAPSHOT_SERVERS, _names(asked | {node.id}), _format(node.configuration))
+        return Deviation(load, row, differs, _LOAD_RULE if load.moment.starts else _INSTALL_RULE, "configuration")
+
+
+def _names(servers: set[ServerId]) -> str:
+    return " and ".join(", ".join(SERVER_NAMES[each] for each in sorted(servers)).rsplit(", ", 1))
 
 
 def _blame_snapshot(exchange: Exchange) -> Deviation | None:

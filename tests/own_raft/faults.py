@@ -373,6 +373,23 @@ SUBTLE: Final = (
         says="InstallSnapshot carries the configuration",
     ),
     fault(
+        "removed_candidate_counts_itself",
+        "membership",
+        "self.votes & set(servers)",
+        "self.votes & {*servers, self.me}",
+        check="removed candidate",
+        says="S1 is no longer a member. A server that the latest configuration removes",
+    ),
+    fault(
+        "starts_with_first_servers",
+        "membership",
+        "            self.tell_snapshot()\n",
+        '            self.tell_snapshot()\n            self.snapshot["servers"] = self.first_servers\n',
+        check="keeps the configuration",
+        says="Probable cause: 0.635 s: S2 restarted. Since its restart from a snapshot, S2 has asked S1 and S3 for "
+        "votes, but not S4",
+    ),
+    fault(
         "snapshot_has_latest_configuration",
         "membership",
         "self.term_at(index), self.configuration(index)[1]",

@@ -16,6 +16,9 @@ class Server(Server):
             self.heard_at = self.now
         return is_current
 
+    def on_timer(self, name):
+        self.check_quorum() if name == "quorum" else getattr(self, f"on_{name}_timer")()
+
     def has_live_leader(self):
         return self.role == "leader" or (self.leader and self.now - self.heard_at < self.election_timeout[0])
 
@@ -104,10 +107,149 @@ class Server(Server):
         if message["type"] == "AppendEntries":
             self.next[to] += len(message["entries"])
 """
+_OWN_TIMERS: Final = """
+class Server(Server):
+    def set_timer(self, **after):
+        super().set_timer(**{f"my {name}": span for name, span in after.items()})
+
+    def on_timer(self, name):
+        super().on_timer(name.removeprefix("my "))
+"""
+_FOLLOWER_TIMERS: Final = """
+class Server(Server):
+    only = None
+
+    def set_timer(self, **after):
+        if "heartbeat" in after:
+            span = after.pop("heartbeat")
+            after |= {f"beat {peer}": span for peer in ([self.only] if self.only else self.peers() or ["nobody"])}
+        super().set_timer(**after)
+
+    def replicate(self, peer):
+        if self.only in (None, peer):
+            super().replicate(peer)
+
+    def on_timer(self, name):
+        if name.startswith("beat "):
+            self.only = name.removeprefix("beat ")
+        super().on_timer("heartbeat" if self.only else name)
+        self.only = None
+"""
+_TICKS: Final = """
+class Server(Server):
+    tick = 10_000
+
+    def __init__(self, start):
+        self.left, self.random = {}, start["random"]
+        super().__init__(start)
+        super().set_timer(tick=self.tick)
+
+    def set_timer(self, **after):
+        for name, span in after.items():
+            self.left.pop(name, None)
+            if isinstance(span, list):
+                self.random = (self.random * 1103515245 + 12345) % 2**31
+                self.left[name] = span[0] + (self.random >> 8) % (span[1] - span[0] + 1)
+            elif span is not None:
+                self.left[name] = span
+
+    def on_timer(self, _):
+        super().set_timer(tick=self.tick)
+        self.left = {name: left - self.tick for name, left in self.left.items()}
+        for name in list(self.left):
+            if self.left.get(name, 1) <= 0:
+                del self.left[name]
+                super().on_timer(name)
+"""
+_OUTBOX: Final = """
+class Server(Server):
+    tick, outbox = 25_000, ()
+
+    def send(self, to, **message):
+        super().send(to, **message)
+        self.outbox += (self.answer.pop("send")[0],)
+
+    def on_timer(self, name):
+        super().on_timer(name)
+        self.answer["send"], self.outbox = self.outbox, ()
+"""
+_INBOX: Final = """
+class Server(Server):
+    inbox = ()
+
+    def on_message(self, sender, message):
+        self.inbox += ((sender, message),)
+
+    def replace_after(self, index, entries):
+        super().replace_after(index, entries)
+        self.answer["log"] = {"from": self.snapshot["index"] + 1, "entries": self.log}
+
+    def on_timer(self, name):
+        # One answer cannot report both applied entries and a later snapshot.
+        while self.inbox and not self.answer.keys() & {"restore", "term"}:
+            if self.inbox[0][1]["type"] == "InstallSnapshot" and self.answer:
+                break
+            (sender, message), self.inbox = self.inbox[0], self.inbox[1:]
+            super().on_message(sender, message)
+        super().on_timer(name)
+"""
+_DEADLINES: Final = """
+class Server(Server):
+    def __init__(self, start):
+        self.deadlines = {}
+        super().__init__(start)
+
+    def set_timer(self, **after):
+        if span := after.get("election"):
+            self.deadlines["election"] = self.now + span[0] if self.now else 0
+        if span := after.get("heartbeat"):
+            self.deadlines["heartbeat"] = self.now + span
+        super().set_timer(**after)
+
+    def on_timer(self, name):
+        if self.now < self.deadlines.get(name, 0):
+            super().set_timer(**{name: self.deadlines[name] - self.now})
+        else:
+            super().on_timer(name)
+"""
+_ONE_IN_FLIGHT: Final = """
+class Server(Server):
+    def become(self, role):
+        super().become(role)
+        self.sent_at = {}
+
+    def replicate(self, peer):
+        if peer not in self.sent_at or self.now - self.sent_at[peer] >= 2 * self.heartbeat:
+            self.sent_at[peer] = self.now
+            super().replicate(peer)
+
+    def on_append_entries_reply(self, peer, reply):
+        if self.role == "leader" and reply["term"] == self.term:
+            self.sent_at.pop(peer, None)
+        super().on_append_entries_reply(peer, reply)
+"""
+_APPLIES_LATER: Final = """
+class Server(Server):
+    def commit_until(self, index):
+        if index > self.commit:
+            self.commit = self.answer["commit"] = index
+            self.set_timer(apply=2_000)
+
+    def on_apply_timer(self):
+        super().commit_until(self.commit)
+"""
+_SILENCE: Final = """
+class Server(Server):
+    def on_message(self, sender, message):
+        if message["term"] >= self.term:
+            super().on_message(sender, message)
+"""
 _DISPATCH: Final = """    server.now = told["now"]
-    if told.get("timer") == "quorum":
-        server.check_quorum()
-    elif "timer" in told:
+    if "timer" in told:
+        server.on_timer(told["timer"])
+"""
+_PLAIN_DISPATCH: Final = """    if "timer" in told:
+        server.on_election_timer() if told["timer"] == "election" else server.on_heartbeat_timer()
 """
 FEATURES: Final = {
     "pre-vote": _PRE_VOTE,
@@ -116,6 +258,15 @@ FEATURES: Final = {
     "pipelining": _PIPELINING,
     "CheckQuorum at heartbeats": _CHECK_QUORUM + _AT_HEARTBEATS,
     "stickiness until the timeout": _STICKINESS + _UNTIL_TIMEOUT,
+    "own timer names": _OWN_TIMERS,
+    "a timer for each follower": _FOLLOWER_TIMERS,
+    "one ticking timer": _TICKS,
+    "sends only on ticks": _TICKS + _OUTBOX,
+    "reads only on ticks": _TICKS + _INBOX,
+    "timers that check the clock": _DEADLINES,
+    "one request in flight": _ONE_IN_FLIGHT,
+    "applies later": _APPLIES_LATER,
+    "ignores old terms": _SILENCE,
 }
 USUAL: Final = ("pre-vote", "CheckQuorum", "stickiness", "pipelining")
 WITHOUT_TIMERS: Final = ("pre-vote", "CheckQuorum at heartbeats", "stickiness until the timeout", "pipelining")
@@ -128,7 +279,7 @@ def changes_for(features):
         return []
     changes = [
         ("def react(", "".join([_COMMON, *(FEATURES[name] for name in features), "\n\ndef react("])),
-        ('    if "timer" in told:\n', _DISPATCH),
+        (_PLAIN_DISPATCH, _DISPATCH),
     ]
     if "pipelining" in features:
         changes += [

@@ -12,25 +12,33 @@ from raft_core.programs.program_cluster import ProgramCluster
 
 
 class InProcessCluster(ProgramCluster):
-    """Runs the `Server` class of a program's source. It cannot rewind, so use it only for schedules and scripts."""
+    """Runs the `Server` class of a program's source. It goes back to an earlier state by replaying inputs."""
 
     def __init__(self, source: str) -> None:
         super().__init__(use_cache=False)
         self._names: dict[str, Any] = {}
         exec(compile(source.removesuffix("main()\n"), "raft.py", "exec"), self._names)  # noqa: S102 - trusted input
         self._servers: dict[ServerId, Any] = {}
+        self._lines: dict[ServerId, tuple[Moment | None, bytes]] = {}
 
     def answer(self, server: ServerId, at: Moment | None, line: bytes) -> Moment | ProgramError:
-        told = json.loads(line)
-        if at is None:
-            self._servers[server] = self._names["Server"](told["start"])
         try:
-            text = self._names["react"](self._servers[server], told)
+            if at is not None and self._lines[server] != (at.before, at.line):
+                for earlier in at.inputs:
+                    self._react(server, earlier)
+            self._lines[server] = at, line
+            text = self._react(server, line)
             return Moment(at, line, text.encode(), read_answer(text))
         except AnswerFormatError as error:
             return ProgramError(str(error))
         except (ArithmeticError, LookupError, TypeError, ValueError) as error:
             return ProgramError(f"it ended with {error!r}")
+
+    def _react(self, server: ServerId, line: bytes) -> str:
+        told = json.loads(line)
+        if "start" in told:
+            self._servers[server] = self._names["Server"](told["start"])
+        return self._names["react"](self._servers[server], told)
 
     def contradiction(self) -> str:
         return ""

@@ -1,20 +1,26 @@
 """Crosses every planted fault with the designs that students choose, and tests each program as its stage would.
 
 `make mutate-rafts` runs the whole sweep. A harmful combination has to fail a script of the stage that teaches its
-rule. A correct or harmless one has to pass. No random schedules run.
+rule, unless the design reports too little for that script. A correct or harmless one has to pass. No random schedules
+run. With `--sample N`, each fault meets only N of the designs that come from `assumptions`.
 """
 
 from __future__ import annotations
 
+import argparse
+import re
 import sys
 from collections import Counter
 from collections.abc import Callable, Sequence
 from itertools import combinations, product
 from typing import Final, NamedTuple
 
-from app.checking.own_raft.stage import STAGES, Scene, Stage, quickest_first
-from app.checking.own_raft.trial import Tried, try_once
+from app.checking.own_raft.profile import Profile
+from app.checking.own_raft.stage import STAGES, Scene, Stage, quickest_first, scenes
+from app.checking.own_raft.trial import Tried, play, try_once
+from tests.own_raft.assumptions import FREEDOMS, WITHHELD
 from tests.own_raft.faults import AFTER_CHANGES, FAULTS, IN_FEATURES, NO_NOOP, PROBES, SUBTLE, Fault, source
+from tests.own_raft.faults import fault as planted
 from tests.own_raft.features import USUAL, WITHOUT_TIMERS, changes_for
 from tests.own_raft.in_process import InProcessCluster
 
@@ -71,11 +77,12 @@ class Design(NamedTuple):
     sends: str
     steps_back: str
     features: tuple[str, ...] = ()
+    withholds: str = ""
 
     def __str__(self) -> str:
         no_op = "no-op" if self.has_no_op else "no no-op"
         choices = f"batch {self.batch or 'all'}", no_op, self.sends, f"back by {self.steps_back}"
-        return ", ".join([*choices, *self.features])
+        return ", ".join([*choices, *self.features, *([f"without {self.withholds}"] if self.withholds else [])])
 
     def has(self, feature: str) -> bool:
         return any(each.startswith(feature) for each in self.features)
@@ -95,6 +102,7 @@ class Design(NamedTuple):
         ]
         changes += [] if self.has_no_op else [NO_NOOP]
         changes += [change for change in fault.changes if change not in (NO_NOOP, PROBES)] if fault else []
+        changes += planted("", "", *WITHHELD.get(self.withholds, ())).changes
         return source(Fault(str(self), "", tuple(changes)))
 
     def build(self, fault: Fault | None = None) -> InProcessCluster:
@@ -102,13 +110,22 @@ class Design(NamedTuple):
 
 
 LIBRARY: Final = Design(64, True, "at once", "term", USUAL)
-DESIGNS: Final = [
+PLAIN: Final = LIBRARY._replace(features=())
+_TIMING: Final = [each["features"] for row, each in FREEDOMS.items() if re.search("timer|tick|flight", row)]
+FROM_ASSUMPTIONS: Final = [
+    *(PLAIN._replace(**choices) for choices in FREEDOMS.values()),
+    # The features of libraries have timers too, so they meet each way of keeping time.
+    *(LIBRARY._replace(features=USUAL + features) for features in _TIMING),
+    *(PLAIN._replace(withholds=row) for row in WITHHELD),
+]
+_COMBINATIONS: Final = [
     *(Design(*each) for each in product((1, 8, 64, None), (True, False), SENDS, STEPS_BACK)),
     *(LIBRARY._replace(features=some) for count in range(1, 5) for some in combinations(USUAL, count)),
     LIBRARY._replace(features=WITHOUT_TIMERS),
     Design(None, True, "at once", "one", USUAL),
     Design(8, False, "with heartbeats", "one", USUAL),
 ]
+DESIGNS: Final = list(dict.fromkeys(_COMBINATIONS + FROM_ASSUMPTIONS))
 PLANTED: Final = (*FAULTS, *SUBTLE, *AFTER_CHANGES)
 NEEDED_FEATURE: Final = {fault: feature for feature, faults in IN_FEATURES.items() for fault in faults}
 HARMLESS: Final[dict[str, Callable[[Design], bool]]] = {
@@ -135,13 +152,32 @@ HARMLESS: Final[dict[str, Callable[[Design], bool]]] = {
 """The designs in which a fault cannot do harm, each with the reason."""
 
 
+def profile_of(program: InProcessCluster) -> Profile:
+    session = play(program, scenes("talk")[0], SEEDS[0], STAGES[0]).session
+    return Profile.from_world(session.world(session.main), frozenset({"snapshot", "change"}))
+
+
+def runnable(design: Design) -> list[tuple[Stage, Scene]]:
+    """Return the scripts that a design reports enough for."""
+    profile = profile_of(design.build()) if design.withholds else Profile()
+    stages = [profile.fit(stage) for stage in STAGES if not profile.skips_stage(stage)]
+    return [(stage, scene) for stage, scene in quickest_first(stages) if not profile.skips_scene(scene)]
+
+
+def is_switched_off(design: Design, scene: Scene) -> bool:
+    """Return whether the tests know that a design reports too little for a script."""
+    stage = next((stage for stage, each in runnable(design) if each is scene), None)
+    profile = profile_of(design.build())
+    return stage is None or bool(profile.why_not(scene.reads) or try_once(design.build(), stage, scene, SEEDS[0]).unmet)
+
+
 def find_failure(program: InProcessCluster, stage: Stage, scripts: Sequence[Scene]) -> Scene | None:
     """Return the first script that fails, if any."""
     return next((scene for scene in scripts if try_once(program, stage, scene, SEEDS[0]).broken), None)
 
 
 def judge_fault(fault: Fault, designs: Sequence[Design]) -> dict[Design, str]:
-    """Return the outcome of a fault in each design: "caught", "harmless", "MISSED" or "NOT HARMLESS".
+    """Return the outcome of a fault in each design: "caught", "harmless", "switched off", "MISSED" or "NOT HARMLESS".
 
     To save time, the scripts that have caught the fault run first, and where it is harmless, no others do.
     """
@@ -149,15 +185,28 @@ def judge_fault(fault: Fault, designs: Sequence[Design]) -> dict[Design, str]:
     designs = [design for design in designs if fault not in NEEDED_FEATURE or design.has(NEEDED_FEATURE[fault])]
     is_harmless = HARMLESS.get(fault.name, lambda design: False)
     outcomes, proven = {}, []
-    for design in sorted(designs, key=is_harmless):
-        if is_harmless(design):
+    for design in sorted(designs, key=lambda each: (is_harmless(each), bool(each.withholds))):
+        if design.withholds:
+            outcomes[design] = "harmless" if is_harmless(design) else _judge_withheld(fault, stage, design)
+        elif is_harmless(design):
             outcomes[design] = "NOT HARMLESS" if find_failure(design.build(fault), stage, proven) else "harmless"
-            continue
-        others = [scene for _, scene in quickest_first([stage]) if scene not in proven]
-        failed = find_failure(design.build(fault), stage, proven + others)
-        outcomes[design] = "caught" if failed else "MISSED"
-        proven += [failed] if failed in others else []
+        else:
+            others = [scene for _, scene in quickest_first([stage]) if scene not in proven]
+            failed = find_failure(design.build(fault), stage, proven + others)
+            outcomes[design] = "caught" if failed else "MISSED"
+            proven += [failed] if failed in others else []
     return outcomes
+
+
+def _judge_withheld(fault: Fault, stage: Stage, design: Design) -> str:
+    """Return "MISSED" if a design that reports less passes the very script that would otherwise catch a fault."""
+    scripts = [scene for _, scene in quickest_first([stage])]
+    decisive = find_failure(design._replace(withholds="").build(fault), stage, scripts)
+    if decisive is not None and is_switched_off(design, decisive):
+        return "switched off"
+    own = [(each, scene) for each, scene in runnable(design) if each.name == stage.name]
+    own.sort(key=lambda pair: pair[1] is not decisive)
+    return "caught" if any(find_failure(design.build(fault), each, [scene]) for each, scene in own) else "MISSED"
 
 
 def try_until_tested(program: InProcessCluster, stage: Stage, scene: Scene) -> Tried:
@@ -171,25 +220,32 @@ def try_until_tested(program: InProcessCluster, stage: Stage, scene: Scene) -> T
 def judge_correct(design: Design) -> tuple[list[str], list[str]]:
     """Return the names of the scripts that a correct design fails, and of those that have tested nothing."""
     program = design.build()
-    tried = {scene.name: try_until_tested(program, stage, scene) for stage, scene in quickest_first(STAGES)}
+    tried = {scene.name: try_until_tested(program, stage, scene) for stage, scene in runnable(design)}
     return [name for name in tried if tried[name].broken], [name for name in tried if tried[name].unmet]
 
 
-def main(names: Sequence[str]) -> int:
+def main(arguments: Sequence[str]) -> int:
     """Print a row for each named fault, and with "correct" for each design. Return 1 if a verdict is wrong."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*")
+    parser.add_argument("--sample", type=int, metavar="N")
+    options = parser.parse_args(arguments)
+    names, sample = options.names, options.sample
     by_design: dict[Design, Counter[str]] = {design: Counter() for design in DESIGNS}
-    for fault in (*PLANTED, *NEEDED_FEATURE):
+    for number, fault in enumerate((*PLANTED, *NEEDED_FEATURE)):
         if not names or fault.name in names:
-            outcomes = judge_fault(fault, DESIGNS)
+            turn = [FROM_ASSUMPTIONS[(number * sample + each) % len(FROM_ASSUMPTIONS)] for each in range(sample or 0)]
+            outcomes = judge_fault(fault, turn or DESIGNS)
             _print(f"{fault.stage:<12} {fault.name:<34} {_summarize(Counter(outcomes.values()))}")
             for design, outcome in outcomes.items():
                 by_design[design][outcome] += 1
                 if not outcome.islower():
                     _print(f"    {outcome}: {design}")
-    for design in DESIGNS if not names or "correct" in names else ():
+    for design in (FROM_ASSUMPTIONS if sample else DESIGNS) if not names or "correct" in names else ():
         failed, untested = judge_correct(design)
         by_design[design].update(f"FAILED {name}" for name in failed)
-        by_design[design]["not tested" if len(untested) <= MAX_UNTESTED else "NOT TESTED"] = len(untested)
+        is_tolerable = design.withholds or len(untested) <= MAX_UNTESTED
+        by_design[design]["not tested" if is_tolerable else "NOT TESTED"] = len(untested)
         _print(f"{design} | {_summarize(by_design[design])} | {'; '.join(untested)}")
     total = sum(by_design.values(), Counter())
     _print(_summarize(total))

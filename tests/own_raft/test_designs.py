@@ -9,23 +9,19 @@ import pytest
 
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.stage import STAGES, scenes
-from app.checking.own_raft.trial import play, schedules_break, try_once
+from app.checking.own_raft.trial import schedules_break, try_once
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.programs.answer import AnswerFormatError, read_answer
 from raft_core.programs.moment import Moment, ProgramError
 from tests.own_raft.designs import DESIGNS, HEARTBEAT_PACE, ONE_ENTRY, batches_of, hides
 from tests.own_raft.faults import FAULTS, WHOLE, fault, source
 from tests.own_raft.in_process import InProcessCluster
+from tests.own_raft.sweep import profile_of
 
 NAMES = [stage.name for stage in STAGES]
 SEED = 1001
 RUNS = 20
 SLOW_DESIGNS = ("applies_later", "sends_only_with_heartbeats", "own_timer_names")
-
-
-def profile_of(program: InProcessCluster) -> Profile:
-    session = play(program, scenes("talk")[0], SEED, STAGES[0]).session
-    return Profile.from_world(session.world(session.main), frozenset({"snapshot", "change"}))
 
 
 def failures(program: InProcessCluster, last: str, *, with_timers: bool) -> list[str]:
@@ -74,7 +70,7 @@ def test_no_script_is_skipped_for_the_complete_raft_with_batches() -> None:
     [
         ("reports_term_and_leadership", {"log", "vote", "candidate"}),
         ("applies_later_and_reports_no_commit", {"commit"}),
-        ("own_timer_names", {"election", "heartbeat"}),
+        ("own_timer_names", set()),
         ("own_message_format", {"vote replies", "append replies"}),
     ],
 )

@@ -86,8 +86,10 @@ def test_a_program_that_only_keeps_the_attributes_passes_every_script():
         }
     assert [name for name, each in tried.items() if each.broken] == []
     # This leader sends its no-op together with all older entries. Whether a leader leaves depends on the seed.
-    [unmet] = [each.unmet for name, each in tried.items() if each.unmet and name != "the leader leaves"]
-    assert "Figure 8 did not arise" in unmet
+    removed, figure_8 = sorted(each.unmet for name, each in tried.items() if each.unmet and name != "the leader leaves")
+    assert "Figure 8 did not arise" in figure_8
+    # A server that is no longer a member never stands for election in this program.
+    assert "S1 is no longer a member" in removed
     deviations = [deviation for each in tried.values() for deviation in each.deviations]
     assert [each.says for each in deviations if each.what in ("currentTerm", "votedFor", "role")] == []
 
@@ -141,7 +143,7 @@ STATED = {
         *("A new server starts", "latest configuration", "steps down once", "until the previous one is committed"),
         *("does not count its own copy", "an entry of its own term", "send it in InstallSnapshot"),
         *("Save it with the snapshot", "goes back to the previous one", "not a later one"),
-        *("steps down once the change is committed", "for all majorities"),
+        *("steps down once the change is committed", "for all majorities", "without counting its own vote"),
     ],
     "safety": ["A command must also be committed", "may arrive again"],
     "liveness": ["must not delay an election"],

@@ -8,7 +8,7 @@ from app.checking.own_raft.attempt import Attempt
 from app.checking.own_raft.detours import Way
 from app.checking.own_raft.in_process import COMMAND, SourceProgram
 from app.checking.own_raft.process import Timeouts
-from app.checking.own_raft.profile import Profile
+from app.checking.own_raft.profile import REASONS, Profile
 from app.checking.own_raft.report import document
 from app.checking.own_raft.running import Plan, StageRunner
 from app.checking.own_raft.stage import STAGES, quickest_first
@@ -18,12 +18,11 @@ from raft_core.script import parse, run
 from tests.own_raft.designs import OWN_MESSAGES, hides
 from tests.own_raft.faults import fault, on_starter
 from tests.own_raft.features import USUAL, WITHOUT_TIMERS
-from tests.own_raft.sweep import LIBRARY, judge_correct, try_until_tested
+from tests.own_raft.sweep import LIBRARY, PLAIN, judge_correct, try_until_tested
 from tests.own_raft.test_causes import run as run_check
 from tests.own_raft.test_sweep import FAULTS, SEED
 
 SCRIPTS = quickest_first(STAGES)
-PLAIN = LIBRARY._replace(features=())
 OWN_FORMAT = fault("", "", *OWN_MESSAGES)
 
 
@@ -65,6 +64,7 @@ def test_a_check_whose_snapshot_never_arrives_has_not_passed():
     reports = run_check(on_starter(PLAIN.source(silent)), stage.name, scene.name)
     [reported] = document(["raft"], 1, reports)["stages"]
     reason = "it never happened that S3 has no snapshot, and receives one that is older than its commitIndex"
+    reason += f". Probably {REASONS['sends snapshots']}"
     assert (reported["checks"], [each["says"] for each in reported["skipped"]]) == ([], [reason])
 
 
@@ -96,11 +96,12 @@ def test_an_event_that_the_program_hides_is_not_said_to_be_absent():
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "counts"), [(None, True), ("votes_twice", False)])
 def test_a_check_that_is_not_tested_earns_its_point_only_if_the_schedules_pass(name, counts):
-    """This program ignores its first timeout, so the only script of the stage cannot elect its leader."""
+    """This program lets seconds pass at its first timeout, so the only script of the stage cannot elect its leader."""
     handler = "    def on_election_timer(self):\n"
-    hesitates = (
-        '        if not hasattr(self, "waited"):\n            self.waited = True\n            return self.wait()\n'
-    )
+    hesitates = """        if not hasattr(self, "waited"):
+            self.waited = True
+            return self.set_timer(election=5 * self.election_timeout[1])
+"""
     text = on_starter(PLAIN.source(FAULTS.get(name))).replace(handler, handler + hesitates)
     plan = Plan(SourceProgram(COMMAND, Timeouts(), text), STAGES[-1:], seeds=1, schedules=3 if counts else 30)
     [stage] = document(["raft"], 1, list(StageRunner(plan).stages()))["stages"]

@@ -12,6 +12,7 @@ from app.checking.own_raft.message_summaries import MessageSummaries
 from app.checking.own_raft.situation import EventWatcher
 from app.checking.own_raft.stage import Scene, Stage
 from raft_core.check import Finding
+from raft_core.check.finding import is_known
 from raft_core.programs.program_cluster import ProgramCluster
 from raft_core.script import Failure, Outcome, Script, run, with_seed
 from raft_core.script.directive import Action, Directive, RunFor, RunUntil
@@ -22,6 +23,8 @@ from raft_core.sim.world import World
 
 SLICE_US: Final = 1_000
 """The time between two looks for messages to keep. No script has a shorter latency, so none arrives unseen."""
+ENTANGLED: Final = "a server would act on a message only at the tick at which it also starts an election"
+HIDDEN: Final = "some messages lack the names of Figure 2"
 
 
 class FoundError(Exception):
@@ -55,6 +58,11 @@ class Attempt:
         """The directives that have run, as an ordinary script."""
         return replace(self._scene.script, directives=tuple(self._played))
 
+    @property
+    def is_entangled(self) -> bool:
+        """Whether a server could not act on a message, because the same tick would have started its election."""
+        return is_known(self._world(), "entangled")
+
     def play(self, players: ProgramCluster, seed: int) -> Outcome:
         """Run the script. Raises FoundError if it violates a property that the stage checks."""
         script = with_seed(self._scene.script, seed)
@@ -67,12 +75,14 @@ class Attempt:
             refusals = self._watcher.refusals if ".role" in failure.directive else []
             state = failure.says.partition(": ")[2].replace("quiet is true", "no message is in flight")
             facts = ", and ".join(dict.fromkeys([*refusals, state]))
-            return f"it assumes that {premise}, but {facts}" if premise else ""
+            if premise:
+                return f"it assumes that {premise}, but {facts}"
+            return ENTANGLED if self.is_entangled else ""
         if not self._watcher.missing:
             return ""
         event = self._watcher.missing[0]
         if event.messages is not None and event.messages.type_name and self._summaries.inferred:
-            return f"some messages lack the names of Figure 2, so the tests cannot tell whether {event.says}"
+            return f"{HIDDEN}, so the tests cannot tell whether {event.says}"
         return f"it never happened that {event.says}"
 
     def _world(self) -> World:

@@ -16,13 +16,16 @@ from raft_core.check import Finding
 from raft_core.programs.disk_audit import ON_DISK, SNAPSHOT_DATA
 from raft_core.programs.exchange import Deviation, Exchange
 from raft_core.programs.reference import TIMER, Reference
+from raft_core.programs.removed_configurations import SNAPSHOT_SERVERS
 from raft_core.programs.requirements import SENT
 
 MAX_DEVIATIONS: Final = 4
 FLOOD: Final = "messages within a second"
 """A part of the error of a program that repeats a request without making progress."""
 _ELECTION_PROPERTIES: Final = frozenset({"election_safety", "one_vote_per_term", "leader_term", "monotonic_term"})
-_ELECTION_VALUES: Final = frozenset({"currentTerm", "votedFor", "vote granted", "role", "term sent", TIMER})
+_ELECTION_VALUES: Final = frozenset(
+    {"currentTerm", "votedFor", "vote granted", "role", "term sent", TIMER, SNAPSHOT_SERVERS}
+)
 
 
 @dataclass(slots=True, frozen=True)

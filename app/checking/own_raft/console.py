@@ -7,14 +7,14 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from app.checking.own_raft.profile import STATE, Profile
+from app.checking.own_raft.profile import STATE, TIMING, Profile
 from app.checking.own_raft.running import StageReport
 from app.checking.own_raft.stage import SCHEDULES, Stage
 from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wording import Wording
 from app.checking.own_raft.wrong_step import WrongStep
 
-STATES: Final = {"passed": "passed", "failed": "FAILED", "not_attempted": "not attempted"}
+STATES: Final = {"passed": "passed", "failed": "FAILED", "incomplete": "INCOMPLETE", "not_attempted": "not attempted"}
 COVERAGE: Final = {
     "scripts": ("run of a script", "runs of scripts"),
     "schedules": ("schedule of faults", "schedules of faults"),
@@ -118,12 +118,16 @@ class Console:
                 yield f"    Not tested: {_some([_title(check) for check in report.skipped])}."
         elif stage.name == "talk":
             yield from (f"    Some checks will be skipped: {profile.reasons[state]}." for state in _hidden(profile))
+            missed = [profile.reasons[name] for name in TIMING if name in profile.lacks]
+            yield from (f"    Some checks may not be able to run: {reason}." for reason in missed)
             if "disk" in profile.lacks and "crashes" not in profile.lacks:
                 yield "    The program saves nothing yet, which is fine until persistence (or with --no-crashes)."
         else:
             yield from self._pass(report)
 
     def _pass(self, report: StageReport) -> Iterator[str]:
+        if report.state == "incomplete":
+            yield f"    {report.says}"
         counts = [(report.coverage[key], names) for key, names in COVERAGE.items() if report.coverage[key]]
         yield f"    Covered: {', '.join(f'{count:,} {names[count > 1]}' for count, names in counts)}."
         for reason, titles in _by_reason({_title(check): check.says for check in report.skipped}).items():

@@ -10,10 +10,12 @@ from app.checking.own_raft.stage import Scene, Stage
 from raft_core.check.finding import NEEDS, PROPERTIES, is_known
 from raft_core.sim.world import World
 
-STATE: Final = ("term", "role", "candidate", "vote", "log", "commit", "election", "heartbeat")
-"""The features that a program can expose: its reported state, and the two timers that scripts fire by name."""
+STATE: Final = ("term", "role", "candidate", "vote", "log", "commit")
+"""The state that a program can report."""
 REPLIES: Final = ("vote replies", "append replies")
 """The replies whose results the checkers read."""
+TIMING: Final = ("timeouts", "pace", "sends snapshots")
+"""The requirements of the scripts that go beyond Figure 2. A program that misses one still runs every script."""
 REASONS: Final = {
     "term": 'the program does not report its "term"',
     "role": 'the program does not report its "role"',
@@ -21,8 +23,10 @@ REASONS: Final = {
     "vote": 'the program does not report its "vote"',
     "log": 'the program does not report its "log"',
     "commit": 'the program does not report its "commit" index, and does not apply entries as it commits them',
-    "election": 'the program sets no timer called "election"',
-    "heartbeat": 'the program sets no timer called "heartbeat"',
+    "timeouts": "the program's election timeouts are outside the range that it is given",
+    "pace": "the program takes longer than a heartbeat interval to act on a message or a command",
+    "sends snapshots": "a follower that lacks the entries of the leader's snapshot does not install it within four "
+    "heartbeats",
     "vote replies": 'the program sends no "RequestVoteReply" with "granted"',
     "append replies": 'the program sends no "AppendEntriesReply" with "success"',
     "crashes": "--no-crashes is set",
@@ -70,6 +74,10 @@ class Profile:
     def skips_scene(self, scene: Scene) -> str:
         """Return the reason why a script cannot judge the program, or ""."""
         return self.why_not(scene.needs)
+
+    def explain_premise(self, scene: Scene) -> str:
+        """Return the missed requirement that can keep a script from its situation, or ""."""
+        return self.why_not([name for name in TIMING if name != "sends snapshots" or "snapshot" in scene.needs])
 
     def unchecked(self, stage: Stage) -> dict[str, str]:
         """Return the properties of a stage that cannot be checked, with the reasons."""

@@ -39,7 +39,8 @@ def _stage(report: StageReport) -> dict[str, Any]:
         ],
         "says": report.says,
         "skipped": [
-            _names(check) | {"says": check.says, "counts": report.earns_point(check)} for check in report.skipped
+            _names(check) | {"says": check.says, "counts": report.earns_point(check), "switched_off": check.is_lacking}
+            for check in report.skipped
         ],
         "unchecked": report.unchecked,
         "covered": dict(sorted(report.coverage.items())),

@@ -7,15 +7,17 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Executor, ProcessPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
+from fractions import Fraction
 from itertools import groupby
 from multiprocessing import get_context
 from typing import Final
 
+from app.checking.own_raft.attempt import HIDDEN
 from app.checking.own_raft.earlier_failures import EarlierFailures
 from app.checking.own_raft.explanations import Explanations
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
-from app.checking.own_raft.profile import Profile
+from app.checking.own_raft.profile import TIMING, Profile
 from app.checking.own_raft.remote import in_current_folder
 from app.checking.own_raft.stage import SCHEDULES, SEEDS, STAGES, Scene, Stage, quickest_first, scenes
 from app.checking.own_raft.talk import interview
@@ -23,21 +25,26 @@ from app.checking.own_raft.trial import Broken, Program, Tried, seed_of, try_onc
 from app.checking.own_raft.verdict import Check, passed
 from app.checking.own_raft.wording import Wording
 from app.common.memory import tune_garbage_collector
-from raft_core.check import PROPERTIES
 from raft_core.programs.exchange import Deviation
 
 BATCH: Final = 25
 """The number of consecutive schedules in one worker task."""
 SHORT_TIMEOUTS: Final = Timeouts(1.0, 5.0, 1.0)
 """Shorter timeouts for a program that has already timed out once."""
-LAST_STAGE: Final = STAGES[-1]
+MAX_UNTESTED: Final = Fraction(1, 5)
+"""The share of a stage's checks that may be untested in a stage that passes."""
+SEEDS_PER_STAGE: Final = 1_000_000
+"""The distance between the seeds from which consecutive stages draw their schedules."""
+COMPARE: Final = 'Compare your design with "What the tests assume" in docs/reference/program-protocol.md'
 RETRY: Final = ", which failed last time"
 STOPPED: Final = "the run stopped, because the program could not answer"
 
 
 @dataclass(slots=True)
 class StageReport:
-    """The result of a stage. `state` is "passed", "failed" or "not_attempted", for the reason in `says`.
+    """The result of a stage. `state` is "passed", "failed", "incomplete" or "not_attempted".
+
+    `says` has the reason why a stage was not attempted, or what to change so that it is complete.
 
     `skipped` and `unchecked` have the reasons for the checks and the properties that were left out. `deviations` has
     the first difference from Figure 2 of each kind, in the scripts that passed.
@@ -57,7 +64,22 @@ class StageReport:
 
         A correct design may avoid a situation, but so may a mistake. So the rest of the stage has to pass.
         """
-        return self.state == "passed" and not skipped.is_lacking
+        return self.state in ("passed", "incomplete") and not skipped.is_lacking
+
+    def conclude(self, profile: Profile) -> None:
+        """Set the state of a stage whose checks have all had their turn."""
+        count = len(self.checks) + len(self.skipped)
+        if any(check.state == "failed" for check in self.checks):
+            self.state = "failed"
+        elif len(self.skipped) > MAX_UNTESTED * count:
+            lacks = [each.says for each in self.skipped if each.is_lacking]
+            lacks += [says for name in TIMING if (says := profile.why_not([name])) and self._mentions(says)]
+            remedy = f"Change this: {'; '.join(dict.fromkeys(lacks))}" if lacks else COMPARE
+            self.state = "incomplete"
+            self.says = f"{len(self.skipped)} of {count} checks could not run. {remedy}."
+
+    def _mentions(self, reason: str) -> bool:
+        return any(check.says.endswith(reason) for check in self.skipped)
 
 
 @dataclass(slots=True, frozen=True)
@@ -71,7 +93,7 @@ class Plan:
     program: Program
     stages: tuple[Stage, ...] = STAGES
     seed: int = 1
-    schedules: int = 300
+    schedules: int = 200
     workers: int = 1
     seeds: int = SEEDS
     check: str = ""
@@ -109,8 +131,6 @@ class StageRunner:
         self._explanations = Explanations(plan.wording, plan.seed, f"{plan.schedules} {SCHEDULES}")
         self._fatal: tuple[str, Check] | None = None
         self._first_runs: dict[tuple[str, str], Tried] = {}
-        # Stages that have the same schedules share one run of them, which checks all properties.
-        self._shared: dict[tuple[Stage, range], Tried] = {}
 
     def stages(self) -> Iterator[StageReport]:
         """Run the stages and yield a report for each."""
@@ -181,8 +201,7 @@ class StageRunner:
             self._run_schedules(report)
         if report.skipped and not report.checks:
             return StageReport(stage, "not_attempted", says=report.skipped[0].says, skipped=report.skipped)
-        if any(check.state == "failed" for check in report.checks):
-            report.state = "failed"
+        report.conclude(self.profile)
         return report
 
     def _run_scene(self, report: StageReport, scene: Scene) -> None:
@@ -213,11 +232,14 @@ class StageRunner:
         skipped = replace(passed(scene), state="skipped")
         if says := self.profile.why_not(scene.reads):
             return replace(skipped, says=says, is_lacking=True)
-        if tried.stopped_at is not None:
-            return replace(skipped, says=tried.unmet)
-        if tried.unmet:
-            return replace(skipped, says=self.profile.why_not(scene.event_needs) or tried.unmet)
-        return passed(scene)
+        if not tried.unmet:
+            return passed(scene)
+        if tried.stopped_at is None and (says := self.profile.why_not(scene.event_needs)):
+            return replace(skipped, says=says, is_lacking=True)
+        if tried.unmet.startswith(HIDDEN):
+            return replace(skipped, says=tried.unmet, is_lacking=True)
+        missed = self.profile.explain_premise(scene)
+        return replace(skipped, says=f"{tried.unmet}. Probably {missed}" if missed else tried.unmet)
 
     def _run_schedules(self, report: StageReport) -> None:
         stage, name = report.stage, f"{self._plan.schedules} {SCHEDULES}"
@@ -249,23 +271,9 @@ class StageRunner:
 
     def _schedules(self, stage: Stage, numbers: range) -> Tried:
         """Run fault schedules until one violates a property of the stage."""
-        last = self.profile.fit(LAST_STAGE)
-        if stage.faults == "calm":
-            shared = Stage("calm", "", frozenset(PROPERTIES) - {"durability"}, "calm")
-        elif stage.inputs == last.inputs and not self.profile.skips_stage(last):
-            shared = last
-        else:
-            shared = stage
-        if (shared, numbers) not in self._shared:
-            self._shared[shared, numbers] = self._run_batches(shared, numbers)
-        tried = self._shared[shared, numbers]
-        if tried.broken is None or tried.broken.finding is None or tried.broken.finding.property in stage.judges:
-            return tried
-        # The violated property belongs to a later stage, so continue with only this stage's properties.
-        return self._run_batches(stage, numbers)
-
-    def _run_batches(self, stage: Stage, numbers: range) -> Tried:
-        parts = [(stage, self._plan.seed, first, min(BATCH, numbers.stop - first)) for first in numbers[::BATCH]]
+        # Each stage draws its own schedules, so that it adds to what the earlier ones have covered.
+        seed = self._plan.seed + SEEDS_PER_STAGE * [each.name for each in STAGES].index(stage.name)
+        parts = [(stage, seed, first, min(BATCH, numbers.stop - first)) for first in numbers[::BATCH]]
         return self._first_failure(try_schedules, parts)
 
     def _first_failure(self, work: Callable[..., Tried], parts: Sequence[tuple[object, ...]]) -> Tried:

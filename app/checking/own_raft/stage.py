@@ -14,7 +14,7 @@ from app.common.data import data_folder
 from raft_core.check import PROPERTIES
 from raft_core.script import Script, parse
 from raft_core.script.directive import Action, Directive
-from raft_core.sim.intervention import ChangeMembership, Crash, Restart, TakeSnapshot, Wipe
+from raft_core.sim.intervention import ChangeMembership, Crash, ExpireElectionTimer, Restart, TakeSnapshot, Wipe
 
 SEEDS: Final = 30
 """The number of seeds that a script is run with, if it leaves anything to chance."""
@@ -76,8 +76,6 @@ _NEEDS: Final = {
     "candidate": r"\bcandidate\b|!= follower",
     "vote": r"\.voted_for\b",
     "log": r"\.last_index\b|\.last_term\b|\.voters\b",
-    "election": r"^timeout ",
-    "heartbeat": r"^heartbeat ",
     "crashes": r"^restart ",
     "snapshot": r"^snapshot ",
     "change": r"^add |^remove ",
@@ -150,9 +148,14 @@ class Scene:
 
     @property
     def needs(self) -> list[str]:
-        """The state, timers and inputs without which the script cannot judge a program."""
+        """The state and inputs without which the script cannot judge a program."""
         text = "\n".join(directive.action.directive for directive in self.script.directives)
         return [need for need in _find_needs(text) if need not in self.optional]
+
+    @property
+    def starts_elections(self) -> bool:
+        """Whether the script chooses who stands for election."""
+        return any(isinstance(directive.action, ExpireElectionTimer) for directive in self.script.directives)
 
     @property
     def event_needs(self) -> list[str]:

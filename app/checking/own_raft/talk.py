@@ -9,11 +9,12 @@ from app.checking.own_raft.attempt import FoundError
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.stage import Scene, Stage
+from app.checking.own_raft.timing import find_missed_requirements
 from app.checking.own_raft.trial import play
 from app.checking.own_raft.verdict import Check, passed, unanswered, watch
 from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.edition import first_world
-from raft_core.role import NEVER
+from raft_core.role import LEADER, NEVER
 
 QUIET_S = 0.05
 """The time to watch an idle program for unexpected output."""
@@ -54,7 +55,8 @@ def interview(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int
         return Interview([unanswered(processes, scene, seed, found.finding, reference, transcript)], profile)
     finally:
         processes.witnesses = ()
-    profile = Profile.from_world(session.world(session.main), processes.wants)
+    world = session.world(session.main)
+    profile = Profile.from_world(world, processes.wants)
     contradiction = processes.contradiction()
     noisy = processes.find_noisy_server(QUIET_S)
     noise = f"{noisy} printed to stdout without an input. Print exactly one line for each input." if noisy else ""
@@ -65,6 +67,12 @@ def interview(processes: ProgramProcesses, stage: Stage, scene: Scene, seed: int
     starts = [each for each in reference.duties.omissions if each.exchange.moment.starts]
     if checks[-1].state == "failed" and starts:
         checks[-1] = replace(checks[-1], step=WrongStep.from_exchange(starts[0].exchange, starts[0]))
+    has_leader = any(server.node.role.kind == LEADER for server in world.members())
+    if has_leader and all(check.state == "passed" for check in checks):
+        commits = any(server.node.machine.values for server in world.members())
+        takes_snapshots = not profile.why_not(("snapshot", "log"))
+        missed = find_missed_requirements(processes, commits=commits, takes_snapshots=takes_snapshots)
+        profile = replace(profile, lacks=profile.lacks | missed)
     return Interview([passed(scene), *checks], profile)
 
 

@@ -25,6 +25,8 @@ from raft_core.sim.settings import Scenario
 
 DETERMINISM_INTERVAL = 20
 """The number of schedules between determinism checks, which replay all input in new processes."""
+OTHER_SEEDS = range(100, 600, 100)
+"""The offsets of the seeds for an unlucky run. They stay clear of those that `seed_of` returns."""
 COMPACTIONS_INTERVAL = 5
 """One in this many schedules takes snapshots during a membership change, if the stage uses both."""
 
@@ -64,7 +66,7 @@ class Tried:
 
     `unmet` says why a script has tested nothing, and `stopped_at` is the line of the premise that ended it, if any.
     `deviations` has the first difference from Figure 2 of each kind, if the run was compared. `way` is how the
-    script ran.
+    script ran. A run `is_unlucky` if another seed may reach the situation that it missed.
     """
 
     broken: Broken | None = None
@@ -73,6 +75,7 @@ class Tried:
     stopped_at: int | None = None
     way: Way = Way.AS_WRITTEN
     deviations: tuple[Deviation, ...] = ()
+    is_unlucky: bool = False
 
 
 def seed_of(seed: int, number: int) -> int:
@@ -112,7 +115,7 @@ def try_once(
     """
     untested, witnesses = [], players.witnesses
     try:
-        for way in list(Way)[first:] if "election" in scene.needs else [Way.AS_WRITTEN]:
+        for way in list(Way)[first:] if scene.starts_elections else [Way.AS_WRITTEN]:
             reference = Reference() if compares else None
             players.witnesses += (reference,) if reference else ()
             tried = _try_way(players, stage, scene, seed, way)
@@ -126,7 +129,16 @@ def try_once(
 
 
 def _try_way(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, way: Way) -> Tried:
-    """Run a script in one way, and lengthen it until its events happen, if the script allows."""
+    """Run a script in one way. Repeat it with other seeds while a program's own random timeouts get in the way."""
+    tried = _try_lengths(players, stage, scene, seed, way)
+    for offset in OTHER_SEEDS:
+        if tried.is_unlucky:
+            tried = _try_lengths(players, stage, scene, seed + offset, way)
+    return tried
+
+
+def _try_lengths(players: ProgramCluster, stage: Stage, scene: Scene, seed: int, way: Way) -> Tried:
+    """Run a script, and lengthen it until its events happen, if the script allows."""
 
     def try_with(copies: list[Copy]) -> Tried:
         return _try_attempt(players, Attempt(stage, scene, way, copies), seed)
@@ -164,7 +176,7 @@ def _try_attempt(players: ProgramCluster, attempt: Attempt, seed: int) -> Tried:
     except FoundError as found:
         return Tried(replace(_broken(players, seed, found.finding), script=attempt.script))
     if reason := attempt.why_untested(failure):
-        return Tried(unmet=reason, stopped_at=failure.place.line if failure else None)
+        return Tried(unmet=reason, stopped_at=failure.place.line if failure else None, is_unlucky=attempt.is_entangled)
     if failure is not None:
         return Tried(Broken(seed, None, failure, script=attempt.script))
     return Tried(None, players.coverage - before)

@@ -100,7 +100,6 @@ def _reasons(starter: TypedStarter) -> dict[str, str]:
     candidate = starter.role.format(starter.constant_name("candidate"))
     return {
         "candidate": f"the program never calls {starter.method('state', 'set_role')}({candidate})",
-        **{name: f"the program never sets {starter.timer_name(name)}" for name in ("election", "heartbeat")},
         "vote replies": "the program sends no RequestVoteReply",
         "append replies": "the program sends no AppendEntriesReply",
         **{

@@ -25,7 +25,7 @@ from raft_core.observe.verdict import judged
 from raft_core.programs.exchange import Deviation
 from raft_core.programs.moment import Moment
 from raft_core.programs.program_cluster import ProgramCluster
-from raft_core.programs.reference import Reference
+from raft_core.programs.reference import CLEARED_VOTE, Reference
 from raft_core.programs.transcript import Transcript
 from raft_core.script import format_scenario
 from raft_core.session import Session
@@ -49,8 +49,7 @@ FIGURE_2: Final[dict[str, str]] = {
     "state_machine_safety": "A server applies an entry only when it is committed, in the order of the log (5.3).",
     "leader_term": "A leader can only step down, so its election timer does not run. Only a candidate becomes leader "
     "(5.1, 5.2, Figure 4).",
-    "one_vote_per_term": "A server votes once in a term. Only a newer term clears votedFor, and it must be on disk "
-    "before the server answers (5.2; Figure 2, State).",
+    "one_vote_per_term": "A server votes once in a term. Only a newer term clears votedFor (5.2; Figure 2, State).",
     "durability": "currentTerm, votedFor and log[] must be on disk before a server answers (Figure 2, State).",
     "commit_backing": "A leader commits an entry once a majority of all servers has it (5.3).",
     "own_term_commit": "A leader commits only entries of its own term by counting. Older entries are committed along "
@@ -291,6 +290,9 @@ def _of_finding(
         if failed
         else None
     )
+    if blamed and blamed[0].differs.startswith(CLEARED_VOTE):
+        # The checker reads the disk, which a program need not even have before the stage `persistence`.
+        finding = replace(finding, says=finding.says.replace("its disk no longer has", "it no longer has"))
     log = transcript.of_failure(finding.says, blamed[0] if blamed else None)
     check = Check(name, "failed", _name(finding), finding.says, script, figure_2, log)
     index = re.search(r"\b(?:index|entry) (\d+)", finding.says)

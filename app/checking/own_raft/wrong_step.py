@@ -13,6 +13,7 @@ from raft_core.programs.disk_audit import ON_DISK
 from raft_core.programs.exchange import Deviation, Exchange
 from raft_core.programs.log_comparison import describe_log
 from raft_core.programs.moment import Moment
+from raft_core.programs.removed_configurations import SNAPSHOT_SERVERS
 from raft_core.programs.requirements import APPLIED
 
 MAX_LENGTH: Final = 240
@@ -24,7 +25,7 @@ _VARIABLES: Final = {
     "commitIndex": ("commit_index", "answer.commit"),
     "snapshot": ("last_included_index", "last_included_term", "answer.snapshot"),
     "decision": ("commit_index", "answer.commit", "role", "answer.role"),
-    "snapshot data": (),
+    **dict.fromkeys(("snapshot data", SNAPSHOT_SERVERS), ()),
     "restored index": ("answer.restore",),
     **dict.fromkeys(("role", "stepping down"), ("role", "answer.role")),
     **dict.fromkeys(("log", "new entry", "configuration"), ("log", "answer.log")),

@@ -13,7 +13,8 @@ from typing import Final
 
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
-from app.checking.own_raft.running import BATCH, LAST_STAGE
+from app.checking.own_raft.running import BATCH
+from app.checking.own_raft.stage import STAGES
 from app.checking.own_raft.trial import Program, strategy_of, try_schedules
 from app.cli.benchmarks.measurer import cpu_seconds
 from raft_core.explore.schedule import run_schedule
@@ -72,7 +73,7 @@ def _steps(players: Players | None, numbers: range) -> int:
         run_schedule(
             schedule_seed(SEED, number),
             largest=5,
-            strategy=strategy_of(LAST_STAGE, number),
+            strategy=strategy_of(STAGES[-1], number),
             converge=True,
             players=players,
         ).steps
@@ -85,7 +86,7 @@ def _run_in_parallel(command: tuple[str, ...], workers: int) -> int:
     program = Program(command, Timeouts())
     with ProcessPoolExecutor(workers, mp_context=get_context("spawn")) as pool:
         parts = [
-            pool.submit(try_schedules, program, LAST_STAGE, SEED, first, BATCH) for first in range(0, SCHEDULES, BATCH)
+            pool.submit(try_schedules, program, STAGES[-1], SEED, first, BATCH) for first in range(0, SCHEDULES, BATCH)
         ]
         for part in parts:
             part.result()

@@ -36,14 +36,16 @@ def grade_report(assignment: GradedLesson, file: str, content: bytes, created: i
     """Return one result per graded stage, or a single `unreadable` result if the file is not a report."""
     try:
         report = json.loads(content)
-        found = {stage["name"]: _found(stage) for stage in report["stages"]}
+        found = {stage["name"]: deciding_checks(stage) for stage in report["stages"]}
+        remedies = {each["name"]: str(each["says"]) for each in report["stages"] if each.get("state") == "incomplete"}
         if (report["format"], report["version"]) != (FORMAT, VERSION):
             raise ValueError("another format")
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
         reason = "this is not a report; `orbital-raft test --json OUT` writes one"
         return [Result(file, "unreadable", reason, lesson=assignment.lesson)]
     return [
-        _result(assignment, scenario, found.get(scenario.id, {}), file, created) for scenario in assignment.scenarios
+        _result(assignment, scenario, found.get(scenario.id, {}), remedies.get(scenario.id, ""), file, created)
+        for scenario in assignment.scenarios
     ]
 
 
@@ -55,13 +57,18 @@ def _scenario(number: int, stage: Stage) -> Scenario:
     return Scenario(stage.name, number, stage.name, stage.title, 0, (), (), {}, (step,), "", "", "", Path())
 
 
-def _found(stage: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
-    """Return the check that decides each goal: the first one that failed, or else the one with the goal's name."""
+def deciding_checks(stage: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
+    """Return the check that decides each goal of a report's stage.
+
+    That is the first one that failed, or else the first that the program switched off, or else the one with the goal's
+    name. So hiding a mistake from a check earns no more than failing it.
+    """
     checks = [*stage["checks"], *({**check, "state": "skipped"} for check in stage.get("skipped", ()))]
     found = {_without_count(check["name"]): check for check in checks}
-    for check in reversed(checks):
-        if check["state"] == "failed":
-            found[_without_count(check.get("goal", check["name"]))] = check
+    switched_off = [check for check in checks if check.get("switched_off") is True]
+    failed = [check for check in checks if check["state"] == "failed"]
+    for check in reversed(failed + switched_off):
+        found[_without_count(check.get("goal", check["name"]))] = check
     return found
 
 
@@ -70,9 +77,17 @@ def _without_count(name: str) -> str:
 
 
 def _result(
-    assignment: GradedLesson, scenario: Scenario, found: Mapping[str, Mapping[str, Any]], file: str, created: int
+    assignment: GradedLesson,
+    scenario: Scenario,
+    found: Mapping[str, Mapping[str, Any]],
+    remedy: str,
+    file: str,
+    created: int,
 ) -> Result:
-    """Grade one stage. Later checks count only if the first passed, since an idle program violates no rule."""
+    """Grade one stage. Later checks count only if the first passed, since an idle program violates no rule.
+
+    An incomplete stage has a `remedy`.
+    """
     passed = {goal.title: _earns_point(found.get(goal.title, {})) for goal in scenario.goals}
     first = scenario.goals[0].title
     skipped = {name for name, check in found.items() if check["state"] == "skipped"}
@@ -88,7 +103,9 @@ def _result(
         kind = UntestedGoal if goal.title in skipped else GoalResult
         goals.append(kind(goal.id, goal.title, worth, counts, goal.required, says=says))
     reason = f"{sum(goal.met for goal in goals)} of {len(goals)} checks count"
-    if skipped:
+    if remedy:
+        reason += f". The stage is incomplete: {remedy.removesuffix('.')}"
+    elif skipped:
         reason += f". Not tested: {'; '.join(sorted(skipped))}"
     return Result(
         file,

@@ -21,7 +21,6 @@ LAB_REASONS: Final = {
     "vote": "no field of your Raft struct was recognized as votedFor",
     "log": "no field of your Raft struct was recognized as the log",
     "commit": "no field of your Raft struct was recognized as commitIndex",
-    "heartbeat": "no server became leader in the first run",
     "vote replies": "no field of your RequestVote reply was recognized as VoteGranted",
     "append replies": "no field of your AppendEntries reply was recognized as Success",
     "snapshot": "Snapshot() did not shorten the log or save a snapshot in a trial run",

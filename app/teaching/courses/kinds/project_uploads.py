@@ -14,11 +14,13 @@ from app.checking.own_raft.report import FORMAT, VERSION
 from app.common.archives import read_archive, write_archive
 from app.common.errors import RequestError
 from app.learning.judging.assignment import GradedLesson as Stages
+from app.learning.lessons.model import Scenario
 from app.teaching.autograders.hand_ins import MAX_SOURCE_FILES, MAX_SOURCE_KIB, find_unsafe_path
 from app.teaching.autograders.toolchains import MAIN_FILES, find_toolchain
 from app.teaching.courses.kind import Marks
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.telling import number
+from app.teaching.grading.stages import deciding_checks
 from raft_core.text import printable
 
 MAX_MESSAGE_LENGTH: Final = 500
@@ -54,11 +56,7 @@ def read_upload(stages: Stages, text: str, source: Mapping[str, str]) -> tuple[d
         if (report["format"], report["version"]) != (FORMAT, VERSION):
             raise ValueError("another format")
         reported = {stage["name"]: stage for stage in report["stages"]}
-        reduced = [
-            {"name": stage.id, "checks": _reduce(reported[stage.id])[: len(stage.goals)]}
-            for stage in stages.scenarios
-            if stage.id in reported
-        ]
+        reduced = [_reduce(reported[stage.id], stage) for stage in stages.scenarios if stage.id in reported]
         paths = (source or report.get("source", {})).items()
         files = {path.encode().decode(): code.encode() for path, code in sorted(paths)}
         digest = _digest(json.dumps(report["stages"], sort_keys=True).encode())
@@ -134,17 +132,17 @@ def _pack(files: Mapping[str, bytes]) -> bytes:
     return write_archive(files)
 
 
-def _reduce(stage: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return one check for each goal of a stage: the first that failed, or else the one with the goal's name."""
-    by_goal: dict[str, dict[str, Any]] = {}
-    for check in (*stage["checks"], *({**each, "state": "skipped"} for each in stage.get("skipped", ()))):
-        goal = check.get("goal", check["name"])
-        is_decided = goal in by_goal and by_goal[goal]["state"] == "failed"
-        if not is_decided and (check["state"] == "failed" or check["name"] == goal):
-            texts = {"name": goal, "state": check["state"], "says": check["says"]}
-            by_goal[goal] = {key: str(text)[:MAX_MESSAGE_LENGTH] for key, text in texts.items()}
-            by_goal[goal]["counts"] = check.get("counts") is True
-    return list(by_goal.values())
+def _reduce(stage: Mapping[str, Any], scenario: Scenario) -> dict[str, Any]:
+    """Return a stage with only the check that decides each goal, and the remedy if it is incomplete."""
+    deciding, checks = deciding_checks(stage), []
+    for goal in scenario.goals:
+        if (check := deciding.get(goal.title)) is not None:
+            texts = {key: str(check[key])[:MAX_MESSAGE_LENGTH] for key in ("state", "says")}
+            checks.append({"name": goal.title, **texts, "counts": check.get("counts") is True})
+    reduced = {"name": scenario.id, "checks": checks}
+    if stage.get("state") == "incomplete":
+        return reduced | {"state": "incomplete", "says": str(stage["says"])[:MAX_MESSAGE_LENGTH]}
+    return reduced
 
 
 def _digest(content: bytes) -> str:

@@ -122,7 +122,7 @@ function test(stops = true) {
   begin("testing", t("Testing…"));
   output.replaceChildren();
   entries = [];
-  resetStages("passed", "failed", "not_attempted");
+  resetStages("passed", "failed", "incomplete", "not_attempted");
   for (const id of ["report", "test-all"]) byId(id).hidden = true;
   const states = /** @type {string[]} */ ([]);
   sandbox.call({ type: "test", source: ran, stage: lastStage.value, earlier, stops, ...last && { last } }, (event) => {

@@ -33,6 +33,7 @@ const STATES = {
   running: t("Running"),
   passed: t("Passed"),
   failed: t("Failed"),
+  incomplete: t("Incomplete"),
   not_attempted: t("Not attempted"),
 };
 

@@ -161,12 +161,11 @@ class ProgramServer(Player):
             self._advance_to(world, machine, moment, fired=name)
             effect.add(moment.answer)
             self._carry_out(world, machine, moment, None)
-        self._run_ahead(world, machine, effect, skipped=set())
+        if not effect.is_complete:
+            self._run_ahead(world, machine, effect, skipped=set())
 
     def _run_ahead(self, world: World, machine: Server, effect: TimerEffect, skipped: set[str]) -> None:
         """Advance the program's clock from timer to timer until an effect is complete. Undo that if it is in vain."""
-        if effect.is_complete:
-            return
         earlier = self.at, self.timers.copy(), self.ahead_us, machine.node.timer_draws
         now_us, until_us, progress = machine.local_us(world.time_us), self.ahead_us + effect.within_us, effect.progress
         moments: list[Moment] = []

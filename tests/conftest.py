@@ -87,11 +87,11 @@ def pytest_collection_finish() -> None:
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
     """Use more workers than processors, because tests of browsers and servers often wait.
 
-    Each worker collects all tests and fills its own caches, so the short run gets fewer. With `--pdb`, run the tests in
-    the main process.
+    Each worker collects all tests and fills its own caches, so the short run gets only one for each processor. With
+    `--pdb`, run the tests in the main process.
     """
     processors = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    wanted = processors + 1 if config.option.short else 2 * processors
+    wanted = processors if config.option.short else 2 * processors
     return 0 if config.option.usepdb else min(wanted, MAX_WORKERS)
 
 

@@ -11,7 +11,7 @@ REMAINING = f"not ({SHORT}) and not exhaustive"
 
 
 def pytest_addoption(parser):
-    parser.addoption("--quick", action="store_true", help="run the checks and the fast tests only, without a browser")
+    parser.addoption("--quick", action="store_true", help="run the linters and the fast tests only, without a browser")
     parser.addoption(
         "--short",
         action="store_true",

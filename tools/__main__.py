@@ -16,8 +16,8 @@ from tools.environment import ROOT, Environment, executable, is_offline, stop
 COMMANDS: Final = {
     "run": "start the lab on 127.0.0.1:8000, in a browser where there is a screen",
     "site": "write the lab as a static site, into build/site or the given folder",
-    "test": "run the checks, the fast tests and one browser test for each page and lesson",
-    "test-all": "run every test, also the sweeps that CI only samples, after installing the packages that they need",
+    "test": "run the linters, the fast tests and a browser test of the main pages",
+    "test-all": "run every test, also those that CI leaves out, after installing the packages that they need",
     "check": "run the checks alone: lint, format, types, layers, JavaScript",
     "legibility": "play random runs in the sandbox, and list the texts that cannot be read",
     "mutate": "change the protocol in many small ways, and list the changes that no test notices",

@@ -67,6 +67,7 @@ def test_counterexample_shows_real_end_times_and_marks_the_impossible_result(
     assert [row for row in rows if "impossible" in row] == ["c2 get x a 5 6 <- impossible"]
 
 
+@pytest.mark.slow
 def test_verdict_is_printed_before_shrinking(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -90,6 +90,7 @@ def test_every_safety_property_has_a_violating_variant() -> None:
 
 
 @pytest.mark.parametrize("variant", VARIANTS)
+@pytest.mark.slow
 def test_property_is_reported_once_per_set_of_servers(variant: str) -> None:
     about = [(finding.property, finding.servers) for finding in findings_of(variant)]
     assert len(about) == len(set(about))

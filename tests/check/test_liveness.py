@@ -59,6 +59,7 @@ NOBODY_COMMITS: Final = replace(RAFT, may_commit=silenced(RAFT.may_commit))
 
 
 @pytest.mark.parametrize("preset", TIMINGS)
+@pytest.mark.slow
 def test_undisturbed_cluster_elects_and_commits_with_every_preset(preset: str) -> None:
     text = f"cluster S1 S2 S3 S4 S5 timing={preset}\nrun until leader != none\nclient c1 put x 1\nrun 30s"
     assert verdicts(text) == {"L-1": "held", "L-2": "held", "L-3": NEVER_HELD}

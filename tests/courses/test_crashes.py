@@ -68,6 +68,7 @@ def test_answer_to_a_homework_problem_is_graded(term, serve, keys):
 
 
 @pytest.mark.parametrize(("kind", "exercise"), [("quiz", "1"), ("practice", "who-can-win-2")])
+@pytest.mark.slow
 def test_answer_in_a_problem_set_is_graded(kind, exercise, term, serve, keys):
     assignment = assign(term, kind, {"exercises": [{**WHO_CAN_WIN, "needed": 1}]})
     solve_and_crash(term, solver(term, term.join("Ada Lovelace"), assignment, keys), exercise)

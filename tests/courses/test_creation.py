@@ -263,6 +263,7 @@ def test_the_student_view_opens_nothing_of_the_real_course(term):
     assert term.admin.refused("POST", f"{preview.path}/copy", wanted) == (403, "staff_only")
 
 
+@pytest.mark.slow
 def test_the_student_view_is_deleted_after_a_day_or_with_its_course(term, serve):
     project = term.assign("project")
     view(term, term.owner, project)

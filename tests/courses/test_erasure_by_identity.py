@@ -122,6 +122,7 @@ class GeneratedCourse:
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("kind", ["single lecture", "extended", "moved"])
+@pytest.mark.ci_sample("single lecture-0", "extended-1", "moved-0")
 def test_everything_of_one_person_goes_and_nothing_of_another_changes(serve, tmp_path, kind, seed):
     def stored(values):
         return found_in(files_in(tmp_path / "data"), values)

@@ -20,6 +20,7 @@ GRADESCOPE = (
 JANUARY_2_2020 = 1_577_923_200
 
 
+@pytest.mark.slow
 def test_the_best_uploaded_report_counts_and_is_marked_as_self_reported(term):
     project, ada = term.assign("project", weights={"total": 50}), term.join("Ada Lovelace")
     for text in ("", "[]", '{"format": "orbital-raft-test", "version": 1, "stages": [{"name": "talk", "checks": 1}]}'):
@@ -46,6 +47,7 @@ def test_gradescope_scores_are_imported_with_late_penalties(term):
     assert ben.refused("POST", f"{term.mine(project)}/submission", {"text": ""}) == (409, "wrong_kind")
 
 
+@pytest.mark.slow
 def test_an_import_names_the_students_whose_correction_hides_their_score(term):
     project = term.assign("project", options={"source": "gradescope"})
     ada, ben = term.join("Ada Lovelace"), term.join("Ben Stone")
@@ -82,6 +84,7 @@ def test_work_that_cannot_be_graded_is_marked_and_tried_again(term, monkeypatch)
 
 
 @pytest.mark.parametrize("error", [JournalUnreachableError(), read_only(JournalError())], ids=["reading", "writing"])
+@pytest.mark.slow
 def test_a_database_outage_postpones_grading_with_a_warning(term, monkeypatch, error):
     project, ada = term.assign("project", weights={"total": 10}), term.join("Ada Lovelace")
     monkeypatch.setattr("app.teaching.courses.gradebook.logger", logger := Mock())

@@ -30,6 +30,7 @@ def move_clocks(term, seconds):
         homework._clock = homework.log._clock = context.courses.clock
 
 
+@pytest.mark.slow
 def test_excused_assignment_counts_in_no_total_until_the_excuse_is_removed(term, serve):
     first = term.assign("project", "First", due=in_days(-1), weights={"total": 10})
     second, ada = term.assign("project", "Second", weights={"total": 20}), term.join("Ada Lovelace")
@@ -89,6 +90,7 @@ def test_canvas_export_keeps_excuses_and_lists_the_grades_that_it_would_lower(te
 
 
 @pytest.mark.parametrize("kind", ["homework", "lecture", "project"])
+@pytest.mark.slow
 def test_corrected_score_keeps_its_percentage_when_the_points_change(term, serve, kind):
     assignment, ada = term.assign(kind, weights={"total": 12}), term.join("Ada Lovelace")
     correct(term, assignment, ada, 11)
@@ -100,6 +102,7 @@ def test_corrected_score_keeps_its_percentage_when_the_points_change(term, serve
     assert term.column()["Ada Lovelace"] == 11
 
 
+@pytest.mark.slow
 def test_correction_of_an_earlier_release_keeps_its_points_until_the_next_change(term, serve):
     project, ada = term.assign("project", weights={"total": 12}), term.join("Ada Lovelace")
     # These are the records of 24dce098, which name no maximum.
@@ -202,6 +205,7 @@ def test_late_work_that_an_earlier_release_left_uncollected_changes_no_grade(ter
     assert term.column()["Ada Lovelace"] == "missing"
 
 
+@pytest.mark.slow
 def test_lecture_that_nobody_joined_can_be_started_again(term):
     lecture = term.assign("lecture", weights={"total": 2})
     rehearsal = term.present(term.owner, lecture)

@@ -45,6 +45,7 @@ def test_students_can_enrol_themselves_and_undo_a_typo(term):
     assert len(term.rows()) == 4
 
 
+@pytest.mark.slow
 def test_roster_update_keeps_ids_work_and_cookies(term, serve):
     project, ada = term.assign("project"), term.join("Ada Lovelace")
     term.upload(ada, project, "talk", "election")

@@ -53,6 +53,7 @@ def test_correction_above_the_maximum_needs_permission_and_is_named_in_exports(t
     assert "Ada Lovelace is above the maximum of 10" in term.export("csv", assignments=[lecture["id"]])[1][0]
 
 
+@pytest.mark.slow
 def test_open_quizzes_and_assignments_that_have_not_begun_are_exported_only_if_chosen(term, keys):
     quiz = assign(term, "quiz", QUIZ, weights={"total": 30})
     term.assign("lecture")
@@ -74,6 +75,7 @@ def test_open_quizzes_and_assignments_that_have_not_begun_are_exported_only_if_c
 
 
 @pytest.mark.parametrize("kind", ["homework", "practice", "project"])
+@pytest.mark.slow
 def test_every_kind_follows_the_chosen_rule_for_late_work(term, kind):
     def add(**more):
         return assign(term, kind, PRACTICE, **more) if kind == "practice" else term.assign(kind, due=in_days(1), **more)

@@ -42,6 +42,7 @@ def wait(term, days):
     term.served.context.courses.clock = lambda: time.time() + days * DAY
 
 
+@pytest.mark.slow
 def test_practice_is_graded_by_mastery_until_it_is_due(term, keys):
     options = {"exercises": [{**WHO_CAN_WIN, "needed": 2, "window": 3}, {"type": "who-votes", "level": 1}]}
     practice = assign(term, "practice", options)
@@ -63,6 +64,7 @@ def test_practice_is_graded_by_mastery_until_it_is_due(term, keys):
     assert term.column()["Ada Lovelace"] == 5
 
 
+@pytest.mark.slow
 def test_quiz_reveals_nothing_until_it_closes_for_the_student(term, keys):
     quiz = assign(term, "quiz", QUIZ, weights={"total": 30})
     ada, ben = (solver(term, term.join(name), quiz, keys) for name in ("Ada Lovelace", "Ben Stone"))
@@ -103,6 +105,7 @@ def test_lateness_does_not_reveal_that_a_quiz_answer_was_right(term, keys):
     assert term.grade(ada.who, quiz)["late"] == 1
 
 
+@pytest.mark.slow
 def test_an_extension_removes_the_late_penalty_of_a_quiz(term, keys):
     quiz = assign(term, "quiz", QUIZ, due=in_days(-0.5), closes=in_days(1), late_per_day=50)
     ada, ben = (solver(term, term.join(name), quiz, keys) for name in ("Ada Lovelace", "Ben Stone"))
@@ -136,6 +139,7 @@ def test_settings_are_checked(term, keys):
         assert term.change(quiz, due=(due := in_days(days)))["closes"] == due
 
 
+@pytest.mark.slow
 def test_attempts_survive_a_restart_and_are_deleted_with_the_work(term, keys, serve):
     quiz, ada = assign(term, "quiz", QUIZ), term.join("Ada Lovelace")
     solver(term, ada, quiz, keys).solve("1", 1, right)
@@ -148,6 +152,7 @@ def test_attempts_survive_a_restart_and_are_deleted_with_the_work(term, keys, se
     assert term.column()["Ada Lovelace"] == "none"
 
 
+@pytest.mark.slow
 def test_summary_finds_the_common_misconception_and_projects_an_example(term, keys):
     misconception = TYPES["who-can-win"].levels[1].misconceptions[0]
     practice, homework = assign(term, "practice", {"exercises": [WHO_CAN_WIN]}), term.assign("homework", weights={})
@@ -189,6 +194,7 @@ def mistake(part, misconception):
     return wrong(part, None) if part.is_correct(response) else response
 
 
+@pytest.mark.slow
 def test_loading_a_course_reads_each_assignment_and_not_each_student(term, keys, monkeypatch):
     sets = [assign(term, "practice", {"exercises": [{**WHO_CAN_WIN, "needed": 1}]}) for _ in range(3)]
     project = term.assign("project")

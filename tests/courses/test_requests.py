@@ -12,6 +12,7 @@ def actions(term, who):
     return [each["action"] for each in term.history(student=who.id)]
 
 
+@pytest.mark.slow
 def test_deletion_waits_for_an_owner_and_the_record_keeps_the_scores(term, serve):
     project, ada, assistant = term.assign("project"), term.join("Ada Lovelace"), term.invite()
     term.upload(ada, project, "talk")

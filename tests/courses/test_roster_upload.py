@@ -114,6 +114,7 @@ def test_list_of_addresses_keeps_known_names_and_gets_real_ones_later(serve):
     assert term.owner.ask("PUT", path, {"text": "Gus New <st7@example.edu>"})["changed"] == ["Gus New"]
 
 
+@pytest.mark.slow
 def test_uploaded_file_is_converted_with_its_notes(serve):
     who = Term.create(serve()).owner
     content = b64encode("姓名,状态\n王小明,\n李华,退课\n".encode("gbk")).decode()

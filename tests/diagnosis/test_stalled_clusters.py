@@ -39,6 +39,7 @@ def diagnose_end(script):
 
 
 @pytest.mark.parametrize("name", STALLS)
+@pytest.mark.slow
 def test_cause_and_cures_are_named(name):
     diagnosis, (cause, scripts) = diagnose_end(STALLS[name]), EXPECTED[name]
     assert cause in "\n".join(format_diagnosis(diagnosis))

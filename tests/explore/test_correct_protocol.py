@@ -12,6 +12,7 @@ BLOCKS = 8
 
 @pytest.mark.parametrize("block", range(BLOCKS))
 @pytest.mark.slow
+@pytest.mark.ci_sample("0", "5")
 def test_two_thousand_schedules_find_nothing(block: int) -> None:
     size = SCHEDULES // BLOCKS
     outcomes = [run_schedule(seed, converge=True) for seed in range(block * size, (block + 1) * size)]
@@ -22,6 +23,7 @@ def test_two_thousand_schedules_find_nothing(block: int) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.exhaustive
 def test_longer_schedules_find_nothing_either() -> None:
     assert all(run_schedule(seed, steps=2_000).findings == () for seed in range(100_000, 100_040))
 

@@ -30,6 +30,7 @@ def test_each_variant_has_one_demonstration():
 
 
 @pytest.mark.parametrize("variant", sorted(SCRIPTS))
+@pytest.mark.slow
 def test_demonstration_is_short_and_ends_at_its_harm(variant):
     shown, kind = run_demonstration(SCRIPTS[variant]), SCRIPTS[variant].parent.name
     outcome, seen = run_and_watch(shown.script)
@@ -52,6 +53,7 @@ def test_demonstration_is_short_and_ends_at_its_harm(variant):
 
 
 @pytest.mark.parametrize("variant", sorted(SCRIPTS))
+@pytest.mark.slow
 def test_correct_raft_harms_no_client_in_the_same_run(variant):
     script = SCRIPTS[variant].read_text(encoding="utf-8").replace(f" variant={variant}", "")
     outcome, seen = run_and_watch(script)

@@ -25,6 +25,7 @@ def plan(size, *variant):
 
 
 @pytest.mark.parametrize(("variant", "plot"), LOSERS.items())
+@pytest.mark.slow
 def test_a_variant_loses_a_write_that_its_client_saw_succeed(variant, plot):
     found = find_lost_write(plan(4 if variant == "half_is_enough" else 5, variant))
     assert found.strategy == plot
@@ -41,5 +42,6 @@ def test_every_plot_is_needed():
 
 
 @pytest.mark.parametrize("size", [2, 3, 4, 5, 9])
+@pytest.mark.slow
 def test_raft_loses_no_write_in_any_plot(size):
     assert find_lost_write(plan(size)) is None

@@ -107,6 +107,7 @@ def test_exhaustive_search_finds_nothing_in_the_correct_protocol() -> None:
     assert once.states == again.states > 500
 
 
+@pytest.mark.slow
 def test_the_command_line_writes_a_counterexample(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     code = main(
         ["explore", "--variant", "E-05", "--schedules", "100", "--workers", "1", "--out", str(tmp_path / "found")]

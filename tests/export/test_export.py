@@ -94,9 +94,7 @@ def check(writer: TlaWriter, folder: Path, name: str) -> tuple[bool, int]:
 
 @pytest.mark.parametrize("name", ACCEPTED)
 @pytest.mark.slow
-@pytest.mark.ci_sample(
-    "crash_before_the_disk", "figure_7", "figure_8_e", "figure_13", "dissertation_4_6", "dissertation_6_2"
-)
+@pytest.mark.ci_sample("figure_8_e", "dissertation_4_6")
 def test_tlc_accepts_correct_runs(name: str, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCENARIOS / f"{name}.raft"))
     assert len(writer.records) > 10
@@ -106,6 +104,7 @@ def test_tlc_accepts_correct_runs(name: str, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("name", REJECTED)
 @pytest.mark.slow
+@pytest.mark.ci_sample("votes_twice", "counts_old_terms")
 def test_tlc_rejects_variant_runs(name: str, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCRIPTS[name]))
     accepted, followed = check(writer, tmp_path, name)
@@ -123,6 +122,7 @@ def test_tlc_rejects_variant_runs(name: str, tmp_path: Path) -> None:
     ],
 )
 @pytest.mark.slow
+@pytest.mark.ci_sample("Commit-index-7")
 def test_tlc_rejects_a_tampered_record(event: str, field: str, value: object, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCENARIOS / "majority_side_goes_on.raft"))
     place = next(place for place, record in enumerate(writer.records) if record["event"] == event)

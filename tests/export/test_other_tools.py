@@ -92,6 +92,7 @@ def messages_of(trace: Trace) -> Iterator[tuple[int, str, int, str]]:
 
 
 @pytest.mark.parametrize("name", RUNS)
+@pytest.mark.slow
 def test_vector_clocks_match_the_causal_order(name: str) -> None:
     trace = scenario(name)
     at: dict[tuple[int, str], Clock] = {}
@@ -241,6 +242,7 @@ def test_exports_of_a_long_run_stay_within_size_limits() -> None:
 
 
 @pytest.mark.parametrize("form", FORMS)
+@pytest.mark.slow
 def test_every_format_is_available_on_the_command_line(
     form: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -268,6 +268,7 @@ def test_command_writes_each_format_to_stdout_or_a_file(
     assert out.read_text(encoding="utf-8") == said.out
 
 
+@pytest.mark.slow
 def test_command_warns_about_students_that_moodle_cannot_match(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

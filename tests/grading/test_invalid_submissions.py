@@ -177,6 +177,7 @@ def test_invalid_key_exits_with_status_2(tmp_path: Path, capsys: pytest.CaptureF
     assert "does not contain a signing key" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_unreadable_file_does_not_trigger_the_unchecked_signature_warning(
     tmp_path: Path, key: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -188,6 +188,7 @@ def test_the_points_of_all_tests_add_up_to_the_total(tmp_path: Path) -> None:
     assert all(0 <= test["score"] <= test["max_score"] for test in tests)
 
 
+@pytest.mark.slow
 def test_archive_has_the_gradescope_scripts_and_is_reproducible() -> None:
     content = grade_package(assignment())
     assert content == grade_package(assignment())

@@ -6,6 +6,8 @@ import zipfile
 from functools import cache
 from typing import TYPE_CHECKING
 
+import pytest
+
 from app.lab.offline.export import page_of_trace
 from app.teaching.grading.owners import owners_of
 from app.teaching.grading.sources import take_inventory
@@ -24,6 +26,7 @@ def page(participant: str = "") -> str:
     return made
 
 
+@pytest.mark.slow
 def test_a_page_is_graded_like_the_trace_in_it(tmp_path: Path) -> None:
     (tmp_path / "Ada Lovelace.html").write_text(page(), encoding="utf-8")
     (tmp_path / "notes.html").write_text("<!doctype html><title>Something else</title>", encoding="utf-8")

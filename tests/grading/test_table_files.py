@@ -93,6 +93,7 @@ def test_cover_sheet_and_hidden_sheets_are_passed_over():
 
 
 @pytest.mark.parametrize("row", [b'ht="12.8">', b'hidden="1">', b'><c r="A1048576" s="0"/>'])
+@pytest.mark.slow
 def test_formatted_empty_last_row_is_ignored(row):
     last = b'<row r="1048576" ' + row + b"</row></sheetData>"
     formatted = with_sheet(lambda sheet: sheet.replace(b"</sheetData>", last))
@@ -104,6 +105,7 @@ def test_formatted_empty_last_row_is_ignored(row):
     [lambda sheet: sheet + b" " * 17_000_000, lambda sheet: sheet.replace(b'<row r="4"', b'<row r="99999999"')],
     ids=["bytes", "rows"],
 )
+@pytest.mark.slow
 def test_small_workbook_that_unpacks_to_a_huge_one_is_refused(change):
     with pytest.raises(TableFileError, match="too large"):
         read_table_file(with_sheet(change))

@@ -31,6 +31,7 @@ def grade(tmp_path, capsys, monkeypatch):
 
 
 @pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.slow
 def test_unchecked_trace_gets_a_warning_and_is_not_called_verified(grade, form):
     output, warnings = grade({"Ada": signed(session())}, form)
     assert "Signatures were not checked" in warnings
@@ -57,6 +58,7 @@ def test_edited_trace_is_named_although_the_file_has_no_place_for_it(grade, tmp_
 
 
 @pytest.mark.parametrize("participant", ["", "Ada"])
+@pytest.mark.slow
 def test_students_with_the_same_file_are_named(grade, participant):
     copied, own = signed(session(participant=participant)), signed(session(participant="", choose=wrong))
     warnings = grade({"Ada": copied, "Ben": copied.replace(b"\n", b"\r\n"), "Eve": own}, "moodle-csv")[1]

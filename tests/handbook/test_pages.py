@@ -45,6 +45,7 @@ def test_a_page_is_short_and_complete_and_its_references_exist(page):
 
 
 @pytest.mark.parametrize("pair", BOOK.runs.values(), ids=BOOK.runs)
+@pytest.mark.slow
 def test_a_run_ends_as_its_text_says_and_only_because_of_the_rule(pair):
     for ending, other in ((pair.with_rule, pair.without_rule), (pair.without_rule, pair.with_rule)):
         outcome = run(parse(f"{ending.script}expect {ending.holds}"))
@@ -55,6 +56,7 @@ def test_a_run_ends_as_its_text_says_and_only_because_of_the_rule(pair):
 
 
 @pytest.mark.parametrize("item", FIGURE_2.values(), ids=FIGURE_2)
+@pytest.mark.slow
 def test_a_rule_of_figure_2_links_to_a_step_that_it_decides(item):
     position = deciding_position(item.run)
     kept, broken = (run(parse(ending.script)) for ending in (item.run.with_rule, item.run.without_rule))

@@ -15,6 +15,7 @@ each_question = pytest.mark.parametrize("question", QUESTIONS.values(), ids=QUES
 
 
 @each_question
+@pytest.mark.slow
 def test_a_run_shows_what_its_text_says(question):
     script, holds = question.run.script, question.run.holds
     outcome = run(parse(f"{script}expect {holds}"))

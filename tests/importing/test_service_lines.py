@@ -102,6 +102,7 @@ def test_every_message_has_an_example_and_is_explained():
 
 
 @pytest.mark.parametrize("prefix", [*PREFIXES, *NEW_PREFIXES])
+@pytest.mark.slow
 def test_no_prefix_changes_the_meaning_of_a_line(prefix):
     for plain in lines_in("\n".join(KNOWN)):
         for form in (plain.text, json.dumps({"msg": plain.text}), f"level=info msg={json.dumps(plain.text)}"):
@@ -285,6 +286,7 @@ def test_command_and_lessons_write_a_page_without_a_verdict(tmp_path, capsys):
         ("etcd-second-member-never-started", "(last of 4): Asked d5a8317f60c2e94b"),
     ],
 )
+@pytest.mark.slow
 def test_reported_logs_are_explained(name, says, capsys):
     assert main(["import", *map(str, sorted(CASES.glob(f"{name}*.log")))]) == 0
     said = capsys.readouterr().out

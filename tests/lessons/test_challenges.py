@@ -81,6 +81,7 @@ def terms_in(text):
     return {*re.findall(r'data-says="([^"]+)"', marked), *re.findall(r"\w*[a-z][A-Z]\w+", text)}
 
 
+@pytest.mark.slow
 def test_the_exercise_of_a_round_uses_only_terms_that_the_learner_has_met():
     met = set()
     for scenario in (

@@ -42,6 +42,7 @@ def write(
     return write_lesson(folder, lesson, scenario, SLOW, solution, name)
 
 
+@pytest.mark.slow
 def test_valid_lesson_passes_with_a_summary(tmp_path: Path) -> None:
     code, said = report(write(tmp_path))
     assert code == 0, said

@@ -135,6 +135,7 @@ def problems(folder: Path, *args: str, **kwargs: str) -> list[str]:
         ("reveal", "committed **one entry**", "S2.commit = 1"),
     ],
 )
+@pytest.mark.slow
 def test_claim_is_evaluated_when_its_sentence_is_shown(tmp_path: Path, part: str, says: str, holds: str) -> None:
     assert problems(tmp_path / "true", says, holds) == []
     (problem,) = problems(tmp_path / "false", says, f"not ({holds})")

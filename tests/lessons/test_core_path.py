@@ -128,6 +128,7 @@ def test_work_of_an_earlier_revision_follows_the_current_core_path():
     assert next_of(released, "the-runbook")["id"] == "you-are-the-network"
 
 
+@pytest.mark.slow
 def test_results_saved_in_a_browser_still_name_the_goals_and_questions_of_their_scenario():
     history = LessonHistory(built_in_lessons)
     for lesson, revision in RELEASED.items():

@@ -81,6 +81,7 @@ def test_text_does_not_state_what_its_first_action_has_yet_to_do(scenario: Scena
                 assert not re.search(stated, " ".join(step.text.split())), step.id
 
 
+@pytest.mark.slow
 def test_saved_work_keeps_its_scenarios_and_their_order() -> None:
     history = LessonHistory(built_in_lessons)
     released = history.find("the-raft-algorithm", "28d0b9cc8da7")

@@ -33,6 +33,7 @@ def edited(old, new, folder="01-the-ok"):
         ("start: one+received", "start: two+received", "the solution does not break that rule"),
     ],
 )
+@pytest.mark.slow
 def test_the_check_finds_a_false_verdict(old, new, problem):
     (scenario,) = edited(old, new).scenarios
     assert problem in prove(scenario.question("rule"), solve(scenario))[0]

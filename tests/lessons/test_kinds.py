@@ -36,6 +36,7 @@ def test_an_example_of_each_kind_passes_the_check(name: str) -> None:
     assert check_scenario(lesson.scenario(name), lesson).problems == []
 
 
+@pytest.mark.slow
 def test_check_reports_the_outcome_of_each_kind() -> None:
     said: list[str] = []
     assert main(KINDS, said.append) == 0

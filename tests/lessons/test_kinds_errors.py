@@ -69,6 +69,7 @@ WRITTEN = [
 
 
 @pytest.mark.parametrize(("name", "old", "new", "says", "legal"), WRITTEN)
+@pytest.mark.slow
 def test_parse_error_reports_its_position_and_the_expected_input(
     tmp_path: Path, name: str, old: str, new: str, says: str, legal: str
 ) -> None:
@@ -137,6 +138,7 @@ PROVED = [
 
 
 @pytest.mark.parametrize(("name", "old", "new", "says"), PROVED)
+@pytest.mark.slow
 def test_check_finds_errors_that_only_appear_in_a_run(tmp_path: Path, name: str, old: str, new: str, says: str) -> None:
     catalogue = load(with_kind_changed(tmp_path, name, old, new))
     if catalogue.broken:

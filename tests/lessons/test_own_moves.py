@@ -78,6 +78,7 @@ def test_other_ways_to_the_same_fault_are_expected(scenario, step, moves, unexpe
         ),
     ],
 )
+@pytest.mark.slow
 def test_the_lesson_continues_after_an_attack_other_than_the_solution(scenario, attack):
     steps = [
         replace(step, acts=tuple(map(read_act, attack.split(", ")))) if step.solution else step

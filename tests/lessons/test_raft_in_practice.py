@@ -49,6 +49,7 @@ def test_a_scenario_takes_five_to_twelve_minutes_and_asks_three_or_four_question
 
 
 @each_scenario
+@pytest.mark.slow
 def test_wrong_predictions_get_feedback_and_do_not_block_progress(scenario: Scenario) -> None:
     choose = wrong(scenario, -1)
     progress = solve(scenario, choose).progress
@@ -90,6 +91,7 @@ def test_the_core_scenarios_leave_plans_to_the_learner_and_ask_on_the_picture() 
         ("dials-slow-and-stable", "crash S4, disk S5 fsync=50ms..100ms, disk S2 fsync=50ms..100ms"),
     ],
 )
+@pytest.mark.slow
 def test_a_plan_other_than_the_solution_counts_and_the_scenario_goes_on(name: str, moves: str) -> None:
     assert problems_of_plan(name, moves) == []
 

@@ -36,6 +36,7 @@ def test_no_packaged_revision_is_lost() -> None:
         assert set(document["earlier"]) <= set(packaged_files(read_revision(document).id)), "a revision was deleted"
 
 
+@pytest.mark.slow
 def test_a_stored_revision_has_the_same_steps_and_translations() -> None:
     lesson = built_in_lessons().lesson("the-raft-algorithm")
     again = read_revision(document_of(lesson))
@@ -64,12 +65,14 @@ def edited(tmp_path, *edits):
         (("solution.raft", "run 1s", "run 2s"), False),
     ],
 )
+@pytest.mark.slow
 def test_only_a_change_of_the_rules_makes_a_new_revision(tmp_path, edit, is_new) -> None:
     assert (
         edited(tmp_path, edit).lesson(LESSON).revision.id != built_in_lessons().lesson(LESSON).revision.id
     ) == is_new
 
 
+@pytest.mark.slow
 def test_an_earlier_revision_gets_the_current_texts_of_unchanged_scenarios(tmp_path) -> None:
     catalogue = edited(
         tmp_path, ("setup.raft", "seed=", "seed=1"), ("../01-the-runbook/scenario.md", "the runbook", "the checklist")
@@ -79,6 +82,7 @@ def test_an_earlier_revision_gets_the_current_texts_of_unchanged_scenarios(tmp_p
     assert earlier.scenario("two-generals").setup == built_in_lessons().lesson(LESSON).scenario("two-generals").setup
 
 
+@pytest.mark.slow
 def test_an_earlier_revision_is_reused_until_the_current_lesson_changes(tmp_path) -> None:
     catalogue = edited(tmp_path / "first", ("setup.raft", "seed=", "seed=1"))
     history, revision = LessonHistory(lambda: catalogue), built_in_lessons().lesson(LESSON).revision.id

@@ -85,6 +85,7 @@ def test_scenario_is_short_and_has_enough_goals_and_questions(name: str) -> None
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
+@pytest.mark.slow
 def test_solution_earns_full_points_and_questions_open_after_their_step_begins(name: str) -> None:
     trial = play_detours(solve(scenario_of(name)))
     assert trial.progress.points == trial.progress.possible_points
@@ -97,6 +98,7 @@ def test_solution_earns_full_points_and_questions_open_after_their_step_begins(n
 
 @pytest.mark.parametrize("number", [1, 2])
 @pytest.mark.parametrize("name", SCENARIOS)
+@pytest.mark.slow
 def test_wrong_predictions_get_feedback_and_do_not_block_progress(name: str, number: int) -> None:
     scenario = scenario_of(name)
     choose = wrong(scenario, number - 1)
@@ -111,6 +113,7 @@ def test_wrong_predictions_get_feedback_and_do_not_block_progress(name: str, num
 
 
 @pytest.mark.parametrize("seed", range(8))
+@pytest.mark.slow
 def test_split_votes_can_be_completed_with_any_seed(seed: int) -> None:
     room = SeededRoom("split-votes", seed)
     room.do(*[f"restart S{number}" for number in (5, 3, 1, 2, 4)])
@@ -220,6 +223,7 @@ def test_variant_can_still_be_set_after_a_second_failed_election() -> None:
 
 @pytest.mark.parametrize("seed", range(6))
 @pytest.mark.parametrize("cut", ["isolate {old}", "partition {old} {friend} | {rest}"])
+@pytest.mark.slow
 def test_leader_can_be_deposed_by_isolation_or_partition(cut: str, seed: int) -> None:
     room = SeededRoom("a-leader-that-does-not-know", seed)
     room.until("leader != none")

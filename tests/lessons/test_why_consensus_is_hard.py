@@ -94,6 +94,7 @@ def test_doing_nothing_reaches_no_goal(name: str) -> None:
 
 @pytest.mark.parametrize("number", [1, 2])
 @pytest.mark.parametrize("name", SCENARIOS)
+@pytest.mark.slow
 def test_wrong_prediction_gets_feedback_and_does_not_block_progress(name: str, number: int) -> None:
     scenario: Scenario = LESSON.scenario(name)
     progress = solve(scenario, wrong(scenario, number - 1)).progress
@@ -107,6 +108,7 @@ def test_wrong_prediction_gets_feedback_and_does_not_block_progress(name: str, n
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("name", ["the-runbook", "the-november-storm"])
+@pytest.mark.slow
 def test_the_runbook_goes_wrong_under_every_seed(name: str, seed: int) -> None:
     scenario = LESSON.scenario(name)
     progress = solve(replace(scenario, setup=re.sub(r"seed=\d+", f"seed={seed}", scenario.setup))).progress

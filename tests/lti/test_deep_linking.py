@@ -29,6 +29,7 @@ def choose(browser: Browser, **fields: str) -> dict[str, Any]:
     return found
 
 
+@pytest.mark.slow
 def test_homework_with_a_due_date_becomes_a_graded_link(lab: Lab, school: School) -> None:
     browser = Browser(lab, school)
     item = choose(browser, chosen="the-raft-algorithm/an-election", due=str(DUE), title="Week 3", late_per_day="10")
@@ -75,6 +76,7 @@ def test_homework_with_a_due_date_becomes_a_graded_link(lab: Lab, school: School
     ],
     ids=["a lesson", "the project", "a lecture", "a practice set", "a quiz"],
 )
+@pytest.mark.slow
 def test_every_kind_of_link_becomes_an_assignment(fields, title, kind, options, lab, school) -> None:
     browser = Browser(lab, school)
     item = choose(browser, **fields)

@@ -57,6 +57,7 @@ FORGED: dict[str, tuple[str, Any]] = {
 
 
 @pytest.mark.parametrize("case", FORGED)
+@pytest.mark.slow
 def test_launch_with_invalid_claims_is_rejected(case: str, browser: Browser, lab: Lab) -> None:
     code, change = FORGED[case]
     assert code_of(browser.launch("ada", "week-3", change)) == (403, code)
@@ -231,6 +232,7 @@ def test_a_launch_names_its_course_before_it_is_verified(browser: Browser, lab: 
     assert [link_of(each) for each in ("", "a.b.c", "a.W10.c", "é.é.é")] == [None] * 4
 
 
+@pytest.mark.slow
 def test_rotated_keys_are_published_before_and_after_use(tmp_path: Any) -> None:
     now = [1_000_000]
     keys = SigningKeys(tmp_path, lambda: now[0])

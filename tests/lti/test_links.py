@@ -35,6 +35,7 @@ def iso(seconds):
     return datetime.fromtimestamp(seconds, UTC).isoformat().replace("+00:00", "Z")
 
 
+@pytest.mark.slow
 def test_a_link_follows_new_content_until_a_student_starts(browser, teacher, school, other_scenario):
     browser.launch("ada", "week-3")
     school.links["week-3"].custom |= {"scenario": other_scenario, "due": str(NEXT_WEEK)}
@@ -80,6 +81,7 @@ def test_a_change_on_the_course_page_lasts_until_the_link_changes_that_setting(t
         ("9" * 30, None),
     ],
 )
+@pytest.mark.slow
 def test_a_due_date_is_parsed_or_reported(typed, expected, teacher, school):
     school.link("dated", "Dated", {**ELECTION, "due": typed}, maximum=100)
     teacher.launch("okafor", "dated")

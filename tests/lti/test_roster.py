@@ -102,6 +102,7 @@ def test_teachers_are_staff_of_their_own_course_only(browser, lab, school):
             assert client.request("POST", f"{actions}/{action}", json=body).json()["code"] == "staff_only"
 
 
+@pytest.mark.slow
 def test_the_class_list_fills_the_roster_with_students_only(served, school, monkeypatch):
     monkeypatch.setattr(roster_sync, "MAX_AGE_FOR_STAFF_S", 0)
     monkeypatch.setattr(roster_sync, "RETRY_S", 0)

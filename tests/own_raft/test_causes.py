@@ -105,6 +105,7 @@ def first_failure(text, stage, check=None):
 
 @pytest.mark.parametrize("design", DESIGNS)
 @pytest.mark.parametrize("mistake", MISTAKES)
+@pytest.mark.slow
 def test_a_mistake_fails_its_script_and_the_cause_is_a_call_of_its_handler(mistake, design):
     changes, (stage_name, script, message, rule) = MISTAKES[mistake]
     [stage] = [stage for stage in STAGES if stage.name == stage_name]

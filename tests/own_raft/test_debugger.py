@@ -123,6 +123,7 @@ def test_the_handler_that_raised_is_traced_up_to_its_line():
     assert text_of(source, trace["lines"][-1]) == "self.votes.append(sender)"
 
 
+@pytest.mark.slow
 def test_a_run_stops_at_its_first_failure_which_the_next_run_repeats_first(events):
     first = failure_in(events)
     assert events[-1] == {"type": "stopped"}

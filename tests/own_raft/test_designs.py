@@ -74,6 +74,7 @@ def test_no_script_is_skipped_for_the_complete_raft_with_batches() -> None:
         ("own_message_format", {"vote replies", "append replies"}),
     ],
 )
+@pytest.mark.slow
 def test_schedules_skip_what_a_program_does_not_reveal(name: str, lacks: set[str]) -> None:
     program = design(name)
     profile = profile_of(program)
@@ -82,6 +83,7 @@ def test_schedules_skip_what_a_program_does_not_reveal(name: str, lacks: set[str
 
 
 @pytest.mark.parametrize("name", ["saves_nothing_yet", "snapshots_are_unfinished"])
+@pytest.mark.slow
 def test_schedules_use_nothing_that_a_later_stage_teaches(name: str) -> None:
     program = design(name)
     assert schedules_break(program, STAGES[NAMES.index("replication")], 1, range(8)) is None

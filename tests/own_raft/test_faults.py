@@ -43,6 +43,7 @@ def stage_of(fault: Fault) -> object:
 
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
+@pytest.mark.slow
 def test_fault_is_caught_by_its_stage(fault: Fault) -> None:
     stage = stage_of(fault)
     program = InProcessCluster(source(fault))
@@ -51,6 +52,7 @@ def test_fault_is_caught_by_its_stage(fault: Fault) -> None:
 
 
 @pytest.mark.parametrize("fault", SUBTLE, ids=lambda fault: fault.name)
+@pytest.mark.slow
 def test_a_script_finds_the_fault_and_leads_to_it(fault: Fault) -> None:
     [stage], name = select(None, fault.stage, fault.check)
     [scene] = [scene for scene in scenes(stage.name) if scene.name == name]

@@ -47,6 +47,7 @@ def program(*changes):
 
 
 @pytest.mark.parametrize("design", DESIGNS)
+@pytest.mark.slow
 def test_the_check_tells_the_mistake_from_the_correct_rule(design):
     correct = try_once(program(*DESIGNS[design]), STAGE, SCENE, SEED)
     assert (correct.broken, correct.unmet) == (None, "")
@@ -70,6 +71,7 @@ def test_a_long_backlog_is_printed_briefly_and_saved_whole():
     assert run(parse(check.script, "found"), players=wrong).passed
 
 
+@pytest.mark.slow
 def test_the_report_claims_no_check_if_the_no_op_goes_with_all_old_entries():
     reports: list[StageReport] = run_check(student(*NO_OP), STAGE.name, SCENE.name)
     report = document(["raft"], 1, reports)

@@ -16,6 +16,7 @@ def test_a_follower_that_ignores_leader_commit_is_not_blamed_on_the_leader():
     assert "commitIndex" in check.cause.says
 
 
+@pytest.mark.slow
 def test_uncounted_votes_give_no_misleading_hint():
     check = first_failure(student('m["voteGranted"]', 'm.get("vote_granted")'), "election", "somebody leads")
     assert check.says == "After 5 s nobody leads."

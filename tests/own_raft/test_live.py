@@ -50,6 +50,7 @@ def leader(room: Room) -> str:
     return next(server.node.name for server in members if server.up and server.node.role.kind == LEADER)
 
 
+@pytest.mark.slow
 def test_program_run_can_be_crashed_and_forked() -> None:
     async def story() -> None:
         room, viewer = await opened(WHOLE)

@@ -61,6 +61,7 @@ def test_a_placeholder_in_the_log_is_explained(entry):
 
 
 @pytest.mark.parametrize("arguments", ["2, term=1", "2, index=2, term=1", "index=2, term=1"])
+@pytest.mark.slow
 def test_an_applied_entry_may_have_its_own_index(arguments):
     assert answers(f"self.apply({arguments})")[-1] == {"apply": [{"index": 2, "term": 1}]}
 
@@ -94,6 +95,7 @@ def test_a_program_that_only_keeps_the_attributes_passes_every_script():
     assert [each.says for each in deviations if each.what in ("currentTerm", "votedFor", "role")] == []
 
 
+@pytest.mark.slow
 def test_the_terminal_speaks_of_the_starters_methods(tmp_path, capsys):
     assert main(["new", "python", str(tmp_path)]) == 0
     assert main(["test", "--stage", "talk", sys.executable, str(tmp_path / "my_raft.py")]) == 1

@@ -128,6 +128,7 @@ def test_a_failure_on_a_detour_is_reported_as_an_ordinary_script(name, words):
 
 
 @pytest.mark.parametrize("name", ["installs_old_snapshot", "old_leader_installs_snapshot", "heartbeat_truncates"])
+@pytest.mark.slow
 def test_old_messages_find_a_fault_in_any_format_and_the_report_keeps_one(name):
     hidden = in_own_format(name)
     check = failure(LIBRARY.build(hidden), "old messages")
@@ -136,6 +137,7 @@ def test_old_messages_find_a_fault_in_any_format_and_the_report_keeps_one(name):
     assert outcome.failure or outcome.session.checks(outcome.branch).findings
 
 
+@pytest.mark.slow
 def test_the_report_keeps_both_old_votes_that_elect_a_restarted_leader():
     assert failure(PLAIN.build(FAULTS["any_vote_elects_again"]), "old messages").script.count("\ndelay ") == 2
 
@@ -177,6 +179,7 @@ def test_a_refused_pre_vote_that_restarts_the_timer_is_blamed():
     assert check.step.what == "election timer"
 
 
+@pytest.mark.slow
 def test_the_script_of_a_shrunk_schedule_fails_at_the_position_that_the_lab_shows():
     program = PLAIN.build(FAULTS["votes_twice"])
     check = of_schedule(program, "", 1, schedules_break(program, STAGES[1], 1, range(50)), stage=STAGES[1])

@@ -36,6 +36,7 @@ HIDDEN_BY_A_DESIGN = [
 
 
 @pytest.mark.parametrize(("name", "design", "script"), HIDDEN_BY_A_DESIGN, ids=[each[0] for each in HIDDEN_BY_A_DESIGN])
+@pytest.mark.slow
 def test_a_design_does_not_hide_a_fault(name, design, script):
     [stage] = [stage for stage in STAGES if stage.name == FAULTS[name].stage]
     [scene] = [scene for scene in scenes(stage.name) if script in scene.name]
@@ -69,6 +70,7 @@ def test_the_sweep_tells_harmful_from_harmless_and_correct():
 
 @pytest.mark.parametrize("batch", [1, 8, 16])
 @pytest.mark.parametrize("name", ["trusts_leader_commit", "acks_whole_log"])
+@pytest.mark.slow
 def test_going_back_for_every_refusal_does_not_hide_a_fault(name, batch):
     [scene] = [scene for scene in scenes("replication") if "repeated refusals" in scene.name]
     design = Design(batch, True, "at once", "one")

@@ -53,6 +53,7 @@ def autograder(folder, language):
 @pytest.mark.slow
 @needs_root
 @pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.ci_sample("go", "rust")
 def test_a_starter_with_the_files_of_newer_tools_is_built_with_the_systems_compiler(tmp_path, language):
     source = autograder(tmp_path, language)
     result = graded(source, write(new(language, tmp_path / "mine"), FROM_NEWER_TOOLS[language]))
@@ -78,6 +79,7 @@ def test_the_set_up_stops_unless_the_starter_builds_and_answers(tmp_path):
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.slow
 def test_given_packages_replace_the_newest_compiler(tmp_path, language):
     usual = (unpacked(tmp_path, "--language", language) / "setup.sh").read_text(encoding="utf-8")
     subprocess.run(["bash", "-n"], input=usual, text=True, check=True)

@@ -135,8 +135,8 @@ def test_a_whole_raft_passes_every_script(language, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("go")
 @pytest.mark.parametrize("language", RAFT)
+@pytest.mark.exhaustive
 def test_students_can_add_messages_timers_and_the_briefs_examples(language, tmp_path):
     source = (edit_all(new(language, tmp_path), ADDITIONS[language]) / RAFT[language]).read_text(encoding="utf-8")
     examples = re.findall(rf"(?s)```{language}\n(.*?)```", project_briefs(language)["en"])

@@ -72,6 +72,7 @@ def printed(folder, capsys, source, *options):
 
 
 @pytest.mark.parametrize("slip", [pytest.param(name, marks=[pytest.mark.slow] * ("batch" in name)) for name in SLIPS])
+@pytest.mark.slow
 def test_a_slip_leads_to_its_step_and_its_line(slip):
     change, (name, cause, line, breaks_rule) = SLIPS[slip]
     source = slipped(*change)

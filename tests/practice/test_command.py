@@ -36,6 +36,7 @@ def test_seed_and_level_of_a_record_reproduce_it(capsys):
 
 
 @pytest.mark.parametrize(("name", "kind"), [("who-can-win", list), ("safe-to-apply", int), ("could-this-happen", bool)])
+@pytest.mark.slow
 def test_log_problems_have_logs_and_a_plain_answer(capsys, name, kind):
     for record in records(capsys, name, "--count", "6"):
         assert list(record["logs"]) == [f"S{number}" for number in range(1, len(record["logs"]) + 1)]
@@ -88,6 +89,7 @@ def test_bad_arguments_get_a_clear_error(capsys, arguments, message):
     ("out", "sheet"),
     [([], "worksheet.html"), (["--out", "exam.html"], "exam.html"), (["--out", "exam"], "exam/worksheet.html")],
 )
+@pytest.mark.slow
 def test_worksheet_has_neither_answers_nor_seeds(capsys, tmp_path, monkeypatch, out, sheet):
     monkeypatch.chdir(tmp_path)
     [record] = records(capsys, "who-can-win", "--seed", "987654")

@@ -59,6 +59,7 @@ def check(listing, results):
 
 
 @pytest.mark.parametrize("handler", HANDLERS, ids=method_name)
+@pytest.mark.slow
 def test_cases_tell_each_fault_from_raft_and_show_me_has_a_run(handler):
     for misconception in handler.misconceptions:
         assert expected_results(handler, misconception.variant) != expected_results(handler, ""), misconception.name

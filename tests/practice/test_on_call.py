@@ -52,11 +52,13 @@ def test_the_screen_shows_the_cause_until_it_is_treated(cause):
         ("nothing", "pre-vote", False),
     ],
 )
+@pytest.mark.slow
 def test_the_simulator_decides_which_treatments_cure(cause, treatment, is_cure):
     assert answer(cause, treatment=treatment).correct == is_cure
 
 
 @pytest.mark.parametrize("cause", [name for name in CAUSES if name != "nothing"])
+@pytest.mark.slow
 def test_a_restart_cures_nothing_and_is_recognised(cause):
     verdict = answer(cause, treatment="restart")
     assert (verdict.correct, verdict.misconception.name) == (False, "restarts-first")

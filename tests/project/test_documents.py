@@ -40,6 +40,7 @@ def assert_target_exists(page, anchor, source):
 
 
 @pytest.mark.parametrize("document", DOCUMENTS)
+@pytest.mark.slow
 def test_links_lead_to_files_and_sections(document):
     page = ROOT / document
     for link in markdown.links(page):

@@ -99,6 +99,7 @@ def test_a_function_is_not_hidden_by_the_module_of_the_same_name(tmp_path):
 
 
 @pytest.mark.parametrize("module", ["app.bench.failover", "tools.bench.failover"])
+@pytest.mark.slow
 def test_a_documented_module_still_runs_as_a_command(module):
     ended = subprocess.run([sys.executable, "-m", module, "--help"], capture_output=True, text=True, check=True)
     assert ended.stdout.startswith("usage: python -m app.bench.failover")
@@ -175,6 +176,7 @@ def test_protocol_functions_accept_both_keywords(session, keyword):
     assert (node.current_term, node.voted_for) == (7, 2)
 
 
+@pytest.mark.slow
 def test_page_of_room_accepts_both_keywords(session, tmp_path):
     header = Header()
     recording = recording_of_trace(read_trace(write_trace(session, session.main, header)), "run", None)

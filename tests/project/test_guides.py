@@ -82,6 +82,7 @@ def test_the_commands_of_a_guide_run(page, tmp_path):
 
 
 @pytest.mark.parametrize("page", PAGES, ids=page_name)
+@pytest.mark.slow
 def test_every_command_is_in_a_shell_block_and_has_valid_arguments(page):
     for block in markdown.blocks(page):
         for line in re.findall(r"^orbital-raft (.*)", block.text.replace("\\\n", ""), re.MULTILINE):

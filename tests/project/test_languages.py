@@ -48,6 +48,7 @@ def test_catalogue_is_parsed_as_babel_parses_it(path: Path) -> None:
     assert [(each.context, each.english, each.translation, each.fuzzy) for each in entries][1:] == expected[1:]
 
 
+@pytest.mark.slow
 def test_every_text_in_the_browser_is_extracted() -> None:
     scripts = ROOT / "static" / "js"
     paths = {*scripts.rglob("*.js")} - {scripts / "words" / "translate.js", *scripts.glob("vendor/**/*.js")}

@@ -37,12 +37,14 @@ def name(path: Path) -> str:
     return path.relative_to(ROOT).as_posix()
 
 
+@pytest.mark.slow
 def test_core_imports_only_the_standard_library() -> None:
     legal = {"raft_core", *sys.stdlib_module_names}
     foreign = [found for found in imports("raft_core") if found.module.partition(".")[0] not in legal]
     assert not foreign
 
 
+@pytest.mark.slow
 def test_app_imports_only_public_names_of_the_core() -> None:
     core = [found for found in imports("app") if found.module.partition(".")[0] == "raft_core"]
     private = [
@@ -90,6 +92,7 @@ def test_scripts_use_only_relative_imports() -> None:
     assert not foreign
 
 
+@pytest.mark.slow
 def test_no_file_contains_machine_paths_or_registry_hosts() -> None:
     at_the_top = [path for path in sorted(ROOT.iterdir()) if path.is_file() and path.name != ".git"]
     telling = [

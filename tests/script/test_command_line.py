@@ -173,6 +173,7 @@ def orbital_raft(*arguments: str, stdin: str = "", **environment: str) -> subpro
     )
 
 
+@pytest.mark.slow
 def test_a_script_may_come_from_stdin() -> None:
     done = orbital_raft("run", "-", stdin="cluster S1\nexpect quite\n")
     assert done.returncode == 2
@@ -186,6 +187,7 @@ def test_a_run_is_the_same_under_every_hash_seed() -> None:
     assert "passed" in told.pop()
 
 
+@pytest.mark.slow
 def test_a_terminal_without_unicode_does_not_abort_a_run() -> None:
     script = (
         "cluster S1 S2 S3 network=manual timers=manual fsync=0us\nserver S1 log=1\nserver S2 term=1\n"

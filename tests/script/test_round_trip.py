@@ -288,6 +288,7 @@ def test_scripts_round_trip(scenario: Scenario, chosen: list[Action]) -> None:
 
 
 @given(interventions())
+@pytest.mark.slow
 def test_interventions_round_trip(intervention: Intervention) -> None:
     assert parse_directive(intervention.directive) == intervention
 

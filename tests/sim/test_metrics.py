@@ -44,6 +44,7 @@ def readings(session, branch=None):
         ("set snapshot_every=4; crash S3; run 1s; restart S3; run 1s", "S3.metrics.snapshots_installed > 0"),
     ],
 )
+@pytest.mark.slow
 def test_a_fault_shows_in_the_metrics(fault, expected):
     played(f"{EXACT}; {fault}; expect {expected}")
 
@@ -83,6 +84,7 @@ def test_an_unknown_metric_lists_the_known_ones():
         parse_predicate("S1.metrics.speed > 1")
 
 
+@pytest.mark.slow
 def test_frames_carry_the_numbers_that_predicates_read():
     session = Session(parse("cluster S1 S2 S3 load=20 loss=10% snapshot_every=5").scenario)
     stream, expected = Stream(session, session.main), []
@@ -102,6 +104,7 @@ def test_frames_carry_the_numbers_that_predicates_read():
 
 @pytest.mark.parametrize(("timing", "load", "commits"), [("lan", 20, 40), ("wan", 5, 25), ("classroom", 1, 20)])
 @pytest.mark.parametrize("servers", ["S1", "S1 S2 S3 S4", "S1 S2 S3 S4 S5"])
+@pytest.mark.slow
 def test_the_baseline_is_healthy_however_sick_the_cluster_is(timing, load, commits, servers):
     sick = played(f"cluster {servers} timing={timing} load={load} loss=100% fsync=9s; run 2s")
     healthy = baseline(readings(sick)[-1])

@@ -86,6 +86,7 @@ def test_the_version_changes_with_any_built_file(tmp_path, monkeypatch):
     assert build("brief") == build("brief") != build("corrected brief")
 
 
+@pytest.mark.slow
 def test_a_server_refuses_a_folder_without_a_site(tmp_path, capsys):
     assert main(["serve", "--port", "0", "--no-open", "--data-dir", str(tmp_path), "--site-dir", str(tmp_path)]) == 2
     assert "has no site" in capsys.readouterr().err

@@ -42,6 +42,7 @@ def added(state: Document, delta: Document) -> Document:
 
 
 @pytest.mark.parametrize("seed", range(1, 6))
+@pytest.mark.slow
 def test_deltas_add_up_to_every_state(seed: int) -> None:
     session = chaotic_session(seed)
     branch = session.main

@@ -41,6 +41,7 @@ def interventions(text: str) -> list[int]:
 
 @pytest.mark.parametrize("with_events", [False, True])
 @pytest.mark.parametrize("seed", range(1, 5))
+@pytest.mark.slow
 def test_an_unchanged_trace_verifies(seed: int, with_events: bool) -> None:
     assert check(trace_of(chaotic_session(seed, rounds=25), with_events=with_events)).identical
 

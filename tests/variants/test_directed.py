@@ -51,11 +51,13 @@ def test_every_variant_has_a_script_and_every_script_a_variant() -> None:
 
 
 @pytest.mark.parametrize("name", sorted(SMALLER))
+@pytest.mark.slow
 def test_no_script_repeats_a_demonstration(name: str) -> None:
     assert not is_sufficient(DEMONSTRATIONS[name], VARIANTS[name])
 
 
 @each_variant
+@pytest.mark.slow
 def test_variant_causes_its_violations_in_the_smallest_cluster(variant: Variant) -> None:
     assert SCRIPTS[variant.name].read_text(encoding="utf-8").startswith("# ")
     assert read(variant).scenario.settings.variant == (variant.name,)
@@ -63,6 +65,7 @@ def test_variant_causes_its_violations_in_the_smallest_cluster(variant: Variant)
 
 
 @each_variant
+@pytest.mark.slow
 def test_correct_protocol_avoids_the_failure(variant: Variant) -> None:
     script = read(variant)
     outcome = run(without_variant(script))

@@ -201,6 +201,7 @@ def test_oversized_body_is_rejected_before_it_is_read(serve: StartServer) -> Non
         assert b" 413 " in line.recv(4_096), "nothing of it was sent yet"
 
 
+@pytest.mark.slow
 def test_chunked_body_is_rejected_at_the_size_limit(serve: StartServer) -> None:
     served = serve()
     sent = 0
@@ -226,6 +227,7 @@ def test_chunked_body_is_rejected_at_the_size_limit(serve: StartServer) -> None:
     ("path", "kind"),
     [("rooms", "application/json"), ("classes/look", "application/json"), ("imports", "application/x-ndjson")],
 )
+@pytest.mark.slow
 def test_incomplete_body_times_out(serve: StartServer, monkeypatch: pytest.MonkeyPatch, path: str, kind: str) -> None:
     monkeypatch.setattr(app.common.http.request_body, "BODY_S", 0.3)
     served = serve()
@@ -236,6 +238,7 @@ def test_incomplete_body_times_out(serve: StartServer, monkeypatch: pytest.Monke
 
 
 @pytest.mark.parametrize("begun", [b"", b"GET / HTTP/1.1\r\nHost: x\r\n"])
+@pytest.mark.slow
 def test_incomplete_request_head_times_out(serve: StartServer, monkeypatch: pytest.MonkeyPatch, begun: bytes) -> None:
     monkeypatch.setattr(app.common.http.request_timeout, "HEAD_S", 0.5)
     served = serve()
@@ -245,6 +248,7 @@ def test_incomplete_request_head_times_out(serve: StartServer, monkeypatch: pyte
         wait_until(lambda: is_closed(line, send=b"x" if begun else b""))
 
 
+@pytest.mark.slow
 def test_head_timeout_does_not_apply_to_a_pipelined_request_body(
     serve: StartServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -267,6 +271,7 @@ def test_head_timeout_does_not_apply_to_a_pipelined_request_body(
             told += received
 
 
+@pytest.mark.slow
 def test_head_timeout_does_not_close_active_connections(serve: StartServer, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(app.common.http.request_timeout, "HEAD_S", 1.0)
     served = serve()

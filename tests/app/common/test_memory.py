@@ -39,6 +39,7 @@ class Cycle:
         self.itself = self
 
 
+@pytest.mark.slow
 def test_young_objects_are_scanned_only_while_scans_find_garbage(make_settings):
     rooms = Rooms(make_settings(), Metrics())
     collector = ServerCollector(lambda: rooms)

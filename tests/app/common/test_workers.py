@@ -149,6 +149,7 @@ def test_start_of_a_worker_does_not_count_towards_the_time_limit(monkeypatch, tm
 
 
 @pytest.mark.parametrize("kind", ["practice", "log", "export", "trace"])
+@pytest.mark.slow
 def test_public_routes_submit_public_jobs_and_refuse_too_many(make_settings, monkeypatch, kind):
     client, visitors = Browser(create_app(make_settings(max_jobs=2))), []
     seat = opened(client)

@@ -195,6 +195,7 @@ def test_problems_target_a_misconception_until_the_student_answers_correctly(app
     assert open_misconception([wrong, right], KEY.type, KEY.level) is None
 
 
+@pytest.mark.slow
 def test_the_search_skips_problems_that_the_misconception_gets_right():
     def find_key(correct):
         problems = ((key, pose(key)) for key in (ProblemKey("who-can-win", 1, seed) for seed in range(100)))

@@ -257,6 +257,7 @@ def test_head_requests_are_supported(client: Browser, path: str) -> None:
     assert answer.headers["content-type"] == client.get(path).headers["content-type"]
 
 
+@pytest.mark.slow
 def test_reference_lists_every_api_route(app: FastAPI, client: Browser) -> None:
     page = re.sub(r"<[^>]+>", " ", client.get("/reference").text)
     offered = [route for router in routers(app.state.context) for route in router.routes if isinstance(route, APIRoute)]

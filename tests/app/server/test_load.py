@@ -34,6 +34,7 @@ def crowd() -> Iterator[Crowd]:
     together.close()
 
 
+@pytest.mark.slow
 def test_every_viewer_gets_every_step_and_a_stalled_one_is_dropped(serve: StartServer, crowd: Crowd) -> None:
     served = serve(stall_seconds=0.5)
     server = Server(served.port)
@@ -61,6 +62,7 @@ def test_every_viewer_gets_every_step_and_a_stalled_one_is_dropped(serve: StartS
     stalled.close()
 
 
+@pytest.mark.slow
 def test_a_whole_class_follows_and_the_dashboard_gets_every_answer(serve: StartServer, crowd: Crowd) -> None:
     served = serve()
     lecture = Lecture(Server(served.port, served.context.classes.instructor.fresh or ""), crowd, VIEWERS)

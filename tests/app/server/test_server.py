@@ -76,6 +76,7 @@ def test_port_in_use_is_reported(make_settings: MakeSettings, capsys: pytest.Cap
     assert Instructor(settings.data_dir).fresh is not None
 
 
+@pytest.mark.slow
 def test_read_only_data_folder_names_the_option(make_settings, monkeypatch, capsys):
     def refuse(folder):
         # The tests may run as root, who can write anywhere.

@@ -184,6 +184,7 @@ def test_write_to_a_full_disk_fails_atomically(open_journal: Open) -> None:
     assert open_journal().read("room:a") == [record("room:a", 0), record("room:a", 1)]
 
 
+@pytest.mark.slow
 def test_listeners_are_notified_of_a_full_disk_and_of_recovery(open_journal: Open) -> None:
     journal = open_journal()
     told: list[JournalError | None] = []
@@ -237,6 +238,7 @@ def damaged(path: Path, how: str) -> None:
 
 
 @pytest.mark.parametrize("how", ["cut in half", "cut within a page", "a hole", "noise"])
+@pytest.mark.slow
 def test_readable_records_are_recovered_from_a_damaged_file(open_journal: Open, tmp_path: Path, how: str) -> None:
     path = closed_with(open_journal, tmp_path)
     damaged(path, how)
@@ -355,6 +357,7 @@ def test_unserializable_record_does_not_affect_other_writes(open_journal: Open) 
     assert journal.read("room:a") == [record("room:a", 0)]
 
 
+@pytest.mark.slow
 def test_reader_does_not_block_writes_and_wal_is_truncated_afterwards(
     open_journal: Open, monkeypatch: pytest.MonkeyPatch
 ) -> None:

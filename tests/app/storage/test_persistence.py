@@ -48,6 +48,7 @@ def restart(serve: Serve) -> Callable[[Served], Served]:
     return again
 
 
+@pytest.mark.slow
 def test_client_resumes_after_a_restart(serve: Serve, restart: Callable[[Served], Served]) -> None:
     served = serve()
     seat = served.open_room(script=SCRIPT)
@@ -67,6 +68,7 @@ def test_client_resumes_after_a_restart(serve: Serve, restart: Callable[[Served]
     assert acted(back, "crash S2") == last + 1
 
 
+@pytest.mark.slow
 def test_resume_ignores_positions_that_were_not_saved(serve: Serve, restart: Callable[[Served], Served]) -> None:
     served = serve()
     seat = served.open_room(script=SCRIPT)
@@ -114,6 +116,7 @@ def test_journal_metrics_are_exported(serve: Serve) -> None:
     assert float(size.split()[1]) > 10_000
 
 
+@pytest.mark.slow
 def test_second_server_cannot_use_the_same_folder(
     make_settings: MakeSettings, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -144,6 +147,7 @@ def test_server_starts_with_a_truncated_journal(
     assert served.open_room()
 
 
+@pytest.mark.slow
 def test_server_starts_from_a_live_backup(serve: Serve, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     served = serve()
     seat = served.open_room(script=SCRIPT)

@@ -169,6 +169,7 @@ def test_deleted_attempt_is_reported_with_the_next_one(serve, students):
     assert note in grades(teacher, homework, "totals-csv")["notes"]
 
 
+@pytest.mark.slow
 def test_deleted_vote_in_a_class_is_reported(serve):
     owner = presenter(serve())
     ben = student(owner, "Ben")
@@ -208,6 +209,7 @@ def test_changing_the_name_before_deleting_does_not_hide_the_attempt(serve):
     assert attempt_notes(restored(served, homework)) == ["Ada: 1 earlier attempt was deleted under this name."]
 
 
+@pytest.mark.slow
 def test_archive_has_a_safe_folder_for_every_student(serve):
     served = serve()
     teacher = instructor(served)

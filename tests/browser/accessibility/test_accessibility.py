@@ -16,10 +16,7 @@ from tests.browser.course_states import COURSE, COURSE_ON_A_PHONE
 from tests.browser.states import DESK, PHONE, State, Visitor, no_room, why_tab
 
 ANSWERS_THAT_FAILED: Final = re.compile("status of 404|WebSocket")
-DESKTOP_TOURS: Final = [
-    pytest.param(tour, id=name, marks=[pytest.mark.smoke("home", "reference")] if name == "pages" else [])
-    for name, tour in (DESK | CLASS | COURSE).items()
-]
+DESKTOP_TOURS: Final = DESK | CLASS | COURSE
 PHONE_TOURS: Final = PHONE | CLASS_ON_A_PHONE | COURSE_ON_A_PHONE
 SPOIL: Final = """
 document.querySelector('h1').style.color = '#ccc';
@@ -39,7 +36,21 @@ def violations_on(
     return found
 
 
-@pytest.mark.parametrize("tour", DESKTOP_TOURS)
+@pytest.mark.parametrize("tour", DESKTOP_TOURS.values(), ids=DESKTOP_TOURS)
+@pytest.mark.ci_sample(
+    "pages",
+    "handbook",
+    "practice",
+    "tabs",
+    "menus",
+    "dialogs",
+    "starting logs",
+    "violation",
+    "lesson",
+    "dashboard",
+    "a student",
+    "homework",
+)
 def test_no_violations_on_a_desktop(page: Page, server: Server, watch: Watch, tour: tuple[State, ...]) -> None:
     assert violations_on(Visitor(page, server), tour) == []
     if no_room in tour:
@@ -47,7 +58,7 @@ def test_no_violations_on_a_desktop(page: Page, server: Server, watch: Watch, to
 
 
 @pytest.mark.parametrize("tour", PHONE_TOURS.values(), ids=PHONE_TOURS)
-@pytest.mark.ci_sample("panels", "menus", "a student")
+@pytest.mark.ci_sample("panels")
 def test_no_violations_on_a_phone(new_context: NewContext, server: Server, tour: tuple[State, ...]) -> None:
     # The desktop test covers the colours of both themes.
     page = new_context(390, 844, has_touch=True, is_mobile=True, color_scheme="dark").new_page()
@@ -55,6 +66,7 @@ def test_no_violations_on_a_phone(new_context: NewContext, server: Server, tour:
 
 
 @pytest.mark.parametrize(("width", "height"), [(1280, 720), (800, 1000)])
+@pytest.mark.exhaustive
 def test_no_violations_on_a_small_screen(new_context: NewContext, server: Server, width: int, height: int) -> None:
     visitor = Visitor(new_context(width, height).new_page(), server)
     why_tab(visitor)

@@ -32,6 +32,7 @@ def assert_clear(card):
 
 
 @pytest.mark.parametrize(("count", "width", "height"), [(5, 1280, 720), (9, 1440, 900), (3, 390, 844)])
+@pytest.mark.ci_sample("5-1280-720")
 def test_no_card_covers_a_server(new_context, server, count, width, height):
     page = new_context(width, height).new_page()
     lab = Lab(page).enter(server.url, WRITING.format(servers=" ".join(f"S{i + 1}" for i in range(count))))

@@ -187,6 +187,7 @@ def test_a_refusal_appears_beside_what_was_clicked(page: Page, server: Server) -
     expect(stage.card.locator(".menu-note")).to_have_text("There is no leader to ask")
 
 
+@pytest.mark.exhaustive
 def test_a_second_press_writes_the_next_value_while_the_first_waits(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, LED + "client c1 put x 7\nsettle\n")
     for value in (8, 9):
@@ -195,6 +196,7 @@ def test_a_second_press_writes_the_next_value_while_the_first_waits(page: Page, 
     expect(lab.cell("S3", "x equals 9", "(stored|committed|applied)")).to_be_attached()
 
 
+@pytest.mark.exhaustive
 def test_pointing_at_an_entry_highlights_its_server_and_the_message_that_carries_it(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, LED + "client c1 put x 1\nrun 50ms\n")
     lab.cell("S1", "x equals 1", "").hover()

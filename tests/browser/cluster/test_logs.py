@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
@@ -47,6 +48,7 @@ def test_a_repeated_request_is_marked_and_the_client_names_the_first_index(page,
     expect(lab.outcome("x = 1")).to_contain_text("index 2")
 
 
+@pytest.mark.exhaustive
 def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):
     lab = Lab(page).enter(server.url, RETRIED)
     lab.top.get_by_role("button", name="Save or share").click()
@@ -69,6 +71,7 @@ def test_match_index_and_next_index_appear_only_for_a_selected_leader(page, serv
     expect(page.get_by_text("as S1 believes")).to_be_visible()
 
 
+@pytest.mark.exhaustive
 def test_the_explanation_of_an_overwritten_commit_is_on_screen(new_context, server):
     lab = Lab(new_context(1280, 720).new_page()).enter(server.url, OVERWRITTEN)
     expect(lab.page.get_by_text("S1 and S2: a committed entry was overwritten.")).to_be_in_viewport(ratio=1)
@@ -105,6 +108,7 @@ def test_a_step_marks_no_conflict_that_a_later_step_asks_about(page, server):
     expect(lab.logs.locator(".conflict")).to_have_count(0)
 
 
+@pytest.mark.exhaustive
 def test_commands_are_not_cut_off_while_the_cells_shrink(page, server):
     lab = Lab(page)
     for writes in range(3, 8):
@@ -114,6 +118,7 @@ def test_commands_are_not_cut_off_while_the_cells_shrink(page, server):
         assert illegible_at_rest(page) == [], writes
 
 
+@pytest.mark.exhaustive
 def test_nine_logs_stay_in_view_above_the_inspector(new_context, server):
     script = LEADING.replace("S5 seed", "S5 S6 S7 S8 S9 seed") + "isolate S1; client c2 put x 2 to=S1; run 20s"
     lab = Lab(new_context(1280, 720).new_page()).enter(server.url, script)
@@ -123,6 +128,7 @@ def test_nine_logs_stay_in_view_above_the_inspector(new_context, server):
         expect(lab.logs.get_by_role("rowheader", name=f"S{number}, ")).to_be_in_viewport(ratio=1)
 
 
+@pytest.mark.exhaustive
 def test_the_stage_of_a_sandbox_keeps_its_width_as_the_logs_grow(page, server):
     widths = []
     for writes in (0, 5):
@@ -133,6 +139,7 @@ def test_the_stage_of_a_sandbox_keeps_its_width_as_the_logs_grow(page, server):
     assert widths[0] == widths[1]
 
 
+@pytest.mark.exhaustive
 def test_the_timeline_labels_each_leadership_once(page, server):
     lab = Lab(page).enter(server.url, LEADING + "run 5s; isolate S1; timeout S2; run 9s; heal; run 9s")
     expect(lab.time.locator(".band")).to_have_text(["S1 T1", "", "S2 T2", ""])

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
@@ -28,6 +29,7 @@ def test_an_event_in_the_past_shows_the_message_that_arrived(page, server):
     expect(lab.inspector.get_by_role("heading", name="How S1 decided")).to_be_visible()
 
 
+@pytest.mark.exhaustive
 def test_a_crash_by_hand_is_not_explained_as_a_decision(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual\ntimeout S1\nsettle\ncrash S3")
     why = lab.inspect("Why")
@@ -147,6 +149,7 @@ def test_clicks_that_come_300_ms_late_open_their_message_and_cut_no_link(page, s
     expect(lab.stage.locator(".link.cut")).to_have_count(0)
 
 
+@pytest.mark.exhaustive
 def test_a_pointer_that_rests_on_a_link_cuts_it_between_heartbeats(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timing=classroom\ntimeout S1; run 3s")
     stage = Stage(lab)

@@ -33,6 +33,7 @@ def test_a_disruptive_removed_server_can_be_stopped_from_the_second_line(new_con
 
 
 @pytest.mark.parametrize("size", [(1280, 720), (800, 600), (390, 844)])
+@pytest.mark.exhaustive
 def test_a_long_toast_does_not_cover_the_headline(new_context, server, size):
     lab = Lab(new_context(*size).new_page()).enter(server.url, LED + "crash S5; pause S4; isolate S3; isolate S2")
     expect(lab.headline).to_contain_text("S2")
@@ -69,6 +70,7 @@ def test_a_watcher_gets_the_diagnosis_but_cannot_try_its_advice(page, server):
     expect(page.get_by_role("button", name="Try that")).to_have_count(0)
 
 
+@pytest.mark.exhaustive
 def test_a_server_that_is_added_on_the_stage_joins_the_leaders_side(page, server):
     lab = Lab(page).enter(server.url, LED + "partition S1 S2 S3 | S4 S5")
     stage, start = Stage(lab), lab.event()
@@ -79,6 +81,7 @@ def test_a_server_that_is_added_on_the_stage_joins_the_leaders_side(page, server
     expect(lab.headline).to_have_text("S1 proposes the addition of S6.")
 
 
+@pytest.mark.exhaustive
 def test_typed_logs_show_only_terms_and_say_how_to_begin(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual\nserver S1 log=1,1,2\nserver S2 log=1")
     expect(lab.headline).to_have_text("To start an election, click a server and time it out.")

@@ -94,7 +94,6 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     assert copied["Final quiz"] == ("Mon 2042-01-20 12:00", 27)
 
 
-@pytest.mark.smoke("course")
 def test_homework_needs_only_a_lesson_and_can_be_duplicated(page, server):
     course, staff = create_course(Visitor(page, server), projects=0), StaffPage(page)
     page.goto(f"{server.url}/courses/{course}#assignments/new/homework")
@@ -125,6 +124,7 @@ def test_homework_needs_only_a_lesson_and_can_be_duplicated(page, server):
     expect(page.locator("[aria-invalid=true]")).to_have_count(0)
 
 
+@pytest.mark.exhaustive
 def test_schedule_keeps_edits_and_makes_room_for_a_holiday(new_context, server):
     page = new_context(1440, 900, timezone_id=ZONE).new_page()
     page.goto(f"{server.url}/courses")
@@ -155,6 +155,7 @@ def test_schedule_keeps_edits_and_makes_room_for_a_holiday(new_context, server):
     assert planned["Final quiz"] == ("Sat 2041-04-13 12:00", 30)
 
 
+@pytest.mark.exhaustive
 def test_planned_lecture_leads_through_its_own_scenarios(page, server):
     course, staff = create_course(Visitor(page, server), projects=0), StaffPage(page)
     options = {"lesson": "the-raft-algorithm", "scenarios": ["split-votes"]}

@@ -70,7 +70,7 @@ def answer_and_press_buttons(page: Page) -> None:
     expect(lesson).to_contain_text("Three of five are a majority.")
 
 
-@pytest.mark.smoke("editor")
+@pytest.mark.smoke("course", "editor")
 def test_a_draft_is_saved_as_it_is_typed(page: Page, server: Server) -> None:
     course = create_course(Visitor(page, server), projects=0)
     page.goto(f"{server.url}/courses/{course}#material")

@@ -30,7 +30,6 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder / "reports"
 
 
-@pytest.mark.smoke("report")
 def test_a_report_shows_the_score_and_verification(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     expect(page.get_by_role("heading", level=1)).to_have_text("Ada")
@@ -42,6 +41,7 @@ def test_a_report_shows_the_score_and_verification(page: Page, folder: Path) -> 
     expect(goals.first).to_contain_text("S4 asks for votes in term 1.")
 
 
+@pytest.mark.exhaustive
 def test_times_link_to_the_replay(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     page.get_by_role("link", name="7.646 s").first.click()
@@ -68,6 +68,7 @@ def test_a_modified_trace_is_flagged_and_scores_zero(page: Page, folder: Path) -
 
 @pytest.mark.parametrize("name", ["Ada", "Ben", "Eve"])
 @pytest.mark.parametrize("size", [(1280, 720), (390, 844)], ids=["desktop", "phone"])
+@pytest.mark.ci_sample("desktop-Ben", "phone-Eve")
 def test_a_report_is_accessible_and_fits_the_screen(page: Page, folder: Path, name: str, size: tuple[int, int]) -> None:
     page.set_viewport_size({"width": size[0], "height": size[1]})
     page.goto((folder / f"{name}.html").as_uri())
@@ -75,6 +76,7 @@ def test_a_report_is_accessible_and_fits_the_screen(page: Page, folder: Path, na
     assert not page.evaluate("document.documentElement.scrollWidth > innerWidth")
 
 
+@pytest.mark.exhaustive
 def test_the_theme_can_be_changed(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     before = page.evaluate("getComputedStyle(document.body).backgroundColor")
@@ -82,6 +84,7 @@ def test_the_theme_can_be_changed(page: Page, folder: Path) -> None:
     assert page.evaluate("getComputedStyle(document.body).backgroundColor") != before
 
 
+@pytest.mark.exhaustive
 def test_a_printed_report_is_black_on_white_without_controls(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     page.get_by_role("button", name="Change theme").click()

@@ -302,6 +302,7 @@ def is_locked(dashboard: Dashboard, stranger: Page, amara: Person, address: str)
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
 
 
+@pytest.mark.exhaustive
 def test_a_class_is_joined_locked_and_ended(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server, "Soon over")
     address = f"{server.url}/join#{dashboard.code}"

@@ -42,7 +42,7 @@ def hall_for(new_context: NewContext, server: Server, name: str, scale: float = 
 
 
 @pytest.mark.parametrize("name", planned_scenarios())
-@pytest.mark.ci_sample(ONE_WRITE, f"{RAFT}/the-election-restriction")
+@pytest.mark.ci_sample("the-raft-algorithm/the-election-restriction")
 def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, name: str, frames: Frames) -> None:
     with hall_for(new_context, server, name, frames.scale) as hall:
         # Half of the scenarios are presented in the projector's window.
@@ -73,7 +73,7 @@ def improvise(hall: LectureHall, random: Random) -> None:
 
 
 @pytest.mark.parametrize(("name", "seed"), [(ELECTION, 1), (ONE_WRITE, 2)])
-@pytest.mark.ci_sample(f"{ELECTION}-1")
+@pytest.mark.exhaustive
 def test_a_lecture_survives_drags_rewinds_and_reloads(
     new_context: NewContext, server: Server, name: str, seed: int
 ) -> None:
@@ -176,6 +176,7 @@ def test_the_clicker_ends_a_custom_question_and_moves_to_the_next_scenario(
         expect(hall.phone).to_have_title(re.compile("^Log replication"))
 
 
+@pytest.mark.exhaustive
 def test_the_projector_reconnects_without_a_notice(new_context: NewContext, server: Server) -> None:
     with hall_for(new_context, server, ELECTION) as hall:
         sockets = []
@@ -234,6 +235,7 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
         assert not frames.faults, frames.report()
 
 
+@pytest.mark.exhaustive
 def test_a_phone_names_the_option_under_test_and_judges_its_own(new_context, request, tmp_path):
     lessons = write_option_repairs(tmp_path / "lessons")
     server = start_server(request, tmp_path, "--lessons-dir", str(lessons), "--only-lessons-dir")

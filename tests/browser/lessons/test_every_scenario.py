@@ -30,7 +30,7 @@ EVERY = [
         lesson,
         scenario,
         id=f"{lesson.number}.{scenario.number}-{scenario.id}",
-        marks=[pytest.mark.smoke("lab", f"lesson {lesson.id}")] if scenario is lesson.scenarios[0] else [],
+        marks=[pytest.mark.smoke("lab")] if scenario is LESSONS[0].scenarios[0] else [],
     )
     for lesson in LESSONS
     for scenario in lesson.scenarios

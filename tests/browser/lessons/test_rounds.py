@@ -8,16 +8,15 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.axe import violations_in_both_themes
-from tests.browser.round_player import BY_LENGTH, LESSON, ROUNDS, KeyboardPlayer, RoundPlayer, TouchPlayer
+from tests.browser.round_player import BY_LENGTH, ROUNDS, KeyboardPlayer, RoundPlayer, TouchPlayer
 
 WHOSE_LOG = next(each for each in ROUNDS if each.id == "whose-log")
 WRONG_RULES = {"the-read": "at-once+new", "the-change": "joint+at-once"}
 """Mistakes with a difference at the verdict's own step, or a crowded stage. Other rounds test the broken rule."""
-SMOKE = pytest.mark.smoke("lab", f"lesson {LESSON}")
-EVERY = [pytest.param(each, id=each.id, marks=[SMOKE] if each is ROUNDS[0] else []) for each in ROUNDS]
 
 
-@pytest.mark.parametrize("round_", EVERY)
+@pytest.mark.parametrize("round_", ROUNDS, ids=lambda each: each.id)
+@pytest.mark.ci_sample("the-ok", "whose-log", "the-read", "the-change")
 def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, round_, tmp_path):
     page = new_context(1280, 720, device_scale_factor=frames.scale).new_page()
     player = RoundPlayer(page, f"{server.url}/lab", round_, frames)
@@ -52,6 +51,7 @@ def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, ro
         pytest.param(TouchPlayer, {"width": 390, "height": 844, "has_touch": True, "is_mobile": True}, id="touch"),
     ],
 )
+@pytest.mark.ci_sample("keyboard")
 def test_a_round_is_played_with_the_learners_own_moves(new_context, server, frames, kind, window):
     page = new_context(**window, device_scale_factor=frames.scale).new_page()
     player = kind(page, f"{server.url}/lab", WHOSE_LOG, frames)

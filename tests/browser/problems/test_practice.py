@@ -87,7 +87,6 @@ def solve_drawn_problem(page):
     expect(page.locator(".problem-verdict")).to_be_focused()
 
 
-@pytest.mark.smoke("practice")
 def test_a_wrong_answer_is_diagnosed_and_shown_in_the_lab(new_context, server):
     page = new_context(390, 844, has_touch=True, is_mobile=True, color_scheme="dark").new_page()
     problem = ProblemPage(page, server.url, "who-can-win", level=2, seed=7)
@@ -156,6 +155,7 @@ def test_a_problem_with_two_parts_is_answered_by_keyboard(page, server):
     expect(problem.picture.locator(".entry-pick[data-outcome]")).to_have_text(["wrong", "answer"])
 
 
+@pytest.mark.exhaustive
 def test_the_line_follows_taps_and_drags_on_a_phone(new_context, server):
     page = new_context(390, 844, has_touch=True, is_mobile=True, color_scheme="dark").new_page()
     problem = mount_two_parts(page, server)
@@ -169,6 +169,7 @@ def test_the_line_follows_taps_and_drags_on_a_phone(new_context, server):
     assert page.evaluate("document.documentElement.scrollWidth") == 390
 
 
+@pytest.mark.exhaustive
 def test_the_browser_follows_each_levels_rule_for_mastery(page, server):
     rng = SeededRandom(1)
     histories = [
@@ -201,6 +202,7 @@ def test_the_browser_follows_each_levels_rule_for_mastery(page, server):
     assert {bool(outcomes) for _, outcomes in expected} == {True, False}
 
 
+@pytest.mark.exhaustive
 def test_a_problem_and_its_feedback_fit_a_laptop_and_the_replay_lists_the_commit(page, server):
     page.set_viewport_size({"width": 1280, "height": 720})
     problem = ProblemPage(page, server.url, "commit-index", level=2, seed=548278936)

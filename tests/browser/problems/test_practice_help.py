@@ -3,6 +3,7 @@
 import re
 from urllib.parse import parse_qs, urlsplit
 
+import pytest
 from playwright.sync_api import expect
 
 from raft_core.practice import ProblemKey, pose
@@ -29,6 +30,7 @@ def test_a_problem_that_is_solved_with_hints_does_not_count(page, server):
     assert page.evaluate(SAVED)["attempts"] == []
 
 
+@pytest.mark.exhaustive
 def test_the_worked_example_is_solved_in_its_picture(page, server):
     ProblemPage(page, server.url, "who-can-win", level=2, seed=7)
     page.get_by_text("How to solve this").click()

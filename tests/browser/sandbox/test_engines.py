@@ -1,6 +1,7 @@
 """The gestures, a lesson step and a practice problem in Firefox and WebKit."""
 
 import httpx
+import pytest
 from selenium.webdriver import ActionChains
 from selenium.webdriver.common.by import By
 
@@ -49,6 +50,7 @@ def node(name):
     return f'#stage [data-server="{name}"] > .hit'
 
 
+@pytest.mark.ci_sample("firefox")
 def test_the_gestures_of_the_sandbox(engine, server):  # noqa: F811
     headers = {"Origin": server.url}
     room = httpx.post(
@@ -85,6 +87,7 @@ def test_the_gestures_of_the_sandbox(engine, server):  # noqa: F811
     find(engine, '.node.learner[data-server="S6"]')
 
 
+@pytest.mark.ci_sample("webkit")
 def test_a_lesson_step(engine, server):  # noqa: F811
     engine.get(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
     find(engine, "#lesson button.act.next").click()
@@ -92,6 +95,7 @@ def test_a_lesson_step(engine, server):  # noqa: F811
     wait_for(engine, lambda: find(engine, "#lesson .lesson-nav .ready").is_displayed())
 
 
+@pytest.mark.exhaustive
 def test_a_practice_problem(engine, server):  # noqa: F811
     engine.get(f"{server.url}/practice/who-can-win?level=1&seed=1")
     find(engine, '.problem[data-state="open"]')

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Server
@@ -60,6 +61,7 @@ def test_four_charts_share_a_cursor_and_a_click_goes_to_that_moment(page: Page, 
     expect(plot).to_have_attribute("aria-valuetext", re.compile("Leader stability 0%"))
 
 
+@pytest.mark.exhaustive
 def test_a_row_of_the_table_adds_a_chart_for_each_server(page: Page, server: Server) -> None:
     lab, _ = open_charts(page, server)
     lab.inspector.get_by_text("Each server, and more metrics").click()

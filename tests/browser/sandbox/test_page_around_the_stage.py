@@ -39,6 +39,7 @@ RECORD_SPEECH = """() => {
 
 
 @pytest.mark.parametrize(("width", "height"), [(1440, 900), (1280, 720)])
+@pytest.mark.ci_sample("1280-720")
 def test_a_new_sandbox_is_mostly_stage_with_few_controls_and_all_logs(
     new_context: NewContext, server: Server, width: int, height: int
 ) -> None:
@@ -98,6 +99,7 @@ def test_opened_panels_and_the_full_view_are_remembered(page: Page, server: Serv
     expect(lanes).to_be_hidden()
 
 
+@pytest.mark.exhaustive
 def test_pointing_at_a_server_highlights_it_in_both_views(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, LED)
     lab.server("S3").hover()
@@ -108,6 +110,7 @@ def test_pointing_at_a_server_highlights_it_in_both_views(page: Page, server: Se
 
 
 @pytest.mark.parametrize("motion", ["no-preference", "reduce"])
+@pytest.mark.ci_sample("no-preference")
 def test_a_repair_shows_the_old_entry_leave_and_the_new_one_arrive(
     new_context: NewContext, server: Server, motion: str
 ) -> None:
@@ -121,6 +124,7 @@ def test_a_repair_shows_the_old_entry_leave_and_the_new_one_arrive(
     expect(page.locator(".struck")).to_have_count(0)
 
 
+@pytest.mark.exhaustive
 def test_the_entries_kept_behind_a_snapshot_are_drawn(page: Page, server: Server) -> None:
     script = f"{LED}set snapshot_trailing=2\nclient c1 put x 2\nrun 3s\nsnapshot S1\nclient c1 put x 3\nrun 3s\n"
     lab = Lab(page).enter(server.url, script)
@@ -145,6 +149,7 @@ def test_a_screen_reader_hears_the_lesson_and_the_headline_but_no_packets(page: 
     assert not [says for says in page.evaluate("spoken") if re.search("AppendEntries|RequestVote", says)]
 
 
+@pytest.mark.exhaustive
 def test_a_phone_shows_the_logs_beside_a_step_that_talks_about_them(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context(390, 844, has_touch=True).new_page()).open(server.url + FIRST_LESSON)
     read_on(lab, steps=3)

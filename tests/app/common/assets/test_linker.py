@@ -113,6 +113,7 @@ def build(folder: Path, modules: dict[str, str], *dynamic: str) -> list[Path]:
 
 
 @pytest.mark.parametrize("code", VALID.values(), ids=VALID)
+@pytest.mark.slow
 def test_linking_preserves_exports(tmp_path: Path, code: str) -> None:
     paths = build(tmp_path, {"main.js": code, "other.js": OTHER})
     unlinked, linked, standalone = deno("-", *map(Path.as_uri, paths), stdin=PRINT_EXPORTS)

@@ -79,6 +79,7 @@ def test_violation_does_not_pause_a_lesson_action(make_settings: MakeSettings) -
     asyncio.run(story())
 
 
+@pytest.mark.slow
 def test_action_resumes_after_a_question_is_answered(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room = await lesson_room(make_settings())

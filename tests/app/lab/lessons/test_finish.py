@@ -27,6 +27,7 @@ def test_a_design_has_the_chosen_repairs_and_the_first_rules_of_open_rounds():
     assert [option for each in LESSON.rounds for option in departures(*each)] == ["ignores+steps-down", "ignore"]
 
 
+@pytest.mark.slow
 def test_a_finished_design_survives(client):
     assert attack(client, SILENT, first=20).json() == {"survived": 10, "broken": None}
 
@@ -34,6 +35,7 @@ def test_a_finished_design_survives(client):
 @pytest.mark.parametrize(
     "key", [pytest.param(key, marks=[pytest.mark.slow] if "old-leader" in key else []) for key in RAFT]
 )
+@pytest.mark.slow
 def test_the_only_open_round_is_broken_within_one_attack_of_the_page(key):
     _, found = attack_design(design_of(LESSON, {other: RAFT[other] for other in RAFT if other != key}), 0, 500)
     assert found.scenario == key.partition("/")[0]

@@ -41,6 +41,7 @@ def graded(trace):
 
 @each_round
 @story
+@pytest.mark.slow
 async def test_a_wrong_repair_falls_with_a_reason_and_a_right_one_ends_the_round(make_settings, round_):
     player = await Player.at_the_repair(make_settings, round_.id)
     (question,) = round_.questions
@@ -57,6 +58,7 @@ async def test_a_wrong_repair_falls_with_a_reason_and_a_right_one_ends_the_round
 
 @each_round
 @story
+@pytest.mark.slow
 async def test_a_right_repair_stops_the_replay_where_it_makes_a_difference(make_settings, round_):
     player = await Player.at_the_repair(make_settings, round_.id)
     for option in round_.questions[0].answer.split(","):
@@ -73,6 +75,7 @@ async def test_a_right_repair_stops_the_replay_where_it_makes_a_difference(make_
 
 @each_round
 @story
+@pytest.mark.slow
 async def test_a_difference_is_told_without_the_words_of_figure_2(make_settings, round_):
     player = await Player.at_the_repair(make_settings, round_.id)
     for option in round_.questions[0].options:

@@ -45,6 +45,7 @@ async def finish(player):
 
 @each_round
 @story
+@pytest.mark.slow
 async def test_each_attack_pauses_at_its_decision_and_then_fails_against_an_accepted_rule(make_settings, round_):
     player = await Player.at_the_repair(make_settings, round_.id)
     (form,) = round_.questions

@@ -238,6 +238,7 @@ def test_stalled_viewer_is_dropped_without_blocking_others(make_settings: MakeSe
 
 
 @pytest.mark.parametrize("refuses_every", [2, 1_000])
+@pytest.mark.slow
 def test_ticks_write_directly_and_a_full_buffer_loses_no_frame(make_settings: MakeSettings, refuses_every: int) -> None:
     async def story() -> None:
         room = room_of(make_settings(), "cluster S1 S2 S3 S4 S5 seed=7")

@@ -125,6 +125,7 @@ def test_diverging_trace_is_shown_up_to_the_difference(
         ("x" * (MAX_TRACE + 1), 413, "too_large", "too large"),
     ],
 )
+@pytest.mark.slow
 def test_invalid_trace_is_rejected(serve: Serve, text: str, status: int, code: str, says: str) -> None:
     answer = httpx.post(f"{serve().http}/api/rooms", json={"trace": text}, verify=NO_CERTIFICATES, timeout=120)
     assert answer.status_code == status

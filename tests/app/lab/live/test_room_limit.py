@@ -108,6 +108,7 @@ def test_presenters_room_loads_on_a_full_server(serve: Serve) -> None:
     assert len(rooms) == 2
 
 
+@pytest.mark.slow
 def test_dashboard_counts_refused_students_until_the_class_moves_on(serve: Serve) -> None:
     owner = presenter(serve(max_rooms=2), None, None)
     ada, ben = student(owner, "Ada"), student(owner, "Ben")

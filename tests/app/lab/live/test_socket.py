@@ -164,6 +164,7 @@ def test_two_viewers_receive_the_same_steps(serve: Serve) -> None:
     one.until("viewers", lambda frame: frame["count"] == 1)
 
 
+@pytest.mark.slow
 def test_concurrent_interventions_are_serialized(serve: Serve) -> None:
     served = serve(max_rate=1_000)
     seat = served.open_room(script=FAST)
@@ -181,6 +182,7 @@ def test_concurrent_interventions_are_serialized(serve: Serve) -> None:
 
 
 @pytest.mark.parametrize("how", ["address", "frame"])
+@pytest.mark.slow
 def test_reconnecting_neither_loses_nor_repeats_steps(serve: Serve, how: str) -> None:
     served = serve()
     seat = served.open_room(script=FAST)
@@ -209,6 +211,7 @@ def test_reconnecting_neither_loses_nor_repeats_steps(serve: Serve, how: str) ->
 
 
 @pytest.mark.parametrize("resume", ["&branch=Z&position=1", "&branch=main&position=99", "&branch=main&position=x"])
+@pytest.mark.slow
 def test_invalid_resume_position_starts_from_a_keyframe(serve: Serve, resume: str) -> None:
     served = serve()
     line = served.join(served.open_room(script=FAST), resume=resume)
@@ -241,6 +244,7 @@ def test_oversized_message_closes_only_its_own_connection(serve: Serve) -> None:
 
 
 @pytest.mark.parametrize("origin", ["https://evil.example", "null"])
+@pytest.mark.slow
 def test_cross_origin_connection_is_rejected(serve: Serve, origin: str, caplog: pytest.LogCaptureFixture) -> None:
     served = serve()
     seat = served.open_room()
@@ -292,6 +296,7 @@ def test_room_limit_is_reported(serve: Serve) -> None:
         served.open_room()
 
 
+@pytest.mark.slow
 def test_an_unwatched_room_is_unloaded_for_another_and_loads_again(serve: Serve) -> None:
     served = serve(max_rooms=1)
     first, second = served.open_room(), served.open_room()
@@ -318,6 +323,7 @@ def heavy_room(served: Served) -> dict[str, str]:
     )
 
 
+@pytest.mark.slow
 def test_stalled_viewer_does_not_block_others(serve: Serve) -> None:
     served = serve(stall_seconds=60)
     seat = heavy_room(served)
@@ -332,6 +338,7 @@ def test_stalled_viewer_does_not_block_others(serve: Serve) -> None:
     assert metric(served, "orbital_frames_sent_total") < 150, "and took next to nothing"
 
 
+@pytest.mark.slow
 def test_stalled_viewer_is_disconnected(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(server_module, "GRACE_S", 0.1)
     served = serve(stall_seconds=0.3)

@@ -46,6 +46,7 @@ def test_a_state_becomes_a_script_in_which_nothing_happens_by_itself(client):
         ([server([1, 2], 4, commit=2), server([1, 2], 4), server([1, 3], 4)], "§5.4.2", ["S1", 2], True),
     ],
 )
+@pytest.mark.slow
 def test_an_unreachable_state_names_its_rule(client, servers, says, place, has_script):
     answer = check(client, *servers).json()
     assert says in answer["contradiction"]["says"]
@@ -125,6 +126,7 @@ def test_servers_without_a_row_may_have_voted_and_stored_entries(client):
 
 
 @pytest.mark.parametrize("seed", range(6))
+@pytest.mark.slow
 def test_no_state_of_a_correct_run_is_called_unreachable(seed):
     random, names = SeededRandom(seed), ["S1", "S2", "S3", "S4", "S5"][: 3 + seed % 3]
     settings = f"fsync={seed % 2 * 15}ms noop={'on' if seed < 3 else 'off'} loss=20% max_append_entries=1"

@@ -69,6 +69,7 @@ def test_an_earlier_lost_write_does_not_hide_two_leaders():
 
 
 @pytest.mark.parametrize("view", [{"held": True}, {"awaitsAnswer": True}, {"verbs": ["crash"]}])
+@pytest.mark.slow
 def test_neither_line_answers_an_open_question(view):
     [texts] = told([broadcast_of(REQUESTS + "remove S2; run 500ms")[1]], **view)
     assert not [each for each in texts if "need" in each["first"] or each["second"]]
@@ -93,6 +94,7 @@ def test_a_removed_server_is_named_for_as_long_as_it_disrupts():
     ]
 
 
+@pytest.mark.slow
 def test_the_second_line_names_the_cause_of_what_keeps_happening():
     causes = {
         LED + "isolate S5; run 900ms": "S5 keeps asking for votes, but reaches no majority.",

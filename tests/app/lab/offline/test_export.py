@@ -143,6 +143,7 @@ def opened(client: Browser, script: str = SCRIPT) -> dict[str, str]:
     return seat
 
 
+@pytest.mark.slow
 def test_room_is_downloaded_as_a_page_without_its_keys(client: Browser, app: FastAPI) -> None:
     seat = opened(client)
     answer = client.get(f"/api/rooms/{seat['room']}/offline?key={seat['watch']}")
@@ -192,6 +193,7 @@ def test_concurrent_downloads_share_one_generated_page(client: Browser, monkeypa
     assert made == [seat["room"]]
 
 
+@pytest.mark.slow
 def test_room_keeps_running_while_its_page_is_generated(client: Browser, app: FastAPI) -> None:
     seat = opened(client)
     context = app.state.context

@@ -53,6 +53,7 @@ class Elements(HTMLParser):
         self.found.append((tag, dict(attrs)))
 
 
+@pytest.mark.slow
 def test_elements_have_no_external_references(page: str) -> None:
     leading = ("src", "href", "action", "srcset", "data", "poster", "formaction", "xlink:href", "style", "background")
     for tag, attributes in Elements(page).found:
@@ -144,6 +145,7 @@ def test_icons_and_favicon_are_embedded(page: str) -> None:
         assert f'id="i-{name}"' in page
 
 
+@pytest.mark.slow
 def test_only_the_page_of_a_lesson_has_the_lesson_pictures(page):
     lesson = next(each for each in built_in_lessons().working if each.id == "the-raft-algorithm")
     outcome = run(parse(SCRIPT))

@@ -68,6 +68,7 @@ def test_frames_match_the_live_room(make_settings: MakeSettings) -> None:
         assert last["time_us"] == stream.branch.now_us
 
 
+@pytest.mark.slow
 def test_explanations_match_the_live_room(make_settings: MakeSettings) -> None:
     room = played(make_settings, 40)
     page = Reasons(lines_of(tell(recording_of_room(room, "A"))))

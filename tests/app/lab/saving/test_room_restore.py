@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
+@pytest.mark.ci_sample("0", "1", "2", "3")
 def test_random_session_is_restored(make_settings: MakeSettings, seed: int) -> None:
     async def story() -> None:
         dice, journal, settings = random.Random(seed), MemoryJournal(), make_settings()  # noqa: S311 - test data

@@ -51,6 +51,7 @@ def branches_of(room: Room) -> dict[str, Any]:
     return found
 
 
+@pytest.mark.slow
 def test_saved_rooms_and_class_open_unchanged(saved: dict[str, Any], serve: Serve) -> None:
     served = serve()
     somebody = person(served)
@@ -70,6 +71,7 @@ def test_saved_rooms_and_class_open_unchanged(saved: dict[str, Any], serve: Serv
     assert sorted(learners) == saved["class"]["members"]
 
 
+@pytest.mark.slow
 def test_saved_room_continues_under_its_edition(saved: dict[str, Any], serve: Serve) -> None:
     served = serve()
     expected = saved["rooms"]["sandbox"]

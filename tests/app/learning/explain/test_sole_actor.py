@@ -7,6 +7,7 @@ from tests.sim.chaos import chaotic_session
 
 
 @pytest.mark.parametrize("seed", range(1, 4))
+@pytest.mark.slow
 def test_sole_actor_has_the_same_explanation_as_the_step(seed):
     session = chaotic_session(seed)
     timeline, branch, found = session.timeline, session.main, 0

@@ -19,6 +19,7 @@ def test_explanations_are_correct_for_random_schedules(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(5))
+@pytest.mark.slow
 def test_explanations_are_correct_for_variants(seed: int) -> None:
     variant = tuple(VARIANTS)[seed * len(VARIANTS) // 5]
     assert [fault for told in explained(run_schedule(seed, (variant,))) for fault in faults(told)] == []

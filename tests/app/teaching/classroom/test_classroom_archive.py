@@ -63,6 +63,7 @@ def a_class(serve: Serve) -> tuple[Person, Person, Person]:
     return owner, ben, ada
 
 
+@pytest.mark.slow
 def test_archived_traces_are_signed_and_replay_identically(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     files = archive_of(owner)
@@ -95,6 +96,7 @@ def test_archive_uses_pseudonyms_unless_names_are_requested(serve: Serve) -> Non
     assert (entry["name"], entry["file"]) == ("'=Ben/..", own)
 
 
+@pytest.mark.slow
 def test_index_lists_private_rooms_and_followed_sessions(serve: Serve) -> None:
     owner, ben, ada = a_class(serve)
     files = archive_of(owner)
@@ -113,6 +115,7 @@ def test_index_lists_private_rooms_and_followed_sessions(serve: Serve) -> None:
     assert (answer.choice, answer.correct) == ("asks", False)
 
 
+@pytest.mark.slow
 def test_archive_includes_the_best_branch_of_a_private_room(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     (own,) = [name for name in archive_of(owner) if "/own-" in name]
@@ -133,6 +136,7 @@ def test_downloaded_private_trace_uses_the_pseudonym(serve: Serve) -> None:
     assert read_trace(text).header.participant == ben.whole()["me"]["pseudonym"]
 
 
+@pytest.mark.slow
 def test_forgotten_student_is_removed_from_the_class_and_archive(serve: Serve) -> None:
     owner, ben, ada = a_class(serve)
     seat = ben.whole()["me"]["own"]
@@ -203,6 +207,7 @@ def test_goals_met_by_the_presenter_earn_students_no_points(serve: Serve) -> Non
     assert read_trace(alone).header.given_until == left
 
 
+@pytest.mark.slow
 def test_traces_in_an_offline_page_identify_their_student(serve: Serve) -> None:
     _, ben, _ = a_class(serve)
     me = ben.whole()["me"]
@@ -215,6 +220,7 @@ def test_traces_in_an_offline_page_identify_their_student(serve: Serve) -> None:
         assert (told.participant, told.given_until) == (me["pseudonym"], header.given_until)
 
 
+@pytest.mark.slow
 def test_deleted_room_is_listed_as_lost(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     forget_room(owner.served, ben.whole()["me"]["own"]["room"])

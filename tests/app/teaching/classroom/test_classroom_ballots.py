@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import pytest
+
 from tests.app.classmates import QUESTION, act, ask_class, presenter, receive_part, student, vote
 
 if TYPE_CHECKING:
     from tests.app.conftest import Serve
 
 
+@pytest.mark.slow
 def test_every_ballot_is_graded_by_the_run(serve: Serve) -> None:
     owner = presenter(serve())
     names = ("Ada", "Ben", "Cy", "Dora")
@@ -45,6 +48,7 @@ def test_every_ballot_is_graded_by_the_run(serve: Serve) -> None:
     }
 
 
+@pytest.mark.slow
 def test_results_are_hidden_from_students_until_revealed(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")

@@ -8,6 +8,8 @@ from contextlib import suppress
 from time import monotonic
 from typing import TYPE_CHECKING, Any
 
+import pytest
+
 from app.common.wire.classroom import CLASS_UNION, ClassOver, Where
 from app.lab.live.viewer import Stalled
 from app.teaching.classroom.standing import looks
@@ -53,6 +55,7 @@ def test_class_frames_match_their_models(serve: Serve) -> None:
             CLASS_UNION.validate_python(frame)
 
 
+@pytest.mark.slow
 def test_dashboard_shows_each_students_location(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     ben = student(owner, "Ben")
@@ -71,6 +74,7 @@ def test_dashboard_shows_each_students_location(serve: Serve) -> None:
     assert receive_part(dashboard, "rows", lambda rows: rows[0]["where"] == "away")
 
 
+@pytest.mark.slow
 def test_rows_appear_and_disappear_with_students(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     dashboard = owner.watch()
@@ -189,6 +193,7 @@ def test_three_wrong_predictions_are_flagged() -> None:
 # Delivery of updates.
 
 
+@pytest.mark.slow
 def test_updates_are_sent_only_on_change_and_at_most_four_times_a_second(serve: Serve) -> None:
     owner = presenter(serve(), None, None)
     ben = student(owner, "Ben")

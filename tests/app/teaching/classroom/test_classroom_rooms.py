@@ -91,6 +91,7 @@ def test_students_follow_the_presenters_view_until_it_is_turned_off(serve: Serve
     assert follower.until("error")["code"] == "not_allowed"
 
 
+@pytest.mark.slow
 def test_rapid_view_changes_are_coalesced(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     dashboard, follower = owner.watch(), ben.watch()
@@ -104,6 +105,7 @@ def test_rapid_view_changes_are_coalesced(serve: Serve) -> None:
 
 
 @pytest.mark.on_two_servers
+@pytest.mark.slow
 def test_control_is_granted_and_revoked_without_reconnecting(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     lead, follow, told = owner.enter(), ben.enter(), ben.watch()
@@ -185,6 +187,7 @@ def test_exploring_on_a_full_server_returns_503(serve: Serve) -> None:
 
 
 @pytest.mark.on_two_servers
+@pytest.mark.slow
 def test_presenter_has_read_only_access_to_private_rooms(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     ben.explore()
@@ -212,6 +215,7 @@ def test_freezing_pauses_all_rooms_and_blocks_students(serve: Serve) -> None:
     assert act(alone, "crash S1")["type"] == "accepted"
 
 
+@pytest.mark.slow
 def test_class_can_move_to_another_room(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     told, before = ben.watch(), ben.course["seat"]
@@ -249,6 +253,7 @@ def test_only_the_presenter_can_generate_qr_codes(serve: Serve) -> None:
     assert owner.refused("POST", f"{owner.path}/qr", {"link": "x" * 401})[0] == 422
 
 
+@pytest.mark.slow
 def test_only_the_presenter_can_call_students_back(serve: Serve) -> None:
     owner, ben = sandbox(serve)
     ben.explore()

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from tests.app.conftest import Serve
 
 
+@pytest.mark.slow
 def test_seeing_the_outcome_in_a_private_room_counts_as_answering(serve: Serve) -> None:
     owner = presenter(serve())
     ben, ada, cy = student(owner, "Ben"), student(owner, "Ada"), student(owner, "Cy")
@@ -28,6 +29,7 @@ def test_seeing_the_outcome_in_a_private_room_counts_as_answering(serve: Serve) 
     assert ballots == {"Ben": None, "Ada": "asks", "Cy": "stands"}
 
 
+@pytest.mark.slow
 def test_closed_vote_distinguishes_silent_absent_and_late_students(serve: Serve) -> None:
     owner = presenter(serve())
     ben, ada, away = student(owner, "Ben"), student(owner, "Ada"), student(owner, "Away")
@@ -47,6 +49,7 @@ def test_closed_vote_distinguishes_silent_absent_and_late_students(serve: Serve)
 
 
 @pytest.mark.on_two_servers
+@pytest.mark.slow
 def test_countdown_closes_the_vote(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben")
@@ -138,6 +141,7 @@ def test_closed_vote_holds_the_run_until_the_outcome_is_shown(serve: Serve) -> N
     assert owner.refused("POST", f"{owner.path}/vote/again", wish) == (409, "vote_not_held")
 
 
+@pytest.mark.slow
 def test_last_vote_counts_and_both_rounds_are_shown(serve: Serve) -> None:
     owner = presenter(serve())
     ada, ben, cy, dee = students = [student(owner, name) for name in ("Ada", "Ben", "Cy", "Dee")]

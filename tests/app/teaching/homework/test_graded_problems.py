@@ -98,6 +98,7 @@ def test_a_verdict_links_to_no_scenario_outside_the_homework(serve, keys, monkey
     assert ada.show(CHALLENGE)["results"][0]["verdict"]["scenario"] is None
 
 
+@pytest.mark.slow
 def test_half_answered_problem_survives_a_restart(serve, keys):
     homework = Homework(serve(), keys)
     ada = homework.student("Ada")
@@ -144,6 +145,7 @@ def test_a_stored_answer_keeps_its_verdict_when_the_marking_changes(serve, keys,
     assert homework.scores() == {"Ada": 0}
 
 
+@pytest.mark.slow
 def test_student_and_instructor_see_the_score_under_the_saved_weights(serve, keys):
     homework = Homework(serve(), keys, students="Name,ID\nAda,7\n")
     ada = homework.student("Ada")
@@ -177,6 +179,7 @@ def test_student_and_instructor_see_the_score_under_the_saved_weights(serve, key
     assert (homework.scores(), ada.progress()) == ({"Ada": 2}, {})
 
 
+@pytest.mark.slow
 def test_each_answer_is_as_late_as_it_was_given(serve, keys, monkeypatch):
     homework = Homework(serve(), keys, late_per_day=10)
     ada = homework.student("Ada")
@@ -187,6 +190,7 @@ def test_each_answer_is_as_late_as_it_was_given(serve, keys, monkeypatch):
     assert homework.scores() == {"Ada": 15 + 36}
 
 
+@pytest.mark.slow
 def test_closed_homework_shows_only_answered_problems(serve, keys):
     homework = Homework(serve(), keys)
     ada = homework.student("Ada")
@@ -199,6 +203,7 @@ def test_closed_homework_shows_only_answered_problems(serve, keys):
     assert ada.who.refused("POST", f"{ada.path}/{CHALLENGE}/2/answers", answers) == (403, "assignment_closed")
 
 
+@pytest.mark.slow
 def test_deleting_work_deletes_the_attempts_and_is_reported(serve, keys):
     homework = Homework(serve(), keys)
     journal = homework.served.context.journal

@@ -50,6 +50,7 @@ def test_homework_is_started_submitted_and_graded(serve: Serve) -> None:
     assert ben.refused("GET", f"/api/homework/{homework['homework']}/results") == (403, "instructor_only")
 
 
+@pytest.mark.slow
 def test_traces_include_the_student_identity(serve: Serve, tmp_path: Path) -> None:
     served = serve()
     homework = set_homework(instructor(served), asks="id")
@@ -185,6 +186,7 @@ def test_another_students_trace_earns_nothing(serve: Serve) -> None:
     assert scores(teacher, homework) == {"Ben": 0}
 
 
+@pytest.mark.slow
 def test_autograder_includes_the_class_list(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
@@ -212,6 +214,7 @@ def test_downloaded_work_counts_on_gradescope_only_for_its_author(
     assert autograder.run()["score"] == score
 
 
+@pytest.mark.slow
 def test_work_is_deleted_with_its_student(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)

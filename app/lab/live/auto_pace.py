@@ -81,15 +81,21 @@ def max_speed(world: World) -> float | None:
         if isinstance(flight, Flight) and _has_news(flight.message, world)
     ]
     # Without this, the run would speed up for a moment while a vote or an acknowledgement waits for the disk.
-    if not flights_us and any(
-        server.node.waiting and server.runs and not server.disk and _has_news(server.node.waiting[0][1], world)
-        for server in world.members()
-    ):
+    if not flights_us and _has_news_waiting(world):
         flights_us = [sum(world.settings.latency) // 2]
     if not flights_us or min(flights_us) == 0:
         return None
     speed = max(MIN_SPEED, round(min(flights_us) / FLIGHT_S / 1_000_000, 4))
     return speed if speed < 1 else None
+
+
+def _has_news_waiting(world: World) -> bool:
+    for server in world.servers:
+        if server is None or not server.node.waiting:
+            continue
+        if server.runs and not server.disk and _has_news(server.node.waiting[0][1], world):
+            return True
+    return False
 
 
 def _has_news(message: Message, world: World) -> bool:
@@ -127,7 +133,9 @@ def _informs_leader(reply: AppendEntriesReply, leader: Node, world: World) -> bo
 def _awaits_round(message: AppendEntries | AppendEntriesReply, leader: ServerId, world: World) -> bool:
     """Return whether a read waits for the round of heartbeats that a message belongs to."""
     role = world.server(leader).node.role
-    return isinstance(role, Leader) and any(read.round == message.round for read in role.reads) and not _is_burst(world)
+    if not isinstance(role, Leader) or not role.reads:
+        return False
+    return any(read.round == message.round for read in role.reads) and not _is_burst(world)
 
 
 def _has_entry(node: Node, index: int, term: int) -> bool:

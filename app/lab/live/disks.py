@@ -26,8 +26,11 @@ def with_disks(state: Document, world: World) -> Document:
 def with_disk_changes(delta: Document, before: World, after: World) -> Document:
     """Add the changes of the disks' contents to a delta, and return it."""
     has_variant = before.settings.variant or after.settings.variant
-    for server in after.members():
-        old = before.servers[server.id]
+    has_same_rules = before.rules is after.rules
+    for old, server in zip(before.servers, after.servers, strict=True):
+        # Worlds share the servers that a step does not change.
+        if server is None or (old is server and has_same_rules):
+            continue
         if old is not None and old.node.snapshot is server.node.snapshot and not has_variant:
             continue
         known = _disk_fields(old, before) if old is not None else {}

@@ -380,18 +380,22 @@ class Room:
 
     def _breaks_something_new(self, step: Step) -> bool:
         findings = self.session.checks(self.branch).findings
-        broken = {finding.property for finding in findings if finding.position == step.position}
+        broken = {finding.property for finding in findings if finding.position == step.position} if findings else set()
         # A stale local read harms its client without violating a property. Lessons choose their own stopping points.
         if self.guide is None and self._returns_stale_local_read(step):
             broken.add("stale_local_read")
-        fresh = broken - self._shown_violations
-        self._shown_violations |= fresh
+        if fresh := broken - self._shown_violations:
+            self._shown_violations |= fresh
         return bool(fresh)
 
     def _returns_stale_local_read(self, step: Step) -> bool:
-        names = [event.client for event in step.events if isinstance(event, ClientCompleted)]
-        operations = (self.session.world(self.branch).clients[name].recent[0] for name in names)
-        return any(operation.is_stale and operation.read == "local" for operation in operations)
+        # This runs for every step, and a loop costs much less than comprehensions.
+        for event in step.events:
+            if type(event) is ClientCompleted:
+                operation = self.session.world(self.branch).clients[event.client].recent[0]
+                if operation.is_stale and operation.read == "local":
+                    return True
+        return False
 
     def expect_violation(self, name: str) -> None:
         """Prevent playback from pausing when the named property is violated."""

@@ -37,20 +37,7 @@ def violations_on(
 
 
 @pytest.mark.parametrize("tour", DESKTOP_TOURS.values(), ids=DESKTOP_TOURS)
-@pytest.mark.ci_sample(
-    "pages",
-    "handbook",
-    "practice",
-    "tabs",
-    "menus",
-    "dialogs",
-    "starting logs",
-    "violation",
-    "lesson",
-    "dashboard",
-    "a student",
-    "homework",
-)
+@pytest.mark.ci_sample("pages", "handbook", "practice", "tabs", "dialogs", "lesson", "dashboard", "a student")
 def test_no_violations_on_a_desktop(page: Page, server: Server, watch: Watch, tour: tuple[State, ...]) -> None:
     assert violations_on(Visitor(page, server), tour) == []
     if no_room in tour:

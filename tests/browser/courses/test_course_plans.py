@@ -35,6 +35,7 @@ def schedule_of(page):
     }
 
 
+@pytest.mark.exhaustive
 def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_context, server):
     page = new_context(1440, 900, timezone_id=ZONE).new_page()
     staff = StaffPage(page)

@@ -256,6 +256,7 @@ def is_frozen(page: Page, amara: Person) -> None:
     expect_role(amara, "S5", "down")
 
 
+@pytest.mark.exhaustive
 def test_the_presenter_decides_who_may_act(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server)
     amara = student(new_context, server, dashboard.code, "Amara")

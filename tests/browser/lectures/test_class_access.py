@@ -46,6 +46,7 @@ def test_codes_ignore_case_and_separators(page: Page, new_context: NewContext, s
     Lab(learner).ready()
 
 
+@pytest.mark.exhaustive
 def test_a_wrong_instructor_key_is_rejected(page: Page, server: Server, watch: Watch) -> None:
     page.goto(f"{server.url}/classroom")
     page.get_by_role("textbox", name="Name of the lecture").fill("Tuesday group")
@@ -57,6 +58,7 @@ def test_a_wrong_instructor_key_is_rejected(page: Page, server: Server, watch: W
     forgive_refusals(watch)
 
 
+@pytest.mark.exhaustive
 def test_students_and_strangers_cannot_open_the_dashboard(
     page: Page, new_context: NewContext, server: Server, watch: Watch
 ) -> None:

@@ -71,6 +71,7 @@ def points_of(grades: list[dict[str, str]], name: str) -> float:
 
 @pytest.mark.slow
 @pytest.mark.timeout(2 * LIMIT_S)
+@pytest.mark.exhaustive
 def test_moving_to_the_next_scenario_keeps_all_work(
     page: Page, new_context: NewContext, server: Server, tmp_path: Path
 ) -> None:

@@ -266,7 +266,7 @@ def test_a_phone_names_the_option_under_test_and_judges_its_own(new_context, req
     ],
     ids=["servers", "entries"],
 )
-@pytest.mark.ci_sample("entries")
+@pytest.mark.exhaustive
 def test_the_picture_counts_the_picks_only_once_they_are_revealed(new_context, kinds, scenario, picks, badges):
     with LectureHall(
         new_context, kinds, "every-kind", load(Path(KINDS)).lesson("every-kind").scenario(scenario)

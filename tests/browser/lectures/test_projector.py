@@ -76,6 +76,7 @@ def test_the_stage_and_the_logs_are_side_by_side_under_the_caption(visitor: Visi
     assert visitor.page.evaluate(OVERFLOW) == []
 
 
+@pytest.mark.exhaustive
 def test_the_verdict_stays_beside_the_conclusion_until_the_presenter_continues(visitor: Visitor) -> None:
     question(visitor)
     project(visitor)

@@ -130,6 +130,7 @@ def test_invalid_stored_progress_is_ignored(page: Page, server: Server) -> None:
     Lab(page).ready()
 
 
+@pytest.mark.exhaustive
 def test_the_rounds_lead_from_the_home_page_to_a_sheet_that_can_be_shared(page: Page, server: Server) -> None:
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto(server.url)

@@ -114,6 +114,7 @@ def test_a_wrong_answer_is_diagnosed_and_shown_in_the_lab(new_context, server):
     assert page.evaluate(SAVED) is None
 
 
+@pytest.mark.exhaustive
 def test_drawn_problems_count_once_and_lead_to_mastery(page, server):
     earlier = [{"type": "who-can-win", "level": 1, "seed": seed, "correct": True} for seed in (1, 2)]
     page.goto(f"{server.url}/practice")

@@ -46,6 +46,7 @@ def test_the_worked_example_is_solved_in_its_picture(page, server):
     expect(example).to_be_hidden()
 
 
+@pytest.mark.exhaustive
 def test_the_self_test_survives_a_reload_and_ends_with_what_to_revise(page, server):
     page.add_init_script("Math.random = () => 0")
     page.goto(f"{server.url}/practice")

@@ -9,6 +9,7 @@ from tests.browser.conftest import Server
 from tests.browser.lab import Lab
 
 
+@pytest.mark.exhaustive
 def test_the_background_load_makes_a_slow_disk_visible(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 fsync=2ms; timeout S1; run 3s; disk S3 fsync=40ms")
     lab.inspector.get_by_role("tab", name="Metrics").click()

@@ -50,6 +50,7 @@ def find_the_vote(lab: Lab) -> Locator:
     return row
 
 
+@pytest.mark.exhaustive
 def test_why_compares_the_program_with_figure_2_live_and_in_its_log(
     page: Page, program: Server, tmp_path: Path
 ) -> None:

@@ -150,6 +150,7 @@ def test_a_round_of_invent_raft_is_played(page, host):
     player.finish()
 
 
+@pytest.mark.exhaustive
 def test_a_problem_is_solved_and_shown_in_the_lab(page, host):
     open_problems_as_files(page)
     problem = ProblemPage(page, host.url, "who-can-win", level=2, seed=7)
@@ -192,6 +193,7 @@ def test_a_puzzle_is_solved(page, host):
     assert puzzle.check_in_lab() == "correct"
 
 
+@pytest.mark.exhaustive
 def test_a_run_is_saved_in_every_form_and_shared_as_a_link(page, host, tmp_path):
     lab = Lab(page).open(f"{host.url}/lab.html")
     lab.play.click()

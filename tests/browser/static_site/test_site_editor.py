@@ -174,6 +174,7 @@ def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     expect(editor.page.locator("#cluster iframe")).to_have_count(0)
 
 
+@pytest.mark.exhaustive
 def test_a_failure_opens_in_the_handler_with_the_mistake_and_a_variable_leads_to_its_line(editor):
     page, mistake = editor.page, "self.match[sender] = self.last()"
     current, variable = page.locator("#source .cm-line.current"), page.locator("[data-variable=match]")

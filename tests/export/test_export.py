@@ -104,7 +104,6 @@ def test_tlc_accepts_correct_runs(name: str, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("name", REJECTED)
 @pytest.mark.slow
-@pytest.mark.ci_sample("votes_twice", "counts_old_terms")
 def test_tlc_rejects_variant_runs(name: str, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCRIPTS[name]))
     accepted, followed = check(writer, tmp_path, name)

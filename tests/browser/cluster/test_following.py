@@ -34,7 +34,6 @@ def test_second_line_says_whether_writes_can_commit(page, server, faults, says):
     expect(lab.situation).to_have_text(says if "5 of 5" in says else f"{says} Why no progress?")
 
 
-@pytest.mark.exhaustive
 def test_each_server_shows_its_value_and_a_stale_leader_keeps_the_old_one(page, server):
     script = WRITTEN + "isolate S1\ntimeout S2\nrun 2s\nclient c2 put x 2 to=S2\nrun 3s\n"
     lab = Lab(page).enter(server.url, script)
@@ -44,7 +43,6 @@ def test_each_server_shows_its_value_and_a_stale_leader_keeps_the_old_one(page, 
     )
 
 
-@pytest.mark.exhaustive
 def test_candidate_has_its_own_vote_at_once_and_a_refusal_is_named(page, server):
     behind = WRITTEN + "isolate S5\nclient c1 put x 2\nrun 1s\ncrash S1\nheal\ntimeout S5\n"
     lab = Lab(page).enter(server.url, behind)
@@ -147,7 +145,6 @@ def test_auto_is_the_default_and_a_second_viewer_shares_the_speed(new_context, s
     expect(speeds[1]).to_have_text("Auto")
 
 
-@pytest.mark.exhaustive
 def test_suggestion_fits_the_cluster_as_it_is(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "crash S2\ncrash S3\ncrash S4\n")
     expect(lab.suggestion).to_contain_text("Try: click a server that is down, and restart it.")
@@ -156,7 +153,6 @@ def test_suggestion_fits_the_cluster_as_it_is(page, server):
     expect(lab.suggestion).to_contain_text("Try: add servers, until there are three.")
 
 
-@pytest.mark.exhaustive
 def test_suggestion_to_heal_stays_until_the_log_is_repaired(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "isolate S1\nclient c1 put x 2\ntimeout S2\nrun 3s\nheal\n")
     expect(lab.suggestion).to_contain_text("Now press Play, and watch what happens.")

@@ -187,7 +187,6 @@ def test_a_refusal_appears_beside_what_was_clicked(page: Page, server: Server) -
     expect(stage.card.locator(".menu-note")).to_have_text("There is no leader to ask")
 
 
-@pytest.mark.exhaustive
 def test_a_second_press_writes_the_next_value_while_the_first_waits(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, LED + "client c1 put x 7\nsettle\n")
     for value in (8, 9):

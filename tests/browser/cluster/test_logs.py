@@ -139,7 +139,6 @@ def test_the_stage_of_a_sandbox_keeps_its_width_as_the_logs_grow(page, server):
     assert widths[0] == widths[1]
 
 
-@pytest.mark.exhaustive
 def test_the_timeline_labels_each_leadership_once(page, server):
     lab = Lab(page).enter(server.url, LEADING + "run 5s; isolate S1; timeout S2; run 9s; heal; run 9s")
     expect(lab.time.locator(".band")).to_have_text(["S1 T1", "", "S2 T2", ""])

@@ -29,7 +29,6 @@ def test_an_event_in_the_past_shows_the_message_that_arrived(page, server):
     expect(lab.inspector.get_by_role("heading", name="How S1 decided")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_crash_by_hand_is_not_explained_as_a_decision(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual\ntimeout S1\nsettle\ncrash S3")
     why = lab.inspect("Why")

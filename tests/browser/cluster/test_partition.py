@@ -35,7 +35,6 @@ def test_a_drag_shows_its_effect_first_and_escape_cancels_it(stage: Stage) -> No
     assert stage.lab.event() == 0
 
 
-@pytest.mark.exhaustive
 def test_a_side_is_a_majority_only_if_one_of_its_servers_reaches_enough_voters(page: Page, server: Server) -> None:
     pairs = ("S1-S3", "S1-S4", "S2-S4", "S1-S5", "S2-S5", "S3-S5")
     chain = "cluster S1 S2 S3 S4 S5 S6 S7\npartition S1 S2 S3 S4 S5 | S6 S7\n" + "".join(
@@ -63,7 +62,6 @@ def test_a_scripted_partition_moves_the_servers_and_its_sides_can_be_merged(page
     expect(stage.root.locator(".region")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_the_key_b_offers_ways_to_split_the_network(stage: Stage) -> None:
     stage.page.keyboard.press("b")
     stage.choose("S1 S2 | S3 S4 S5")

@@ -70,7 +70,6 @@ def test_a_watcher_gets_the_diagnosis_but_cannot_try_its_advice(page, server):
     expect(page.get_by_role("button", name="Try that")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_a_server_that_is_added_on_the_stage_joins_the_leaders_side(page, server):
     lab = Lab(page).enter(server.url, LED + "partition S1 S2 S3 | S4 S5")
     stage, start = Stage(lab), lab.event()
@@ -81,7 +80,6 @@ def test_a_server_that_is_added_on_the_stage_joins_the_leaders_side(page, server
     expect(lab.headline).to_have_text("S1 proposes the addition of S6.")
 
 
-@pytest.mark.exhaustive
 def test_typed_logs_show_only_terms_and_say_how_to_begin(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual\nserver S1 log=1,1,2\nserver S2 log=1")
     expect(lab.headline).to_have_text("To start an election, click a server and time it out.")

@@ -235,7 +235,6 @@ def test_a_recording_is_read_only(story: Path, alone: OfflinePage) -> None:
     assert set(alone.asked) == {story.as_uri()}
 
 
-@pytest.mark.exhaustive
 def test_stepping_past_the_end_shows_a_notice(story: Path, alone: OfflinePage) -> None:
     lab, keys = alone.open(story).lab, alone.page.keyboard
     alone.to_the_end()
@@ -248,7 +247,6 @@ def test_stepping_past_the_end_shows_a_notice(story: Path, alone: OfflinePage) -
     expect(alone.end).to_have_attribute("aria-pressed", "false")
 
 
-@pytest.mark.exhaustive
 def test_the_url_fragment_selects_an_event(story: Path, alone: OfflinePage) -> None:
     alone.open(story, "#event=5")
     alone.lab.expect_event(5)

@@ -41,7 +41,6 @@ def test_a_report_shows_the_score_and_verification(page: Page, folder: Path) -> 
     expect(goals.first).to_contain_text("S4 asks for votes in term 1.")
 
 
-@pytest.mark.exhaustive
 def test_times_link_to_the_replay(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     page.get_by_role("link", name="7.646 s").first.click()

@@ -117,7 +117,6 @@ def test_a_wrong_answer_stays_in_view_and_the_recap_asks_again(page: Page, short
     assert page.evaluate(points) == before
 
 
-@pytest.mark.exhaustive
 def test_a_problem_from_a_link_does_not_solve_the_challenge(page: Page, short_course: Server) -> None:
     page.goto(f"{short_course.url}/challenge/every-kind/pick-a-server?seed=7")
     expect(page.locator("#note")).to_contain_text("does not count")
@@ -145,7 +144,6 @@ def test_homework_leads_to_its_graded_challenge(page: Page, short_course: Server
     assert "seed" not in page.url
 
 
-@pytest.mark.exhaustive
 def test_homework_without_problems_offers_the_challenge_without_points(page: Page, short_course: Server) -> None:
     lab = play_homework(page, short_course, weights={"problems": 0})
     expect(lab.lesson.get_by_role("button", name="Take the challenge")).to_have_count(0)

@@ -404,7 +404,6 @@ def test_figure_8_branches_into_both_endings(page: Page, server: Server) -> None
     expect(lab.lesson.get_by_text("In both endings")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_log_rows_show_the_labels_of_figure_7(page: Page, server: Server) -> None:
     Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
     expect(page.locator(".mx-g[data-server] b")).to_have_text(

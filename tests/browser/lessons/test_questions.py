@@ -69,7 +69,6 @@ def test_a_server_is_picked_on_the_stage_and_the_deciding_rule_is_shown(page: Pa
     expect(lab.inspector.get_by_role("heading", name="S1 refused to vote for S3 in term 3")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_server_is_picked_by_its_number(page: Page, kinds: Server) -> None:
     lab = open_scenario(page, kinds, "pick-a-server")
     page.keyboard.press("2")

@@ -148,7 +148,6 @@ def test_a_dropped_trace_is_replayed_and_verified(lab: Lab, tmp_path: Path) -> N
     expect(page.get_by_text("Replay verified")).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_an_invalid_trace_shows_a_notice_and_keeps_the_room(lab: Lab, watch: Watch) -> None:
     before = lab.page.url
     drop(lab.page, "notes.jsonl", '{"type": "diary"}')

@@ -124,7 +124,6 @@ def test_a_repair_shows_the_old_entry_leave_and_the_new_one_arrive(
     expect(page.locator(".struck")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_the_entries_kept_behind_a_snapshot_are_drawn(page: Page, server: Server) -> None:
     script = f"{LED}set snapshot_trailing=2\nclient c1 put x 2\nrun 3s\nsnapshot S1\nclient c1 put x 3\nrun 3s\n"
     lab = Lab(page).enter(server.url, script)

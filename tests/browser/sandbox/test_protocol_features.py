@@ -103,7 +103,6 @@ def test_a_snapshot_replaces_the_log_before_it(lab: Lab) -> None:
     expect(row.get_by_label(re.compile(r"^snapshot of indices 1 to \d+, last term"))).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_leadership_is_handed_over(lab: Lab) -> None:
     leader = lab.leader()
     successor = another(leader)
@@ -127,7 +126,6 @@ def test_every_read_mode_returns_the_value(lab: Lab) -> None:
         expect(lab.outcome(rf"Read x {says}.* 1\s*$")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_disabled_menu_item_shows_its_reason(lab: Lab) -> None:
     leader = lab.leader()
     lab.right_click(leader.id)
@@ -138,7 +136,6 @@ def test_a_disabled_menu_item_shows_its_reason(lab: Lab) -> None:
     expect(menu.locator(".menu-script")).to_have_text(f"{leader.id} already leads")
 
 
-@pytest.mark.exhaustive
 def test_the_state_tab_shows_the_lease(lab: Lab) -> None:
     command(lab, "set leader_stickiness=on")
     leader = lab.leader()

@@ -85,7 +85,6 @@ def test_lifelines_show_terms_and_crashes(page: Page, server: Server) -> None:
     expect(view.marks(".life.down").first).to_be_attached()
 
 
-@pytest.mark.exhaustive
 def test_folds_open_individually_or_all_at_once(page: Page, server: Server) -> None:
     view = opened(page, server)
     expect(view.folds.first).to_be_visible()
@@ -151,7 +150,6 @@ def test_keys_move_between_events(page: Page, server: Server) -> None:
     assert received != second
 
 
-@pytest.mark.exhaustive
 def test_clicking_the_time_axis_seeks(page: Page, server: Server) -> None:
     view = opened(page, server)
     box = view.drawing.bounding_box()

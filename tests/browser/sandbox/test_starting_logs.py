@@ -157,7 +157,6 @@ def test_an_edit_discards_the_answer_even_if_it_arrives_later(page, editor):
         expect(editor.get_by_role("status")).to_be_empty()
 
 
-@pytest.mark.exhaustive
 def test_a_stray_escape_keeps_the_draft(page, editor):
     editor.get_by_role("button", name="Figure 8").click()
     page.keyboard.press("Escape")
@@ -167,13 +166,11 @@ def test_a_stray_escape_keeps_the_draft(page, editor):
     expect(editor.get_by_role("status")).to_be_empty()
 
 
-@pytest.mark.exhaustive
 def test_a_lesson_has_no_editor(page, server):
     Lab(page).open(f"{server.url}/lab?lesson=first-steps")
     expect(page.get_by_role("button", name="Edit the logs", include_hidden=True)).to_have_attribute("hidden", "")
 
 
-@pytest.mark.exhaustive
 def test_logs_from_a_later_index_are_renumbered_and_ranked(editor):
     editor.locator("textarea").fill("    20 21 22\nS1: 2  6\nS2: 2  2  5\nS3: 2  2  5")
     editor.get_by_role("button", name="Renumber from 1").click()

@@ -23,6 +23,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--program", metavar="COMMAND", help="instead, schedules of faults on your own Raft")
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the engine with an earlier commit")
     parser.add_argument("--given-logs", action="store_true", help="instead, search for runs that lead to given logs")
+    parser.add_argument("--lamps", action="store_true", help="instead, play the game on FLP")
     parser.add_argument("--practice", action="store_true", help="instead, generate practice problems of every type")
     parser.add_argument("--course", action="store_true", help="instead, open the pages of a course of 2,000 students")
     parser.add_argument(
@@ -37,6 +38,10 @@ def execute(args: argparse.Namespace) -> int:
         from app.cli.benchmarks.given_logs import main as search
 
         return search()
+    if args.lamps:
+        from app.cli.benchmarks.lamps import main as time_lamps
+
+        return time_lamps()
     if args.practice:
         from app.cli.benchmarks.practice import main as generate
 

@@ -603,6 +603,7 @@ scenarios:
     - why is consensus impossible in an asynchronous system
     - can message delays alone prevent an election
     - no node has crashed, yet nothing is decided
+    - what is a bivalent state, and how does decided differ from committed
   the-adversary-loses:
     - how does randomization get around FLP
     - what is the difference between safety and liveness, and what is partial synchrony
@@ -611,6 +612,7 @@ scenarios:
     - what is consensus used for, and what is a replicated state machine
     - how do I build a distributed lock, a transaction or atomic broadcast on a log
     - two clients both think that they hold the lock
+    - what is a fencing token, and what if the holder of a lock pauses
   an-election:
     - show me an example of how a leader is elected
     - walk through RequestVote and the counting of votes

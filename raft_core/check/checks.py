@@ -27,6 +27,7 @@ from raft_core.check.votes import OneVotePerTerm
 from raft_core.check.warnings import warnings
 from raft_core.configuration import Configuration
 from raft_core.event import Event, MessageSent
+from raft_core.ids import NOBODY, ServerId
 from raft_core.log import Log
 from raft_core.machine import Machine
 from raft_core.messages import Message
@@ -153,6 +154,8 @@ class Checks:
                         watch(world, seen)
         if self.meter is not None:
             self.meter.fold(world, step)
+        if world.held:
+            self._history.note_oldest(world.held[0].number)
         liveness = self._liveness
         if world.time_us >= liveness.look_at_us or liveness.is_disturbed or step.cause.kind == BY_INTERVENTION:
             liveness.fold(world, step)
@@ -175,6 +178,11 @@ class Checks:
     def committed_machine(self) -> Machine:
         """The key-value state at the highest index ever committed. It must not be modified."""
         return self._history.committed_machine
+
+    @property
+    def failed_compares(self) -> set[int]:
+        """The indices of the committed compare-and-set commands that changed nothing. It must not be modified."""
+        return self._history.failed_compares
 
     @property
     def committed_index(self) -> int:
@@ -210,6 +218,21 @@ class Checks:
     def max_term(self) -> int:
         """The highest term that any server has reached."""
         return self._history.max_term
+
+    @property
+    def messages_lost(self) -> int:
+        """The number of messages that were dropped, for any reason."""
+        return self._history.messages_lost
+
+    @property
+    def passed_over(self) -> int:
+        """The number of steps for which the latest oldest held message has been the oldest."""
+        return self._history.passed_over
+
+    def leader_of(self, term: int) -> ServerId:
+        """Return the first server that was elected in a term, or NOBODY."""
+        safety = next(checker for checker in self._checkers if isinstance(checker, ElectionSafety))
+        return safety.leader_of.get(term, NOBODY)
 
     @property
     def history(self) -> list[Call]:

@@ -11,6 +11,7 @@ from raft_core.event import (
     ConfigurationAppended,
     DiskWiped,
     ElectionStarted,
+    MessageDropped,
     RoleChanged,
     ServerCrashed,
     TermChanged,
@@ -26,9 +27,11 @@ class SharedHistory:
     `leading` has the term that each server currently leads, or 0. `committed` has every entry that any server has
     committed, and `commit_terms` divides it into ranges (last index, term in which it was first committed). `places` is
     the sorted list of indices at which any log has held a configuration. `first_configuration` is the initial one.
+    `oldest` is the number of the oldest held message, and `passed_over` counts the steps since it became that.
     """
 
     __slots__ = (
+        "_failed_compares",
         "_machine",
         "_machine_index",
         "commit_terms",
@@ -38,6 +41,9 @@ class SharedHistory:
         "leaders_elected",
         "leading",
         "max_term",
+        "messages_lost",
+        "oldest",
+        "passed_over",
         "places",
     )
 
@@ -48,10 +54,14 @@ class SharedHistory:
         self.elections = 0
         self.leaders_elected = 0
         self.max_term = 0
+        self.messages_lost = 0
+        self.oldest = 0
+        self.passed_over = 0
         self.places: list[int] = []
         self.first_configuration = Configuration(())
         self._machine = Machine()
         self._machine_index = 0
+        self._failed_compares: set[int] = set()
 
     @classmethod
     def beginning(cls, world: World) -> "SharedHistory":
@@ -74,10 +84,14 @@ class SharedHistory:
         twin.elections = self.elections
         twin.leaders_elected = self.leaders_elected
         twin.max_term = self.max_term
+        twin.messages_lost = self.messages_lost
+        twin.oldest = self.oldest
+        twin.passed_over = self.passed_over
         twin.places = self.places[:]
         twin.first_configuration = self.first_configuration
         twin._machine = self._machine.copy()
         twin._machine_index = self._machine_index
+        twin._failed_compares = self._failed_compares.copy()
         return twin
 
     def watches(self) -> Mapping[type, Callable[[World, Any], None]]:
@@ -89,6 +103,7 @@ class SharedHistory:
             BecameLeader: self._on_leader,
             CommitAdvanced: self._on_commit,
             ConfigurationAppended: self._on_configuration,
+            MessageDropped: self._on_dropped,
             ServerCrashed: self._on_stopped,
             DiskWiped: self._on_stopped,
         }
@@ -96,12 +111,23 @@ class SharedHistory:
     @property
     def committed_machine(self) -> Machine:
         """The key-value state after all committed entries. It must not be modified."""
+        self._apply_committed()
+        return self._machine
+
+    @property
+    def failed_compares(self) -> set[int]:
+        """The indices of the committed compare-and-set commands that changed nothing. It must not be modified."""
+        self._apply_committed()
+        return self._failed_compares
+
+    def _apply_committed(self) -> None:
         while self._machine_index < self.committed.last_index:
             self._machine_index += 1
             data = self.committed.entry(self._machine_index).data
-            if isinstance(data, Command) and (not data.client_id or self._machine.answer_to(data) is None):
-                self._machine.execute(data)
-        return self._machine
+            if not isinstance(data, Command) or (data.client_id and self._machine.answer_to(data) is not None):
+                continue
+            if self._machine.execute(data) is False:
+                self._failed_compares.add(self._machine_index)
 
     @property
     def committed_configuration(self) -> Configuration:
@@ -126,6 +152,14 @@ class SharedHistory:
             if index <= last_index:
                 return term
         return 0
+
+    def note_oldest(self, number: int) -> None:
+        """Record the oldest held message after a step."""
+        self.passed_over = self.passed_over + 1 if number == self.oldest else 0
+        self.oldest = number
+
+    def _on_dropped(self, world: World, event: MessageDropped) -> None:
+        self.messages_lost += 1
 
     def _on_election(self, world: World, event: ElectionStarted) -> None:
         self.elections += 1

@@ -31,15 +31,14 @@ def find_chance(world: World, server: Server, *, recovers: bool) -> Chance:
     `recovers` says whether running timers would end the stall. If not, the server's timer is not to blame.
     """
     node, reach = server.node, reach_of(world, server.id)
-    electors = [voter for voter in node.configuration.electors if world.servers[voter] is not None]
-    objections = {voter: _objection(world, node, voter) for voter in electors if voter != node.id}
-    voters = tuple(voter for voter in electors if objections.get(voter) is None)
+    voters = tuple(list_voters(world, node))
     if says := describe_fault(server) or _why_not_stand(world, node):
         return Chance(node.id, voters, (), False, says)
     now = tuple(voter for voter in voters if voter in reach)
     if count(world, node, now).is_reached:
         return Chance(node.id, voters, now, True, _why_not_yet(world, node, now, recovers=recovers))
-    refusing = {voter: why for voter in reach if (why := objections.get(voter))}
+    asked = [voter for voter in reach if voter in node.configuration.electors and voter not in voters]
+    refusing = {voter: why for voter in asked if (why := _objection(world, node, voter))}
     if refusing and count(world, node, reach).is_reached:
         says = Stalls.is_refused(server=node.name, servers=server_names(list(refusing)), reason=refusing[min(refusing)])
     elif others := [other for other in reach if other != node.id]:
@@ -48,6 +47,12 @@ def find_chance(world: World, server: Server, *, recovers: bool) -> Chance:
     else:
         says = Stalls.alone(node.name)
     return Chance(node.id, voters, now, False, says)
+
+
+def list_voters(world: World, node: Node) -> list[ServerId]:
+    """Return the voters that would accept a server's log in a new term, whether or not it reaches them."""
+    electors = [voter for voter in node.configuration.electors if world.servers[voter] is not None]
+    return [voter for voter in electors if voter == node.id or _objection(world, node, voter) is None]
 
 
 def describe_fault(server: Server) -> Phrase | None:

@@ -63,6 +63,9 @@ def list_timeouts(world: World) -> Iterator[Change]:
     """Yield election timeouts that meet Raft's timing requirement (5.6), unless the present ones do."""
     timing, servers = timing_of(world), world.members()
     low, high, one_way = timing.shortest_timeout_us, timing.longest_timeout_us, timing.latency_us + timing.fsync_us
+    if world.settings.check_quorum:
+        # A leader counts its replies within the cluster's timeout, even if it has one of its own.
+        low = min(low, world.settings.election_timeout[0])
     needed = max(3 * one_way, 2 * timing.heartbeat_us)
     if low >= needed and high - low >= 2 * one_way:
         return

@@ -97,6 +97,8 @@ def _timing_faults(world: World) -> Iterator[Phrase]:
     if round_trip >= low or (not slow_disks and round_trip + 2 * timing.fsync_us >= low):
         time = round_trip if round_trip >= low else round_trip + 2 * timing.fsync_us
         yield Stalls.slow_messages(time=format_time(time), timeout=timeout)
+    elif world.settings.check_quorum and round_trip >= (limit := world.settings.election_timeout[0]):
+        yield Stalls.strict_quorum(time=format_time(round_trip), timeout=format_time(limit))
     elif timing.heartbeat_us + timing.latency_us >= low:
         yield Stalls.rare_heartbeats(time=format_time(timing.heartbeat_us + timing.latency_us), timeout=timeout)
     elif high - low < timing.latency_us and not leaders_of(world):

@@ -25,6 +25,7 @@ class Stalls(Texts):
     joint_count = Text("{new} of the new voters ({new_needed} needed) and {old} of the old ({old_needed} needed)")
     no_attempt = Text("No server has asked for votes recently.")
     rare_heartbeats = Text("Heartbeats can be {time} apart, but an election timer can run out after {timeout}.")
+    strict_quorum = Text("A request and its reply can take {time}, but CheckQuorum lets a leader wait only {timeout}.")
     wiped = Text("{server} has lost its disk, and with it its log and its vote, but it still counts as a voter.")
     raised_majority = Text(
         "An uncommitted change of members adds {servers}, and has raised the majority from {old} to {new}. "

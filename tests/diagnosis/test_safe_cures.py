@@ -20,6 +20,7 @@ from tests.diagnosis.clusters import LED, THREE
 
 CASES = Path(__file__).parents[1] / "cases" / "stalls"
 CLUSTERS_PER_CASE = 20
+OWN_TIMEOUTS = "server S1 election_timeout=400ms..800ms; server S2 election_timeout=400ms..800ms"
 MISSED = f"{THREE}; timeout S1; run 500ms; crash S2; client c1 put x 1; run until c1.last = ok; crash S1; wipe S1"
 
 
@@ -96,6 +97,11 @@ def test_restarting_the_wiped_server_would_lose_the_write():
             f"{THREE} blocking_disk=on; {LED}; disk S2 hang; disk S3 hang; client c2 put k 2; run 100ms",
             "S2 never heard the request: S2's disk had stopped.",
             ["disk S2 fsync=1ms..2ms"],
+        ),
+        (
+            f"cluster S1 S2 check_quorum=on latency=100ms; {OWN_TIMEOUTS}; run 2s",
+            "CheckQuorum lets a leader wait only 150ms",
+            ["; ".join(f"{verb} election_timeout=350ms..700ms" for verb in ("set", "timer S1", "timer S2"))],
         ),
         (f"{THREE} pre_vote=on; {LED}; cut S1-S3; run 1s", "S3 cannot exchange messages with S1", ["heal S1-S3"]),
     ],

@@ -23,6 +23,8 @@ RELEASED = {
     "capstone": "6f2846bf49b6",
 }
 """The revisions of release 24dce098, which had no core path."""
+REWRITTEN = {"you-are-the-network"}
+"""The scenarios whose steps have all been replaced since."""
 OUTCOMES_PAGE = (Path(__file__).parents[2] / "docs/instructors/outcomes.md").read_text(encoding="utf-8")
 QUOTES = {
     "what consensus is": "servers decide on one of the proposed values",
@@ -135,7 +137,8 @@ def test_results_saved_in_a_browser_still_name_the_goals_and_questions_of_their_
         for old in history.find(lesson, revision).scenarios:
             now = built_in_lessons().lesson(lesson).scenario(old.id)
             before, after = ([*one.goals, *one.questions] for one in (old, now))
-            assert {each.id for each in before} <= {each.id for each in after}, old.id
+            # A new question must not inherit the result of the one that it replaces, so it has another ID.
+            assert old.id in REWRITTEN or {each.id for each in before} <= {each.id for each in after}, old.id
             # The browser saves a scenario's total, and keeps the best one only while the possible points stay the same.
             assert sum(each.points for each in before) == sum(each.points for each in after), old.id
 

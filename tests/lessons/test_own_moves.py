@@ -57,13 +57,6 @@ def test_other_ways_to_the_same_fault_are_expected(scenario, step, moves, unexpe
         ("the-runbook", "isolate S1; client c1 put x 4; play 3s, timeout S1; play 3s"),
         ("the-runbook", "isolate S2; isolate S4; client c1 put x 4; play 3s, crash S1; crash S3; timeout S4; play 3s"),
         (
-            "you-are-the-network",
-            (
-                "timeout S1; timeout S2; timeout S2; deliver S2>S1 all; deliver S1>S2 all; deliver S2>S1 all, "
-                "deliver S1>S3 all; deliver S2>S3 all"
-            ),
-        ),
-        (
             "only-your-own-term",
             "heal; timeout S5; play until idle, isolate S5; client c1 put x 1 to=S5; play until idle",
         ),
@@ -80,8 +73,9 @@ def test_other_ways_to_the_same_fault_are_expected(scenario, step, moves, unexpe
 )
 @pytest.mark.slow
 def test_the_lesson_continues_after_an_attack_other_than_the_solution(scenario, attack):
+    # These attacks play on past the step's figure, at which a room would stop them.
     steps = [
-        replace(step, acts=tuple(map(read_act, attack.split(", ")))) if step.solution else step
+        replace(step, acts=tuple(map(read_act, attack.split(", "))), figure=None) if step.solution else step
         for step in SCENARIOS[scenario].steps
     ]
     assert list(rehearse(replace(SCENARIOS[scenario], steps=tuple(steps)), seeds=1)) == []

@@ -8,9 +8,12 @@ from dataclasses import replace
 
 import pytest
 
+from app.learning.lesson_tools.rehearsal import play_detours
 from app.learning.lesson_tools.trial import do_nothing, solve
 from app.learning.lessons import Scenario
 from app.learning.lessons.document import question_document
+from app.learning.lessons.lab_moves import plan_lab_moves
+from raft_core.diagnosis.valence import Valence
 from raft_core.script import View, parse_predicate
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import Room
@@ -27,6 +30,7 @@ SCENARIOS = [
     "one-log-three-views",
 ]
 SEEDS = range(6)
+FENCING = [("c2", "put dish west"), ("c1", "put dish east"), ("c2", "put dish 2:west"), ("c1", "cas dish 1 1:east")]
 LESSON = built_in_lessons().lesson("why-consensus-is-hard")
 
 
@@ -88,8 +92,10 @@ def test_solution_earns_full_points(name: str) -> None:
 
 @pytest.mark.parametrize("name", SCENARIOS)
 def test_doing_nothing_reaches_no_goal(name: str) -> None:
-    progress = do_nothing(LESSON.scenario(name)).progress
-    assert (progress.step, progress.points) == (0, 0)
+    scenario = LESSON.scenario(name)
+    progress = do_nothing(scenario).progress
+    # The step after a detour begins together with it.
+    assert (progress.step, progress.points) == (int(scenario.steps[0].is_detour), 0)
 
 
 @pytest.mark.parametrize("number", [1, 2])
@@ -97,7 +103,8 @@ def test_doing_nothing_reaches_no_goal(name: str) -> None:
 @pytest.mark.slow
 def test_wrong_prediction_gets_feedback_and_does_not_block_progress(name: str, number: int) -> None:
     scenario: Scenario = LESSON.scenario(name)
-    progress = solve(scenario, wrong(scenario, number - 1)).progress
+    choose = wrong(scenario, number - 1)
+    progress = play_detours(solve(scenario, choose), choose).progress
     assert progress.is_complete
     for question in scenario.questions:
         told = question_document(question, progress)
@@ -143,24 +150,57 @@ def test_timed_out_write_may_commit_or_be_lost_with_any_seed(seed: int) -> None:
     learner.hesitate()
     learner.do(f"resume {old}")
     learner.until("converged and leaders = 1")
+    learner.write("c2", "get list")
     assert learner.has_succeeded()
 
 
-def test_manual_network_can_delay_an_election_indefinitely() -> None:
-    learner = Learner("you-are-the-network", 1)
-    learner.do("timeout S1", "deliver S1>S2", "deliver S2>S1", "crash S1", "restart S1", "timeout S1")
-    for _ in range(5):
-        learner.do("deliver S1>S2 RequestVote", "timeout S1", "deliver S2>S1 all")
-    for _ in range(2):
-        while learner.holds("S2.term < S1.term"):
-            learner.do("timeout S2")
-        for _ in range(2):
-            learner.do(*[f"deliver {link} all" for link in ("S1>S2", "S2>S1", "S1>S3", "S2>S3")])
-        assert learner.holds("quiet and leader = none")
-        learner.do("timeout S1")
-    learner.do("deliver S1>S2 RequestVote", "deliver S2>S1 RequestVoteReply")
-    assert learner.holds("leader = S1 and violations = 0")
-    assert learner.has_succeeded()
+def start_game(seed: int) -> Learner:
+    learner = Learner("you-are-the-network", seed)
+    learner.do("timeout S1", "deliver S1>S2", "deliver S1>S3", "deliver S2>S1", "deliver S3>S1")
+    learner.do("timeout S2", "timeout S3")
+    while not learner.holds("quiet"):
+        learner.do(oldest_delivery(learner))
+    return learner
+
+
+def oldest_delivery(learner: Learner) -> str:
+    message = learner.session.world(learner.branch).held[0].message
+    return f"deliver S{message.source}>S{message.target}"
+
+
+def let_lab_move(learner: Learner, step: int) -> None:
+    """Press the only action of a step."""
+    (act,) = LESSON.scenario("you-are-the-network").steps[step].acts
+    view = View(learner.session.world(learner.branch), learner.session.checks(learner.branch))
+    learner.session.plan(learner.branch, plan_lab_moves(act.lines[0], view, learner.branch.now_us), "lesson")
+    learner.until(act.until)
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_the_lab_can_go_on_from_any_game_that_heeds_the_warnings(seed: int) -> None:
+    learner = start_game(seed)
+    while learner.progress.step == 2:
+        world = learner.session.world(learner.branch)
+        others = [server.node.name for server in world.members() if server.node.role_name != "leader"]
+        if world.held and Valence(world, learner.session.checks(learner.branch)).settled_by(world.held[0]):
+            learner.do(f"timeout S{world.held[0].message.target}")
+        elif not world.held or (learner.holds("passed_over < 2") and learner.chance.random() < seed / 12):
+            learner.do(f"timeout {learner.chance.choice(others)}")
+        else:
+            learner.do(oldest_delivery(learner))
+    let_lab_move(learner, 3)
+    let_lab_move(learner, 4)
+    assert learner.progress.is_complete
+    assert learner.progress.points == learner.progress.possible_points
+
+
+@pytest.mark.parametrize("moves", [["timeout S1"] * 4, ["timeout S1", "drop S1>S2"]])
+def test_the_game_is_lost_by_an_unfair_network(moves: list[str]) -> None:
+    learner = start_game(1)
+    learner.do(*moves[:-1])
+    assert learner.progress.mark("fair").lost_at is None
+    learner.do(moves[-1])
+    assert learner.progress.mark("fair").lost_at is not None
 
 
 @pytest.mark.parametrize("seed", SEEDS)
@@ -189,6 +229,8 @@ def test_one_log_three_views_can_be_completed_with_any_seed(seed: int) -> None:
     learner.do("client c1 cas p1 free c1", "client c2 cas p1 free c2")
     learner.until("c1.last = ok and c2.last = ok")
     learner.run(3 * SECOND)
+    for client, command in FENCING:
+        learner.write(client, command)
     learner.write("c3", "put t7 open")
     learner.hesitate()
     old = learner.leader()

@@ -10,7 +10,7 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 from app.common.wire.diagnosis import Cure, ElectionChance, QuorumAttempt
 from app.common.wire.fields import OPTIONAL, Shape
 from app.common.wire.state import Document, Said, State
-from app.common.wire.step import Committed, Step
+from app.common.wire.step import Committed, Lamps, Step
 from raft_core import ENGINE_VERSION
 from raft_core.sim.settings import EDITION
 
@@ -152,6 +152,7 @@ class Keyframe(ServerFrame):
     time_us: int
     state: State
     committed: Committed | None = None
+    lamps: Lamps = OPTIONAL
 
 
 class Steps(ServerFrame):

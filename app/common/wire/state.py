@@ -102,12 +102,13 @@ class Quorum(Document):
 
 
 class Entry(Document):
-    """One log entry."""
+    """One log entry. Among the committed entries, a compare-and-set that changed nothing has `failed`."""
 
     index: int
     term: int
     kind: Literal["command", "noop", "configuration"]
     data: Command | Configuration | None
+    failed: bool = OPTIONAL
 
 
 class Snapshot(Document):

@@ -160,6 +160,18 @@ class Rest(Document):
     real_us: int
 
 
+class Lamps(Document):
+    """The servers whose entry can still be committed first, in a cluster of three that is played by hand.
+
+    `authors` has the leader of each term that the logs begin with. Delivering the oldest message would leave only
+    the entry of `settles`.
+    """
+
+    lit: list[ServerName]
+    authors: dict[str, ServerName | None]
+    settles: ServerName | None
+
+
 class Step(Document):
     """One step. The first step after each interval has a reading of the metrics.
 
@@ -174,5 +186,6 @@ class Step(Document):
     delta: Delta
     metrics: Reading = OPTIONAL
     committed: CommitChange = OPTIONAL
+    lamps: Lamps = OPTIONAL
     max_speed: float = OPTIONAL
     rest: Rest = OPTIONAL

@@ -15,6 +15,7 @@ from app.common.wire.server import Branch as BranchDocument
 from app.common.wire.server import ServerFrame
 from app.lab.live.commits import committed_document
 from app.lab.live.disks import with_disks
+from app.lab.live.lamps import lamps_field
 from app.lab.live.stream import Stream
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -106,6 +107,7 @@ class Broadcast:
             "time_us": world.time_us,
             "state": with_disks(state_document(world, findings, lineage[-1].linearizable(position)), world),
             "committed": committed_document([each.commits for each in lineage], world, session.checks(branch)),
+            **lamps_field(world, session.checks(branch)),
         }
         text = orjson.dumps(frame).decode()
         self._keyframes[branch.id, position] = text

@@ -32,7 +32,7 @@ from app.lab.live import branching
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
-from app.lab.live.lesson_actions import act_of, end_of_test, line_now, moment_of, play_turn
+from app.lab.live.lesson_actions import act_of, end_of_test, line_now, moment_of, play_turn, schedule_lab_moves
 from app.lab.live.questions import check_question, submit_answer
 from app.lab.live.read_only import check_writable
 from app.lab.live.refusal_texts import refused_frame
@@ -42,6 +42,8 @@ from app.lab.live.viewer import Viewer
 from app.lab.saving.notes import NAMED
 from app.learning.explain.why import explain
 from app.learning.lessons.acts import is_no_op
+from app.learning.lessons.designing import WHO
+from app.learning.lessons.lab_moves import LAB_MOVES
 from raft_core.script import Expect, ScriptError, parse_directive
 from raft_core.script.directive import Action
 from raft_core.sim.intervention import Intervention, Refusal
@@ -50,6 +52,8 @@ from raft_core.sim.timeline import Branch
 LOOK_AHEAD_US: Final = 600_000_000
 LOOK_AHEAD_STEPS: Final = 2_000
 """The limits of `next_interesting`: ten simulated minutes or this many steps."""
+EXAMPLE: Final = "example "
+"""The prefix with which *Show how* asks for the lab's moves, and their author in the trace."""
 WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose)
 Asking: TypeAlias = (
     Intervene | Act | RestartStep | StepOn | NextInteresting | Fork | Seek | Explain | Diagnose | Answer | FindBreak
@@ -138,9 +142,7 @@ def play(room: Room, frame: Play) -> None:
 
 async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame:
     """Run one line of Raft script. If its position is in the past, fork a new branch first."""
-    if not viewer.rate.take():
-        limit = room.settings.max_rate
-        raise RequestError("rate_limit", Errors.too_fast(), legal=Legal.interventions_per_second(limit))
+    _check_rate(room, viewer)
     action = _parse(frame.directive)
     if not isinstance(action, Intervention):
         await room.give_way()
@@ -188,6 +190,10 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
         # All lines of an action must run at the same simulated time.
         room.clock.pause()
     for line in wanted.lines:
+        if LAB_MOVES.fullmatch(line.removeprefix(EXAMPLE)):
+            await _let_lab_move(room, viewer, branch, position, line)
+            branch, position = room.branch, None
+            continue
         try:
             directive = line_now(room, branch, position if position is not None else branch.last_position, line)
         except RequestError as nobody:
@@ -213,6 +219,18 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
     elif ran:
         room.clock.play_until(room.clock.moment, starts_paused=has_verdict)
     return Accepted(request=frame.request, branch=branch.id, position=branch.last_position)
+
+
+async def _let_lab_move(room: Room, viewer: Viewer, branch: Branch, position: int | None, line: str) -> None:
+    """Schedule the lab's moves. An example gets a branch of its own, so that the learner can return from it."""
+    _check_rate(room, viewer)
+    check_question(room)
+    async with room.writing():
+        room.check_steps()
+        is_example, at = line.startswith(EXAMPLE), branch.last_position if position is None else position
+        if is_example or at < branch.last_position or branch is not room.branch:
+            branching.fork(room, branch, at, says=None)
+        await schedule_lab_moves(room, line.removeprefix(EXAMPLE), EXAMPLE.strip() if is_example else WHO)
 
 
 async def restart(room: Room, frame: RestartStep) -> ServerFrame:
@@ -352,6 +370,13 @@ def check_position(branch: Branch, position: int) -> None:
     if position > branch.last_position:
         says = Errors.position_not_reached(branch=branch.id, position=position)
         raise RequestError("unknown_position", says, where="position", legal=Legal.positions(branch.last_position))
+
+
+def _check_rate(room: Room, viewer: Viewer) -> None:
+    if not viewer.rate.take():
+        raise RequestError(
+            "rate_limit", Errors.too_fast(), legal=Legal.interventions_per_second(room.settings.max_rate)
+        )
 
 
 def _parse(line: str) -> Action:

@@ -52,7 +52,7 @@ class Commits:
         before, index = self.index_at(position - 1), self.index_at(position)
         if index == before:
             return None
-        entries = _entries(checks.committed_log, before, index)
+        entries = _entries(checks, before, index)
         return {"index": index, "entries": entries, "repeats": self.repeats.get(position, {})}
 
 
@@ -71,11 +71,20 @@ def committed_document(lineage: Sequence[Commits], world: World, checks: Checks)
                 repeats |= found
     earlier = (entry.data for entry in reversed(log.entries(1, base)) if isinstance(entry.data, Configuration))
     configuration = configuration_document(next(earlier, checks.first_configuration))
-    return {"index": index, "entries": _entries(log, base, index), "repeats": repeats, "configuration": configuration}
+    return {
+        "index": index,
+        "entries": _entries(checks, base, index),
+        "repeats": repeats,
+        "configuration": configuration,
+    }
 
 
-def _entries(log: Log, base: int, last: int) -> list[Document]:
-    return [entry_document(index, entry) for index, entry in enumerate(log.entries(base + 1, last), base + 1)]
+def _entries(checks: Checks, base: int, last: int) -> list[Document]:
+    documents = []
+    for index, entry in enumerate(checks.committed_log.entries(base + 1, last), base + 1):
+        has_failed = isinstance(entry.data, Command) and entry.data.op == "cas" and index in checks.failed_compares
+        documents.append(entry_document(index, entry) | ({"failed": True} if has_failed else {}))
+    return documents
 
 
 def _original_index(log: Log, repeat: int) -> int:

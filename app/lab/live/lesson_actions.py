@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
-from typing import Final
+from collections.abc import Sequence
+from typing import Final, cast
 
 from app.common.errors import RequestError, as_sentence
 from app.common.texts import Errors, Legal
 from app.lab.live.directives import list_trials
 from app.lab.live.playback_clock import Moment
 from app.lab.live.room import Room
+from app.lab.saving.notes import PLANNED
 from app.learning.lessons.acts import Act, NoSuchServerError, filled_now, read_act
 from app.learning.lessons.conditions import predicate
+from app.learning.lessons.designing import WHO, Plan
 from app.learning.lessons.error import ScriptError
-from raft_core.script import View
+from app.learning.lessons.lab_moves import plan_lab_moves
+from raft_core.script import View, parse_directive
 from raft_core.script.predicate.outlook import is_idle
+from raft_core.sim.intervention import Intervention
 from raft_core.sim.timeline import Branch
 
 CONDITION_TIMEOUT_US: Final = 20_000_000
@@ -43,6 +48,21 @@ def line_now(room: Room, branch: Branch, position: int, line: str) -> str:
         raise RequestError("nobody_there", Errors.nobody_there(name), legal=Legal.keep_playing()) from None
     except ScriptError as error:
         raise RequestError("bad_act", as_sentence(error.says), where="text", legal=error.legal) from None
+
+
+async def schedule_lab_moves(room: Room, line: str, who: str = WHO) -> bool:
+    """Schedule the moves of a line such as `adversary 30`, or return False for any other line. Hold the write lock."""
+    session, branch = room.session, room.branch
+    plan = plan_lab_moves(line, View(session.world(branch), session.checks(branch)), branch.now_us)
+    if plan is not None:
+        await room.log.act(branch, PLANNED, moves=[[time_us, move.directive] for time_us, move in plan], who=who)
+        session.plan(branch, plan, who)
+    return plan is not None
+
+
+def read_plan(moves: Sequence[tuple[int, str]]) -> Plan:
+    """Parse the moves that `schedule_lab_moves` has saved."""
+    return [(time_us, cast("Intervention", parse_directive(line))) for time_us, line in moves]
 
 
 def moment_of(room: Room, act: Act) -> Moment | None:

@@ -13,7 +13,7 @@ from app.common.errors import RequestError
 from app.lab.live import branching
 from app.lab.live.directives import run_directive
 from app.lab.live.guide import Guide
-from app.lab.live.lesson_actions import line_now, moment_of
+from app.lab.live.lesson_actions import line_now, moment_of, schedule_lab_moves
 from app.lab.live.playback_clock import Moment
 from app.lab.live.questions import submit_answer
 from app.lab.live.room import Room
@@ -101,7 +101,8 @@ class _Repetition:
     async def _do(self, act: Act) -> None:
         await self._repeat_design()
         for line in act.lines:
-            await self._intervene(line)
+            if not await schedule_lab_moves(self._room, line):
+                await self._intervene(line)
         if act.plays:
             moment = moment_of(self._room, act)
             self._is_running = moment is None

@@ -15,6 +15,7 @@ from app.lab.live.auto_pace import REST_S, REST_US, pace_after
 from app.lab.live.commits import Commits
 from app.lab.live.disks import with_disk_changes
 from app.lab.live.event_texts import described_step
+from app.lab.live.lamps import lamps_field
 from raft_core.check import Finding
 from raft_core.metrics import reading_document
 from raft_core.role import NEVER
@@ -241,6 +242,7 @@ class Stream:
             document["delta"] = with_disk_changes(delta, worlds[number - 1], world)
             if committed := self.commits.change(position, checks):
                 document["committed"] = committed
+            document |= lamps_field(world, checks)
             speed, rests = pace_after(step, world, is_violation=position in found)
             if speed is not None:
                 document["max_speed"] = speed

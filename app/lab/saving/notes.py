@@ -19,6 +19,7 @@ OPENED: Final = "opened"
 DID: Final = "did"
 REFUSED: Final = "refused"
 ANSWERED: Final = "answered"
+PLANNED: Final = "planned"
 REACHED: Final = "reached"
 FORKED: Final = "forked"
 BRANCH_SELECTED: Final = "turned"
@@ -27,7 +28,7 @@ DESIGNS: Final = "designs"
 RESTORED: Final = "woken"
 PACKED: Final = "packed"
 
-AT_THE_EDGE: Final = {DID, REFUSED, ANSWERED, REACHED}
+AT_THE_EDGE: Final = {DID, REFUSED, ANSWERED, PLANNED, REACHED}
 """The kinds of notes that record the active branch's position and time."""
 
 Data = dict[str, Any]

@@ -174,7 +174,7 @@ def _of_goals(scenario: Scenario, trace: Trace, replay: LessonReplay) -> Iterato
 def _of_answers(trace: Trace, replay: LessonReplay) -> Iterator[str]:
     yield from (f"{says[:1].upper()}{says[1:]}." for says in replay.refused_answers)
     seen: set[str] = set()
-    # A lesson may ask such a question on a branch that the learner then abandons, and a trace has only one branch.
+    # Such a question may be asked or decided on a branch that the learner abandons, and a trace has only one branch.
     ungraded = {question.id for question in replay.progress.scenario.questions if not question.points}
     for given in trace.answers:
         if given.question in seen:
@@ -187,6 +187,8 @@ def _of_answers(trace: Trace, replay: LessonReplay) -> Iterator[str]:
             continue
         answer = replay.progress.answer_to(given.question)
         correct = answer.correct if answer is not None else None
+        if correct is None and given.question in ungraded:
+            continue
         if given.position == asked.position and given.correct is not None and given.correct != correct:
             claimed, shown = ("wrong", "right")[given.correct], _word(correct)
             yield f"The trace claims that the answer to {given.question} is {claimed}; in the replay it is {shown}."

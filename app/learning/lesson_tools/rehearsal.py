@@ -19,6 +19,8 @@ from app.learning.lesson_tools.figures import misplaced_figure
 from app.learning.lesson_tools.trial import Chooser, Trial, beginning, fork, right, try_design
 from app.learning.lessons.acts import Act, NoSuchServerError, filled_now, is_no_op
 from app.learning.lessons.conditions import predicate
+from app.learning.lessons.designing import WHO
+from app.learning.lessons.lab_moves import plan_lab_moves
 from app.learning.lessons.model import Scenario, Step
 from raft_core.script import View, parse_directive
 from raft_core.sim.intervention import Intervention, Refusal
@@ -99,6 +101,9 @@ class _Learner:
             self.trial = replace(fork(self.trial, self.position), claims=self.trial.claims, plays_actions=True)
         self.position = None
         for line in act.lines:
+            if (plan := plan_lab_moves(self.now(line), self.view, self.trial.branch.now_us)) is not None:
+                self.trial.session.plan(self.trial.branch, plan, WHO)
+                continue
             action = parse_directive(self.now(line))
             assert isinstance(action, Intervention)  # noqa: S101 - checked when the lesson was read
             done = self.trial.session.intervene(self.trial.branch, action)
@@ -156,7 +161,7 @@ def play_detours(trial: Trial, choose: Chooser = right) -> Trial:
     A solution is a single branch, so it cannot reach the questions on them. Their answers count on every branch.
     """
     for at, step in enumerate(trial.progress.scenario.steps):
-        is_missing = step.question is not None and step.question.id not in trial.asked
+        is_missing = step.question is not None and (step.is_detour or step.question.id not in trial.asked)
         if is_missing and at in trial.began and (step.is_detour or any(act.rewinds for act in step.acts)):
             learner = _Learner(replace(fork(trial, trial.began[at]), asked=trial.asked), Random(0), choose)  # noqa: S311
             # `rehearse` reports an action that fails.

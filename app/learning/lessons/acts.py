@@ -15,6 +15,7 @@ from typing import Final
 
 from app.learning.lessons.conditions import Scope, filled, operand, predicate
 from app.learning.lessons.error import LessonError, Place, ScriptError, shown, within
+from app.learning.lessons.lab_moves import LAB_MOVES
 from raft_core.ids import SERVER_NAMES
 from raft_core.script import View, parse_directive
 from raft_core.sim.intervention import Intervention
@@ -108,7 +109,8 @@ def check_act(text: str, place: Place, scope: Scope) -> Act:
         act = read_act(text)
         examples = examples_of(act.text, scope)
         for line in act.lines:
-            if not isinstance(parse_directive(_lead_as_timeout(filled(line, examples))), Intervention):
+            script = _lead_as_timeout(filled(line, examples))
+            if not LAB_MOVES.fullmatch(script) and not isinstance(parse_directive(script), Intervention):
                 raise LessonError(Place("", 1, 1), shown(line), LEGAL)
         if act.until:
             predicate(act.until, examples)

@@ -164,7 +164,7 @@ class Scope:
 
     def example(self, of: str) -> str:
         """Return a sample value of the right type for an operand."""
-        is_server = of == "leader" or of.endswith((".voted_for", ".leader_id"))
+        is_server = of in ("leader", "decided") or of.endswith((".voted_for", ".leader_id"))
         return self.members[0] if is_server else "1"
 
 

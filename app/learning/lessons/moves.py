@@ -10,7 +10,7 @@ from app.learning.lessons.error import unknown_word
 MOVES: Final = (
     *("write", "read=index", "read=log", "read=lease", "isolate", "reconnect", "cut", "heal", "crash", "restart"),
     *("timeout", "heartbeat", "disk", "clock", "wait", "drop", "delay", "add", "reconfigure", "remove", "snapshot"),
-    *("deliver", "read=local", "learner", "promote", "new-disk"),
+    *("deliver", "oldest", "read=local", "learner", "promote", "new-disk"),
 )
 """The moves of a step that is played in turns. static/js/input/move_menus.js has their menus."""
 

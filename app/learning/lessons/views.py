@@ -27,7 +27,16 @@ SHOWN_IN: Final = {
     "metrics": "inspector",
 }
 """The views that share a panel, and their panels."""
-PICTURES: Final[tuple[str, ...]] = ("majorities", "old-and-new", "leases", "election-times", "live-lease", "waterfall")
+PICTURES: Final[tuple[str, ...]] = (
+    "majorities",
+    "old-and-new",
+    "leases",
+    "election-times",
+    "live-lease",
+    "waterfall",
+    "lamps",
+    "operations",
+)
 """The pictures made for one idea. static/js/views/pictures/pictures.js has the same names."""
 SHEET: Final = "sheet"
 """The rules that the learner has found in a lesson's repairs. It appears below the step's text."""

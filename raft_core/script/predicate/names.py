@@ -7,6 +7,7 @@ from typing import Final, Generic, TypeAlias, TypeVar
 
 from raft_core.check import PROPERTIES
 from raft_core.diagnosis.harm import find_lost_writes
+from raft_core.diagnosis.valence import Valence
 from raft_core.ids import NOBODY, SERVER_NAMES, SIMULATED, ServerId, server_number
 from raft_core.machine import Result
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
@@ -109,6 +110,20 @@ def _count_cuts(world: World) -> int:
     return sum(network.is_cut(one, other) or network.is_cut(other, one) for one, other in pairs)
 
 
+def count_delivered(view: View) -> int:
+    """Return the number of messages that have arrived."""
+    return view.world.messages_sent - len(view.world.flights()) - view.checks.messages_lost
+
+
+def _outcomes(view: View) -> list[ServerId]:
+    return list(Valence(view.world, view.checks).find_outcomes())
+
+
+def _decided(view: View) -> str | None:
+    outcomes = _outcomes(view)
+    return _name(outcomes[0]) if len(outcomes) == 1 else None
+
+
 def _metric(view: View, name: str, server: ServerId = NOBODY) -> int | None:
     """Return a metric of the cluster or of a server from the latest reading, or None if there is none."""
     reading = view.checks.meter.latest if view.checks.meter is not None else None
@@ -171,6 +186,14 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
     "converged": Field("whether all members agree", lambda view: converged(view.world), is_boolean=True),
     "spare_voters": Field("how many more of the leader's voters may fail", lambda view: count_spare_voters(view.world)),
     "quiet": Field("whether no message is in flight", lambda view: not view.world.flights(), is_boolean=True),
+    "delivered": Field("how many messages have arrived", count_delivered),
+    "lost_messages": Field("how many messages were lost or dropped", lambda view: view.checks.messages_lost),
+    "passed_over": Field(
+        "for how many events the oldest held message has been the oldest",
+        lambda view: view.checks.passed_over if view.world.held else 0,
+    ),
+    "outcomes": Field("how many servers' entries can still be committed first", lambda view: len(_outcomes(view))),
+    "decided": Field("the server whose entry will be first, once that is certain", _decided),
     "cuts": Field("how many links are cut, in one direction or both", lambda view: _count_cuts(view.world)),
     "idle": Field("whether nothing is scheduled", lambda view: is_idle(view.world), is_boolean=True),
     "stalled": Field(

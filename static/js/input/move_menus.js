@@ -4,6 +4,7 @@
 /** @import { Move, ViewModel } from "../types/view.js" */
 /** @import { Item, Menu } from "./menus.js" */
 
+import { oldestMessage } from "../raft/lamps.js";
 import { pairsOf } from "../raft/links.js";
 import { freeNames } from "../raft/members.js";
 import { describeMove } from "../raft/move_sentences.js";
@@ -27,6 +28,7 @@ export const MOVE_ICONS = {
   drop: "cross",
   delay: "clock",
   deliver: "stepf",
+  oldest: "stepf",
   duplicate: "compare",
   write: "write",
   "read=index": "eye",
@@ -189,6 +191,11 @@ const ITEMS = {
   snapshot: onServers("S", (id) => t("Make {id} take a snapshot", { id })),
   drop: onMessages("X"),
   deliver: onMessages("D"),
+  oldest(_, state) {
+    const message = oldestMessage(state);
+    const script = message && messageScript("deliver", message, state);
+    return script ? [{ icon: MOVE_ICONS.oldest, says: MOVE_LABELS.oldest, key: "", script }] : [];
+  },
   duplicate: onMessages("U"),
   delay: onMessages(
     "W",
@@ -217,7 +224,7 @@ export const waitAction = (state) => ({ type: "act", text: `play ${longestTimeou
  * Return whether a move needs no menu while it has only one target.
  * @param {Move} move
  */
-export const isDirect = (move) => /^(write|read|reconnect|wait)/.test(move);
+export const isDirect = (move) => /^(write|read|reconnect|wait|oldest)/.test(move);
 
 /**
  * Return the items of a move that are possible now.

@@ -28,7 +28,7 @@ export const SHORT_COMMANDS = {
   put: (/** @type {Asked} */ c) => `${c.key}=${value(c)}`,
   append: (/** @type {Asked} */ c) => `${c.key}+${value(c)}`,
   delete: (/** @type {Asked} */ c) => t("del {key}", { key: c.key }),
-  cas: (/** @type {Asked} */ c) => `${c.key}→${value(c)}`,
+  cas: (/** @type {Asked} */ c) => `${c.key}: ${expected(c)}→${value(c)}`,
   get: (/** @type {Asked} */ c) => t("get {key}", { key: c.key }),
 };
 

@@ -4,6 +4,7 @@
 
 import { isUnknown } from "./unknown.js";
 import { groupsOf } from "./links.js";
+import { MANUAL_FAILOVER } from "./members.js";
 import { election } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
 import { list } from "../words/punctuation.js";
@@ -37,7 +38,9 @@ export function describe(state) {
   const term = Math.max(...Object.values(state.servers).map((server) => server.term));
   const candidates = each((id, { up, role }) =>
     up && role === "candidate" &&
-    t("{id} is a candidate (votes: {tally}).", { id, tally: describeTally(election(state, id).circles) })
+      state.settings.variant.includes(MANUAL_FAILOVER)
+      ? t("{id} is named to lead.", { id })
+      : t("{id} is a candidate (votes: {tally}).", { id, tally: describeTally(election(state, id).circles) })
   );
   const leaders = each((id, server) =>
     server.up && server.role === "leader" &&

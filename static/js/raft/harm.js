@@ -7,6 +7,7 @@ import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { leadersOf } from "./members.js";
 import { describeWrite, isHarmed, outcomesOf, placesOf, secondRun } from "./outcomes.js";
+import { conflictingReads } from "./read_conflicts.js";
 
 /**
  * @typedef {object} Harm
@@ -109,6 +110,23 @@ function staleRead(outcome, outcomes) {
  * @param {State} state
  * @returns {Harm}
  */
+function contradiction(outcome, state) {
+  const { key } = outcome.operation;
+  const [first, second] = conflictingReads(outcome.operation, state).slice(-2).map(({ result }) =>
+    `${key} = ${result ?? t("none")}`
+  );
+  const says = t("Clients read {first}, and then {second}. Each answer is possible, but not in this order.", {
+    first,
+    second,
+  });
+  return { outcome, says, wrong: {}, trace: null };
+}
+
+/**
+ * @param {Outcome} outcome
+ * @param {State} state
+ * @returns {Harm}
+ */
 function repeatedWrite(outcome, state) {
   const { ids = [], indices = [] } = secondRun(outcome.client, outcome.operation, state) ?? {};
   return {
@@ -141,6 +159,7 @@ function findHarms(state) {
   return outcomes.filter(isHarmed).map((outcome) => {
     if (outcome.kind === "twice") return repeatedWrite(outcome, state);
     if (outcome.kind === "denied") return falseRefusal(outcome);
+    if (outcome.kind === "contradicted") return contradiction(outcome, state);
     if (outcome.kind !== "stale") return lostWrite(outcome, state);
     // A read that misses a lost write only shows that loss.
     const missed = missedWrite(outcome, outcomes);

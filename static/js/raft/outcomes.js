@@ -5,6 +5,7 @@
 import { leadersOf } from "./members.js";
 import { holding } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
+import { conflictingReads, isPossibleAlone } from "./read_conflicts.js";
 import { committedIn } from "./committed.js";
 import { formatDuration, seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
@@ -13,8 +14,9 @@ import { t } from "../words/translate.js";
  * @typedef {object} Outcome
  * @property {string} key
  * @property {string} client
- * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"stale"|"refusal"|"twice"|"denied"} kind
- *   a write is "denied" if it was refused and yet took effect
+ * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"stale"|"contradicted"|"refusal"|
+ *   "twice"|"denied"} kind a write is "denied" if it was refused and yet took effect. A read is "contradicted" if it is
+ *   impossible only together with other reads
  * @property {number|null} [index] the index at which a write took effect
  * @property {string} what such as "x=1", or "x is 1" for a read
  * @property {string} note
@@ -37,7 +39,7 @@ export const foregroundClients = ({ clients }) => Object.entries(clients).filter
  * Return whether a client was told something that is not true.
  * @param {Pick<Outcome, "kind">} outcome
  */
-export const isHarmed = ({ kind }) => ["gone", "disputed", "stale", "twice", "denied"].includes(kind);
+export const isHarmed = ({ kind }) => ["gone", "disputed", "stale", "contradicted", "twice", "denied"].includes(kind);
 
 /**
  * Shorten a key or a value that is too long for a label.
@@ -236,17 +238,6 @@ function appliedAt(client, operation, state) {
 const recentOperations = (state) => Object.values(state.clients).flatMap(({ recent }) => recent);
 
 /**
- * Return whether a read returned the value of a write that timed out. Such a write may take effect at any time, so the
- * read is not wrong by itself.
- * @param {Operation} read
- * @param {State} state
- */
-const mayBeLateWrite = ({ key, result }, state) =>
-  recentOperations(state).some((one) =>
-    one.op === "put" && one.outcome === "timeout" && one.key === key && one.value === result
-  );
-
-/**
  * Return whether a read may only look stale. A student's program does not say at which index it has read, so the value
  * of a concurrent write cannot be told from an old one.
  * @param {Operation} read
@@ -258,20 +249,6 @@ const mayBeConcurrent = (read, state) =>
     one && one.op !== "get" && one.key === read.key && one.invoked_at_us <= (read.completed_at_us ?? 0) &&
     (one.outcome !== "ok" || (one.completed_at_us ?? 0) > read.invoked_at_us)
   );
-
-/**
- * Return whether a read is one of two that only contradict each other together.
- * @param {Operation} read
- * @param {State} state
- */
-function isContradicted(read, state) {
-  const isDoubtful = (/** @type {Operation} */ one) => one.stale && mayBeLateWrite(one, state);
-  return state.linearizable === "no" &&
-    recentOperations(state).some((other) =>
-      other.op === "get" && other.outcome === "ok" && other.key === read.key && other.result !== read.result &&
-      isDoubtful(other.invoked_at_us < read.invoked_at_us ? other : read)
-    );
-}
 
 /**
  * @param {string} client
@@ -297,8 +274,10 @@ function classify(client, operation, state) {
     return { kind: "differs", note: t("was not {value}", { value: expected ?? t("none") }) };
   }
   if (op === "get") {
-    if (isContradicted(operation, state)) return { kind: "stale", note: t("contradicts another read") };
-    if (operation.stale && !mayBeLateWrite(operation, state) && !mayBeConcurrent(operation, state)) {
+    if (conflictingReads(operation, state).length > 0) {
+      return { kind: "contradicted", note: t("contradicts another read") };
+    }
+    if (operation.stale && !isPossibleAlone(operation, state) && !mayBeConcurrent(operation, state)) {
       return { kind: "stale", note: t("stale") };
     }
     return { kind: "read", note: took(operation) };

@@ -34,7 +34,7 @@ const PROPERTY_TEXTS = {
  * @type {Record<string, string>}
  */
 const HARMS = {
-  election_safety: t("two servers lead the same term."),
+  election_safety: t("one term has had two leaders."),
   leader_completeness: t("the new leader lacks a committed entry."),
   state_machine_safety: t("two servers disagree about what happened."),
   linearizability: t("a client got an answer that cannot be right."),

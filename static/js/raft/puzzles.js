@@ -14,6 +14,7 @@ export const MOVE_LABELS = {
   drop: t("Drop a message"),
   delay: t("Delay a message"),
   deliver: t("Deliver a message now"),
+  oldest: t("Deliver the oldest message"),
   duplicate: t("Duplicate a message"),
   write: t("Write to a leader"),
   "read=index": t("Read from a leader"),

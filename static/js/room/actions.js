@@ -10,7 +10,7 @@ import { t } from "../words/translate.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
 import { openPanel, openTab, pinSubject, setFull, setOpened, showStep, toggleSide } from "./actions/layout.js";
-import { act, actByHand, answer, recall, showEnd, showMoment } from "./actions/lesson.js";
+import { act, actByHand, answer, recall, showEnd, showExample, showMoment } from "./actions/lesson.js";
 import {
   changeMotion,
   changeProjector,
@@ -68,6 +68,7 @@ export function createSend(lab) {
     recall: ({ step, acts }) => recall(lab, step, acts),
     show_end: ({ step }) => showEnd(lab, step),
     watch_again: ({ from, to }) => void playhead.showAgain("figure", from, to),
+    show_example: ({ text }) => showExample(lab, text),
     show_moment: ({ branch, position }) => showMoment(lab, branch, position),
     shows: ({ parts, needs }) => showStep(lab, parts, needs),
     unfold: ({ panel, open }) => openPanel(lab, panel, open),

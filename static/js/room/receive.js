@@ -81,7 +81,7 @@ function translateViolations(violations) {
 function keyframe(lab, frame) {
   const { playhead, store } = lab;
   translateViolations(frame.state.violations);
-  store.addKeyframe(frame.branch, frame.state, frame.time_us, frame.committed);
+  store.addKeyframe(frame.branch, frame.state, frame.time_us, frame.committed, frame.lamps);
   if (lab.requestedPosition === frame.position) {
     lab.requestedPosition = null;
     // On joining, the keyframe may arrive before the steps that follow it.

@@ -33,3 +33,12 @@ export function withoutReplaced(branches) {
   }
   return known.map((branch) => ({ ...branch, parent: latest(branch.parent) }));
 }
+
+/**
+ * Return the branch from which the lab's example on screen began, or null if the screen shows the learner's own run.
+ * @param {import("../types/view.js").ViewModel} vm
+ */
+export function exampleOrigin({ branch, branches, steps }) {
+  const { parent = null, fork_position = 0 } = branches.find(({ id }) => id === branch) ?? {};
+  return steps.find(({ position }) => position === fork_position + 1)?.cause.who === "example" ? parent : null;
+}

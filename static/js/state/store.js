@@ -7,6 +7,7 @@
  */
 
 import { carryCommitted, setCommitted } from "../raft/committed.js";
+import { setLamps } from "../raft/lamps.js";
 import { withoutReplaced } from "./branches.js";
 import { carryChangeMarker } from "./unchanged.js";
 
@@ -122,6 +123,7 @@ export function applyDelta(state, position, time_us, delta) {
 function applyStep(state, step) {
   const next = applyDelta(state, step.position, step.time_us, step.delta);
   carryCommitted(state, next, step.committed);
+  setLamps(next, step.lamps);
   return next;
 }
 
@@ -263,11 +265,13 @@ export class Store {
    * @param {State} state
    * @param {number} time_us
    * @param {Committed|null} [committed]
+   * @param {import("../types/state.js").Lamps} [lamps]
    */
-  addKeyframe(branch, state, time_us, committed) {
+  addKeyframe(branch, state, time_us, committed, lamps) {
     const holder = this.#holder(branch, state.position);
     const visible = visibleState(state);
     if (committed) setCommitted(visible, committed);
+    setLamps(visible, lamps);
     holder.checkpoints.set(state.position, visible);
     const history = this.#history(branch);
     history.lastPosition = Math.max(history.lastPosition, state.position);

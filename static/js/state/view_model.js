@@ -7,6 +7,7 @@
 /** @import { Store } from "./store.js" */
 
 import { pickingOf } from "../raft/picking.js";
+import { nameAuthorsIn } from "../raft/lamps.js";
 import { layoutOf } from "./layout.js";
 import { speedAfter } from "./pacing.js";
 
@@ -195,6 +196,8 @@ export function viewModel(store, playhead, uiState, at_ms) {
   const figure = uiState.needs?.figure ?? null;
   // The next step may begin with a question, which must not mark this step's figure.
   const picked = figure ? null : open;
+  const layout = layoutOf(uiState, state);
+  if (state && layout.picture === "lamps") nameAuthorsIn(state);
   return {
     state,
     previous: position > 0 ? store.stateAt(branch, position - 1) : null,
@@ -216,7 +219,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     pending: uiState.syncRequest !== null,
     paused: playhead.replaying ? null : pausedAct(uiState, branch),
     shown: uiState.shown,
-    layout: layoutOf(uiState, state),
+    layout,
     opened: uiState.opened,
     full: uiState.full && !uiState.projector,
     stepping: uiState.stepping,

@@ -81,12 +81,13 @@
  */
 
 /**
- * One log entry.
+ * One log entry. Among the committed entries, a compare-and-set that changed nothing has `failed`.
  * @typedef {object} Entry
  * @property {number} index
  * @property {number} term
  * @property {"command"|"noop"|"configuration"} kind
  * @property {Command|Configuration|null} data
+ * @property {boolean} [failed]
  */
 
 /**
@@ -575,6 +576,17 @@
  */
 
 /**
+ * The servers whose entry can still be committed first, in a cluster of three that is played by hand.
+ *
+ * `authors` has the leader of each term that the logs begin with. Delivering the oldest message would leave only
+ * the entry of `settles`.
+ * @typedef {object} Lamps
+ * @property {string[]} lit
+ * @property {{[key: string]: string|null}} authors
+ * @property {string|null} settles
+ */
+
+/**
  * One step. The first step after each interval has a reading of the metrics.
  *
  * At the speed Auto, playback takes a `rest` after the step, and then runs no faster than `max_speed` until the next.
@@ -587,6 +599,7 @@
  * @property {Delta} delta
  * @property {Reading} [metrics]
  * @property {CommitChange} [committed]
+ * @property {Lamps} [lamps]
  * @property {number} [max_speed]
  * @property {Rest} [rest]
  */

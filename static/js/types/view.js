@@ -26,7 +26,7 @@
 /**
  * @typedef {"cut"|"heal"|"timeout"|"heartbeat"|"crash"|"restart"|"remove"|"snapshot"|"drop"|"delay"|"deliver"|
  *   "duplicate"|"write"|"read=index"|"read=log"|"read=lease"|"isolate"|"reconnect"|"disk"|"clock"|"wait"|"add"|
- *   "reconfigure"|"read=local"|"learner"|"promote"|"new-disk"} Move a kind of move that a puzzle or a lesson step may
+ *   "reconfigure"|"read=local"|"learner"|"promote"|"new-disk"|"oldest"} Move a kind of move that a puzzle or a lesson step may
  *   allow
  */
 
@@ -221,6 +221,7 @@
  *   {type: "full", on: boolean} | {type: "pin", subject: Subject, on: boolean} |
  *   {type: "directive", text: string, at?: Anchor, accepted?: (step: {branch: string, position: number}) => void,
  *   refused?: () => void} | {type: "act", text: string, step: string, id: string} | {type: "show_end", step: string} |
+ *   {type: "show_example", text: string} |
  *   {type: "act_by_hand", rest: string, id: string, from: number} |
  *   {type: "recall", step: string, acts: {id: string, text: string, ticked?: boolean}[]} |
  *   {type: "select", selection: Selection|null} | {type: "hover", selection: Selection|null} |

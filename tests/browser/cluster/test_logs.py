@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
 from tests.browser.legibility import illegible_at_rest
+from tests.browser.reader import read_on
 
 LEADING = """cluster S1 S2 S3 S4 S5 seed=3 timing=classroom
 timeout S1; run until S1.commit = 1; client c1 put x 1; run until S5.commit = 2 and converged
@@ -85,13 +86,12 @@ def test_an_open_question_hides_the_size_of_the_majority(page, server):
     expect(lab.lesson.get_by_text("When will the client get its answer?")).to_be_visible()
     expect(page.locator("#stage .meter")).to_have_count(0)
 
-    lab.open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=you-are-the-network")
-    expect(lab.lesson.locator("[data-caption]")).to_have_count(0)
-    lab.next_action.click()
-    expect(lab.lesson.get_by_text("Will S1 become the leader?")).to_be_visible()
-    expect(lab.lesson.locator(".narr").first).to_have_attribute("data-caption", "At the start of this step:")
-    expect(page.locator("#stage .meter")).to_be_visible()
-    expect(page.locator("#stage .tag .count")).not_to_contain_text("needs")
+    lab.open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=the-adversary-loses")
+    read_on(lab, steps=1)
+    lab.lesson.locator(".btn.next.ready").click()
+    expect(lab.lesson.get_by_text("Will the servers still get in each other's way?")).to_be_visible()
+    expect(page.locator("#stage .meter").first).to_be_visible()
+    expect(page.locator("#stage .tag .count", has_text="needs")).to_have_count(0)
     expect(page.locator("#stage .meter-mark")).to_have_count(0)
 
 

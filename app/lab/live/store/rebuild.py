@@ -12,6 +12,7 @@ from typing import Final
 from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
 from app.lab.live.branching import activate, fork, replace
+from app.lab.live.lesson_actions import read_plan
 from app.lab.live.questions import answered
 from app.lab.live.room import Room
 from app.lab.live.turns import wait_for_turn
@@ -87,6 +88,8 @@ class Rebuilding:
                 self._refuse(branch, note)
             case kinds.ANSWERED:
                 self._answer(branch, note)
+            case kinds.PLANNED:
+                room.session.plan(branch, read_plan(data["moves"]), data["who"])
             case kinds.FORKED:
                 at = data["position"]
                 new_branch = replace(room, branch, at) if data.get("replaces") else fork(room, branch, at, says=None)

@@ -52,6 +52,18 @@ export function act(lab, { text, step: id, id: done }) {
 }
 
 /**
+ * Let the lab play an example on a branch, from the moment on the screen.
+ * @param {Lab} lab
+ * @param {string} text
+ */
+export function showExample(lab, text) {
+  const { branch, target: position } = lab.playhead;
+  if (!mayAct(lab)) return;
+  lab.playhead.toEdge();
+  if (lab.source.send({ type: "act", text, ...speedFields(lab), branch, position }) === null) notifyUnavailable(lab);
+}
+
+/**
  * Finish a lesson action whose gestures the learner has made. An open question does not block it, because one of those
  * gestures may have opened it.
  * @param {Lab} lab

@@ -16,6 +16,10 @@ const MAX_ROWS = 4;
 export function describeRequest(operation) {
   const key = abridged(operation.key);
   if (operation.op === "delete") return t("Delete {key}", { key });
+  if (operation.op === "cas") {
+    const [expected, value] = [operation.expected ?? t("none"), operation.value ?? ""].map(abridged);
+    return t("If {key} is {expected}, set {value}", { key, expected, value });
+  }
   if (operation.op !== "get") return t("Write {write}", { write: describeWrite(operation) });
   return {
     log: t("Read {key} by log", { key }),
@@ -47,6 +51,7 @@ export function describeAnswer({ kind, note, client, operation, index }, state) 
     twice: t("ran twice"),
     read: value,
     stale: t("{value}, stale", { value }),
+    contradicted: t("{value}, in conflict", { value }),
     differs: note,
   }[kind];
 }
@@ -75,6 +80,7 @@ export function latestOutcomes(state, steps) {
 function mostImportant(outcomes, wrong) {
   const harmed = outcomes.filter(({ key }) => key === wrong?.key)
     .flatMap((outcome) => [outcome, (outcome.kind === "stale" && missedWrite(outcome, outcomes)) || outcome]);
+  if (wrong?.kind === "contradicted") harmed.push(...outcomes.filter(({ kind }) => kind === wrong.kind));
   return [...new Set([...outcomes.slice(0, 1), ...harmed, ...outcomes])].slice(0, MAX_ROWS);
 }
 

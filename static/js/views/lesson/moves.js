@@ -19,7 +19,7 @@ const ON_MESSAGES = ["drop", "delay"];
  * The verb of Raft script for each move that is not named after it.
  * @type {Partial<Record<Move, string>>}
  */
-const VERBS = { write: "client", learner: "add", "new-disk": "disk" };
+const VERBS = { write: "client", learner: "add", "new-disk": "disk", oldest: "deliver" };
 
 /**
  * Return what the stage offers beside a step's moves. It has no action that no repair could survive.
@@ -100,7 +100,8 @@ export function moveButtons(moves, { vm, start, restart, send }) {
     button(label, isEnabled ? click : null, { icon, look: "sm ghost", "aria-disabled": !isEnabled && "true" });
   // After an undo or a reload, messages can be in flight although no turn is unfinished.
   const isManual = vm.state?.settings.timers === "manual";
-  const canResume = !isManual || vm.rests || Boolean(vm.state?.messages.length);
+  const canResume = !isManual || vm.rests ||
+    (vm.state?.settings.network !== "manual" && Boolean(vm.state?.messages.length));
   const resume = () => {
     if (isManual) return send({ type: "act", text: "play until idle", step: "", id: "" });
     // Between two turns, Play would never stop.

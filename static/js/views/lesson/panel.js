@@ -2,6 +2,7 @@
 
 import { html, icon, mount, render } from "../../page/html.js";
 import { setData } from "../../page/shell.js";
+import { exampleOrigin } from "../../state/branches.js";
 import { t } from "../../words/translate.js";
 import { createFold } from "../fold.js";
 import { markTargets } from "../pointing.js";
@@ -146,7 +147,7 @@ export function createLessonPanel(root, draw, send, region) {
       ${questionBox.node}
       ${text.rest}
       ${disturbance.notice(status, restartStep)}
-      ${step.moves?.length ? attackGoals(status.goals) : goalList(status, unmet, send)}
+      ${step.moves?.length ? attackGoals(exampleOrigin(status.vm) ? [] : status.goals) : goalList(status, unmet, send)}
       ${drawMoves()}
       ${moveCount(status)}
       ${lateResultNotice(status, go)}

@@ -1,8 +1,9 @@
-// The captions of the entries that need more than their own content: a configuration's change, and a repeated request.
+// The captions of the entries that need more than their own content: a configuration's change, and a request without effect.
 
 /** @import { Configuration, Entry, Server, State } from "../../types/state.js" */
 
 import { committedEntry, committedIn } from "../../raft/committed.js";
+import { namedAuthor } from "../../raft/lamps.js";
 import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { fullText, heldEntry, isSameEntry, shortText } from "./model.js";
@@ -24,11 +25,14 @@ export function captionOf(state, server, entry) {
   if (entry.kind === "configuration") {
     return describeChange(configurationBefore(state, server, entry.index), /** @type {Configuration} */ (entry.data));
   }
-  const text = shortText(entry);
+  const id = entry.kind === "noop" && namedAuthor(state, entry.term);
+  const text = id ? t("{id}’s", { id }) : shortText(entry);
   const committed = committedIn(state);
   const original = committed?.repeats[entry.index];
-  const skipped = committed && original !== undefined && committedEntry(committed, entry.index);
-  if (!skipped || !isSameEntry(entry, skipped)) return { text, detail: "", meaning: "" };
+  const known = committed && committedEntry(committed, entry.index);
+  const hasNoEffect = known && (original !== undefined || known.failed) && isSameEntry(entry, known);
+  if (!hasNoEffect) return { text, detail: "", meaning: "" };
+  if (known.failed) return { text, detail: t("no effect"), meaning: t("the comparison failed, so it changed nothing") };
   const meaning = original
     ? t("a repeat of the request at index {index}, not applied again", { index: original })
     : t("an outdated request, not applied");

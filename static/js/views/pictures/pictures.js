@@ -12,10 +12,12 @@ import { createLazyView } from "../lazy.js";
  */
 const PICTURES = {
   "election-times": async () => (await import("./election_times.js")).createElectionTimes,
+  lamps: async () => (await import("./lamps.js")).createLamps,
   leases: async () => (await import("./leases.js")).createLeases,
   "live-lease": async () => (await import("./live_lease.js")).createLiveLease,
   majorities: async () => (await import("./majorities.js")).createMajorities,
   "old-and-new": async () => (await import("./majorities.js")).createOldAndNew,
+  operations: async () => (await import("./operations.js")).createOperations,
   waterfall: async () => (await import("./waterfall.js")).createWaterfall,
 };
 

@@ -9,6 +9,7 @@
 /** @import { Passage } from "./outlook.js" */
 /** @import { Way } from "./ways.js" */
 
+import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { setAttribute } from "../../page/elements.js";
 import { classes } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
@@ -41,11 +42,18 @@ function isPointedAt({ id, entries, from, to }, hover) {
     Boolean(entries?.some(({ index }) => index === hover.index));
 }
 
-/** @param {Message} message */
-const ariaLabel = (message) =>
-  `${message.type}, ${t("{a} to {b}", { a: message.from, b: message.to })}, ${
-    t("term {term}", { term: message.term })
-  }, ${describeMessage(message)}`;
+/**
+ * @param {Message} message
+ * @param {ViewModel["state"]} state
+ */
+function ariaLabel(message, state) {
+  const { type, from, to, term } = message;
+  const route = `${t("{a} to {b}", { a: from, b: to })}, ${t("term {term}", { term })}`;
+  // Where a person names the leader, these messages only announce it.
+  return type.startsWith("RequestVote") && state?.settings.variant.includes(MANUAL_FAILOVER)
+    ? `${wordingsOf(message, state)[0]}, ${route}`
+    : `${type}, ${route}, ${describeMessage(message)}`;
+}
 
 /**
  * Return the messages that wait for a disk write, at the start of their links. They have negative IDs.
@@ -169,8 +177,8 @@ export class Messages {
       isPointedAt(message, vm.hover) && "pointed",
     );
     const look = `${names} ${ring.scale} ${text && `${text} ${ring.fonts.label} ${Math.round(way.degrees / 5)}`}`;
-    const one = this.#sprites.get(message.id) ?? this.#enter(message, look);
-    if (one.message !== message) one.setMessage(message, ariaLabel(message));
+    const one = this.#sprites.get(message.id) ?? this.#enter(message, look, vm);
+    if (one.message !== message) one.setMessage(message, ariaLabel(message, vm.state));
     if (one.look === look) return one;
     one.look = look;
     setAttribute(one.node, "class", names);
@@ -185,11 +193,12 @@ export class Messages {
   /**
    * @param {Message} message
    * @param {string} look
+   * @param {ViewModel} vm
    */
-  #enter(message, look) {
+  #enter(message, look, vm) {
     const like = this.#parked.findIndex((one) => one.look === look);
     const one = like < 0 ? new MessageSprite(message) : this.#parked.splice(like, 1)[0];
-    one.setMessage(message, ariaLabel(message));
+    one.setMessage(message, ariaLabel(message, vm.state));
     this.#sprites.set(message.id, one);
     this.#entered = true;
     return one;

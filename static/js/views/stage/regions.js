@@ -7,7 +7,7 @@
 
 import { setAttribute, svg } from "../../page/elements.js";
 import { groupsOf } from "../../raft/links.js";
-import { informedOf, isRemoved, rivalConfigurations } from "../../raft/members.js";
+import { informedOf, isRemoved, MANUAL_FAILOVER, rivalConfigurations } from "../../raft/members.js";
 import { countVoters, reachOf } from "../../raft/partitions.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesCounts } from "../../state/view_model.js";
@@ -61,7 +61,13 @@ function describeSide(side, isMain, vm, state) {
   const { counts, isEnough } = countVoters(state, side);
   // Servers do not forward messages, so a side with cuts inside may have enough voters and still no server that reaches them.
   if (isEnough && !side.some((id) => countVoters(state, reachOf(state, id)).isEnough)) return neutral;
-  const count = counts.length > 1 ? describeCounts(counts) : t("{count} voters", { count: describeCounts(counts) });
+  const share = describeCounts(counts);
+  const isNamed = state.settings.variant.includes(MANUAL_FAILOVER);
+  const count = counts.length > 1
+    ? share
+    : isNamed
+    ? t("{share} servers", { share })
+    : t("{count} voters", { count: share });
   // A changed rule may be satisfied with less than a majority.
   const isMajority = counts.every(({ present, voters }) => 2 * present > voters);
   const enough = isMajority ? [t("Majority side"), t("Majority")] : [t("Enough by this rule"), tc("region", "Enough")];

@@ -9,7 +9,7 @@
 import { wrongServers } from "../harm.js";
 import { subjectsOf } from "./subjects.js";
 import { createJoin } from "../keyed.js";
-import { changeInProgress, membershipStatus } from "../../raft/members.js";
+import { changeInProgress, MANUAL_FAILOVER, membershipStatus } from "../../raft/members.js";
 import { describeVotes, pickLook, votesFor } from "../../raft/picking.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
@@ -260,6 +260,7 @@ function ariaLabel(id, server, state, vm) {
   const standing = membershipStatus(state, id);
   const learner = standing === "learner";
   const tally = tallyAt(id, vm, state);
+  const hasVotes = !state.settings.variant.includes(MANUAL_FAILOVER);
   return [
     vm.names[id] ? `${id} ${vm.names[id]}` : id,
     isUnknown(server, "role")
@@ -267,10 +268,10 @@ function ariaLabel(id, server, state, vm) {
       : (!server.up ? t("Down") : learner ? t("Learner") : ROLE_LABELS[server.role]).toLowerCase(),
     !isUnknown(server, "term") && t("term {term}", { term: server.term }),
     !learner && describeStanding(standing),
-    !isUnknown(server, "vote") && voteLabel(server.voted_for),
+    hasVotes && !isUnknown(server, "vote") && voteLabel(server.voted_for),
     server.up && !isUnknown(server, "commit") && t("commit {index}", { index: server.commit_index }),
     server.up && !isUnknown(server, "commit") && t("applied {index}", { index: server.last_applied }),
-    server.up && server.role.endsWith("candidate") && !isUnknown(server, "quorum") &&
+    hasVotes && server.up && server.role.endsWith("candidate") && !isUnknown(server, "quorum") &&
     t("votes: {tally}", { tally: describeTally(election(state, id).circles) }),
     tally && !tally.kind.endsWith("vote") &&
     `${subjectWordings(tally, state)[0]}: ${countWordings(tally, hidesCounts(vm))[0]}`,

@@ -291,6 +291,7 @@ function voteLines(id, server, vm) {
   const { ids, reason } = refusedBy(vm, id, server.term);
   const who = server.voted_for;
   if (!server.up || isUnknown(server, "vote") || usesPlainWords(vm)) return [];
+  if (vm.state?.settings.variant.includes(MANUAL_FAILOVER)) return [];
   const both = vm.awaitsAnswer ? null : doubleVote(vm, id, server.term);
   if (both) return line("count", t("voted for {who}", { who: list(both) }), t("voted {who}", { who: both.join(", ") }));
   const refusal = ids.length > 0 && t("refused {who}", { who: ids.join(", ") });

@@ -24,7 +24,7 @@ from tests.app.persistence import (
     store_of,
     tried,
 )
-from tests.app.watching import do, encoded
+from tests.app.watching import ask, do, encoded
 
 if TYPE_CHECKING:
     from tests.app.conftest import MakeSettings
@@ -76,6 +76,24 @@ def test_lesson_answers_and_goals_are_restored(make_settings: MakeSettings, scen
             await random_action(dice, room, viewer)
         await pause(room)
         assert image(await again(room, settings, journal)) == image(room)
+
+    asyncio.run(story())
+
+
+def test_the_labs_own_moves_are_restored_and_go_on(make_settings: MakeSettings) -> None:
+    async def story() -> None:
+        journal, settings = MemoryJournal(), make_settings()
+        script = "cluster S1 S2 S3 network=manual timers=manual fsync=0us"
+        room, viewer = await opened(rooms_of(store_of(settings, journal)), settings, script=script)
+        for text, branch in (("adversary 9", "main"), ("example decide S2", "main")):
+            await ask(room, viewer, type="act", request=1, text=text, speed=1.0, branch=branch, position=None)
+            await do(room, viewer, "run 700ms")
+        other = await again(room, settings, journal)
+        for each in (room, other):
+            await do(each, each.enter("control"), "run 10s")
+            assert (await do(each, each.enter("control"), "expect decided = S2"))["type"] == "accepted"
+            assert each.session.main.last_position == 2
+        assert image(other) == image(room)
 
     asyncio.run(story())
 

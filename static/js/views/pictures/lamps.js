@@ -1,0 +1,121 @@
+// The figure for FLP: a lamp for each server whose entry can still be committed first, and the message that is due.
+
+/** @import { Lamps, State } from "../../types/state.js" */
+/** @import { Send, View, ViewModel } from "../../types/view.js" */
+
+import { button } from "../../page/buttons.js";
+import { classes, html, render } from "../../page/html.js";
+import { lampsIn, oldestMessage } from "../../raft/lamps.js";
+import { exampleOrigin } from "../../state/branches.js";
+import { list } from "../../words/punctuation.js";
+import { t } from "../../words/translate.js";
+import { wordingsOf } from "../stage/wordings.js";
+
+/** The number of other moves after which the oldest message must be delivered. */
+const MAX_PASSED = 2;
+
+/**
+ * Say where a server's entry is, and whether it has lost or won.
+ * @param {string} id
+ * @param {State} state
+ * @param {Lamps} lamps
+ */
+function describeEntry(id, { servers }, { lit, authors }) {
+  const holders = Object.keys(servers).filter((holder) => authors[servers[holder].log.entries[0]?.term] === id);
+  if (!lit.includes(id)) return t("can no longer be first");
+  if (holders.some((holder) => servers[holder].commit_index > 0)) return t("committed");
+  if (holders.length === 0) return t("not written yet");
+  const ids = list(holders);
+  return lit.length === 1 ? t("on {ids}: decided, not yet committed", { ids }) : t("on {ids}", { ids });
+}
+
+/**
+ * Return for how many moves the oldest message has been the oldest.
+ * @param {ViewModel} vm
+ * @param {number} id
+ */
+function countPassed({ position, stateAt }, id) {
+  let passed = 0;
+  while (passed <= MAX_PASSED && position > passed && oldestMessage(stateAt?.(position - passed - 1))?.id === id) {
+    passed++;
+  }
+  return passed;
+}
+
+/**
+ * Draw the count of deliveries, and what the oldest message would do.
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @param {Lamps} lamps
+ */
+function dueMessage(vm, state, { lit, settles }) {
+  const start = vm.began?.findLast((position) => position < vm.position + Number(!vm.figure)) ?? 0;
+  const delivered = vm.steps.filter(({ position }) => start < position && position <= vm.position)
+    .flatMap(({ events }) => events).filter(({ kind }) => kind === "MessageDelivered").length;
+  const count = html`<p><b data-target="count">${t("Delivered in this step: {n}", { n: delivered })}</b></p>`;
+  const oldest = oldestMessage(state);
+  if (lit.length < 2 || vm.figure || vm.awaitsAnswer) return lit.length > 1 && delivered > 0 && count;
+  if (!oldest) return [count, html`<p>${t("No message is on its way. Let a timer run out.")}</p>`];
+  const [{ from, to, type }, left] = [oldest, MAX_PASSED - countPassed(vm, oldest.id)];
+  return html`
+    ${count}
+    <p class="${classes("lamps-due", settles && "warns")}">
+      ${t("Oldest, from {from} to {to}: “{says}”", { from, to, says: wordingsOf(oldest, state)[0] ?? type })}<br>
+      ${settles && html`<b>${t("Delivering it now would settle it for {id}.", { id: settles })}</b>${" "}`}
+      ${left > 0 ? t("It can wait for {n:more move|more moves}.", { n: left }) : t("It must be delivered next.")}
+    </p>
+  `;
+}
+
+/**
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @param {Lamps} lamps
+ * @param {Send} send
+ */
+function lampsFigure(vm, state, lamps, send) {
+  const ids = Object.keys(state.servers);
+  const origin = exampleOrigin(vm);
+  const mayAct = vm.role === "control" && !vm.recorded && !vm.held;
+  const isOver = ids.some((id) => state.servers[id].commit_index > 0);
+  const until = ids.map((id) => `${id}.commit > 0`).join(" or ");
+  const lamp = (/** @type {string} */ id) => {
+    const isLit = lamps.lit.includes(id);
+    const show = () => send({ type: "show_example", text: `example decide ${id}; play until ${until}` });
+    const mayShow = isLit && mayAct && !isOver && !origin && !vm.awaitsAnswer && !vm.playing;
+    return html`
+      <li class="${classes(isLit && "lit")}" data-target="${id}" data-solid>
+        <i role="img" aria-label="${isLit ? t("Lamp on") : t("Lamp off")}"></i>
+        <span><b>${t("{id}’s entry", { id })}</b>${" "}<small>${describeEntry(id, state, lamps)}</small></span>
+        ${mayShow && button(t("Show how"), show, { look: "sm ghost", icon: "play", subject: id })}
+      </li>
+    `;
+  };
+  const back = () => origin && send({ type: "branch", branch: origin });
+  return html`
+    <h2>${t("Whose entry can still be first?")}</h2>
+    <ul data-target="all">${ids.map(lamp)}</ul>
+    <div role="status">
+      ${origin
+        ? html`<p>${t("This is one way in which your run could go on.")}</p>${
+          mayAct && button(t("Back to your run"), back, { look: "primary", icon: "stepb" })
+        }`
+        : dueMessage(vm, state, lamps)}
+    </div>
+  `;
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {Send} send
+ * @returns {View}
+ */
+export const createLamps = (root, send) => ({
+  update(vm) {
+    const lamps = vm.state && lampsIn(vm.state);
+    const content = vm.state && lamps
+      ? lampsFigure(vm, vm.state, lamps, send)
+      : html`<p>${t("The lamps need three servers whose messages and timers are moved by hand.")}</p>`;
+    render(html`<div class="lamps">${content}</div>`, root);
+  },
+});

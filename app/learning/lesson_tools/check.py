@@ -100,7 +100,7 @@ def check_lesson(lesson: Lesson) -> list[str]:
 
 def check_scenario(scenario: Scenario, lesson: Lesson) -> Report:
     """Run all checks on a scenario."""
-    report = Report(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario), *old_names(scenario)])
+    report = Report(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario)])
     report.problems.extend(wording(scenario, lesson.works))
     report.problems.extend(wrong_recordings(scenario))
     report.problems.extend(misquoted_claims(scenario))
@@ -231,6 +231,8 @@ def _tell_lesson(lesson: Lesson | BrokenLesson, catalogue: Catalogue, tell: Call
             tell(f"  {_state_of(translation)}")
     for scenario in lesson.scenarios:
         report = check_scenario(scenario, lesson)
+        # This reads the files, which a draft does not have on disk.
+        report.warnings += old_names(scenario)
         counts = ", ".join([_many(len(scenario.steps), "step"), *_tasks([scenario])])
         tell(f"  {scenario.folder.name}: {scenario.title} ({counts}, {scenario.minutes} min)")
         for fact in report.facts:

@@ -14,6 +14,7 @@ from typing import Final
 from app.common.assets.linker import SEPARATOR, link
 from app.common.assets.modules import ModuleError
 from app.common.languages import Languages
+from app.lab.offline.metrics.recording import metrics_script
 from app.lab.offline.page import offline_script
 from app.lab.offline.worksheet import worksheet_script
 from tools.checks import DENO, OFFLINE
@@ -51,6 +52,7 @@ def all_scripts() -> Iterator[tuple[str, str]]:
     for words in Languages(ROOT / "templates" / "words"):
         yield f"offline-{words.tag}.js", offline_script(MODULES, words)
     yield "worksheet.js", worksheet_script()
+    yield "metrics.js", metrics_script()
 
 
 def syntax_error(scripts: Mapping[str, str]) -> str | None:

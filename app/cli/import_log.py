@@ -26,11 +26,12 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "import",
-        help="read the log of another implementation",
+        help="read the log of another implementation, or etcd's metrics",
         description=(
             "Checks the log of another Raft for election safety, log matching and other properties. Reads JSON lines "
             "(docs/students/importing.md). Test output may be mixed in; each test is a run with its own verdict. For "
-            "the logs of etcd, Consul, Vault, Nomad and TiKV, it lists and explains each server's lines. Nothing is "
+            "the logs of etcd, Consul, Vault, Nomad and TiKV, it lists and explains each server's lines. For etcd's "
+            "metrics (docs/reference/metrics.md), it says what changed, and --out writes a dashboard. Nothing is "
             "executed. Exit code 0: no broken property was found, 1: one is broken, 2: bad input."
         ),
     )
@@ -54,6 +55,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def execute(args: argparse.Namespace) -> int:
     """Import the log and return the exit code."""
+    from app.lab.offline.metrics.formats import is_operators_output
     from raft_core.observe.files import join_files
     from raft_core.observe.knowledge import reported_in
     from raft_core.observe.observation import MAX_BYTES, LogError, ObservedLog
@@ -63,7 +65,10 @@ def execute(args: argparse.Namespace) -> int:
     names = " ".join(args.log)
     try:
         check_writable(args.out)
-        text = join_files([(label, read_text(path, MAX_BYTES)) for path, label in _labels(args.log).items()])
+        files = [(label, read_text(path, MAX_BYTES)) for path, label in _labels(args.log).items()]
+        if any(is_operators_output(text) for _, text in files):
+            return _import_metrics(files, args)
+        text = join_files(files)
         file = read_runs(text, _pattern(args), is_one_run=args.one_run, members=args.members.replace(",", " ").split())
         if args.run is not None and not 1 <= args.run <= len(file.runs):
             raise FileError(f"{names}: there is no run {args.run}; the log has {_runs(len(file.runs))}")
@@ -86,6 +91,29 @@ def execute(args: argparse.Namespace) -> int:
         print_error(f"{names}: only the names of servers were read, and no term, role, vote or entry")
         return BAD_INPUT
     return FOUND if any(run.findings for run in runs.values()) else 0
+
+
+def _import_metrics(files: Sequence[tuple[str, str]], args: argparse.Namespace) -> int:
+    """Print what changed in etcd's metrics, or write their dashboard. Raises FileError."""
+    from app.lab.offline.metrics.formats import MetricsError
+    from app.lab.offline.metrics.recording import page_of_metrics, read_recording
+
+    try:
+        recording = read_recording(files)
+    except MetricsError as error:
+        for line in f"{error}.\n{error.advice}".splitlines():
+            print_error(line)
+        return BAD_INPUT
+    if args.check or args.out is None:
+        for line in recording.lines():
+            tell(line)
+    if args.out is None:
+        tell("--out PAGE writes the dashboard.")
+    elif args.out.endswith(".json"):
+        write_text(args.out, recording.for_lesson())
+    else:
+        write_text(args.out, page_of_metrics(recording, ", ".join(name for name, _ in files)))
+    return 0
 
 
 def _labels(paths: Sequence[str]) -> dict[str, str]:

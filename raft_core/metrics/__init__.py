@@ -1,9 +1,10 @@
 """Metrics of a cluster and of each server over a recent time window.
 
 A `Meter` follows a run and takes a `Reading` at regular intervals. The lab, predicates and practice problems all use
-these readings, so they agree on every number.
+these readings.
 
-Read `reading` first, which lists the metrics, and then `meter`.
+Read `reading` first, which lists the metrics of predicates, then `sample`, which has those of the dashboard, and then
+`meter`.
 """
 
 from raft_core.metrics.baseline import Baseline, baseline

@@ -16,7 +16,12 @@ LOST_IN: Final = 8
 ARRIVED_OUT: Final = 9
 DELAY_OUT_US: Final = 10
 LOST_OUT: Final = 11
-COUNTERS: Final = 12
+LEADERS_SEEN: Final = 12
+LATE_HEARTBEATS: Final = 13
+COMMITTED: Final = 14
+COMMITS: Final = 15
+COMMIT_US: Final = 16
+COUNTERS: Final = 17
 """The number of counters per server."""
 
 

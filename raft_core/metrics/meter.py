@@ -23,10 +23,13 @@ from raft_core.event import (
     WriteCompleted,
     WriteStarted,
 )
-from raft_core.ids import ServerId
+from raft_core.ids import NOBODY, ServerId
 from raft_core.metrics.interval import (
     ARRIVED_IN,
     ARRIVED_OUT,
+    COMMIT_US,
+    COMMITS,
+    COMMITTED,
     COUNTERS,
     DELAY_IN_US,
     DELAY_OUT_US,
@@ -34,6 +37,8 @@ from raft_core.metrics.interval import (
     FSYNC_US,
     FSYNCS,
     INSTALLS,
+    LATE_HEARTBEATS,
+    LEADERS_SEEN,
     LOST_IN,
     LOST_OUT,
     SNAPSHOTS,
@@ -41,8 +46,11 @@ from raft_core.metrics.interval import (
     Interval,
 )
 from raft_core.metrics.reading import ClusterMetrics, Reading, ServerMetrics
+from raft_core.metrics.sample import Sample
+from raft_core.metrics.sampling import SAMPLE_INTERVALS, report_of
+from raft_core.node import Node
 from raft_core.role import LEADER, NEVER
-from raft_core.sim.server import Server
+from raft_core.sim.server import Flight, Server
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
@@ -63,7 +71,10 @@ class Meter:
         "_committed",
         "_current",
         "_fixed_interval_us",
+        "_heartbeat_us",
+        "_known_commit",
         "_led_since_us",
+        "_led_term",
         "_write_started_us",
         "readings",
     )
@@ -78,6 +89,10 @@ class Meter:
         # The time at which a leader appended each uncommitted index.
         self._appended_us: dict[int, int] = {}
         self._write_started_us: dict[tuple[ServerId, int], int] = {}
+        # By server: its latest heartbeat, its highest commitIndex, and the latest term in which it knew the leader.
+        self._heartbeat_us = [NEVER] * len(start.servers)
+        self._known_commit = [server.node.commit_index if server else 0 for server in start.servers]
+        self._led_term = [0] * len(start.servers)
 
     def copy(self) -> "Meter":
         """Return an independent copy, for use on a forked branch."""
@@ -90,6 +105,9 @@ class Meter:
         twin._committed = self._committed
         twin._appended_us = self._appended_us.copy()
         twin._write_started_us = self._write_started_us.copy()
+        twin._heartbeat_us = self._heartbeat_us[:]
+        twin._known_commit = self._known_commit[:]
+        twin._led_term = self._led_term[:]
         return twin
 
     @property
@@ -106,18 +124,40 @@ class Meter:
         """Count one step. If it is the first one after an interval, take a reading before that."""
         if step.time_us >= self._current.until_us:
             self._take_reading(world, step)
+        if step.cause.timer == "heartbeat":
+            self._count_heartbeat(world, step.cause.server)
         for event in step.events:
             if isinstance(event, MessageSent):
                 continue
             if not isinstance(event, MessageDelivered):
                 self._count(world, event)
             elif (flight := step.cause.flight) is not None:
-                counts, delay_us = self._current.counts, step.time_us - flight.sent_at_us
-                source, target = event.message.source * COUNTERS, event.message.target * COUNTERS
-                counts[source + ARRIVED_OUT] += 1
-                counts[source + DELAY_OUT_US] += delay_us
-                counts[target + ARRIVED_IN] += 1
-                counts[target + DELAY_IN_US] += delay_us
+                self._count_arrival(world, flight)
+
+    def _count_arrival(self, world: World, flight: Flight) -> None:
+        counts, delay_us = self._current.counts, world.time_us - flight.sent_at_us
+        if world.settings.blocking_disk:
+            # Real servers probe their links apart from Raft, so a slow disk does not look like a slow network.
+            delay_us -= flight.waited_us
+        source, target = flight.message.source * COUNTERS, flight.message.target * COUNTERS
+        counts[source + ARRIVED_OUT] += 1
+        counts[source + DELAY_OUT_US] += delay_us
+        counts[target + ARRIVED_IN] += 1
+        counts[target + DELAY_IN_US] += delay_us
+        self._count_leader(world.server(flight.message.target).node)
+
+    def _count_leader(self, node: Node) -> None:
+        """Count a leader that a server has just learned of."""
+        if node.leader_id != NOBODY and node.current_term != self._led_term[node.id]:
+            self._led_term[node.id] = node.current_term
+            self._current.add(node.id, LEADERS_SEEN)
+
+    def _count_heartbeat(self, world: World, server: ServerId) -> None:
+        """Count a heartbeat as late, once for each peer, if it follows the last one after more than two intervals."""
+        last_us, self._heartbeat_us[server] = self._heartbeat_us[server], world.time_us
+        settings = world.settings
+        if last_us != NEVER and world.time_us - last_us > 2 * settings.heartbeat and settings.timers != "manual":
+            self._current.add(server, LATE_HEARTBEATS, len(world.server(server).node.configuration.members) - 1)
 
     def _count(self, world: World, event: Event) -> None:
         current = self._current
@@ -132,7 +172,7 @@ class Meter:
                 for index in range(max(event.first_index, self._committed + 1), event.last_index + 1):
                     self._appended_us[index] = world.time_us
         elif isinstance(event, CommitAdvanced):
-            self._commit(event.new, world.time_us)
+            self._commit(event.server, event.new, world.time_us)
         elif isinstance(event, MessageDropped):
             current.add(event.message.source, LOST_OUT)
             current.add(event.message.target, LOST_IN)
@@ -140,6 +180,8 @@ class Meter:
             current.add(event.server, ELECTIONS)
         elif isinstance(event, BecameLeader):
             current.add(event.server, WINS)
+            self._count_leader(world.server(event.server).node)
+            self._heartbeat_us[event.server] = world.time_us
         elif isinstance(event, SnapshotTaken):
             current.add(event.server, SNAPSHOTS)
         elif isinstance(event, SnapshotInstalled):
@@ -149,11 +191,18 @@ class Meter:
             is_led = any(server.runs and server.node.role.kind == LEADER for server in world.members())
             self._led_since_us = world.time_us if is_led else NEVER
 
-    def _commit(self, index: int, time_us: int) -> None:
+    def _commit(self, server: ServerId, index: int, time_us: int) -> None:
+        current = self._current
+        if index > self._known_commit[server]:
+            current.add(server, COMMITTED, index - self._known_commit[server])
+            self._known_commit[server] = index
         if index > self._committed:
             self._committed = index
             for committed in [appended for appended in self._appended_us if appended <= index]:
-                self._current.latencies_us.append(time_us - self._appended_us.pop(committed))
+                latency_us = time_us - self._appended_us.pop(committed)
+                current.latencies_us.append(latency_us)
+                current.add(server, COMMITS)
+                current.add(server, COMMIT_US, latency_us)
 
     def _count_led_time(self, until_us: int) -> None:
         if self._led_since_us != NEVER:
@@ -186,7 +235,10 @@ class Meter:
         }
         cluster = _cluster_metrics(window, totals, time_us - window[0].from_us)
         timing, load = world.settings.timing, world.settings.load
-        self.readings.append(Reading(step.position, time_us, window_us, timing, load, cluster, by_server))
+        recent = window[-SAMPLE_INTERVALS:]
+        reports = {each.node.name: report_of(each, recent, by_server[each.id].lag) for each in world.members()}
+        sample = Sample(time_us=time_us, servers=reports)
+        self.readings.append(Reading(step.position, time_us, window_us, timing, load, cluster, by_server, sample))
 
     def _server_metrics(self, server: Server, totals: list[int], time_us: int) -> ServerMetrics:
         node = server.node

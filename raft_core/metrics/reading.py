@@ -3,10 +3,11 @@
 Readings are shared and must not be modified. They are not frozen, because that would triple the cost of creating one.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final
 
 from raft_core.ids import ServerId
+from raft_core.metrics.sample import Sample
 
 
 @dataclass(slots=True)
@@ -66,7 +67,7 @@ class Reading:
     """The metrics for the `window_us` before `time_us`, or since the start if the run is shorter.
 
     `position` is the first step at or after `time_us`, which took the reading. `timing` and `load` are the settings
-    that select its baseline.
+    that select its baseline. `sample` is what the dashboard shows for this time.
     """
 
     position: int
@@ -76,3 +77,4 @@ class Reading:
     load: int
     cluster: ClusterMetrics
     servers: dict[ServerId, ServerMetrics]
+    sample: Sample = field(default_factory=lambda: Sample(time_us=0, servers={}))

@@ -16,6 +16,12 @@ def join_files(files: Sequence[tuple[str, str]]) -> str:
     return "".join([f"==> {' '.join(name.split())} <==\n{text}\n" for name, text in files])
 
 
+def split_files(text: str, name: str) -> list[tuple[str, str]]:
+    """Return the (name, text) pairs of a joined text. A text without headers is one file, called `name`."""
+    parts = re.split(rf"^{HEADER.pattern}\n", text, flags=re.MULTILINE)
+    return list(zip(parts[1::2], parts[2::2], strict=True)) or [(name, text)]
+
+
 @dataclass(slots=True, frozen=True)
 class Files:
     """The line numbers of a text's headers, and the file names in them."""

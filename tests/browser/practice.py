@@ -161,6 +161,7 @@ def _fill_order(problem: ProblemPage, field: Field, order) -> None:
 
 
 FILLERS: dict[str, Callable[[ProblemPage, Field, object], None]] = {
+    "action": _fill_choice,
     "choice": _fill_choice,
     "entry": _fill_entry,
     "index": _fill_index,

@@ -1,89 +1,85 @@
-// The selection of readings, and the geometry of their charts.
+// The selection of samples, and the geometry of their charts.
 
 import assert from "node:assert/strict";
-import {
-  emptyHistory,
-  groupChanges,
-  leaderBands,
-  pathsOf,
-  recentAt,
-  spanOf,
-  takeStep,
-  ticksOf,
-} from "../../static/js/views/inspector/metric_model.js";
+import { CHARTS, formatValue } from "../../static/js/views/dashboard/charts.js";
+import { groupMarkers } from "../../static/js/views/dashboard/dashboard.js";
+import { annotate } from "../../static/js/views/dashboard/figure.js";
+import { groupEnds, lineOf, pathOf, periodsOf, ticksOf, topOf } from "../../static/js/views/dashboard/geometry.js";
+import { emptyHistory, MAX_SAMPLES, takeStep, visibleRange } from "../../static/js/views/inspector/metric_history.js";
 
-/** @import { Reading, Step } from "../../static/js/types/state.js" */
+/** @import { Sample, Step } from "../../static/js/types/state.js" */
+
+const chart = Object.fromEntries(CHARTS.map((each) => [each.name, each]));
 
 /**
- * @param {number} time_us
- * @param {Record<string, number>} leaders the term of each
+ * Return a sample of S1 for each value, in every chart. With null it has no value, and with "silent" no answer.
+ * @param {(number|null|"silent")[]} values
+ * @returns {Sample[]}
  */
-function reading(time_us, leaders = {}) {
-  const servers = Object.fromEntries(Object.entries(leaders).map(([id, term]) => [id, { role: "leader", term }]));
-  return /** @type {Reading} */ ({ time_us, window_us: 10, servers });
-}
+const samplesOf = (values) =>
+  values.map((value, time_us) => {
+    const all = typeof value === "number" ? Object.fromEntries(CHARTS.map(({ name }) => [name, value * 1000])) : {};
+    return { time_us, servers: { S1: { state: value === "silent" ? value : "leader", values: all } } };
+  });
 
-/**
- * Return a history with a reading at each position from 1 to 100.
- * @param {Record<number, string>} directives by position
- */
-function historyWith(directives) {
+Deno.test("the charts end at the furthest sample, unless the playhead has left them", () => {
   const history = emptyHistory();
-  for (let position = 1; position <= 100; position++) {
-    const cause = { kind: directives[position] ? "intervention" : "timer", directive: directives[position] ?? null };
-    takeStep(history, /** @type {Step} */ ({ position, time_us: position, cause, metrics: reading(position) }));
+  for (let position = 1; position <= 300; position++) {
+    const cause = { kind: "intervention", directive: position === 7 ? "heal" : "client c1 put x 1" };
+    takeStep(history, /** @type {Step} */ ({ position, time_us: position, cause, metrics: {}, sample: {} }));
   }
-  return history;
-}
-
-Deno.test("the charts show the last five windows before the playhead", () => {
-  const { readings } = recentAt(historyWith({}), 80);
-  assert.deepEqual(spanOf(readings), { from_us: 30, to_us: 80 });
-  assert.deepEqual(recentAt(historyWith({}), 0).readings, []);
+  assert.deepEqual(history.changes.map(({ directive }) => directive), ["heal"]);
+  assert.deepEqual(visibleRange(history.taken, 250, 300), { first: 300 - MAX_SAMPLES, end: 300, current: 249 });
+  assert.deepEqual(visibleRange(history.taken, 50, 300), { first: 0, end: 50, current: 49 });
+  assert.equal(visibleRange(history.taken, 0, 300).end, 0);
 });
 
-Deno.test("a short run does not fill the whole width", () => {
-  assert.deepEqual(spanOf(recentAt(historyWith({}), 3).readings), { from_us: 1, to_us: 21 });
+Deno.test("a line has a gap without a value, which a sparse line bridges while its server answers", () => {
+  const samples = samplesOf([0, null, 10, "silent", 5]);
+  const path = (/** @type {string} */ name) => pathOf(lineOf(chart[name], samples, "S1"), { from_us: 0, to_us: 4 }, 10);
+  assert.equal(path("latency"), "M0,100h0M50,0h0M100,50h0");
+  assert.equal(path("disk"), "M0,100L50,0h0M100,50h0");
+  assert.deepEqual(periodsOf(samples, "S1").map(Object.values), [[0, 2, "leader"], [2, 3, "silent"], [3, 4, "leader"]]);
 });
 
-Deno.test("changes to the cluster are marked, but client requests are not", () => {
-  const history = historyWith({ 10: "crash S1", 40: "heal", 50: "client c1 put x 1", 90: "crash S2" });
-  assert.deepEqual(recentAt(history, 80).changes.map(({ directive }) => directive), ["heal"]);
+Deno.test("a scale is round, hides noise, and is not flattened by a follower that catches up", () => {
+  const top = (/** @type {string} */ name, /** @type {number[]} */ values) =>
+    topOf(chart[name], [lineOf(chart[name], samplesOf(values), "S1")]);
+  assert.deepEqual([top("disk", [2, 3]), top("disk", [2, 310]), top("elections", [3])], [50, 400, 4]);
+  assert.equal(top("commits", [...Array(30).fill(10), 7000]), 20);
+  assert.deepEqual([0.59, 301.4, 3001].map((ms) => formatValue(chart.disk, ms)), ["590 µs", "301 ms", "3 s"]);
 });
 
-Deno.test("the charts stay in place when the playhead goes back, until it leaves them", () => {
-  const history = historyWith({});
-  const { readings, current } = recentAt(history, 45, 80);
-  assert.deepEqual([spanOf(readings), readings[current].time_us], [{ from_us: 30, to_us: 80 }, 45]);
-  assert.deepEqual(recentAt(history, 25, 80), recentAt(history, 25));
-  assert.deepEqual(recentAt(history, 0, 80).readings, []);
+Deno.test("lines that end together share a label", () => {
+  const ends = [{ server: "S1", y: 100 }, { server: "S2", y: 20 }, { server: "S3", y: 96 }];
+  assert.deepEqual(groupEnds(ends), [{ y: 20, servers: ["S2"] }, { y: 98, servers: ["S1", "S3"] }]);
 });
 
-Deno.test("the axis has a few round times", () => {
-  assert.deepEqual(ticksOf({ from_us: 2e6, to_us: 42e6 }), [10e6, 20e6, 30e6, 40e6]);
-  assert.deepEqual(ticksOf({ from_us: 200_000, to_us: 4_200_000 }), [1e6, 2e6, 3e6, 4e6]);
+Deno.test("the axis counts round times from its origin", () => {
+  assert.deepEqual(ticksOf({ from_us: 2.5e6, to_us: 20.5e6 }, 20.5e6), [5.5e6, 10.5e6, 15.5e6, 20.5e6]);
 });
 
-Deno.test("changes at the same moment share a mark, whose label ends at the next one", () => {
-  const changes = [[10, "crash S1"], [10, "crash S2"], [40, "heal"]].map(([time_us, directive]) => (
-    { position: 0, time_us: Number(time_us), directive: String(directive) }
-  ));
-  assert.deepEqual(groupChanges(changes, { from_us: 0, to_us: 100 }), [
-    { time_us: 10, directives: ["crash S1", "crash S2"], width: 30 },
-    { time_us: 40, directives: ["heal"], width: 60 },
+Deno.test("changes at nearly the same time share a marker", () => {
+  const markers = [[-1, "early"], [10, "crash S1"], [11, "crash S2"], [50, "heal"]]
+    .map(([time_us, says]) => ({ time_us: Number(time_us), says: String(says) }));
+  assert.deepEqual(groupMarkers(markers, { from_us: 0, to_us: 100 }).map(({ says }) => says), [
+    "crash S1; crash S2",
+    "heal",
   ]);
 });
 
-Deno.test("a line has a gap where there is no value", () => {
-  const points = [0, 5, null, 10].map((value, time_us) => ({ time_us, value }));
-  assert.equal(pathsOf(points, { from_us: 0, to_us: 4 }, [0, 10]).line, "M0,100L25,50h0M75,0h0");
-});
-
-Deno.test("the band shows the leader of the newest term", () => {
-  const bands = leaderBands([reading(1, { S1: 1 }), reading(2, { S1: 1 }), reading(3, { S1: 1, S2: 2 }), reading(4)]);
-  assert.deepEqual(bands.map(({ server, from_us, to_us }) => [server, from_us, to_us]), [["S1", 1, 2], ["S2", 2, 3], [
-    null,
-    3,
-    4,
-  ]]);
+Deno.test("a figure's note stands at its first place in a chart, and its other places get a ring", () => {
+  const notes = [{
+    says: "Here.",
+    targets: ["metrics.disk.S1.peak", "S1", "metrics.lag.dip", "metrics.commits.S1.2s"],
+  }];
+  const figure = { step: "a", branch: "main", position: 1, focus: ["metrics.leader"], notes };
+  assert.deepEqual(annotate(figure, samplesOf([3, 9, 1, 4])), {
+    focus: ["leader", "disk", "lag", "commits"],
+    notes: [
+      { chart: "disk", server: "S1", time_us: 1, says: "Here." },
+      { chart: "lag", server: undefined, time_us: 2 },
+      { chart: "commits", server: "S1", time_us: 2e6 },
+    ],
+  });
 });

@@ -88,7 +88,7 @@ def test_the_core_scenarios_leave_plans_to_the_learner_and_ask_on_the_picture() 
             "reading-without-the-log",
             "isolate S1, wait, client c1 put x 2 to={leader}, crash {leader}, client c1 get x read=local to=S1",
         ),
-        ("dials-slow-and-stable", "crash S4, disk S5 fsync=50ms..100ms, disk S2 fsync=50ms..100ms"),
+        ("dials-slow-and-stable", "crash S4, disk S5 fsync=2ms..4ms, disk S1 fsync=2ms..4ms"),
     ],
 )
 @pytest.mark.slow
@@ -112,15 +112,21 @@ def test_a_replacement_that_one_crash_could_stop_does_not_count(moves):
 def problems_of_plan(name, moves):
     def in_turns(step: Step) -> Step:
         lines = ["" if move == "wait" else f"{move}; " for move in moves.split(", ")]
-        return replace(step, acts=tuple(read_act(f"{line}play {step.turn_us}us") for line in lines))
+        # A turn may go on after the figure, which only an action of the text must end at.
+        return replace(step, figure=None, acts=tuple(read_act(f"{line}play {step.turn_us}us") for line in lines))
 
     scenario = lesson("raft-in-practice").scenario(name)
     steps = tuple(in_turns(step) if step.moves else step for step in scenario.steps)
     return list(rehearse(replace(scenario, steps=steps), seeds=1))
 
 
-def test_the_elections_are_predicted_before_the_metrics_count_them() -> None:
-    assert lesson("raft-in-practice").scenario("dials-no-rest").question("who-starts-elections").ask == "start"
+@pytest.mark.parametrize("name", ["dials-no-rest", "dials-slow-and-stable", "dials-each-pass"])
+def test_a_scenario_on_metrics_opens_on_an_incident_whose_fault_has_no_marker(name: str) -> None:
+    first = lesson("raft-in-practice").scenario(name).steps[0]
+    changes = {line for act in first.acts for line in act.lines if not line.startswith(("lead", "client"))}
+    assert first.begins_us == 0
+    assert changes
+    assert changes <= set(first.dashboard.hides)
 
 
 @each_scenario

@@ -83,9 +83,9 @@ def write_all_persistent_state(part):
     return {"answer": part.solution["answer"] | {"saved": ["current_term", "voted_for", "log"]}}
 
 
-def _blame(part, cause, treatment):
+def _blame(part, cause, action):
     """Name the cause that a scenario has just taught. Take the servers from the key, which favours the student."""
-    return part.solution | {"answer": cause, "treatment": treatment}
+    return part.solution | {"answer": cause, "action": action.format((*part.solution["servers"], "S1")[0])}
 
 
 def blame_the_timeouts(part):
@@ -93,11 +93,11 @@ def blame_the_timeouts(part):
 
 
 def blame_a_slow_disk(part):
-    return _blame(part, "slow-disk", "replace-disk")
+    return _blame(part, "leader-disk", "replace-disk {}")
 
 
 def blame_a_flapping_link(part):
-    return _blame(part, "flapping-link", "repair-network")
+    return _blame(part, "flapping-link", "repair-links {}")
 
 
 SHORTCUTS = {

@@ -6,120 +6,94 @@ import pytest
 
 from raft_core import parse, run
 from raft_core.explore.seeded_random import SeededRandom
-from raft_core.metrics import reading_document
+from raft_core.metrics.sample import mean_of, values_of
 from raft_core.practice import submit
-from raft_core.practice.incidents.causes import CAUSES
-from raft_core.practice.incidents.treatments import TREATMENTS
-from raft_core.practice.problems.on_call import create_incident
-from tests.practice.oracles.on_call import classify
+from raft_core.practice.outages.causes import CAUSES
+from raft_core.practice.outages.problem import create_outage
+
+pytestmark = pytest.mark.slow
 
 
 @cache
-def incident(cause):
+def incident(cause, level=2):
     random = SeededRandom(4)
-    while (problem := create_incident(random, CAUSES[cause], 2)) is None or problem.solution["answer"] != cause:
+    while (problem := create_outage(random, CAUSES[cause], level)) is None or (
+        "old values" in problem.question and cause == "leader-disk"
+    ):
         pass
     return problem
 
 
-def answer(cause, **changes):
+def answer(cause, action=None, **changes):
+    """Judge the solution with changes. In an action, {faulty} and {other} stand for servers."""
     problem = incident(cause)
-    return submit(problem, {**problem.solution, **changes})
+    last = problem.picture.samples[-1]["servers"]
+    faulty = problem.solution["servers"]
+    other = next(name for name in last if name not in faulty and last[name]["state"] != "leader")
+    action = (action or problem.solution["action"]).format(faulty=(*faulty, "")[0], other=other)
+    return submit(problem, {**problem.solution, "action": action, **changes})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("cause", CAUSES)
-def test_the_screen_shows_the_cause_until_it_is_treated(cause):
-    solution = incident(cause).solution
-    untreated, treated = answer(cause, treatment="nothing"), answer(cause)
-    assert classify(incident(cause).picture.readings[-1]) == (cause, solution["servers"])
-    assert untreated.correct == (cause == "nothing")
-    assert bool(untreated.picture.symptoms) == (cause != "nothing")
-    assert treated.correct
-    if cause != "removed-server":  # It stays on the screen, as a server that is down.
-        assert classify(treated.picture.readings[-1]) == ("nothing", [])
+def test_the_fault_stays_hidden_until_the_verdict_marks_its_evidence(cause):
+    posed, verdict = incident(cause).picture, answer(cause, "nothing")
+    assert (posed.markers, posed.notes, posed.healthy) == ((), (), {})
+    assert verdict.correct == (cause == "nothing")
+    assert verdict.picture.samples[: len(posed.samples)] == posed.samples
+    assert len(verdict.picture.markers) == (cause != "nothing")
+    assert len({note.chart for note in verdict.picture.notes}) in (2, 3)
+    assert all(note.chart in verdict.picture.chosen and note.time_us <= posed.now_us for note in verdict.picture.notes)
+
+
+def test_only_the_first_level_shows_healthy_values():
+    assert incident("slow-disk", 1).picture.healthy["disk"] < 5_000
 
 
 @pytest.mark.parametrize(
-    ("cause", "treatment", "is_cure"),
+    ("cause", "action", "is_cure"),
     [
+        ("leader-disk", "transfer {other}", True),
+        ("leader-disk", "remove {faulty}", True),
+        ("leader-disk", "replace-disk {other}", False),
+        ("leader-disk", "longer-timeouts", False),
+        ("slow-disk", "restart {faulty}", False),
+        ("hanging-disk", "remove {faulty}", True),
+        ("hanging-disk", "remove {other}", False),
+        ("flapping-link", "pre-vote", True),
+        ("flapping-link", "repair-links all", True),
+        ("flapping-link", "repair-links {other}", False),
         ("removed-server", "pre-vote", True),
         ("removed-server", "longer-timeouts", False),
         ("cannot-catch-up", "fewer-snapshots", True),
-        ("slow-network", "repair-network", True),
-        ("short-timeouts", "repair-network", False),
-        ("hanging-disk", "shut-down", False),
+        ("short-timeouts", "repair-links all", False),
         ("nothing", "pre-vote", False),
     ],
 )
-@pytest.mark.slow
-def test_the_simulator_decides_which_treatments_cure(cause, treatment, is_cure):
-    assert answer(cause, treatment=treatment).correct == is_cure
+def test_the_simulator_decides_which_actions_cure(cause, action, is_cure):
+    assert answer(cause, action).correct == is_cure
 
 
-@pytest.mark.parametrize("cause", [name for name in CAUSES if name != "nothing"])
-@pytest.mark.slow
-def test_a_restart_cures_nothing_and_is_recognised(cause):
-    verdict = answer(cause, treatment="restart")
-    assert (verdict.correct, verdict.misconception.name) == (False, "restarts-first")
+def test_a_wrong_action_does_what_it_really_would():
+    verdict = answer("slow-disk", "transfer {faulty}")
+    assert mean_of(incident("slow-disk").picture.samples, "latency") < 20
+    assert mean_of(verdict.picture.samples[-4:], "latency") > 200
+    assert verdict.picture.markers[-1].says.startswith("Move leadership to S")
 
 
-def test_a_treatment_that_only_hides_a_symptom_leaves_the_others():
-    verdict = answer("flapping-link", treatment="pre-vote")
-    [server] = incident("flapping-link").solution["servers"]
-    assert not verdict.correct
-    assert f"{server}.lost_in_percent" in verdict.picture.symptoms
-    assert verdict.picture.readings[-1]["cluster"]["elections"] == 0
-
-
-def test_a_treatment_goes_to_the_chosen_server_even_if_that_is_the_wrong_one():
-    problem = incident("slow-disk")
-    [faulty] = problem.solution["servers"]
-    verdict = answer("slow-disk", servers=["S2" if faulty == "S1" else "S1"])
-    assert verdict.picture.symptoms == (f"{faulty}.fsync_ms",)
+def test_a_cure_that_leaves_the_fault_says_so():
+    verdict = answer("leader-disk", "transfer {other}")
+    assert "still needs a repair" in " ".join(verdict.explanation)
+    assert max(values_of(verdict.picture.samples[-4:], "latency")) < 20
 
 
 def test_a_cure_does_not_make_a_wrong_diagnosis_right():
     verdict = answer("slow-disk", answer="hanging-disk")
-    assert (verdict.correct, verdict.picture.symptoms) == (False, ())
+    assert not verdict.correct
+    assert "although your diagnosis was wrong" in " ".join(verdict.explanation)
 
 
-def test_shutting_down_every_server_can_be_watched():
-    verdict = answer("nothing", treatment="shut-down")
-    assert {each["role"] for each in verdict.picture.readings[-1]["servers"].values()} == {"down"}
-
-
-def test_the_lab_shows_the_same_numbers_as_the_problem():
-    verdict = answer("flapping-link", treatment="restart")
+def test_the_stage_shows_the_same_run():
+    verdict = answer("leader-disk", "remove {faulty}")
     session = run(parse(verdict.demonstrations[0].script)).session
-    in_lab = [reading_document(each) for each in session.readings(session.main, 0, session.main.last_position)]
-    assert in_lab[-len(verdict.picture.readings) :] == list(verdict.picture.readings)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("cause", [name for name in CAUSES if name != "nothing"])
-def test_every_treatment_that_makes_the_screen_healthy_is_accepted(cause):
-    for treatment in TREATMENTS.keys() - {"nothing", "restart", "shut-down"}:
-        verdict = answer(cause, treatment=treatment)
-        if all(
-            classify(each) == ("nothing", []) and each["cluster"]["commits"] for each in verdict.picture.readings[-8:]
-        ):
-            assert verdict.correct or any(each["cluster"]["elections"] for each in verdict.picture.readings[-4:])
-
-
-@pytest.mark.parametrize(
-    ("cause", "changes"),
-    [
-        ("slow-network", {"answer": "short-timeouts"}),
-        ("slow-network", {"servers": ["S1", "S2", "S3", "S4", "S5"], "treatment": "repair-network"}),
-        ("cannot-catch-up", {"answer": "frequent-snapshots", "treatment": "fewer-snapshots"}),
-        ("cannot-catch-up", {"answer": "frequent-snapshots", "servers": [], "treatment": "fewer-snapshots"}),
-    ],
-)
-def test_another_true_description_of_the_fault_is_accepted(cause, changes):
-    assert answer(cause, **changes).correct
-
-
-def test_the_verdict_on_a_follower_that_cannot_catch_up_mentions_its_link():
-    assert "round trip" in " ".join(answer("cannot-catch-up", treatment="repair-network").explanation)
-    assert "few" not in " ".join(incident("cannot-catch-up").picture.lines())
+    in_lab = [each.sample for each in session.readings(session.main, 0, session.main.last_position)]
+    assert in_lab[-len(verdict.picture.samples) :] == list(verdict.picture.samples)

@@ -112,3 +112,21 @@ def test_the_baseline_is_healthy_however_sick_the_cluster_is(timing, load, commi
     assert abs(healthy.cluster.commits - commits) <= 1
     assert healthy.server.lag <= 3
     assert healthy.server.fsync_ms <= 100
+
+
+@pytest.mark.parametrize(
+    ("fault", "server", "state", "expected"),
+    [
+        ("run 0s", "S1", "leader", {"latency": 22, "commits": 20, "disk": 2, "network": 20, "heartbeats": 0}),
+        ("run 0s", "S2", "follower", {"latency": None, "commits": 20, "elections": 0, "failures": 0}),
+        ("disk S3 hang; run 2s", "S3", "follower", {"disk": None}),
+        ("pause S3; run 1s", "S3", "silent", {"commits": None}),
+        ("isolate S3; run 1s", "S3", "leaderless", {"commits": 0, "network": None}),
+        ("transfer S2; run 400ms", "S2", "leader", {"elections": 2.5}),
+        ("set blocking_disk=on; disk S1 fsync=100ms; run 2s", "S1", "leader", {"disk": 100, "network": 20}),
+    ],
+)
+def test_a_sample_has_what_a_real_server_would_report(fault, server, state, expected):
+    report = readings(played(f"{EXACT}; {fault}"))[-1].sample["servers"][server]
+    found = {chart: value / 1000 for chart, value in report["values"].items()}
+    assert (report["state"], {chart: found.get(chart) for chart in expected}) == (state, expected)

@@ -49,3 +49,17 @@ class Reading(Document):
     cluster: ClusterMetrics
     servers: dict[ServerName, ServerMetrics]
     healthy: Baseline | None
+
+
+class Report(Document):
+    """What a server reports about itself. `values` are by chart, in thousandths of its unit."""
+
+    state: Literal["leader", "follower", "leaderless", "silent"]
+    values: dict[str, int]
+
+
+class Sample(Document):
+    """The dashboard's data for one time. A silent server does not answer."""
+
+    time_us: TimeUs
+    servers: dict[ServerName, Report]

@@ -7,7 +7,7 @@ from typing import Literal, get_args
 from pydantic import ConfigDict, Field
 
 from app.common.wire.fields import OPTIONAL
-from app.common.wire.metrics import Reading
+from app.common.wire.metrics import Reading, Sample
 from app.common.wire.state import (
     Client,
     Configuration,
@@ -173,7 +173,7 @@ class Lamps(Document):
 
 
 class Step(Document):
-    """One step. The first step after each interval has a reading of the metrics.
+    """One step. The first step after each interval has a reading of the metrics, and a sample for the dashboard.
 
     At the speed Auto, playback takes a `rest` after the step, and then runs no faster than `max_speed` until the next.
     """
@@ -185,6 +185,7 @@ class Step(Document):
     events: list[Event]
     delta: Delta
     metrics: Reading = OPTIONAL
+    sample: Sample = OPTIONAL
     committed: CommitChange = OPTIONAL
     lamps: Lamps = OPTIONAL
     max_speed: float = OPTIONAL

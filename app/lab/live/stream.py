@@ -250,7 +250,7 @@ class Stream:
                 document["rest"] = {"simulated_us": REST_US, "real_us": round(REST_S * 1_000_000)}
             steps.append(document)
         for reading in session.readings(branch, frame.first, frame.last):
-            steps[reading.position - frame.first]["metrics"] = reading_document(reading)
+            steps[reading.position - frame.first] |= {"metrics": reading_document(reading), "sample": reading.sample}
         return self._encode(steps, frame.reached_us, frame.quiet_us)
 
     def _encode(self, steps: list[Document], time_us: int, quiet_us: int | None = None) -> str:

@@ -26,6 +26,7 @@ from raft_core import ENGINE_VERSION
 from raft_core.check import Checks
 from raft_core.ids import MAX_SERVERS, SERVER_NAMES, SIMULATED
 from raft_core.metrics import Meter, reading_document
+from raft_core.metrics.sample import FOLLOWS, LEADERLESS, Report, Sample
 from raft_core.observe.files import Files
 from raft_core.observe.lines import json_object
 from raft_core.observe.observation import ObservedLog
@@ -175,6 +176,7 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
         meter.fold(seen.world, seen.step)
         for reading in meter.between(seen.step.position, seen.step.position):
             document["metrics"] = reading_document(reading, with_baseline=False)
+            document["sample"] = _observable(reading.sample)
         pending.append(server_filter.apply(document))
         rows.append(_row(seen, observed.files, is_played))
         if len(pending) == MAX_FRAME_STEPS or seen.step.position == steps:
@@ -183,6 +185,18 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
         if progress is not None and seen.step.position % REPORT_EVERY == 0:
             progress(seen.step.position, steps)
     return RenderedLog(title, frames, LogReasons(rows), steps)
+
+
+def _observable(sample: Sample) -> Sample:
+    """Remove what a log does not reveal: when heartbeats were due, and whether a follower knows its leader."""
+    reports = {
+        name: Report(
+            state=FOLLOWS if report["state"] == LEADERLESS else report["state"],
+            values={chart: value for chart, value in report["values"].items() if chart != "heartbeats"},
+        )
+        for name, report in sample["servers"].items()
+    }
+    return Sample(time_us=sample["time_us"], servers=reports)
 
 
 def _with_unknown(document: Row, unknown: dict[int, list[str]], sent: dict[int, list[str]]) -> Row:

@@ -11,6 +11,9 @@ from itertools import islice
 from typing import Final
 
 from app.lab.offline.imported_log import page_of_import
+from app.lab.offline.metrics.formats import is_operators_output
+from app.lab.offline.metrics.recording import page_of_upload
+from raft_core.observe.files import split_files
 from raft_core.observe.lines import lines_of
 from raft_core.observe.observation import MAX_LINES, LogError
 from raft_core.observe.pattern import Pattern, PatternError, pattern_from
@@ -32,6 +35,7 @@ class ParsedLog:
 
     Errors are returned as data because exceptions with fields do not pickle reliably. `wants_pattern` is true if no
     line has a known format. `pattern` is the pattern that was used, or a suggested one. `sample` holds the first lines.
+    Metrics and status tables are no logs, and have only a `page`.
     """
 
     packed: bytes = b""
@@ -42,14 +46,18 @@ class ParsedLog:
     says: str = ""
     wants_pattern: bool = False
     sample: str = ""
+    page: str = ""
 
 
-def read_first(content: bytes) -> ParsedLog:
+def read_first(content: bytes, name: str = "log") -> ParsedLog:
     """Decode and parse an uploaded log, and check every run in it."""
     try:
         text = text_of(content)
     except TextError as error:
         return ParsedLog(line=error.line, says=error.says)
+    files = split_files(text, name)
+    if any(is_operators_output(each) for _, each in files):
+        return ParsedLog(page=page_of_upload(files, name))
     parsed = _read(text, zlib.compress(text.encode(), 1), "")
     # In a known format, only the servers' own lines count. Without one, any line could be theirs.
     if parsed.wants_pattern and (extra := next(islice(lines_of(text), MAX_LINES, None), None)):

@@ -46,7 +46,7 @@ class Imports:
 
     async def take(self, workers: Workers, content: bytes, name: str, prefix: str = "") -> str:
         """Parse and store a log, and return its token. Raises RequestError."""
-        answer = await workers.submit(read_first, content)
+        answer = await workers.submit(read_first, content, name)
         if answer.line and not answer.wants_pattern:
             where = f"line {answer.line}"
             raise RequestError(
@@ -61,6 +61,8 @@ class Imports:
     async def read(self, workers: Workers, token: str, pattern: str) -> ParsedLog:
         """Parse a stored log again with a pattern. Raises RequestError."""
         name, before = self.log(token)
+        if before.page:
+            return before
         answer = await workers.submit(read_again, before.packed, pattern)
         if not answer.line:
             self._logs[token] = name, answer
@@ -119,8 +121,10 @@ def imports_router(context: LabContext) -> APIRouter:
 
     @router.get("/imports/{token}")
     async def show(request: Request, token: str) -> HTMLResponse:
-        """Show the log's only run, a list of its runs, or a pattern form if it could not be parsed."""
+        """Show a dashboard, the log's only run, a list of its runs, or a pattern form if it could not be parsed."""
         name, answer = imports.log(token)
+        if answer.page:
+            return _recorded(answer.page)
         if len(answer.verdicts) == 1:
             return _recorded(await imports.page(workers(request), token, 1))
         template = "runs.html" if answer.verdicts else "pattern.html"

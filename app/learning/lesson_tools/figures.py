@@ -46,6 +46,12 @@ def misplaced_figure(at: int, progress: Progress, position: int) -> str:
     step, taken = progress.scenario.steps[at], progress.figures.get(at)
     if step.figure is None or not step.acts or (taken is not None and taken.position == position):
         return ""
+    # A design that the next step asks for at its start has been applied by now, after the figure.
+    designs = [each for each in progress.scenario.questions if each.step == at + 1 and each.is_per_branch]
+    if taken is not None and any(
+        (asked := progress.asked(each.id)) and asked.position == taken.position for each in designs
+    ):
+        return ""
     found = "has not come" if taken is None else f"is at event {taken.position}"
     return (
         f"step {step.id}: its last action ends at event {position}, but its figure {found}; "

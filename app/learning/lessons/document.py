@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from app.learning.lessons.answers import Answer
 from app.learning.lessons.conditions import filled
+from app.learning.lessons.dashboard import dashboard_document
 from app.learning.lessons.model import BrokenLesson, Catalogue, Goal, Lesson, Scenario, Step, is_private
 from app.learning.lessons.progress import Progress
 from app.learning.lessons.questions.base import Question
@@ -142,6 +143,7 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "reveal": step.reveal,
         "figure": {"subjects": list(step.figure.subjects or step.subjects)} if step.figure is not None else None,
         "is_detour": step.is_detour,
+        **({"dashboard": dashboard_document(step.dashboard)} if step.dashboard is not None else {}),
     }
 
 

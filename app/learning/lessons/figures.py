@@ -84,7 +84,10 @@ def _resolved(targets: Iterable[str], known: Mapping[str, str], view: View) -> t
     """Replace the placeholders, `leader` and `last` in targets by names and indices. Raises NoSuchServerError."""
     resolved = []
     for written in targets:
-        target = written if "{leader}" in written else _LEADER.sub("{leader}", written)
+        # In a target on the dashboard, `leader` is the name of a chart.
+        target = (
+            written if "{leader}" in written or written.startswith("metrics.") else _LEADER.sub("{leader}", written)
+        )
         target = filled(target, values_now(target, known, view))
         if found := _LAST.fullmatch(target):
             target = target.replace("last", str(operand(f"{found[1]}.last_index").value(view)))

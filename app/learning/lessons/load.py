@@ -194,7 +194,8 @@ def _scenario(
         legal = "cluster, server and client lines; what is done is for the learner, and for solution.raft"
         raise LessonError(first.place, shown(first.action.directive), legal)
     members = _members(script, f"{setup}\n{solution}")
-    scenario = parse_scenario(Source(folder, number, document, setup, solution, members))
+    source = Source(folder, number, document, setup, solution, members, lambda name: files.read(folder / name))
+    scenario = parse_scenario(source)
     if scenario.id != slug:
         raise LessonError(
             Place(document.front.file, 1, 1), f"the id {shown(scenario.id)}", f"{slug}, as the folder says"

@@ -71,6 +71,20 @@ class Claim:
 
 
 @dataclass(slots=True, frozen=True)
+class Dashboard:
+    """The charts that a step shows first, and the directives that get no marker because they are hidden faults.
+
+    The charts begin at the figure of the step `since`, if it is set. A `recording` is the JSON of samples that replace
+    those of the run.
+    """
+
+    charts: tuple[str, ...]
+    hides: tuple[str, ...] = ()
+    since: str = ""
+    recording: str = field(default="", repr=False)
+
+
+@dataclass(slots=True, frozen=True)
 class Step:
     """One page of a scenario, with its text, goals and question.
 
@@ -111,6 +125,7 @@ class Step:
     subjects: tuple[str, ...] = ()
     figure: Figure | None = None
     is_detour: bool = False
+    dashboard: Dashboard | None = None
 
 
 @dataclass(slots=True, frozen=True)

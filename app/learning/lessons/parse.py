@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
@@ -25,6 +25,7 @@ from app.learning.lessons.containers import (
     sources_of,
     text_of,
 )
+from app.learning.lessons.dashboard import DASHBOARD_FIELDS, parse_dashboard
 from app.learning.lessons.error import LessonError, Place, shown
 from app.learning.lessons.front_matter import FrontMatter
 from app.learning.lessons.model import MODES, Challenge, Claim, Goal, Mode, Scenario, Step
@@ -67,6 +68,7 @@ STEP_FIELDS: Final = (
     "moves",
     "turn",
     "detour",
+    *DASHBOARD_FIELDS,
 )
 SLOWEST: Final = 0.1
 FASTEST: Final = 20.0
@@ -77,7 +79,7 @@ CLAIM_FIELDS: Final = ("says", "holds")
 
 @dataclass(slots=True, frozen=True)
 class Source:
-    """The input for parsing a scenario: its document, scripts and server names."""
+    """The input for parsing a scenario: its document, scripts and server names, and a reader of its other files."""
 
     folder: Path
     number: int
@@ -85,6 +87,7 @@ class Source:
     setup: str
     solution: str
     members: tuple[str, ...]
+    read: Callable[[str], str]
 
 
 def parse_scenario(source: Source) -> Scenario:
@@ -100,7 +103,8 @@ def parse_scenario(source: Source) -> Scenario:
     reject_duplicate_names(inner for step in steps for inner in step.blocks if inner.kind in ("goal", *KINDS))
     check_texts(whole)
     scope = Scope(source.members)
-    parsed = tuple(_step(step, at, scope) for at, step in enumerate(steps))
+    names = [step.name for step in steps]
+    parsed = tuple(_step(step, names[:at], scope, source) for at, step in enumerate(steps))
     _check_repairs(steps, parsed)
     _check_detours(steps, parsed)
     return Scenario(
@@ -161,7 +165,8 @@ def _challenge(front: FrontMatter, key: str) -> Challenge | None:
     return Challenge(str(name), level, topic)
 
 
-def _step(block: Block, at: int, outer: Scope) -> Step:
+def _step(block: Block, earlier: Sequence[str], outer: Scope, source: Source) -> Step:
+    at = len(earlier)
     require_name(block)
     allow_fields(block, STEP_FIELDS)
     allow_blocks(block, IN_STEP, "a step")
@@ -177,6 +182,7 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         raise LessonError(block.place, "a step without text", "a few sentences for the learner")
     question = parse_question(questions[0], at, scope) if questions else None
     shows, acts = parse_shows(block.fields.get("shows")), _acts(block, scope)
+    figure = parse_figure(block, acts, question, scope)
     return Step(
         block.name,
         required(block, "title").value,
@@ -202,8 +208,9 @@ def _step(block: Block, at: int, outer: Scope) -> Step:
         parse_moves(block.fields.get("moves")),
         _duration(block, "turn"),
         parse_subjects(block.fields.get("subjects")),
-        parse_figure(block, acts, question, scope),
+        figure,
         is_yes(block, "detour"),
+        parse_dashboard(block, figure, earlier, scope, source.read),
     )
 
 

@@ -1,4 +1,4 @@
-"""The metrics board as a problem's picture."""
+"""A series of readings as a problem's picture."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -35,7 +35,7 @@ _IN_WORDS: Final = {"role": "", "term": "steady", "snapshots": "0 to 2"}
 
 @dataclass(frozen=True)
 class MetricsPicture(Picture):
-    """A series of readings, as the lab's Metrics tab shows them.
+    """A series of readings, which the dashboard shows with their own metrics.
 
     After a verdict, `treated_at_us` is the time of the treatment. `evidence` names the values that revealed the cause
     until then, and `symptoms` those that are not healthy at the end.

@@ -43,3 +43,5 @@ RESTARTS_FIRST: Final = OperatingMistakes.declare(
     feedback="You restarted. That clears a server's volatile state, but it changes no disk, link or setting.",
     scenario="dials-no-rest",
 )
+
+MISTAKES: Final = (READS_ONLY_THE_CLUSTER, BLAMES_THE_TIMEOUTS, BLAMES_THE_LEADER, RESTARTS_FIRST)

@@ -1,4 +1,4 @@
-// Opens local scripts, traces and logs from other implementations, by drag and drop or with a file picker.
+// Opens local scripts, traces, logs from other implementations and etcd's metrics, by drag and drop or with a file picker.
 
 /** @import { Send } from "../types/view.js" */
 
@@ -11,6 +11,12 @@ import { textOf } from "./text_of_file.js";
 const MAX_BYTES = { script: 3 * 1024 * 1024, trace: 3 * 1024 * 1024, log: 8 * 1024 * 1024 };
 /** The number of bytes read to detect a file's type. */
 const HEAD = 64 * 1024;
+const ETCD_METRIC = /^etcd_\w+[ {]/m;
+/** The lines of a scrape that the dashboard does not read, which are nearly all. */
+const UNREAD_METRIC =
+  /^(\w+_bucket|(?!etcd_(server|disk_wal|network|snap)_|process_start|grpc_server_handling.*"(Put|Txn)")).+/gm;
+/** The maximum size of scrapes before those lines are removed. */
+const MAX_SCRAPED_BYTES = 256 * 1024 * 1024;
 
 /**
  * Detect a file's type. A trace's lines have a `type` field, a script starts with `cluster`, and anything else is a
@@ -42,6 +48,7 @@ export async function openFile(file, send) {
       says: t("{name} cannot be read. If it is a folder, drop a file from it.", { name: file.name }),
     });
   }
+  if (ETCD_METRIC.test(head)) return openTogether([file], send);
   const kind = kindOf(head, file.name);
   if (file.size > MAX_BYTES[kind]) {
     return send({
@@ -64,37 +71,55 @@ export async function openFile(file, send) {
 }
 
 /**
- * Open one file of any type, or several as the logs of one cluster.
+ * Open one file of any type, or several as the logs or metrics of one cluster.
  * @param {File[]} files
  * @param {Send} send
  */
 export async function openFiles(files, send) {
-  if (files.length < 2) return files[0] && openFile(files[0], send);
+  return await (files.length < 2 ? files[0] && openFile(files[0], send) : openTogether(files, send));
+}
+
+/**
+ * Return a file's text. In scrapes, empty the lines that are not needed, which keeps the numbers of the others.
+ * @param {File} file
+ */
+async function neededText(file) {
+  const text = await textOf(file);
+  return ETCD_METRIC.test(text.slice(0, HEAD)) ? text.replace(UNREAD_METRIC, "") : text;
+}
+
+/**
+ * @param {File[]} files
+ * @param {Send} send
+ */
+async function openTogether(files, send) {
   const name = files.map((file) => file.name).join(", ");
-  if (files.reduce((sum, { size }) => sum + size, 0) > MAX_BYTES.log) {
-    return send({
+  const refuse = () =>
+    send({
       type: "toast",
       says: t("{name} is too large. The lab opens up to {most} MB; orbital-raft verify and import take larger files.", {
         name,
         most: MAX_BYTES.log / 1024 / 1024,
       }),
     });
-  }
+  if (files.reduce((sum, { size }) => sum + size, 0) > MAX_SCRAPED_BYTES) return refuse();
   // The server tells the files apart by these headers, which `tail` also prints.
-  const texts = await Promise.all(files.map(async (file) => `==> ${file.name} <==\n${await textOf(file)}\n`)).catch(
+  const texts = await Promise.all(files.map(async (file) => `==> ${file.name} <==\n${await neededText(file)}\n`)).catch(
     () => null,
   );
   if (texts === null) {
     return send({ type: "toast", says: t("{name} cannot be read. If it is a folder, drop a file from it.", { name }) });
   }
+  const file = new File(texts, name);
+  if (file.size > MAX_BYTES.log) return refuse();
   send({ type: "toast", says: t("Opening {name}", { name }) });
-  send({ type: "open_log", file: new File(texts, name), failed: (says) => send({ type: "toast", says }) });
+  send({ type: "open_log", file, failed: (says) => send({ type: "toast", says }) });
 }
 
 /** @param {Send} send */
 export function pickFile(send) {
   const input = /** @type {HTMLInputElement} */ (mount(
-    html`<input type="file" accept=".raft,.jsonl,.ndjson,.json,.log,.txt" multiple hidden>`,
+    html`<input type="file" accept=".raft,.jsonl,.ndjson,.json,.log,.txt,.prom" multiple hidden>`,
   ));
   input.addEventListener("change", () => {
     openFiles([...input.files ?? []], send);
@@ -112,7 +137,7 @@ export function listenToDrops(send) {
   const carriesFile = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes("Files") === true;
   const says = staticSite()
     ? t("Drop a Raft script or a trace to open it")
-    : t("Drop a Raft script, a trace or the log of your own Raft to open it");
+    : t("Drop a Raft script, a trace, logs or etcd’s metrics to open them");
   const sign = mount(html`<div class="dropsign" hidden>${says}</div>`, document.body);
   addEventListener("dragover", (event) => {
     if (!carriesFile(event)) return;

@@ -179,7 +179,8 @@ const ITEMS = {
   ),
   "new-disk": withScripts(
     "new-disk",
-    ({ servers }) => Object.keys(servers).map((id) => `disk ${id} fsync=50ms..100ms`),
+    ({ servers, settings }) =>
+      Object.keys(servers).map((id) => `disk ${id} fsync=${settings.fsync.map((us) => `${us / 1000}ms`).join("..")}`),
   ),
   cut: onLinks("X", (a, b) => t("Cut {a} – {b}", { a, b })),
   heal: onLinks("H", (a, b) => t("Heal {a} – {b}", { a, b })),

@@ -1,5 +1,6 @@
 // The widgets and pictures of problems, by the `kind` of their Python class.
 
+import { drawAction } from "./fields/action.js";
 import { drawChoice } from "./fields/choice.js";
 import { drawEntry } from "./fields/entry.js";
 import { drawIndex } from "./fields/index.js";
@@ -14,6 +15,7 @@ import { drawReaction } from "./fields/reaction.js";
 import { drawServers } from "./fields/servers.js";
 import { drawSide } from "./fields/side.js";
 import { drawCode } from "./pictures/code.js";
+import { drawDashboard } from "./pictures/dashboard.js";
 import { drawHistory } from "./pictures/history.js";
 import { drawLeases } from "./pictures/leases.js";
 import { drawLogs } from "./pictures/logs.js";
@@ -35,6 +37,7 @@ import { drawWrite } from "./pictures/write.js";
  * @type {Record<string, import("./types.js").DrawWidget>}
  */
 export const WIDGETS = {
+  action: drawAction,
   choice: drawChoice,
   entry: drawEntry,
   index: drawIndex,
@@ -58,6 +61,7 @@ export const WIDGETS = {
  */
 export const PICTURES = {
   code: drawCode,
+  dashboard: drawDashboard,
   history: drawHistory,
   leases: drawLeases,
   logs: drawLogs,

@@ -33,7 +33,7 @@ const SENTENCES = [
   [/^heartbeat (S\d)$/, (id) => t("Make {id} send heartbeats", { id })],
   [/^disk (S\d) hang$/, (id) => t("Stall the disk of {id}", { id })],
   [/^disk (S\d) fsync=\w+$/, (id) => t("Free the disk of {id}", { id })],
-  [/^disk (S\d) fsync=50ms\.\.100ms$/, (id) => t("Replace the disk of {id}", { id })],
+  [/^disk (S\d) fsync=\d\d?ms\.\.(?:\d\d?|100)ms$/, (id) => t("Replace the disk of {id}", { id })],
   [/^clock (S\d) rate=0\./, (id) => t("Slow down the clock of {id}", { id })],
   [/^deliver (S\d)>(S\d) all$/, (a, b) => t("Deliver all messages from {a} to {b}", { a, b })],
   [/^deliver (S\d)>(S\d)/, (a, b) => t("Deliver a message from {a} to {b}", { a, b })],

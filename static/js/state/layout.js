@@ -96,6 +96,17 @@ function isEmpty(view, state) {
 export function layoutOf(uiState, state) {
   const { needs, opened, closed } = uiState;
   const views = needs?.views.map((view) => state && isEmpty(view, state) ? "stage" : view) ?? SANDBOX;
+  // The cluster would take the charts' room, and show a fault that the audience has to find.
+  if (needs?.hasDashboard && (uiState.projector || uiState.recorded)) {
+    const folded = PANELS.filter((panel) => panel !== "inspector" && !opened.includes(panel));
+    return {
+      optional: PANELS.filter((panel) => panel !== "inspector"),
+      folded,
+      main: "inspector",
+      picture: null,
+      full: false,
+    };
+  }
   if (uiState.projector && uiState.inClass?.hasSlide && uiState.needs) {
     return slideLayout(views, opened);
   }

@@ -407,6 +407,20 @@
  */
 
 /**
+ * What a server reports about itself. `values` are by chart, in thousandths of its unit.
+ * @typedef {object} Report
+ * @property {"leader"|"follower"|"leaderless"|"silent"} state
+ * @property {{[key: string]: number}} values
+ */
+
+/**
+ * The dashboard's data for one time. A silent server does not answer.
+ * @typedef {object} Sample
+ * @property {number} time_us
+ * @property {{[key: string]: Report}} servers
+ */
+
+/**
  * The cause of a step. `position` is the step that sent the message, armed the timer or issued the write.
  * @typedef {object} Cause
  * @property {"message"|"timer"|"write"|"client"|"intervention"|"start"} kind
@@ -587,7 +601,7 @@
  */
 
 /**
- * One step. The first step after each interval has a reading of the metrics.
+ * One step. The first step after each interval has a reading of the metrics, and a sample for the dashboard.
  *
  * At the speed Auto, playback takes a `rest` after the step, and then runs no faster than `max_speed` until the next.
  * @typedef {object} Step
@@ -598,6 +612,7 @@
  * @property {Event[]} events
  * @property {Delta} delta
  * @property {Reading} [metrics]
+ * @property {Sample} [sample]
  * @property {CommitChange} [committed]
  * @property {Lamps} [lamps]
  * @property {number} [max_speed]

@@ -45,9 +45,14 @@
  */
 
 /**
+ * How a lesson step sets up the dashboard. lessons/README.md describes the fields.
+ * @typedef {{charts: string[], hides: string[], since: string, samples: import("./state.js").Sample[]|null}} StepDashboard
+ */
+
+/**
  * @typedef {{step: string, views: string[], targets: string[], awaitsAnswer?: boolean, hasTurns?: boolean,
  *   pick?: string|null, gestures?: Gesture[]|null, viewpoint?: string|null, subjects?: Subject[],
- *   figure?: import("./frames.js").StepFigure|null}} Needs a lesson
+ *   hasDashboard?: boolean, figure?: import("./frames.js").StepFigure|null}} Needs a lesson
  *   step's views and targets, and whether its question is still unanswered. `pick` is its question, while the picture
  *   can show the class's picks
  */

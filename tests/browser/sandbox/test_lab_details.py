@@ -16,12 +16,12 @@ def overlap(one, other):
     return all(a[at] < b[at] + b[size] and b[at] < a[at] + a[size] for at, size in (("x", "width"), ("y", "height")))
 
 
-def test_metrics_does_not_say_that_a_crashed_server_leads(page, server):
+def test_metrics_marks_a_crash_that_is_newer_than_its_last_sample(page, server):
     lab = Lab(page).enter(server.url, LEADING)
     metrics = lab.inspect("Metrics")
-    expect(metrics).to_contain_text("S1 leads")
+    expect(metrics).to_contain_text("leads")
     Stage(lab).act("S1", "Crash")
-    expect(metrics).to_contain_text("no leader now")
+    expect(metrics).to_contain_text("crash S1")
 
 
 @pytest.mark.exhaustive

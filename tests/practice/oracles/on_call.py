@@ -1,38 +1,48 @@
-"""An operator's runbook that names the cause from the numbers on the screen alone.
-
-It reads only the latest reading, which is all that a printed worksheet shows.
-"""
+"""An operator's runbook that names the cause from the dashboard alone, without the settings."""
 
 import json
+from statistics import mean
 
 from raft_core.practice.documents import to_json
 
 
-def classify(reading):
-    """Return the cause and the faulty servers."""
-    servers, healthy = reading["servers"], reading["healthy"]["server"]
+def classify(samples):
+    """Return the cause and the faulty servers. The runbook reads the last ten seconds."""
+    recent, servers = samples[-20:], list(samples[0]["servers"])
 
-    def having(metric, test):
-        return [name for name, metrics in servers.items() if test(metrics[metric] or 0)]
+    def line(server, chart, part=recent):
+        return [
+            each["servers"][server]["values"][chart] / 1000
+            for each in part
+            if chart in each["servers"][server]["values"]
+        ]
 
-    if stuck := having("fsync_ms", lambda ms: ms >= 1000):
-        return "hanging-disk", stuck
-    if slow := having("fsync_ms", lambda ms: ms >= 10 * healthy["fsync_ms"]):
-        return "slow-disk", slow
-    if cut := having("lost_in_percent", lambda lost: lost > 95) or having("lost_out_percent", lambda lost: lost > 95):
-        return "one-way-link", cut
-    if having("lost_in_percent", lambda lost: lost >= 20):
-        return "flapping-link", [max(servers, key=lambda name: servers[name]["lost_in_percent"] or 0)]
-    if behind := having("lag", lambda entries: entries >= 10):
-        return "cannot-catch-up" if servers[behind[0]]["snapshots_installed"] else "removed-server", behind
-    if len(having("elections", bool)) > 1:
-        is_slow = len(having("round_trip_ms", lambda ms: ms >= 3 * healthy["round_trip_ms"])) == len(servers)
-        return "slow-network" if is_slow else "short-timeouts", []
-    if reading["cluster"]["snapshots"] / len(servers) > reading["cluster"]["commits"] / 5:
-        return "frequent-snapshots", []
-    return "nothing", []
+    def having(chart, test):
+        return [server for server in servers if test(line(server, chart) or [0])]
+
+    def states(server):
+        return {each["servers"][server]["state"] for each in recent}
+
+    if slow := having("disk", lambda ms: max(ms) > 100):
+        led_before = samples[-26]["servers"][slow[0]]["state"] == "leader"
+        return "leader-disk" if led_before else "slow-disk", slow
+    if looping := having("transfers", lambda rate: sum(rate) > 2):
+        return "cannot-catch-up", looping
+    if having("network", lambda ms: mean(ms) > 100) == servers:
+        return "slow-network", []
+    behind = having("lag", lambda entries: entries[-1] > 10)
+    if failing := having("failures", any):
+        worst = max(servers, key=lambda server: sum(line(server, "lag")))
+        if not behind and not having("elections", any):
+            return "one-way-link", [server for server in servers if server not in failing]
+        return "flapping-link" if worst in failing and len(failing) > 1 else "one-way-link", [worst]
+    if behind:
+        return "removed-server" if states(behind[0]) == {"leaderless"} else "hanging-disk", behind
+    if having("elections", any):
+        return "short-timeouts", []
+    return "frequent-snapshots" if having("snapshots", lambda rate: mean(rate) > 1) else "nothing", []
 
 
 def confirm(problem):
-    latest = json.loads(json.dumps(to_json(problem.picture)))["readings"][-1]
-    assert classify(latest) == (problem.solution["answer"], problem.solution["servers"]), problem.picture.lines()
+    samples = json.loads(json.dumps(to_json(problem.picture)))["samples"]
+    assert classify(samples) == (problem.solution["answer"], problem.solution["servers"]), problem.picture.lines()

@@ -111,7 +111,10 @@ class FigureView {
   }
 
   /** @type {View["update"]} */
-  update({ figure = null }) {
+  update({ figure: whole = null }) {
+    // The dashboard draws the notes on its charts itself.
+    const figure = whole &&
+      { ...whole, notes: whole.notes.filter(({ targets }) => !targets[0].startsWith("metrics.")) };
     const key = figure ? JSON.stringify(figure) : "";
     if (key === this.#key) return;
     [this.#key, this.#figure, this.#placed] = [key, figure, { boxes: [], targets: "" }];

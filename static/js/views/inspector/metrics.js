@@ -1,24 +1,22 @@
-// The Metrics tab: the four readings of the course as charts, the other metrics on request, and the background load.
+// The Metrics tab: the dashboard of the run, and the switch for the background load.
 
 import { button } from "../../page/buttons.js";
-import { classes, guard, html, render } from "../../page/html.js";
-import { SERVER_LABELS } from "./metric_labels.js";
+import { html, render } from "../../page/html.js";
 import { formatDuration } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
+import { measuredCharts, SCALE } from "../dashboard/charts.js";
+import { Dashboard } from "../dashboard/dashboard.js";
+import { annotate } from "../dashboard/figure.js";
 import { countUpTo, createFold } from "../fold.js";
-import { MetricBoard } from "./metric_board.js";
-import { drawCharts, indexAt } from "./metric_charts.js";
-import { SERVER_METRICS } from "./metric_drawing.js";
-import { emptyHistory, recentAt, spanOf, takeStep } from "./metric_model.js";
+import { scenarioOf } from "../lesson/scenario.js";
+import { describeAction, emptyHistory, markersOf, spanOf, takeStep, visibleRange } from "./metric_history.js";
 
 /**
- * @import { Settings } from "../../types/state.js"
- * @import { Charted, Cursor } from "./metric_charts.js"
- * @import { ServerMetric } from "./metric_drawing.js"
+ * @import { Reading, Sample, Settings } from "../../types/state.js"
  * @import { Send, ViewModel } from "../../types/view.js"
  */
 
-const REFRESH_MS = 250;
+const REFRESH_MS = 200;
 /**
  * The writes per second that the switch turns on, by timing preset: about one per heartbeat.
  * @type {Record<string, number>}
@@ -26,12 +24,33 @@ const REFRESH_MS = 250;
 const LOADS = { lan: 20, wan: 5, classroom: 1 };
 
 /** @param {Settings} settings */
-const timeoutsOf = ({ election_timeout: [low, high], heartbeat }) =>
-  t("{low} to {high}, with a heartbeat every {heartbeat}", {
-    low: formatDuration(low),
-    high: formatDuration(high),
-    heartbeat: formatDuration(heartbeat),
-  });
+const describeSettings = (
+  { election_timeout, heartbeat, snapshot_every, snapshot_trailing = 0, pre_vote, blocking_disk },
+) => [
+  t("Election timeout: {low} to {high}", {
+    low: formatDuration(election_timeout[0]),
+    high: formatDuration(election_timeout[1]),
+  }),
+  t("Heartbeat: every {time}", { time: formatDuration(heartbeat) }),
+  snapshot_every
+    ? t("Snapshot: every {count:entry|entries}, keeping {kept}", { count: snapshot_every, kept: snapshot_trailing })
+    : t("Snapshots: off"),
+  pre_vote ? t("PreVote: on") : t("PreVote: off"),
+  blocking_disk ? t("Servers wait for their disks") : t("Servers keep working while they write"),
+];
+
+/**
+ * Return the times of a healthy cluster, as in a sample.
+ * @param {NonNullable<Reading["healthy"]>} baseline
+ */
+function healthyTimes({ cluster, server }) {
+  const times = { latency: cluster.commit_p50_ms, disk: server.fsync_ms, network: server.round_trip_ms };
+  return Object.fromEntries(Object.entries(times).flatMap(([chart, ms]) => ms === null ? [] : [[chart, ms * SCALE]]));
+}
+
+/** @param {ViewModel} vm */
+const dashboardOf = ({ lesson, lessonStep }) =>
+  scenarioOf(lesson)?.steps.find(({ id }) => id === lessonStep)?.dashboard;
 
 /**
  * @param {ViewModel} vm
@@ -50,19 +69,14 @@ function loadSwitch({ state, recorded, lesson, role }, send) {
 }
 
 export class MetricsTab {
-  #board = new MetricBoard((name) => this.#chartToggle(name));
+  #dashboard = new Dashboard((time_us) => this.#seek(time_us));
   #fold = createFold(emptyHistory, takeStep);
   /** @type {ViewModel|null} */
   #vm = null;
   /** The furthest position that the playhead has reached on the branch. */
   #furthest = 0;
-  /** @type {Charted|null} */
-  #charted = null;
-  /** @type {Cursor} */
-  #cursor = { current: 0, pointer: null, state: null };
-  /** @type {ServerMetric[]} */
-  #enlarged = [];
-  #showsTable = false;
+  /** @type {Sample[]} */
+  #samples = [];
   #drawn_ms = -Infinity;
   #send;
 
@@ -80,97 +94,66 @@ export class MetricsTab {
     const before = this.#vm;
     this.#vm = vm;
     this.#furthest = before?.branch === vm.branch ? Math.max(this.#furthest, vm.position) : vm.position;
-    // The questions of a lesson ask about single servers.
-    if (vm.lesson && !before?.lesson) this.#showsTable = true;
     const now = performance.now();
     if (vm.playing && now - this.#drawn_ms < REFRESH_MS && vm.state?.settings.load === before?.state?.settings.load) {
       return;
     }
     this.#drawn_ms = now;
-    const { readings, changes, current } = recentAt(this.#fold.sync(vm.branch, vm.steps), vm.position, this.#furthest);
-    const shown = this.#charted;
-    const isSame = shown && shown.readings.at(-1) === readings.at(-1) && shown.readings.length === readings.length &&
-      shown.changes.length === changes.length;
-    if (readings.length === 0) this.#charted = null;
-    else if (!isSame) {
-      // In a lesson, the learner has to find out what was changed.
-      this.#charted = { readings, changes, span: spanOf(readings), namesChanges: !vm.lesson, enlarged: this.#enlarged };
-    }
-    this.#draw({ current, state: vm.state });
-  }
-
-  /** @param {Partial<Cursor>} [moved] */
-  #draw(moved) {
-    Object.assign(this.#cursor, moved);
     const none = html`<p class="mnone">${t("No metrics yet. They appear once some time has passed.")}</p>`;
-    render([this.#vm && loadSwitch(this.#vm, this.#send), this.#charted ? this.#body(this.#charted) : none], this.node);
-  }
-
-  /** @param {Charted} charted */
-  #body(charted) {
-    const time = formatDuration(charted.readings[0].window_us);
-    const charts = drawCharts(charted, this.#cursor, {
-      seek: (time_us) => this.#seek(time_us),
-      point: (pointer) => this.#draw({ pointer }),
-    });
-    const toggle = (/** @type {{target: HTMLDetailsElement}} */ { target }) => {
-      this.#showsTable = target.open;
-      this.#draw();
-    };
-    return html`
-      <div class="${classes("mbody", this.#showsTable && "with-table")}">
-        <div>
-          ${charts}
-          <p class="mwindow">${t("Each value covers the {time} before it. Click a moment to go there.", { time })}</p>
-        </div>
-        <details class="mmore" ?open="${this.#showsTable}" @toggle="${toggle}">
-          <summary>${t("Each server, and more metrics")}</summary>
-          ${this.#showsTable && this.#table(charted)}
-        </details>
-      </div>
-    `;
+    render([loadSwitch(vm, this.#send), this.#show(vm) ? this.#dashboard.node : none], this.node);
   }
 
   /**
-   * Draw the values of the reading under the cursor.
-   * @param {Charted} charted
+   * Show the samples of the run or of a lesson step's recording, and return whether there are any.
+   * @param {ViewModel} vm
    */
-  #table(charted) {
-    const readings = charted.readings.slice(0, indexAt(charted, this.#cursor) + 1);
-    // An imported log does not reveal its settings.
-    const timeouts = this.#vm?.state && readings.at(-1)?.healthy ? timeoutsOf(this.#vm.state.settings) : "";
-    return guard([readings.at(-1), timeouts, this.#enlarged], () => {
-      this.#board.show({ readings, timeouts });
-      return this.#board.node;
+  #show(vm) {
+    const setup = dashboardOf(vm);
+    if (setup?.samples) {
+      const { samples, charts } = setup;
+      this.#dashboard.show({
+        samples,
+        charts: measuredCharts(samples),
+        chosen: charts,
+        ...annotate(vm.figure, samples),
+      });
+      return true;
+    }
+    const { taken, changes } = this.#fold.sync(vm.branch, vm.steps);
+    // The first election would look like part of a lesson's incident.
+    const since = setup && (vm.figures?.find(({ step }) => step === setup.since)?.position ?? 1);
+    const { first, end, current } = visibleRange(taken, vm.position, this.#furthest, since);
+    if (end === first) return false;
+    // The dashboard draws its lines again only for another array.
+    if (this.#samples.at(-1) !== taken[end - 1].sample || this.#samples[0] !== taken[first].sample) {
+      this.#samples = taken.slice(first, end).map(({ sample }) => sample);
+    }
+    const { healthy, window_us } = taken[end - 1].reading;
+    // A step that does not say which changes are hidden faults may have some.
+    const describe = setup ? describeAction : vm.lesson ? () => t("change") : String;
+    this.#dashboard.show({
+      samples: this.#samples,
+      span: spanOf(this.#samples, window_us),
+      playhead: current < end - 1 ? current - first : undefined,
+      chosen: setup?.charts,
+      ...annotate(vm.figure, this.#samples.slice(0, current + 1 - first)),
+      markers: markersOf(changes.filter(({ position }) => position <= this.#furthest), setup?.hides, describe),
+      // An incident in a lesson has the time before it as its baseline.
+      healthy: healthy && !setup ? healthyTimes(healthy) : {},
+      // An imported log has no baseline, and does not reveal its settings.
+      settings: healthy && vm.state ? describeSettings(vm.state.settings) : [],
     });
+    return true;
   }
 
   /**
-   * Draw the button in a row of the table, which adds the row's chart.
-   * @param {ServerMetric} name
-   */
-  #chartToggle(name) {
-    const isOn = this.#enlarged.includes(name);
-    const toggle = () => {
-      this.#enlarged = [...SERVER_METRICS.keys()].filter((one) => one === name ? !isOn : this.#enlarged.includes(one));
-      this.#charted &&= { ...this.#charted, enlarged: this.#enlarged };
-      this.#draw();
-    };
-    return html`
-      <button type="button" class="mtoggle" aria-pressed="${String(isOn)}" @click="${toggle}">
-        ${SERVER_LABELS[name]}
-      </button>
-    `;
-  }
-
-  /**
-   * Go to the step that took a reading.
-   * @param {number} time_us the time of the reading
+   * Go to the step that took a sample.
+   * @param {number} time_us
    */
   #seek(time_us) {
-    if (!this.#vm) return;
-    const { readings } = this.#fold.sync(this.#vm.branch, this.#vm.steps);
-    const { position } = readings[countUpTo(readings, time_us, ({ reading }) => reading.time_us) - 1];
+    if (!this.#vm || dashboardOf(this.#vm)?.samples) return;
+    const { taken } = this.#fold.sync(this.#vm.branch, this.#vm.steps);
+    const { position } = taken[countUpTo(taken, time_us, ({ sample }) => sample.time_us) - 1];
     this.#send({ type: "seek", position, evidence: true });
   }
 }

@@ -26,6 +26,11 @@ export class LessonActs {
   #ready = null;
   #position = 0;
   /**
+   * Whether the lab does the step's actions itself. It starts to only in a run in which nothing has happened yet.
+   * @type {"wanted"|"started"|null}
+   */
+  #automatic = null;
+  /**
    * The IDs of the pressed actions, whether or not the room has confirmed them.
    * @type {Set<string>}
    */
@@ -106,6 +111,7 @@ export class LessonActs {
     this.#acts = [...text.querySelectorAll("span.act")].map((place, number) =>
       this.#createButton(place, step, `${step}/${number}`)
     );
+    this.#automatic = begins_ms === 0 ? "wanted" : null;
     if (begins_ms) setTimeout(() => this.#autoStart(), begins_ms);
   }
 
@@ -113,6 +119,18 @@ export class LessonActs {
   #autoStart() {
     const first = this.#acts[0]?.button;
     if (first?.isConnected && first.classList.contains("next") && this.#position === 0) first.click();
+  }
+
+  /**
+   * @param {Act|undefined} act the next action
+   * @param {ViewModel} vm
+   */
+  #pressAutomatically(act, { edge, state }) {
+    if (this.#automatic === "wanted" && state && edge.position === 0) this.#automatic = "started";
+    if (this.#automatic !== "started" || !act || this.#pressed.has(act.id)) return;
+    this.#markSent(act);
+    // Actions must not be sent in the middle of drawing.
+    queueMicrotask(() => this.send({ type: "act", text: act.does, step: act.id.split("/")[0], id: act.id }));
   }
 
   /**
@@ -307,6 +325,7 @@ export class LessonActs {
     const next = resumes >= 0 ? resumes : this.#acts.findIndex(({ id }, at) => at >= from && !this.#isDone(id));
     this.#nextButton = mayAct ? this.#acts[next]?.button ?? null : null;
     const isReady = mayAct && !waits && !pending && resumes < 0;
+    if (isReady && open) this.#pressAutomatically(this.#acts[next], vm);
     const gesture = this.#awaitGestures(this.#acts[next], vm, isReady);
     const before = this.#ready;
     this.#ready = null;
@@ -319,7 +338,7 @@ export class LessonActs {
         ? "sent"
         : done
         ? "done"
-        : at === next && mayAct && !waits && !pending
+        : at === next && mayAct && !waits && !pending && (vm.state || !this.#automatic)
         ? "next"
         : "";
       const asked = state === "next" ? gesture : undefined;

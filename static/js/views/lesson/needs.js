@@ -87,6 +87,7 @@ export function needsOf(status, text) {
     gestures: status.moves ? gesturesFor(status.moves) : step.moves?.length ? [] : step.gestures,
     subjects: figure ? step.figure?.subjects : step.subjects,
     viewpoint: step.viewpoint,
+    hasDashboard: Boolean(step.dashboard),
   };
 }
 

@@ -157,8 +157,8 @@ def test_rewinding_to_before_a_decided_question_keeps_its_points(serve, rewound_
 def test_presenters_failing_design_costs_students_nothing(serve):
     owner = presenter(serve(), "raft-in-practice", "dials-no-rest")
     asked = teach(owner, student(owner, "Ada"), choose=lambda _: None)
-    assert [each.kind for each in asked] == ["number", "design", "order"]
-    assert totals(owner) == {"Ada": (2, 2)}
+    assert [each.kind for each in asked] == ["number", "design", "number", "predict"]
+    assert totals(owner) == {"Ada": (3, 3)}
 
 
 @pytest.mark.slow
@@ -182,9 +182,9 @@ def test_vote_after_a_design_counts_if_the_student_missed_the_design_or_the_pres
         return lead
 
     lead = owner.served.run(present())
-    assert totals(owner) == {"Ada": (2, 2), "Ben": (2, 2)}
+    assert totals(owner) == {"Ada": (3, 3), "Ben": (3, 3)}
     owner.served.run(lead.restart(design))
-    assert totals(owner) == {"Ada": (2, 2), "Ben": (2, 2)}
+    assert totals(owner) == {"Ada": (3, 3), "Ben": (3, 3)}
     report = b64decode(owner.ask("POST", f"{owner.path}/grades", {"form": "reports"})["content"])
     with ZipFile(BytesIO(report)) as reports:
         assert not [name for name in reports.namelist() if b"The trace claims" in reports.read(name)]

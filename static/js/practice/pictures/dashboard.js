@@ -1,0 +1,54 @@
+// The picture of an incident. After the verdict, time goes on, and notes then mark what revealed the cause.
+
+import { html, mount } from "../../page/html.js";
+import { Dashboard } from "../../views/dashboard/dashboard.js";
+import { relativeClock } from "../../views/dashboard/numbers.js";
+
+/**
+ * @import { Shown } from "../../views/dashboard/dashboard.js"
+ * @import { PictureView } from "../types.js"
+ */
+
+const FRAME_MS = 80;
+
+const prefersCalm = () =>
+  document.documentElement.dataset.motion === "reduce" || matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+/**
+ * @param {Shown & {now_us: number}} picture
+ * @returns {PictureView}
+ */
+export function drawDashboard({ now_us, ...shown }) {
+  const { samples } = shown;
+  const span = { from_us: samples[0].time_us, to_us: samples[samples.length - 1].time_us };
+  const clock = relativeClock(now_us, span.to_us === now_us);
+  const dashboard = new Dashboard();
+  const node = mount(html`<div class="incident">${dashboard.node}</div>`);
+  /** @type {ReturnType<typeof setTimeout>|undefined} */
+  let timer;
+
+  /** @param {number} count */
+  const show = (count) => dashboard.show({ ...shown, samples: samples.slice(0, count), span, clock });
+  /** @param {number} count */
+  function playFrom(count) {
+    show(count);
+    if (count < samples.length) timer = setTimeout(() => playFrom(count + 1), FRAME_MS);
+  }
+
+  const first = prefersCalm() ? samples.length : samples.findLastIndex(({ time_us }) => time_us <= now_us) + 1;
+  // On a phone, the verdict is far below the charts, so time waits until they are on the screen.
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+    observer.disconnect();
+    playFrom(first);
+  });
+  show(first);
+  if (first < samples.length) observer.observe(node);
+  return {
+    draw: () => node,
+    destroy() {
+      observer.disconnect();
+      clearTimeout(timer);
+    },
+  };
+}

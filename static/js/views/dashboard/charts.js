@@ -1,0 +1,140 @@
+// The charts of the dashboard. raft_core/metrics/sample.py has the same names.
+
+import { formatDuration } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
+
+/**
+ * @typedef {object} Chart
+ * @property {string} name
+ * @property {string} title
+ * @property {string} source etcd's name for the metric
+ * @property {string} meaning
+ * @property {"ms"|"%"|""} [unit]
+ * @property {number} [least] the lowest top of the scale, which keeps normal variation from looking like a fault
+ * @property {boolean} [isSparse] whether a line continues over a few samples without a value
+ * @property {boolean} [clipsPeaks] whether a short peak may leave the scale, so that the usual level stays legible
+ */
+
+/** The chart that shows states instead of values. */
+export const STATES = "leader";
+
+/**
+ * The four metrics of the course come first.
+ * @type {Chart[]}
+ */
+export const CHARTS = [
+  {
+    name: STATES,
+    title: t("Leader stability"),
+    source: "etcd_server_is_leader, _has_leader",
+    meaning: t("Whether each server leads, follows, knows no leader, or does not answer."),
+  },
+  {
+    name: "latency",
+    title: t("Commit latency"),
+    source: "grpc_server_handling_seconds",
+    meaning: t("The mean time that a server took to commit a write."),
+    unit: "ms",
+    least: 50,
+  },
+  {
+    name: "elections",
+    title: t("Leader changes per second"),
+    source: "etcd_server_leader_changes_seen_total",
+    meaning: t("The frequency of elections, as each server sees it. An election without a winner does not count."),
+    least: 2,
+  },
+  {
+    name: "snapshots",
+    title: t("Snapshots per second"),
+    source: "etcd_snap_fsync_duration_seconds_count",
+    meaning: t("How often the server compacted its own log."),
+    least: 2,
+  },
+  {
+    name: "commits",
+    title: t("Commits per second"),
+    source: "etcd_server_proposals_committed_total",
+    meaning: t("How fast the server’s commitIndex grows."),
+    least: 2,
+    clipsPeaks: true,
+  },
+  {
+    name: "lag",
+    title: t("Entries behind"),
+    source: "etcd_server_proposals_applied_total",
+    meaning: t("The committed entries that the server has yet to store and apply."),
+    least: 20,
+  },
+  {
+    name: "disk",
+    title: t("Time to write to disk"),
+    source: "etcd_disk_wal_fsync_duration_seconds",
+    meaning: t("The mean time of the writes that finished. The line ends if none does."),
+    unit: "ms",
+    least: 50,
+    isSparse: true,
+  },
+  {
+    name: "heartbeats",
+    title: t("Late heartbeats per second"),
+    source: "etcd_server_heartbeat_send_failures_total",
+    meaning: t("The heartbeats that a leader sent more than two intervals after the one before."),
+    least: 4,
+  },
+  {
+    name: "network",
+    title: t("Network round trip"),
+    source: "etcd_network_peer_round_trip_time_seconds",
+    meaning: t("The mean time of a message to the server, plus that of a message from it."),
+    unit: "ms",
+    least: 50,
+    isSparse: true,
+  },
+  {
+    name: "failures",
+    title: t("Failed sends per second"),
+    source: "etcd_network_peer_sent_failures_total",
+    meaning: t("The messages that this server could not deliver to a peer."),
+    least: 10,
+  },
+  {
+    name: "transfers",
+    title: t("Snapshots received per second"),
+    source: "etcd_network_snapshot_receive_success",
+    meaning: t("How often the server installed a leader’s snapshot (InstallSnapshot)."),
+    least: 2,
+  },
+];
+
+/**
+ * Return the charts for which a recording has values.
+ * @param {import("../../types/state.js").Sample[]} samples
+ */
+export const measuredCharts = (samples) =>
+  CHARTS.filter(({ name }) =>
+    name === STATES || samples.some(({ servers }) => Object.values(servers).some(({ values }) => name in values))
+  );
+
+export const STATE_NAMES = {
+  leader: t("leads"),
+  follower: t("follows"),
+  leaderless: t("knows no leader"),
+  silent: t("no answer"),
+};
+
+/** A sample's units in one unit of a chart. */
+export const SCALE = 1000;
+
+/**
+ * Format a value with two significant digits, or as a whole number if it has more.
+ * @param {Chart} chart
+ * @param {number} value in the chart's unit
+ */
+export function formatValue({ unit }, value) {
+  const short = (/** @type {number} */ n) => n >= 10 ? Math.round(n) : Number(n.toPrecision(2));
+  if (unit === "ms" && value > 0) {
+    return formatDuration(value >= 1000 ? short(value / 1000) * 1e6 : Math.round(short(value) * 1000));
+  }
+  return value >= 10_000 ? `${short(value / 1000)}k` : `${short(value)}${unit === "%" ? unit : ""}`;
+}

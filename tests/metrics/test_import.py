@@ -1,0 +1,179 @@
+"""The import of etcd's metrics. The files in `cases/metrics` are from a real etcd; the other scrapes are made up."""
+
+import json
+import tracemalloc
+from pathlib import Path
+
+import pytest
+
+from app.cli import main
+from app.lab.offline.log_reading import read_first
+from app.lab.offline.metrics.formats import MetricsError, is_operators_output
+from app.lab.offline.metrics.recording import MAX_SAMPLES, page_of_metrics, read_recording
+from app.lab.offline.metrics.samples import thin_out
+from raft_core.metrics.sample import values_of
+
+CASES = Path(__file__).parents[1] / "cases" / "metrics"
+REAL = sorted(map(str, (CASES / "etcd-leader-disk-slow").iterdir()))
+START_S = 1_700_000_040
+"""22:14:00 UTC."""
+
+
+def values(second, *, leads=False, since=0, rate=10):
+    """Return a healthy member's metrics at a second. Its process started at the second `since`."""
+    return {
+        "etcd_server_has_leader": 1,
+        "etcd_server_is_leader": int(leads),
+        "etcd_server_leader_changes_seen_total": 1,
+        "etcd_server_proposals_committed_total": 100 + rate * second,
+        "etcd_server_proposals_applied_total": 100 + rate * second,
+        "etcd_disk_wal_fsync_duration_seconds_count": 10 * (second - since + 1),
+        "etcd_disk_wal_fsync_duration_seconds_sum": 0.02 * (second - since + 1),
+    }
+
+
+def text(seconds, **options):
+    return "".join(
+        f"{name} {value} {round((START_S + second) * 1000)}\n"
+        for second in seconds
+        for name, value in values(second, **options).items()
+    )
+
+
+def changes(*texts):
+    recording = read_recording([(f"m{number}.prom", each) for number, each in enumerate(texts, 1)])
+    return [f"{each.clock} {each.members}: {each.says}" for each in recording.changes]
+
+
+def test_the_summary_of_a_real_recording_says_what_changed_where_and_when(capsys):
+    assert main(["import", *REAL]) == 0
+    lines = capsys.readouterr().out.splitlines()
+    assert lines[0].startswith("Metrics of m1, m2 (first leader), m3, from")
+    assert "04:22:33  m2: time to write to disk rose from 1.7 to 302 ms, until the end" in lines
+    assert [line.split()[1] for line in lines if "disk" in line or "heartbeats" in line] == ["m2:", "m2:"]
+    assert sum("commits fell" in line for line in lines) == 3
+
+
+def test_the_command_writes_a_page_or_a_lessons_file(tmp_path):
+    assert [main(["import", *REAL, "--out", str(tmp_path / name)]) for name in ("a.html", "a.json")] == [0, 0]
+    assert 'id="dashboard"' in (tmp_path / "a.html").read_text(encoding="utf-8")
+    samples = json.loads((tmp_path / "a.json").read_text(encoding="utf-8"))
+    assert (samples[0]["time_us"], samples[-1]["servers"]["m2"]["state"]) == (0, "leader")
+
+
+def test_a_restart_resets_counters_without_a_wrong_rate():
+    restarted = text(range(10)) + text(range(15, 30), since=15)
+    assert changes(text(range(30), leads=True), restarted) == [
+        "22:14:10 m2: did not answer, until 22:14:14",
+        "22:14:15 m2: had restarted, and its counters began again",
+    ]
+    samples = read_recording([("m2", restarted)]).samples
+    assert (set(values_of(samples, "commits")), {round(each) for each in values_of(samples, "disk")}) == ({10}, {2})
+
+
+def test_a_member_with_an_empty_file_never_answered():
+    assert changes(text(range(10)), "") == ["22:14:01 m2: did not answer, until the end"]
+
+
+def test_members_that_are_scraped_at_different_times_do_not_seem_to_lag():
+    assert changes(*(text([15 * number + offset for number in range(20)], rate=1000) for offset in (0, 4, 7))) == []
+
+
+@pytest.mark.parametrize("cut", [1, 6, 16, 30])
+def test_a_last_line_that_is_cut_off_changes_nothing(cut):
+    assert changes(text(range(10)), text(range(10))[:-cut]) == []
+
+
+def test_timestamps_may_be_in_seconds():
+    assert changes(text(range(10)), text([0, 1, 2, 3, 4]).replace("000\n", "\n"))[0].startswith("22:14:05 m2: did not")
+
+
+def test_a_gap_of_years_takes_only_two_samples():
+    assert len(read_recording([("m1", text([*range(10), 10**8, 10**8 + 1]))]).samples) == 13
+
+
+def query_result(members, **data):
+    result = [
+        {
+            "metric": {"__name__": name, "instance": member, "job": "etcd"},
+            "values": [[START_S + second, str(values(second)[name])] for second in seconds],
+        }
+        for member, seconds in members.items()
+        for name in values(0)
+    ]
+    return json.dumps({"status": "success", "data": {"resultType": "matrix", "result": result} | data})
+
+
+def test_the_result_of_a_range_query_names_members_by_their_instance():
+    result = query_result({"kv-a:2379": range(0, 300, 15), "kv-b:2379": range(0, 150, 15)})
+    assert is_operators_output(result)
+    # Overlapping files do not count twice.
+    assert changes(result, result) == ["22:16:30 kv-b:2379: did not answer, until the end"]
+
+
+def test_a_members_name_cannot_end_the_script_of_the_page():
+    page = page_of_metrics(read_recording([("a.json", query_result({"</script><b>": range(9)}))]), "a")
+    assert "</script><b>" not in page
+
+
+@pytest.mark.parametrize(
+    ("content", "says"),
+    [
+        (text([0]), "single scrape"),
+        (text([0, 1]), "too few scrapes"),
+        ("etcd_server_has_leader 1\n" * 5, "without timestamps"),
+        ("etcd_server_has_leader one 5\n" + text(range(5)), "line 1: this is not Prometheus's text format"),
+        ("# HELP consul_raft_apply x\nconsul_raft_apply 5 1700000000000\n", "none of the metrics of etcd"),
+        (query_result({}, resultType="vector"), "instant query"),
+        (query_result({}, result=[{"metric": {"instance": "a"}, "values": []}]), r"without rate\(\)"),
+        (query_result({"a": range(9)})[:-20], "not a complete response"),
+        ('{"status":"error","errorType":"bad_data","error":"invalid step"}', "invalid step"),
+        (query_result(dict.fromkeys("abcdefghij", range(3))), "more than 9 members"),
+    ],
+)
+def test_metrics_that_cannot_be_shown_are_refused_with_the_reason(content, says):
+    assert is_operators_output(content)
+    with pytest.raises(MetricsError, match=says):
+        read_recording([("m1", content)])
+
+
+@pytest.mark.parametrize(
+    ("content", "says", "advice"),
+    [
+        ("203-etcdctl-endpoint-status.txt", "status table of etcd", "curl -s http://MEMBER:2379/metrics"),
+        ("204-etcd-prometheus-fsync.txt", "single scrape", "query_range"),
+        ("205b-list-peers.txt", "status table of Vault", "journalctl -u vault"),
+        ("http://a:2379, 1c9a44e07b52d3f1, 3.5.9, 20 kB, true, false, 2, 9, 9,", "status table of etcd", "curl"),
+        ('[{"Endpoint":"a:2379","Status":{}}]', "status table of etcd", "curl"),
+        ("Healthy:   true\nFailure Tolerance:   1\nLeader:   safe-b", "status table of Vault", "journalctl"),
+        ("Node  ID  Address  State  Voter  RaftProtocol\na  1  a:8300  leader  true  3", "of Consul", "-u consul"),
+    ],
+)
+def test_one_moment_is_recognised_and_the_message_says_what_to_collect(content, says, advice, tmp_path, capsys):
+    content = (CASES / content).read_text(encoding="utf-8") if content.endswith(".txt") else content
+    (tmp_path / "status").write_text(content, encoding="utf-8")
+    assert main(["import", str(tmp_path / "status")]) == 2
+    for message in (capsys.readouterr().err, read_first(content.encode()).page):
+        assert says in message
+        assert advice in message
+
+
+def test_thinning_keeps_a_short_outage_and_a_peak():
+    samples = read_recording([("m1", text([*range(500), *range(503, 1500)]))]).samples
+    samples[900]["servers"]["m1"]["values"]["disk"] = 900_000
+    thin = thin_out(samples, MAX_SAMPLES)
+    assert len(thin) <= MAX_SAMPLES
+    assert max(values_of(thin, "disk")) == 900
+    assert "silent" in {each["servers"]["m1"]["state"] for each in thin}
+
+
+@pytest.mark.slow
+def test_memory_grows_no_faster_than_the_recording():
+    peaks = []
+    for seconds in (24, 240):
+        files = [(f"m{number}", text(range(seconds))) for number in range(5)]
+        tracemalloc.start()
+        read_recording(files)
+        peaks.append(tracemalloc.get_traced_memory()[1])
+        tracemalloc.stop()
+    assert peaks[1] < 12 * peaks[0]

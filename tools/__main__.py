@@ -29,6 +29,7 @@ COMMANDS: Final = {
     "bench": "measure the simulator, and print a table",
     "bench-lab": "measure the lab in a real browser, and print a table",
     "bench-load": "measure the server with hundreds of viewers, and print a table",
+    "compare-etcd": "cause incidents in a real etcd on loopback and in the simulator, and print a table",
     "frame-types": "generate the browser's frame types from app/common/wire",
     "manual": "generate the tables of variants and settings in the docs",
     "translations": "update the PO catalogues, and list missing and outdated translations",
@@ -42,6 +43,7 @@ PASSED_ON: Final = {"run": ("serve",), "site": ("site", SITE), "bench": ("bench"
 """The commands that start `orbital-raft`, with its subcommand and default arguments."""
 MODULES: Final = {
     "bench-load": "bench.load",
+    "compare-etcd": "etcd_comparison",
     "explore-rules": "accepted_rules",
     "frame-types": "frame_types",
     "manual": "manual",

@@ -148,6 +148,8 @@ HARMLESS: Final[dict[str, Callable[[Design], bool]]] = {
     "stands_only_once": lambda design: design.has("pre-vote"),
     # A deposed leader stops its heartbeats within an election timeout or two.
     "old_leader_restarts_timer": lambda design: design.has("CheckQuorum"),
+    # No message of an older term gets as far as the faulty line.
+    "candidate_obeys_old_leader": lambda design: design.has("ignores old terms"),
 }
 """The designs in which a fault cannot do harm, each with the reason."""
 
@@ -199,14 +201,17 @@ def judge_fault(fault: Fault, designs: Sequence[Design]) -> dict[Design, str]:
 
 
 def _judge_withheld(fault: Fault, stage: Stage, design: Design) -> str:
-    """Return "MISSED" if a design that reports less passes the very script that would otherwise catch a fault."""
+    """Return "MISSED" if a design that reports less hides a fault, and the report does not say what it left out."""
     scripts = [scene for _, scene in quickest_first([stage])]
-    decisive = find_failure(design._replace(withholds="").build(fault), stage, scripts)
-    if decisive is not None and is_switched_off(design, decisive):
-        return "switched off"
     own = [(each, scene) for each, scene in runnable(design) if each.name == stage.name]
-    own.sort(key=lambda pair: pair[1] is not decisive)
-    return "caught" if any(find_failure(design.build(fault), each, [scene]) for each, scene in own) else "MISSED"
+    if any(find_failure(design.build(fault), each, [scene]) for each, scene in own):
+        return "caught"
+    unchecked, reporting = profile_of(design.build()).unchecked(stage), design._replace(withholds="").build(fault)
+    for scene in scripts:
+        broken = try_once(reporting, stage, scene, SEEDS[0]).broken
+        if broken and ((broken.finding and broken.finding.property in unchecked) or is_switched_off(design, scene)):
+            return "switched off"
+    return "MISSED"
 
 
 def try_until_tested(program: InProcessCluster, stage: Stage, scene: Scene) -> Tried:

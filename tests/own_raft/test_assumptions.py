@@ -148,6 +148,23 @@ def test_a_check_that_the_program_switches_off_costs_the_point_that_it_shares(ex
     assert {goal.title: goal.met for goal in result.goals}["a vote counts once"] == is_met
 
 
+def test_a_check_that_shares_the_first_point_and_is_switched_off_costs_no_other_point():
+    hidden = Check("other", "skipped", goal="somebody leads", is_lacking=True)
+    report = StageReport(STAGES[1], checks=[Check("somebody leads"), Check("a vote counts once")], skipped=[hidden])
+    written, assignment = document([], 1, [report]), assignment_of_stages()
+    for each in (written, written | {"stages": read_upload(assignment, json.dumps(written), {})[0]["stages"]}):
+        goals = grade_report(assignment, "", json.dumps(each).encode())[1].goals
+        assert [goal.title for goal in goals if goal.met] == ["a vote counts once"]
+
+
+@pytest.mark.parametrize("feature", ["sends only on ticks", "reads only on ticks"])
+def test_a_pre_vote_that_waits_for_ticks_hides_no_mistake(feature):
+    design, check = LIBRARY._replace(features=(*LIBRARY.features, feature)), script("a vote restarts")
+    correct = try_once(design.build(), *check, SEED)
+    assert (correct.broken, correct.unmet) == (None, "")
+    assert try_once(design.build(FAULTS["vote_restarts_no_timer"]), *check, SEED).broken
+
+
 def test_each_stage_draws_its_own_schedules(monkeypatch):
     seeds = []
     monkeypatch.setattr("app.checking.own_raft.running.try_schedules", lambda *given: seeds.append(given[2]) or Tried())

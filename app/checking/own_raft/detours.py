@@ -11,8 +11,10 @@ from enum import IntEnum
 from typing import Final
 
 from app.checking.own_raft.late_messages import aim
+from raft_core.check.finding import is_known
 from raft_core.ids import ServerId
 from raft_core.role import FOLLOWER, LEADER
+from raft_core.script.directive import RunFor
 from raft_core.sim.intervention import (
     ChangeClock,
     CutLink,
@@ -26,6 +28,7 @@ from raft_core.sim.server import Flight
 from raft_core.sim.world import World
 
 SLOW_PERCENT: Final = 5
+SLICE_US: Final = 500
 LONG_WAIT_US: Final = 100_000
 """The time without heartbeats from which a leader's clock is slowed down."""
 
@@ -70,7 +73,7 @@ class Detours:
                 yield ExpireElectionTimer(server)
                 yield from self._drop_after(sent)
 
-    def stand(self, candidate: ServerId) -> Iterator[Intervention]:
+    def stand(self, candidate: ServerId) -> Iterator[Intervention | RunFor]:
         """Fire an election timer. On a detour, also complete the pre-vote, so that the server is a candidate."""
         if self._way == Way.AS_WRITTEN:
             yield ExpireElectionTimer(candidate)
@@ -94,7 +97,17 @@ class Detours:
                 yield aim(DeliverMessage if request.message.target in voters else DropMessage, request, self._world())
             for reply in self._sent_after(sent):
                 yield aim(DeliverMessage, reply, self._world())
+            yield from self._wait_for_ticks(candidate, term)
         yield from (CutLink(*link) for link in links)
+
+    def _wait_for_ticks(self, candidate: ServerId, term: int) -> Iterator[RunFor]:
+        """Let a pre-vote finish in a program that acts on ticks. With manual timers, those have fired already."""
+        settings = self._world().settings
+        if settings.timers == "manual" or is_known(self._world(), "election"):
+            return
+        for _ in range(2 * settings.heartbeat // SLICE_US):
+            if self._term(candidate) == term:
+                yield RunFor(SLICE_US)
 
     def _cut_links(self, one: ServerId, other: ServerId) -> list[tuple[ServerId, ServerId, bool]]:
         """Return the arguments of the `CutLink` that is in effect between two servers, if any."""

@@ -38,6 +38,7 @@ PARTLY_NEEDS: Final = {
     "durability": ("crashes", "vote", "log", *REPLIES),
     "monotonic_commit": ("log", "commit"),
     "snapshot": ("log",),
+    "configuration": ("candidate", "vote replies"),
 }
 """The further requirements, besides `NEEDS`, for checking a property completely."""
 

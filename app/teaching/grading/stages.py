@@ -61,14 +61,17 @@ def deciding_checks(stage: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
     """Return the check that decides each goal of a report's stage.
 
     That is the first one that failed, or else the first that the program switched off, or else the one with the goal's
-    name. So hiding a mistake from a check earns no more than failing it.
+    name. So hiding a mistake from a check earns no more than failing it. A check that is switched off has
+    `own_passed` if the one with the goal's name passed.
     """
     checks = [*stage["checks"], *({**check, "state": "skipped"} for check in stage.get("skipped", ()))]
     found = {_without_count(check["name"]): check for check in checks}
     switched_off = [check for check in checks if check.get("switched_off") is True]
     failed = [check for check in checks if check["state"] == "failed"]
+    passed = {check["name"] for check in checks if check["state"] == "passed"}
     for check in reversed(failed + switched_off):
-        found[_without_count(check.get("goal", check["name"]))] = check
+        goal = _without_count(check.get("goal", check["name"]))
+        found[goal] = {**check, "own_passed": True} if goal in passed and check["state"] == "skipped" else check
     return found
 
 
@@ -94,7 +97,7 @@ def _result(
     others = all(held or name in skipped for name, held in passed.items() if name != SCHEDULES)
     goals = []
     for goal in scenario.goals:
-        needs = "" if passed[first] else f"{first!r} passes"
+        needs = "" if passed[first] or found.get(first, {}).get("own_passed") is True else f"{first!r} passes"
         if goal.title == SCHEDULES and not others:
             needs = "all other checks of the stage pass"
         counts = passed[goal.title] and not needs

@@ -138,7 +138,8 @@ def _reduce(stage: Mapping[str, Any], scenario: Scenario) -> dict[str, Any]:
     for goal in scenario.goals:
         if (check := deciding.get(goal.title)) is not None:
             texts = {key: str(check[key])[:MAX_MESSAGE_LENGTH] for key in ("state", "says")}
-            checks.append({"name": goal.title, **texts, "counts": check.get("counts") is True})
+            flags = {key: check.get(key) is True for key in ("counts", "own_passed")}
+            checks.append({"name": goal.title, **texts, **flags})
     reduced = {"name": scenario.id, "checks": checks}
     if stage.get("state") == "incomplete":
         return reduced | {"state": "incomplete", "says": str(stage["says"])[:MAX_MESSAGE_LENGTH]}

@@ -22,7 +22,7 @@ COMMANDS: Final = {
     "legibility": "play random runs in the sandbox, and list the texts that cannot be read",
     "mutate": "change the protocol in many small ways, and list the changes that no test notices",
     "mutate-rafts": "put faults into Rafts of many designs, and count how many `orbital-raft test` finds and explains",
-    "explore-rules": "run the explorer against each rule that Invent Raft accepts, and count the combinations",
+    "explore-rules": "run the explorer against every combination of the rules that Invent Raft accepts",
     "install": "set up the development environment; with --all, also the programs that test-all needs",
     "compile": "compile the simulator with mypyc, into build/compiled",
     "try-image": "build the Dockerfile's image with Buildah, as root, and use it in a browser",

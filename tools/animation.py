@@ -77,7 +77,9 @@ def record_round(page: Page, path: Path) -> None:
         if item:
             page.get_by_role("menuitem", name=item).click()
         keep(0.6)
-        panel.locator('[data-move="timeout"]:not([aria-disabled]), .attack-goal.met').first.wait_for()
+        panel.locator('[data-move="timeout"]:not([aria-disabled]), .to-figure .btn').filter(
+            visible=True
+        ).first.wait_for()
         keep(1.1)
     keep(2)
     go_on()

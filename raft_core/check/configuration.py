@@ -115,6 +115,10 @@ class Membership(Checker):
         elif not _is_safe(old, new):
             says = Found.too_great_a_change(server=name, old=old.words, new=new.words)
             self.findings.report(world, "configuration", (server,), says)
+        # A joint change also needs a majority of the old voters, so it may begin before the leader's first commit.
+        # Runs of the bug of 2015 were saved with this finding for any change, and keep it.
+        if new.outgoing_voters and "changes_before_own_commit" not in world.settings.variant:
+            return
         log = node.log.whole
         if log.term_at(node.commit_index) != node.current_term and node.commit_index >= log.base_index:
             says = Found.change_before_own_commit(server=name, index=event.index, term=node.current_term)

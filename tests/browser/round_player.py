@@ -17,6 +17,7 @@ ROUNDS = built_in_lessons().lesson(LESSON).scenarios
 BY_LENGTH = "+".join(["refuse", "vote", "vote"] * 3)
 """The usual mistake in the round `whose-log`: only a shorter log is refused."""
 IS_DONE = "(button) => button.matches('.done') || !button.checkVisibility()"
+PHONE_WIDTH = 640
 MAX_TABS = 80
 SPEEDS = 8
 
@@ -82,8 +83,8 @@ class RoundPlayer:
             self.follow_the_actions(step)
 
     def go_to_the_repair(self) -> None:
-        self.panel.locator(".attack-goal.met").wait_for()
-        self.see(self.scenario.steps[self.attack_steps[-1]].goals[0].title)
+        self.page.locator("body[data-figure]").wait_for()
+        self.see("Watch it again")
         self.next()
         self.see(self.repair.prompt)
 
@@ -103,22 +104,21 @@ class RoundPlayer:
         verdict = self.repair.verdict(rule)
         self.see(verdict.decision)
         expect(self.panel.locator(".marked")).to_have_attribute("data-blank", verdict.blank)
+        if self.page.viewport_size["width"] < PHONE_WIDTH:
+            expect(self.panel.locator(".current-move")).to_be_in_viewport(ratio=1)
         if not self.panel.locator(".predict.wrong").count():
             self.press("Go on")
         self.see(verdict.heading)
 
     def finish(self) -> None:
-        """Test Raft's rule, and find it on the sheet."""
+        """Test an accepted rule, which ends the round on its figure, and find it on the sheet."""
         option = self.repair.option(self.repair.right_choice)
         self.test(option.id)
-        expect(self.panel.locator(".difference")).to_be_visible()
-        self.see("Now")
-        if not self.panel.locator(".predict.right").count():
-            self.press("Go on")
-        self.see("The rule holds.")
-        self.next()
-        self.see(self.scenario.steps[-1].title)
-        expect(self.page.get_by_text(option.rule).filter(visible=True).first).to_be_visible()
+        self.page.locator(".figure-note:not([data-lost])").wait_for()
+        self.see("Your rule stops your attack.")
+        expect(self.panel.locator(".btn.next.ready")).to_be_visible()
+        self.use(self.panel.locator(".own-sheet > summary"))
+        expect(self.panel.get_by_text(option.rule)).to_be_visible()
 
 
 class TouchPlayer(RoundPlayer):

@@ -3,6 +3,7 @@
 import pytest
 
 from app.teaching.courses import rounds
+from raft_core.script import parse, run
 from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import enter
 from tests.app.released_data import FOREVER, unpack
@@ -40,6 +41,7 @@ def test_tries_and_hints_are_shown_and_only_problems_decide_the_grade(serve, mon
         Solver(ada, f"{path}/problems", keys).solve("whose-log.challenge", number, right)
     assert term.column()["Ada Lovelace"] == 100
 
+    assert ada.ask("GET", path)["rules"] == {"whose-log/rule": RAFT}
     assert term.owner.ask("GET", f"{path}/results")["same_runs"] == []
     report = ben.client.get(f"{path}/report").text
     assert "<code>isolate S3</code>" in report.partition("The attack, in another run")[2].partition("</section>")[0]
@@ -61,6 +63,8 @@ def test_tries_and_hints_are_shown_and_only_problems_decide_the_grade(serve, mon
     ]
     (mistake,) = summary["mistakes"]
     assert (mistake["students"], "shorter" in mistake["says"]) == (2, True)
+    assert mistake["why"].startswith("Two logs can end in the same term")
+    assert run(parse(f"{mistake['script']}expect lost_writes > 0", "attack")).passed
     (own,) = term.owner.ask("GET", f"{term.grade_path(homework, ada)}/work")["rounds"]
     assert own["students"] == summary["students"][:1]
 

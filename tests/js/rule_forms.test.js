@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { nextRule } from "../../static/js/raft/rule_forms.js";
+import { nextRule, tiedOptions } from "../../static/js/raft/rule_forms.js";
 
 /** @param {string} id @param {string} options */
 const blank = (id, options) => ({ id, says: "___", logs: [], options: [...options].map((id) => ({ id, says: id })) });
@@ -16,4 +16,10 @@ Deno.test("the clicker reaches every rule, and repeats none", () => {
   const failed = ["a+x"];
   while (failed.length < 6) failed.unshift(nextRule(form, { rule: failed[0], marked: "first", failed }, bars));
   assert.equal(new Set(failed).size, 6);
+});
+
+Deno.test("only options that share the most votes are a tie", () => {
+  const tied = (/** @type {typeof bars} */ votes) => tiedOptions(votes, form.blanks[0]).map(({ id }) => id);
+  assert.deepEqual([tied(bars), tied([])], [[], []]);
+  assert.deepEqual(tied([...bars, { choice: "first=a", count: 2, right: null }]), ["a", "c"]);
 });

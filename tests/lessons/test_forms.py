@@ -24,13 +24,21 @@ def edited(old, new, folder="01-the-ok"):
     ("old", "new", "problem"),
     [
         ("against: count=all", "against: count=all state=received", "all+saved is not accepted, and no attack"),
-        ("disk S2 hang", "heartbeat S1", "two+received is not accepted, but attack crash-before-disk does it no harm"),
-        ("choices: two+saved", "choices: two+received", "accepted, but it does not survive attack crash-before-disk"),
+        (
+            "disk S2 hang",
+            "heartbeat S1",
+            "two+received is not accepted, but attack crash-before-disk does it no harm",
+        ),
+        (
+            "choices: majority+saved",
+            "choices: two+received",
+            "accepted, but it does not survive attack crash-before-disk",
+        ),
         ("harm: stuck", "harm: lost", "does another harm than lost"),
         ("S2.durable = 1", "S2.durable = 9", "does its harm before its at holds"),
         ("heartbeat disk", "heartbeat", "uses moves that the learner lacks: disk"),
-        ("against: state=received", "against: count=two state=received", "marks the blank count, but"),
-        ("start: one+received", "start: two+received", "the solution does not break that rule"),
+        ("against: state=received", "against: count=majority state=received", "marks the blank count, but"),
+        ("start: one+received", "start: majority+received", "the solution does not break that rule"),
     ],
 )
 @pytest.mark.slow
@@ -43,7 +51,7 @@ def test_the_check_finds_a_false_verdict(old, new, problem):
     ("old", "new", "reason"),
     [
         ("is on ___.", "is on disk.", "a sentence with one ___"),
-        ("start: one+received", "start: one", "(one|two|all)+(sent|received|saved)"),
+        ("start: one+received", "start: one", "(one|two|majority|all)+(sent|saved|received)"),
         ("against: count=all", "against: count=many", "count=one, count=two"),
         ("harm: stuck", "harm: slow", "lost, skipped"),
         ("do: set variant=waits_for_all", "do: crash S1", "settings, such as"),

@@ -6,6 +6,8 @@ from random import Random
 
 import pytest
 
+from app.common.languages import ENGLISH
+from app.learning.explain.difference import find_difference
 from app.learning.lesson_tools.trial import beginning
 from app.learning.lessons.attacks import play
 from app.learning.lessons.conditions import predicate
@@ -134,6 +136,9 @@ def test_a_conclusion_is_true_of_any_attack_and_an_accepted_rule_survives_it(rou
     falls, stands = predicate(form.falls, {}), predicate(form.stands, {})
     for run in runs:
         own = tuple("; ".join(run.lines[len(scene.lines) :]).split("; "))
-        lines = attack_on(form, dice.choice(form.options).id, own, scene.world)
-        views = views_of(play(scene.world, lines, explains=False), scene.checks)
+        answer, lines = attack_on(form, form.read(dice.choice(form.options).id), own, scene.world)
+        played = play(scene.world, lines)
+        # Without a difference and its reason, the round would have no figure to end on.
+        assert find_difference(form, answer, own, scene.world, played, ENGLISH).why, "; ".join(lines)
+        views = views_of(played, scene.checks)
         assert next(stands.holds(view) for view in views if falls.holds(view) or stands.holds(view)), "; ".join(lines)

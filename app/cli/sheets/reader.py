@@ -8,7 +8,7 @@ from typing import Final, Literal
 from playwright.sync_api import Locator, Page
 
 from app.learning.lessons.questions.base import Question
-from app.learning.lessons.questions.repair import option_id
+from app.learning.lessons.questions.repair_answer import rule_of
 
 Input = Literal["answer", "action", "resume", "hint", "next", "end"]
 
@@ -45,7 +45,7 @@ SETTLED: Final = """async (panel) => {
 
 def controls_to_change(panel: Locator, rule: str) -> Iterator[Locator]:
     """Yield each switch or radio button of a form that must be pressed to build a rule."""
-    for number, option in enumerate(option_id(rule).split("+")):
+    for number, option in enumerate(rule_of(rule).split("+")):
         blank = panel.locator("[data-blank][role=switch], [data-blank][role=radiogroup]").nth(number)
         if (when_on := blank.get_attribute("value")) is None:
             control, wanted = blank.locator(f'input[value="{option}"]'), True
@@ -79,7 +79,7 @@ class Reader:
 
     def answer(self, question: Question | None = None) -> None:
         """Give the right answer to a question, or else any answer."""
-        self.choose(option_id(question.right_choice) if question is not None else None)
+        self.choose(rule_of(question.right_choice) if question is not None else None)
         self._click(self._box.locator(".predict-f > .primary:enabled"))
 
     def choose(self, choice: str | None = None, *, nth: int = 0) -> None:

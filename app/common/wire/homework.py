@@ -75,6 +75,7 @@ class Own(Task):
     """An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
 
     `points` is null until the work is handed in and graded. `shares` is null if the lesson no longer exists.
+    `rules` has the student's accepted rule in each round, by `scenario/question`.
     """
 
     you: str
@@ -82,6 +83,7 @@ class Own(Task):
     exercises: list[ExerciseProgress]
     points: Points | None
     taken: dict[str, Taken]
+    rules: dict[str, str]
     handed_in: int | None
     ahead: bool
     files: int

@@ -417,12 +417,17 @@ class PlannedMove(Document):
 
 
 class Difference(Document):
-    """The first step of an attack that a repair changes: what happened there before, what happens now, and why."""
+    """The first step of an attack that a repair changes: what happened there before, what happens now, and why.
+
+    `server` is the one that acts differently. If it refuses the next move, `refused_us` is that move's time.
+    """
 
     position: int
     before: str
     now: str
     why: str | None
+    server: str | None = None
+    refused_us: int | None = None
 
 
 class HarmfulDecision(Document):
@@ -437,7 +442,8 @@ class RepairTest(Document):
     """The test of a repair on a branch.
 
     The lab makes the `moves` of the learner's attack in the phase `replay`, and those of its own in `attack`. They
-    are over at `ends_us`. In the phase `search`, the learner attacks with the moves that are `offered`.
+    are over at `ends_us`. In the phase `search`, the learner attacks with the moves that are `offered`. A form's
+    accepted rule meets the learner's attack in the phase `attack` too, and then the test `is_own`.
     """
 
     phase: Literal["replay", "search", "attack"]
@@ -446,6 +452,7 @@ class RepairTest(Document):
     ends_us: int
     difference: Difference | None
     decision: HarmfulDecision | None = None
+    is_own: bool = False
 
 
 class Blank(Document):
@@ -468,11 +475,15 @@ class RuleTable(Document):
 
 
 class RuleForm(Document):
-    """The form in which a learner builds a rule. A rule, such as `start`, is an option of each blank, joined by `+`."""
+    """The form in which a learner builds a rule. A rule, such as `start`, is an option of each blank, joined by `+`.
+
+    `given` states the conditions that belong to every rule.
+    """
 
     blanks: list[Blank]
     start: str
     table: RuleTable | None
+    given: str = ""
 
 
 class RuleVerdict(Document):
@@ -487,6 +498,13 @@ class RuleVerdict(Document):
     feedback: str
 
 
+class SurvivedAttack(Document):
+    """An attack that an accepted rule survives: the choices that it `beats`, and the answer that plays it."""
+
+    beats: str
+    answer: str
+
+
 class RepairStatus(Document):
     """The state of a repair question: the test on this branch, and the options or rules that have failed on any."""
 
@@ -494,6 +512,7 @@ class RepairStatus(Document):
     failed: list[str]
     form: RuleForm | None = None
     verdict: RuleVerdict | None = None
+    survived: list[SurvivedAttack] = OPTIONAL
 
 
 class Question(ServerFrame):
@@ -512,8 +531,8 @@ class Question(ServerFrame):
     same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is
     absent unless the run went as the lesson expects.
 
-    A design with `repair` is tested where the step before it began. An option's ID replays the learner's attack,
-    `ID/search` lets the learner attack it, and `ID/attack` runs the lab's attack.
+    The kinds `repair` and `form` are designs that have `repair`, and are tested where the step before them began. An
+    option's ID replays the learner's attack, `ID/search` lets the learner attack it, and `ID/attack` runs the lab's.
     """
 
     type: Literal["question"] = "question"

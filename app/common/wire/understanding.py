@@ -86,10 +86,12 @@ class RoundWork(NamedStudent, RoundTries):
 
 
 class CommonMistake(TypedDict):
-    """A wrong choice, with the number of students whose first rule had it."""
+    """A wrong choice, with the number of students whose first rule had it. `script` has the attack on it."""
 
     says: str
     students: int
+    why: str
+    script: str | None
 
 
 class RoundSummary(TypedDict):

@@ -9,7 +9,7 @@ from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import ENGLISH, Words
 from app.common.wire.server import Decided, Goal, Goals, RepairTest, StepFigure
 from app.common.wire.server import Question as QuestionFrame
-from app.lab.live.repair_tests import RepairTests, verdict_document
+from app.lab.live.repair_tests import RepairTests, annotated, survived_attacks, verdict_document
 from app.learning.explain.evidence import evidence, refusal_evidence
 from app.learning.lessons import AnswerRefused, Answers, Changes, Lesson, Progress, Question, Scenario
 from app.learning.lessons.answers import Answer, deciding_condition
@@ -25,7 +25,8 @@ from app.learning.lessons.document import (
 )
 from app.learning.lessons.judging import Asked
 from app.learning.lessons.marks import LEARNER
-from app.learning.lessons.questions.repair import Repair, option_id
+from app.learning.lessons.questions.repair import Repair
+from app.learning.lessons.questions.repair_answer import rule_of
 from app.learning.lessons.unexpected import is_harmless, unexpected_records
 from raft_core.script import View
 from raft_core.session import Session
@@ -226,7 +227,13 @@ class Guide:
     def _test(self, branch: Branch, question: Question) -> RepairTest | None:
         answer = self._progress[branch.id].answer_to(question.id)
         is_tested = answer is not None and answer.choice is not None
-        return self.repairs.on(question, branch) if is_tested else None
+        test = self.repairs.on(question, branch) if is_tested else None
+        if test is None or test.difference is None or answer is None:
+            return test
+        # After a move of the learner's own, the run is no longer the one that the difference describes.
+        records, end = self._session.timeline.recorded(branch), test.difference.position
+        has_strayed = any(each.who != WHO and answer.position < each.position <= end for each in records)
+        return test.model_copy(update={"difference": None}) if has_strayed else test
 
     def failed(self, repair: Question) -> list[str]:
         """Return the answers to a repair that have fallen, in the order of their branches."""
@@ -235,10 +242,11 @@ class Guide:
 
     def _repair_status(self, branch: Branch, repair: Repair) -> dict[str, Any]:
         test, answer = self._test(branch, repair), self._progress[branch.id].answer_to(repair.id)
-        status: dict[str, Any] = {"test": test, "failed": sorted(set(map(option_id, self.failed(repair))))}
+        status: dict[str, Any] = {"test": test, "failed": sorted(set(map(rule_of, self.failed(repair))))}
         decided = answer.choice if answer is not None and answer.came_true is not None else None
         if decided and (verdict := verdict_document(repair, decided, self._words)):
             status["verdict"] = verdict
+            status["survived"] = survived_attacks(repair, decided) if verdict.accepted else []
         return status
 
     def resume_planned_actions(self, branch: Branch) -> None:
@@ -277,7 +285,8 @@ class Guide:
         left = {step.id for step in self.scenario.steps[: max(0, progress.step - 1)] if step.is_detour} - figures.keys()
         for identity, other in self._progress.items() if left else ():
             figures |= {each["step"]: each for each in figures_document(other, identity) if each["step"] in left}
-        return [StepFigure.model_validate(each) for each in figures.values()]
+        tests = {self.scenario.steps[each.step].id: self._test(branch, each) for each in self.scenario.repairs.values()}
+        return [annotated(StepFigure.model_validate(each), tests.get(step)) for step, each in figures.items()]
 
     def stops_for_verdict(self, branch: Branch, question: Question) -> bool:
         """Return whether a decided question is shown at once. Otherwise its verdict waits for the step's figure."""

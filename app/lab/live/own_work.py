@@ -8,7 +8,7 @@ from typing import Protocol
 
 from app.lab.live.guide import Guide
 from app.lab.live.room import Room
-from app.learning.lessons.questions.repair import option_id
+from app.learning.lessons.questions.repair_answer import rule_of
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Extras
 
@@ -72,7 +72,7 @@ def tested_rules(room: Room) -> Iterator[tuple[str, str]]:
         for branch in room.session.timeline.branches.values():
             for answer in room.guide.progress(branch).given:
                 if answer.question.rewinds and answer.choice:
-                    yield answer.question.id, option_id(answer.choice)
+                    yield answer.question.id, rule_of(answer.choice)
 
 
 def given_until(branch: Branch, fork: Fork) -> int:

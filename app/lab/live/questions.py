@@ -17,8 +17,8 @@ async def submit_answer(room: Room, guide: Guide, question: str, choice: str | N
     """Save and publish an answer. The caller must hold the write lock. Raises RequestError if the answer is invalid."""
     guide.check_answer(room.branch, question, choice)
     if choice is not None and (repair := guide.scenario.repairs.get(question)):
-        choice = repair.after(choice, guide.failed(repair))
         _rewind_to_attack(room, guide, repair)
+        choice = guide.repairs.with_stop(repair, choice, room.branch, room.branch.last_position)
     now_s = int(time())
     await room.log.act(room.branch, ANSWERED, question=question, choice=choice, answered_s=now_s)
     answered(room, guide.answer(room.branch, question, choice, now_s))

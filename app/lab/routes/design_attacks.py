@@ -11,7 +11,7 @@ from app.common.errors import RequestError
 from app.common.http.rate_limits import JobLimit
 from app.lab.context import LabContext
 from app.lab.live.opening import look_up_scenario
-from app.learning.lessons.own_design import attack_design, design_of
+from app.learning.lessons.own_design import accepted_decisions, attack_design, design_of
 from raft_core.phrase import Text, Texts
 
 BATCH: Final = 10
@@ -48,8 +48,14 @@ def design_attacks_router(context: LabContext) -> APIRouter:
             raise RequestError("unknown_rule", says, where="rule", status=422) from None
         with jobs.admit(request) as address:
             workers = context.workers.for_visitor(address)
-            survived, found = await workers.submit(attack_design, design, first, min(BATCH, workers.max_batch))
-        broken = found and {"says": context.words(request)(found.finding.says), "scenario": found.scenario}
+            count = min(BATCH, workers.max_batch)
+            survived, found = await workers.submit(attack_design, design, first, count, accepted_decisions(lesson))
+        broken = found and {
+            "says": context.words(request)(found.finding.says),
+            "scenario": found.scenario,
+            "clash": found.clash,
+            "script": found.script,
+        }
         return JSONResponse({"survived": survived, "broken": broken})
 
     return router

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import Final, NamedTuple
 
 from app.common.errors import as_sentence
 from app.learning.explain.sentences import event_sentence
 from raft_core import event as happened
 from raft_core.event import Event
 from raft_core.explain import Verdict
-from raft_core.ids import server_name
+from raft_core.ids import NOBODY, server_name
 from raft_core.log import Log
 from raft_core.machine import Command, in_short
 from raft_core.node import Node
 from raft_core.phrase import Text, Texts
 from raft_core.rules import Rules
-from raft_core.sim.intervention import Refusal
+from raft_core.sim.intervention import Intervention, Refusal
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
@@ -30,6 +30,7 @@ class PlainEvents(Texts):
     deleted = Text("{server} deleted the end of its log.")
     answered_read = Text("{server} answered the read with {value}.")
     change_refused = Text("The leader refuses this change, because the previous one is not finished.")
+    change_too_early = Text("The leader refuses this change, because no entry of its term is committed yet.")
     needs = Text("{server} switched straight to the new list, where any {count} decide.")
     needs_after_one = Text("The list changed by only one server, so {server} needs {count}.")
     needs_union = Text("{server} keeps both lists, and counts them as one: it needs {count}.")
@@ -38,6 +39,31 @@ class PlainEvents(Texts):
     read = Text("the read")
     empty_entry = Text("an empty entry")
     configuration = Text("a new list of servers")
+
+
+class PlainOmissions(Texts):
+    """Descriptions of what a server did in place of an action that it took under another rule."""
+
+    no_vote = Text("{server} sent {candidate} no vote.")
+    no_refusal = Text("{server} sent no refusal.")
+    not_leader = Text("{server} did not become leader.")
+    same_role = Text("{server} did not step down.")
+    kept_log = Text("{server} kept the end of its log.")
+    not_appended = Text("{server} kept {entry} out of its log.")
+    uncommitted = Text("{server} left {entry} uncommitted.")
+    no_such_commit = Text("{server} committed no such entry.")
+    unanswered = Text("{server} left the read unanswered.")
+    same_list = Text("{server} kept its list of servers.")
+    possible = Text("This move was possible.")
+
+
+class Decision(NamedTuple):
+    """A server's action in words, and what is true of a turn without it. One that `is_minor` changes no data."""
+
+    says: str
+    otherwise: str
+    server: str = ""
+    is_minor: bool = False
 
 
 class PlainReasons(Texts):
@@ -76,40 +102,57 @@ _FIELDS: Final = {"node.voted_for_name": "candidate", "tally.words": "count"}
 """The field of a text that each operand of a clause fills."""
 
 
-def describe_decision(step: Step, event: Event, world: World) -> str | None:
+def describe_decision(step: Step, event: Event, world: World) -> Decision | None:
     """Describe an event, or return None if it is routine. `world` is the one after the step."""
+    name = server_name(getattr(event, "server", NOBODY))
     match event:
-        case happened.VoteGranted() | happened.VoteRefused() | happened.BecameLeader() | happened.EntriesRejected():
-            return event_sentence(step, event)
+        case happened.VoteGranted():
+            otherwise = PlainOmissions.no_vote(server=name, candidate=server_name(event.candidate))
+            return Decision(event_sentence(step, event), otherwise, name)
+        case happened.VoteRefused() | happened.EntriesRejected():
+            return Decision(event_sentence(step, event), PlainOmissions.no_refusal(name), name, is_minor=True)
+        case happened.BecameLeader():
+            return Decision(event_sentence(step, event), PlainOmissions.not_leader(name), name)
         case happened.SteppedDown():
             # The event's reason assumes Raft's rules, and can be false without them.
-            return PlainEvents.stepped_down(server_name(event.server))
+            return Decision(PlainEvents.stepped_down(name), PlainOmissions.same_role(name), name, is_minor=True)
         case happened.EntriesTruncated():
-            return PlainEvents.deleted(server_name(event.server))
+            return Decision(PlainEvents.deleted(name), PlainOmissions.kept_log(name), name)
         case happened.EntriesAppended() | happened.CommitAdvanced():
             return _describe_progress(event, world)
         case happened.ConfigurationAppended() if step.cause.intervention is not None:
-            return _describe_quorums(world.server(event.server).node, world.rules)
+            says = _describe_quorums(world.server(event.server).node, world.rules)
+            return Decision(says, PlainOmissions.same_list(name), name)
         case happened.ClientCompleted(outcome="ok", result=str(value)):
-            return PlainEvents.answered_read(server=server_name(event.server), value=value)
+            return Decision(PlainEvents.answered_read(server=name, value=value), PlainOmissions.unanswered(name), name)
     return None
 
 
-def describe_refusal(refusal: Refusal) -> str:
+def describe_refusal(refusal: Refusal, move: Intervention | None) -> Decision:
     """Describe why a move is not possible."""
-    return PlainEvents.change_refused() if refusal.rule == "change_pending" else as_sentence(refusal.says)
+    texts = {"change_pending": PlainEvents.change_refused, "nothing_of_own_term": PlainEvents.change_too_early}
+    says = texts[refusal.rule]() if refusal.rule in texts else as_sentence(refusal.says)
+    server = getattr(move, "to", NOBODY) or getattr(move, "server", NOBODY)
+    return Decision(says, PlainOmissions.possible(), server_name(server) if server else "")
 
 
-def _describe_progress(event: happened.EntriesAppended | happened.CommitAdvanced, world: World) -> str | None:
+def _describe_progress(event: happened.EntriesAppended | happened.CommitAdvanced, world: World) -> Decision | None:
     """Describe a client's request that a server stores, or an entry that no server had committed before."""
     node = world.server(event.server).node
     index = event.new if isinstance(event, happened.CommitAdvanced) else event.last_index
     if not node.log.base_index < index <= node.log.last_index:
         return None
+    values = {"server": node.name, "entry": _describe_entry(node.log, index)}
     if isinstance(event, happened.EntriesAppended):
-        return _describe_append(node, index) if isinstance(node.log.entry(index).data, Command) else None
-    is_first = all(other.node.commit_index < index for other in world.members() if other.id != node.id)
-    return PlainEvents.committed(server=node.name, entry=_describe_entry(node.log, index)) if is_first else None
+        if not isinstance(node.log.entry(index).data, Command):
+            return None
+        return Decision(_describe_append(node, index), PlainOmissions.not_appended(**values), node.name)
+    if any(other.node.commit_index >= index for other in world.members() if other.id != node.id):
+        return None
+    # Under another rule, an entry that no client has sent may not exist.
+    is_request = isinstance(node.log.entry(index).data, Command)
+    otherwise = PlainOmissions.uncommitted(**values) if is_request else PlainOmissions.no_such_commit(node.name)
+    return Decision(PlainEvents.committed(**values), otherwise, node.name)
 
 
 def _describe_append(node: Node, index: int) -> str:

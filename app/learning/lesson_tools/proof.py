@@ -84,7 +84,7 @@ def _try_other_attacks(question: Repair, trial: Trial) -> str:
     world = trial.session.timeline.world(trial.branch, trial.progress.began[question.first_step])
     for choice, (name, attack) in product(question.right_options, attacks.items()):
         twig = replace(trial, asked={}, began={}, claims=None)
-        twig.test_repair(question, choice, attack_on(question, choice, attack, world))
+        twig.test_repair(question, choice, attack_on(question, question.read(choice), attack, world)[1])
         if twig.progress.is_disturbed(question.id):
             return f"repair {choice} is marked as right, but it does not survive {name}"
     return ""

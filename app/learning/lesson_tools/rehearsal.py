@@ -63,7 +63,9 @@ class _Learner:
             missing = [goal.id for goal in step.goals if goal.required and not self.trial.progress.mark(goal.id).met]
             if missing:
                 raise _Stuck(f"step {step.id}: following its text does not meet {', '.join(missing)}")
-            if problem := misplaced_figure(at, self.trial.progress, self.trial.branch.last_position):
+            # The test of a repair has left the branch on which the attack before it ended.
+            ended = self.trial.attacks.get(at, self.trial)
+            if problem := misplaced_figure(at, ended.progress, ended.branch.last_position):
                 raise _Stuck(problem)
             marks = {goal.id: self.trial.progress.mark(goal.id) for goal in step.goals if goal.missed}
             late = [goal for goal, mark in marks.items() if mark.missed_at is not None]

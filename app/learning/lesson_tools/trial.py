@@ -104,7 +104,7 @@ class Trial:
         self.branch, self.progress = self.session.fork(self.branch, start), self.progress.fork(start)
         self.progress.answer(repair.id, choice)
         world, own = self.session.world(self.branch), solution_attack(self.progress.scenario, repair)
-        played = play(world, attack or attack_on(repair, choice, own, world))
+        played = play(world, attack or attack_on(repair, repair.read(choice), own, world)[1])
         self.session.plan(self.branch, schedule_of(played), WHO)
         for _ in self.session.catch_up(self.branch):
             self.observe("", skip)

@@ -15,7 +15,7 @@ from app.learning.lessons.designing import Plan
 from app.learning.lessons.model import Scenario
 from app.learning.lessons.questions.options import Option
 from app.learning.lessons.questions.repair import Repair
-from raft_core.configuration import RECONFIGURE
+from raft_core.configuration import RECONFIGURE, Change
 from raft_core.explain import Verdict
 from raft_core.listener import Listener
 from raft_core.role import NEVER
@@ -117,6 +117,10 @@ def adapted(attack: Attack, option: Option, world: World) -> Attack:
             lines += [add_server(server, to=move.to).directive for server in wanted if server not in voters]
             lines += [remove(server, move.to).directive for server in voters if server not in wanted]
             voters = wanted
+        elif isinstance(move, ChangeMembership) and move.to and "reconfigure" in option.moves:
+            asked = play(world, (*option.do, *lines), explains=False)[-1].world.server(move.to).node
+            change = Change(RECONFIGURE, move.change.applied_to(asked.configuration).voters)
+            lines.append(line if move.change.verb == RECONFIGURE else replace(move, change=change).directive)
         else:
             lines.append(line)
     return tuple(lines)

@@ -456,6 +456,8 @@ class Progress:
             if answer is None and (self.answers.open is not question or question.is_per_branch):
                 continue
             came_true = question.decide(self._judge, asked, moment)
+            if came_true is None and answer is not None:
+                came_true = question.decide_early(answer.choice, moment.position - asked.position)
             if came_true is None:
                 continue
             if question.is_fixed and not question.is_expected(answer.choice if answer else None, came_true):

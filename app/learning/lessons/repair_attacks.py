@@ -4,38 +4,36 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import product
+from itertools import pairwise, product
 from typing import Final, NamedTuple
 
-from app.learning.lessons.attacks import Attack, Played, adapted, play, turns_of
+from app.learning.lessons.attacks import PAUSE_US, Attack, Played, adapted, play, turns_of
 from app.learning.lessons.conditions import predicate
-from app.learning.lessons.questions.form import LAST_READER
+from app.learning.lessons.model import Scenario
+from app.learning.lessons.questions.form import LAST_READER, RuleForm
 from app.learning.lessons.questions.form_parts import StoredAttack
 from app.learning.lessons.questions.options import Option
-from app.learning.lessons.questions.repair import Repair, beaten_rule
+from app.learning.lessons.questions.repair import Repair
+from app.learning.lessons.questions.repair_answer import RepairAnswer
 from raft_core.check import Checks
+from raft_core.edition import first_world
 from raft_core.role import LEADER
-from raft_core.script import RunFor, View, parse_directive
+from raft_core.script import RunFor, View, parse, parse_directive
 from raft_core.script.predicate.outlook import is_idle
 from raft_core.sim.intervention import InvokeClient
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
-from raft_core.units import format_range
+from raft_core.units import format_duration, format_range
 
 MAX_ELECTIONS: Final = 2
 """The number of elections that a server may need: one to learn the current term, and one to win the next."""
 
 
 class Comparison(NamedTuple):
-    """The turns of an attack under the rule that it has beaten, if any, and under a new one.
-
-    `decision` describes where the old rule went wrong, and `change` is what the new one says instead.
-    """
+    """The turns of an attack under the rule that it has beaten, if any, and under a new one."""
 
     old: list[list[Played]]
     new: list[list[Played]]
-    decision: str = ""
-    change: str = ""
 
 
 def lines_under(option: Option, attack: Attack, world: World) -> Attack:
@@ -43,29 +41,52 @@ def lines_under(option: Option, attack: Attack, world: World) -> Attack:
     return (*option.do, *adapted(attack, option, world))
 
 
-def attack_on(repair: Repair, choice: str, own: Attack, world: World) -> Attack:
-    """Return the lines that test an answer from `world` on. `own` is the learner's attack on the broken rule."""
-    option, phase = repair.option(choice), repair.phase(choice)
-    if phase != "attack":
-        return lines_under(option, own if phase == "replay" else (), world)
-    if not repair.attacks:
-        return (*option.do, *option.then)
-    stored = repair.attacks_on(beaten_rule(choice) or choice)
+def attack_on(repair: Repair, answer: RepairAnswer, own: Attack, world: World) -> tuple[RepairAnswer, Attack]:
+    """Return the test that an answer gets from `world` on, and its lines. `own` is the learner's attack."""
+    option = repair.option(answer.rule)
+    if answer.phase != "attack":
+        return answer, lines_under(option, own if answer.phase == "replay" else (), world)
+    if not isinstance(repair, RuleForm):
+        return answer, (*option.do, *option.then)
+    stored = repair.attacks_on(answer.beaten or answer.rule)
     attack = stored[0].lines if stored else own
-    if not repair.is_accepted(choice):
-        return lines_under(option, attack, world)
+    if not repair.is_accepted(answer.rule):
+        return answer, lines_under(option, attack, world)
+    if (lines := with_last_read(option, attack, world)) or answer.beaten:
+        return answer, lines or option.do
     # A learner's attack can leave the cluster in a state that the lab cannot undo, such as with running timers.
-    return with_last_read(option, attack, world) or with_last_read(option, repair.attacks[0].lines, world) or option.do
+    return attack_on(repair, replace(answer, beaten=repair.victim_of(repair.attacks[0])), own, world)
 
 
-def compare(repair: Repair, choice: str, own: Attack, world: World, played: Sequence[Played]) -> Comparison:
+def attack_script(scenario: Scenario, repair: Repair, rule: str) -> str | None:
+    """Return a whole Raft script in which a wrong rule falls, or None if the scene depends on the run."""
+    scene = [line for step in scenario.steps[: repair.first_step] for act in step.acts for line in act.lines]
+    if any("{" in line for line in scene):
+        return None
+    world = first_world(parse(scenario.setup, scenario.id).scenario)
+    _, attack = attack_on(repair, RepairAnswer(rule, "attack"), (), world)
+    lines = [scenario.setup.rstrip()]
+    for line, following in pairwise([*scene, *attack, ""]):
+        is_timed = line.startswith("run ") or following.startswith("run ")
+        lines += [line] if is_timed else [line, "run until idle", f"run {format_duration(PAUSE_US)}"]
+    return "\n".join(lines) + "\n"
+
+
+def is_own_attack(repair: Repair, answer: RepairAnswer) -> bool:
+    """Return whether an answer is tested with the moves by which the learner broke the old rule."""
+    if isinstance(repair, RuleForm):
+        return answer.phase == "attack" and not answer.beaten and repair.is_accepted(answer.rule)
+    return answer.phase == "replay"
+
+
+def compare(repair: Repair, answer: RepairAnswer, own: Attack, world: World, played: Sequence[Played]) -> Comparison:
     """Pair the test of an answer, as it is `played`, with the run in which its attack has won."""
-    option = repair.option(choice)
-    if beaten := beaten_rule(choice):
-        attack, old = repair.attacks_on(beaten)[0], play(world, attack_on(repair, beaten, own, world))
-        before, now = _decisive_turns(attack, repair.option(beaten), old), _decisive_turns(attack, option, played)
-        return Comparison(before, now, attack.says, repair.describe_change(choice))
-    old = play(world, own if repair.replays_own_attack(choice) else ())
+    option = repair.option(answer.rule)
+    if isinstance(repair, RuleForm) and answer.beaten:
+        attack, beaten = repair.attacks_on(answer.beaten)[0], repair.option(answer.beaten)
+        old = play(world, lines_under(beaten, attack.lines, world))
+        return Comparison(_decisive_turns(attack, beaten, old), _decisive_turns(attack, option, played))
+    old = play(world, own)
     return Comparison(turns_of(old), turns_of(played)[len(option.do) :])
 
 

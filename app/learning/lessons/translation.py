@@ -18,7 +18,19 @@ from app.learning.lessons.blocks import Block, Field, Prose
 from app.learning.lessons.error import LessonError, Place, shown, unknown_word
 from app.learning.lessons.front_matter import FrontMatter
 
-TEXT_FIELDS: Final = ("title", "because", "instead", "unit", "late", "rule", "name", "rows", "columns", "labels")
+TEXT_FIELDS: Final = (
+    "title",
+    "because",
+    "instead",
+    "unit",
+    "late",
+    "rule",
+    "name",
+    "given",
+    "rows",
+    "columns",
+    "labels",
+)
 """The container fields that hold translatable text. All other fields define behaviour."""
 FRONT_TEXTS: Final = ("title", "summary")
 FRONT_LISTS: Final = ("teaches", "leaves_out")

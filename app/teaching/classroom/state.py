@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from app.common.wire.classroom import Cell, Demonstration, Given, Role
-from app.learning.lessons.questions.repair import option_id
+from app.learning.lessons.questions.repair_answer import rule_of
 from app.learning.practice.attempts import Attempt
 from app.teaching.class_lists.people import Person
 from app.teaching.roster.entries import RosterMember, offered_names
@@ -159,7 +159,7 @@ class Poll:
         """Return what a vote counts for: its answer, or an option of each blank."""
         if choice is None or not self.options:
             return [choice]
-        answer = option_id(choice)
+        answer = rule_of(choice)
         return [f"{blank}={option}" for blank, option in zip(self.blanks, answer.split("+"), strict=False)] or [answer]
 
     def count(self, votes: Iterable[Vote]) -> Counter[str | None]:

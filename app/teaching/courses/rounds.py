@@ -8,11 +8,15 @@ from itertools import chain
 from time import monotonic
 from typing import Final
 
-from app.common.wire.understanding import RoundSummary, RoundWork
+from app.common.wire.understanding import CommonMistake, RoundSummary, RoundWork
+from app.learning.judging.verdicts import readable
+from app.learning.lessons import Scenario
+from app.learning.lessons.questions.repair import Repair
+from app.learning.lessons.repair_attacks import attack_script
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.registry import Courses
 from app.teaching.homework.session import HomeworkSession
-from app.teaching.homework.tries import count_tries, has_unread_rules, read_earlier_rules
+from app.teaching.homework.tries import count_tries, different_rules, has_unread_rules, read_earlier_rules
 
 READING_S: Final = 5.0
 """The time that one request may spend on reading rules from rooms. The next request continues."""
@@ -48,12 +52,26 @@ def _summarize(
                 if student not in unread and (tries := count_tries(own, scenario, repair))
             ]
             # Later rules may be experiments. The first shows what the student believed.
-            mistakes = Counter(says for row in rows for says in row["mistakes"])
+            first = [rule for own in members.values() for rule in different_rules(own, scenario, repair)[:1]]
             if rows or unread:
                 yield {
                     "assignment": homework.state.settings.title,
                     "title": scenario.title,
                     "students": rows,
-                    "mistakes": [{"says": says, "students": count} for says, count in mistakes.most_common()],
+                    "mistakes": _common_mistakes(scenario, repair, first),
                     "unread": len(unread),
                 }
+
+
+def _common_mistakes(scenario: Scenario, repair: Repair, rules: Iterable[str]) -> list[CommonMistake]:
+    mistakes = [mistake for rule in rules for mistake in repair.mistakes(rule)]
+    examples = {mistake.says: mistake for mistake in reversed(mistakes)}
+    return [
+        {
+            "says": says,
+            "students": count,
+            "why": readable(examples[says].why, {}),
+            "script": attack_script(scenario, repair, examples[says].rule),
+        }
+        for says, count in Counter(mistake.says for mistake in mistakes).most_common()
+    ]

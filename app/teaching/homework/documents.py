@@ -9,6 +9,7 @@ from app.learning.lessons import Catalogue
 from app.teaching.homework.gradebook import assignment_of, problem_set
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkState, Student
+from app.teaching.homework.tries import accepted_rules
 from app.teaching.roster.names import format_code
 
 
@@ -56,6 +57,7 @@ def student_document(
         "open": homework.state.is_open_for(student, homework.now()),
         "you": student.identity,
         "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
+        "rules": accepted_rules(student, homework.rounds),
         "handed_in": student.handed_in,
         "ahead": student.has_unsubmitted_work,
         "files": student.files,

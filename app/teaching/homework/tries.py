@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
 from app.common.errors import RequestError
@@ -15,18 +15,37 @@ from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import Attempt, Student
 
 
-def count_tries(members: Iterable[Student], scenario: Scenario, repair: Repair) -> RoundTries | None:
-    """Summarize the work of one student's members, or return None if they have no rules or hints yet."""
+def accepted_rules(student: Student, rounds: Iterable[Scenario]) -> dict[str, str]:
+    """Return the latest accepted rule that a student has tested in each round, by `scenario/question`."""
+    return {
+        f"{scenario.id}/{repair.id}": rule
+        for scenario in rounds
+        for repair in scenario.repairs.values()
+        for rule in student.attempts.get(scenario.id, Attempt()).rules.get(repair.id, ())
+        if repair.is_accepted(rule)
+    }
+
+
+def different_rules(members: Iterable[Student], scenario: Scenario, repair: Repair) -> list[str]:
+    """Return the different rules that one student's members have tested, in order."""
     # A student who began under two names has two members, and the earlier one has the first rule.
     attempts = [each.attempts.get(scenario.id, Attempt()) for each in sorted(members, key=lambda each: each.began)]
-    rules = list(dict.fromkeys(rule for each in attempts for rule in each.rules.get(repair.id, ())))
+    # A rule of another revision of the lesson may mean nothing in this one.
+    rules = (rule for each in attempts for rule in each.rules.get(repair.id, ()) if repair.accepts(rule, ()))
+    return list(dict.fromkeys(rules))
+
+
+def count_tries(members: Sequence[Student], scenario: Scenario, repair: Repair) -> RoundTries | None:
+    """Summarize the work of one student's members, or return None if they have no rules or hints yet."""
+    attempts = [each.attempts.get(scenario.id, Attempt()) for each in members]
+    rules = different_rules(members, scenario, repair)
     if not rules and not any(each.hints for each in attempts):
         return None
     steps = scenario.steps[repair.first_step : repair.step + 1]
     hints = [(max(each.hints.get(step.id, 0) for each in attempts), len(step.hints)) for step in steps]
     return {
         "first_rule": repair.describe(rules[0]) if rules else "",
-        "mistakes": repair.mistakes(rules[0]) if rules else [],
+        "mistakes": [each.says for each in repair.mistakes(rules[0])] if rules else [],
         "is_first_accepted": bool(rules) and repair.is_accepted(rules[0]),
         "is_solved": any(map(repair.is_accepted, rules)),
         "tries": len(rules),

@@ -11,9 +11,9 @@ from types import MappingProxyType
 from typing import Final
 
 from raft_core.variant.base import Variant
-from raft_core.variant.choices import log_cases, quorums, terms
+from raft_core.variant.choices import changes, log_cases, quorums, terms
 
 CHOICES: Final[Mapping[str, Variant]] = MappingProxyType(
-    {variant.name: variant for variant in (*quorums.CHOICES, *terms.CHOICES, *log_cases.CHOICES)}
+    {variant.name: variant for variant in (*quorums.CHOICES, *terms.CHOICES, *log_cases.CHOICES, *changes.CHOICES)}
 )
 """These variants by name."""

@@ -17,6 +17,10 @@ def _counts_votes(node: Node) -> bool:
     return not isinstance(node.role, Leader)
 
 
+def _counts_copies(node: Node) -> bool:
+    return isinstance(node.role, Leader)
+
+
 def _counts_older_entry(node: Node) -> bool:
     """Return whether the first entry that a leader has yet to commit is from an earlier term."""
     index = node.commit_index + 1
@@ -47,6 +51,20 @@ CHOICES: Final = (
         "5.2",
         "election_safety",
         partial(_require, _half, _counts_votes),
+    ),
+    choice(
+        "elects_with_three",
+        "Wins an election with three votes, however many servers there are",
+        "5.2",
+        "liveness",
+        partial(_require, lambda _: 3, _counts_votes),
+    ),
+    choice(
+        "commits_with_two",
+        "Commits an entry that two servers have, however many there are",
+        "5.3",
+        "commit_backing",
+        partial(_require, lambda _: 2, _counts_copies),
     ),
     choice(
         "elects_with_all",

@@ -80,10 +80,11 @@ const drawTerms = (lab, terms, current) =>
  * opened again.
  * @param {import("./types.js").Demonstration & {harm?: Harm, terms?: Caption[]}} demonstration
  * @param {string} [home] where the lab's logo leads, if not to the catalogue
+ * @param {string} [backSays] the label of the way back, if that leads to no problem
  */
-export async function showInLab({ title, caption, script, start, tab, harm, terms }, home) {
+export async function showInLab({ title, caption, script, start, tab, harm, terms }, home, backSays) {
   const { room, key } = await openRoom({ script });
-  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, home, harm, terms });
+  saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, backSays, home, harm, terms });
   location.assign(at(`/lab?demonstration=${start}#${new URLSearchParams({ room, key })}`));
 }
 
@@ -149,6 +150,7 @@ export async function createDemonstration(root, room, start, shared) {
     caption = "",
     tab = null,
     back = at("/practice"),
+    backSays = t("Back to the problem"),
     home = null,
     harm = null,
     terms = null,
@@ -156,7 +158,7 @@ export async function createDemonstration(root, room, start, shared) {
     readFromTab(`demonstration.${room}`) ?? {};
   const panel = mount(html`<div class="demonstration"></div>`);
   const topTitle = terms ? t("Your logs") : title;
-  const backLabel = terms ? t("Back to your logs") : harm ? t("Back to your cluster") : t("Back to the problem");
+  const backLabel = terms ? t("Back to your logs") : harm ? t("Back to your cluster") : backSays;
   /** @type {Lab|null} */
   let lab = null;
   /**

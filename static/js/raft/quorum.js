@@ -92,6 +92,8 @@ const majorityOf = (voters) => Math.floor(voters / 2) + 1;
 const VOTES_NEEDED = {
   elects_with_half: (voters) => Math.ceil(voters / 2),
   elects_with_all: (voters) => voters,
+  elects_with_three: () => 3,
+  commits_with_two: majorityOf,
   commits_alone: majorityOf,
   waits_for_all: majorityOf,
   own_entries_need_all: majorityOf,

@@ -36,6 +36,17 @@ export const withOption = ({ blanks }, rule, blank, option) =>
 export const votesFor = (bars, blank, option) => bars.find(({ choice }) => choice === `${blank.id}=${option}`);
 
 /**
+ * Return the options of a blank that share the most votes, or none if there is no tie. The class tests the first.
+ * @param {Bar[]} bars
+ * @param {Blank} blank
+ */
+export function tiedOptions(bars, blank) {
+  const counts = blank.options.map(({ id }) => votesFor(bars, blank, id)?.count ?? 0);
+  const tied = blank.options.filter((_, at) => counts[at] > 0 && counts[at] === Math.max(...counts));
+  return tied.length > 1 ? tied : [];
+}
+
+/**
  * Return the untested rule to try after one has failed. It changes the marked choice and as few others as possible, to
  * the options with the most votes.
  * @param {RuleForm} form

@@ -408,11 +408,15 @@
 
 /**
  * The first step of an attack that a repair changes: what happened there before, what happens now, and why.
+ *
+ * `server` is the one that acts differently. If it refuses the next move, `refused_us` is that move's time.
  * @typedef {object} Difference
  * @property {number} position
  * @property {string} before
  * @property {string} now
  * @property {string|null} why
+ * @property {string|null} server
+ * @property {number|null} refused_us
  */
 
 /**
@@ -427,7 +431,8 @@
  * The test of a repair on a branch.
  *
  * The lab makes the `moves` of the learner's attack in the phase `replay`, and those of its own in `attack`. They
- * are over at `ends_us`. In the phase `search`, the learner attacks with the moves that are `offered`.
+ * are over at `ends_us`. In the phase `search`, the learner attacks with the moves that are `offered`. A form's
+ * accepted rule meets the learner's attack in the phase `attack` too, and then the test `is_own`.
  * @typedef {object} RepairTest
  * @property {"replay"|"search"|"attack"} phase
  * @property {PlannedMove[]} moves
@@ -435,6 +440,7 @@
  * @property {number} ends_us
  * @property {Difference|null} difference
  * @property {HarmfulDecision|null} decision
+ * @property {boolean} is_own
  */
 
 /**
@@ -458,10 +464,13 @@
 
 /**
  * The form in which a learner builds a rule. A rule, such as `start`, is an option of each blank, joined by `+`.
+ *
+ * `given` states the conditions that belong to every rule.
  * @typedef {object} RuleForm
  * @property {Blank[]} blanks
  * @property {string} start
  * @property {RuleTable|null} table
+ * @property {string} given
  */
 
 /**
@@ -477,12 +486,20 @@
  */
 
 /**
+ * An attack that an accepted rule survives: the choices that it `beats`, and the answer that plays it.
+ * @typedef {object} SurvivedAttack
+ * @property {string} beats
+ * @property {string} answer
+ */
+
+/**
  * The state of a repair question: the test on this branch, and the options or rules that have failed on any.
  * @typedef {object} RepairStatus
  * @property {RepairTest|null} test
  * @property {string[]} failed
  * @property {RuleForm|null} form
  * @property {RuleVerdict|null} verdict
+ * @property {SurvivedAttack[]} [survived]
  */
 
 /**
@@ -501,8 +518,8 @@
  * same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is
  * absent unless the run went as the lesson expects.
  *
- * A design with `repair` is tested where the step before it began. An option's ID replays the learner's attack,
- * `ID/search` lets the learner attack it, and `ID/attack` runs the lab's attack.
+ * The kinds `repair` and `form` are designs that have `repair`, and are tested where the step before them began. An
+ * option's ID replays the learner's attack, `ID/search` lets the learner attack it, and `ID/attack` runs the lab's.
  * @typedef {object} Question
  * @property {string} id
  * @property {string} kind

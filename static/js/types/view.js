@@ -201,6 +201,7 @@
  *   the run waits; a user who can close it does not answer
  * @property {{title: string, href: string}[]} [parents] the pages of the course and the assignment, which replace links
  *   to the catalogue
+ * @property {Record<string, string>} [rules] the accepted rules in a homework's record, by `scenario/question`
  * @property {boolean} [gradesChallenge] the assignment has its own, graded copy of the scenario's challenge
  * @property {(step: string, opened: number) => void} [onHint] called with the number of a step's open hints
  * @property {string} [goOnSays] the label for `goOn` when it does not lead to another scenario

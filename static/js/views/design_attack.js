@@ -1,6 +1,7 @@
 // The explorer's live attack on a learner's design: a dot for each schedule, and the verdict.
 
 import { ask, onRejection } from "../api/client.js";
+import { at } from "../page/base.js";
 import { button } from "../page/buttons.js";
 import { html, render } from "../page/html.js";
 import { t } from "../words/translate.js";
@@ -18,13 +19,13 @@ export class DesignAttack {
   #isRunning = false;
   #isCancelled = false;
   #error = "";
-  /** @type {{says: string, scenario: string|null}|null} */
+  /** @type {{says: string, scenario: string|null, clash: string[], script: string|null}|null} */
   #broken = null;
 
   /**
    * @param {Element} place
    * @param {{lesson: string, rules: string[], isComplete: boolean}} design
-   * @param {(scenario: string) => Template} blame draws the link to the round whose first rule did the harm
+   * @param {(scenario: string) => Template} blame draws the link to the round whose rule did the harm
    */
   constructor(place, design, blame) {
     this.place = place;
@@ -61,10 +62,28 @@ export class DesignAttack {
     }
   }
 
+  /**
+   * @param {string} title
+   * @param {string} caption
+   * @param {string} script
+   */
+  async #watch(title, caption, script) {
+    const { showInLab } = await import("../practice/show_me.js");
+    try {
+      await showInLab({ title, caption, script, start: 0, tab: null }, at("/"), t("Back to your rules"));
+    } catch {
+      this.#error = t("The demonstration could not be loaded.");
+      this.#draw();
+    }
+  }
+
   #verdict() {
     if (this.#broken) {
-      const { says, scenario } = this.#broken;
-      return html`<p><b>${t("Broken.")}</b>${" "}${says}</p>${scenario && this.blame(scenario)}`;
+      const { says, scenario, clash, script } = this.#broken;
+      const heading = clash.length > 1 ? t("These rules hold alone, but not together.") : t("Broken.");
+      const watch = script && button(t("Watch this run"), () => this.#watch(heading, says, script), { icon: "play" });
+      const links = [...clash, ...scenario ? [scenario] : []].map((each) => html`<p>${this.blame(each)}</p>`);
+      return html`<p><b>${heading}</b>${" "}${says}</p>${watch}${links}${this.#error && html`<p>${this.#error}</p>`}`;
     }
     if (this.#isRunning) return html`<p>${t("Crashing servers, cutting links, delaying messages…")}</p>`;
     const says = this.design.isComplete
@@ -76,7 +95,7 @@ export class DesignAttack {
   #draw() {
     if (this.#isCancelled) return;
     const [count, done] = [this.#survived, this.#survived - this.#first];
-    const look = (/** @type {number} */ at) => at < done ? "survived" : at === done && this.#broken ? "broken" : "";
+    const look = (/** @type {number} */ dot) => dot < done ? "survived" : dot === done && this.#broken ? "broken" : "";
     const more = button(t("Attack again"), () => this.run(), {
       look: "sm",
       icon: "bolt",
@@ -89,7 +108,7 @@ export class DesignAttack {
         ${more}
       </div>
       <div class="attack-dots" aria-hidden="true">
-        ${Array.from({ length: SCHEDULES }, (_, at) => html`<i class="${look(at)}"></i>`)}
+        ${Array.from({ length: SCHEDULES }, (_, dot) => html`<i class="${look(dot)}"></i>`)}
       </div>
       <div class="attack-verdict" role="status">${this.#verdict()}</div>
     `;

@@ -138,7 +138,11 @@ def test_staff_see_the_tries_and_hints_of_a_round_and_merge_its_student(page, wa
             re.compile("Ben Stone.*2 tries.*First rule failed", re.DOTALL),
         ]
     )
-    expect(page.locator(".round-rule b")).to_contain_text("shorter")
+    expect(page.locator(".round-rule mark")).to_contain_text("shorter")
+    page.get_by_role("button", name="Watch the attack").first.click()
+    expect(page.locator(".demonstration")).to_contain_text("Same term, shorter: Vote.")
+    page.get_by_role("link", name="Back", exact=True).click()
+    page.get_by_text("Each student's first rule, tries and hints").click()
     page.get_by_role("link", name="Ben Stone").click()
     page.get_by_role("button", name="Merge into another student").click()
     page.get_by_label("The work counts for").select_option(label="Wei Wang (S3) · w1@example.edu")

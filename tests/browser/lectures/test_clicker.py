@@ -228,10 +228,11 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
                 for text in ("The class tests:", "What you voted for fails"):
                     expect(phone.get_by_text(text)).to_be_in_viewport()
                 expect(phone.locator(".own-vote .marked")).to_have_attribute("data-blank", form.verdict(own).blank)
+                expect(phone.get_by_text("You chose this too")).to_have_count(int(scenario == "the-read"))
             hall.press(hall.projector)
         assert has_fallen
-        frames.check_at_rest(hall.projector, "sheet")
-        expect(slide).to_contain_text(form.options[0].rule)
+        frames.check_at_rest(hall.projector, "figure")
+        expect(hall.projector.locator(".figure-note")).to_be_visible()
         assert not frames.faults, frames.report()
 
 

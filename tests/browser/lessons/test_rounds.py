@@ -8,10 +8,10 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.axe import violations_in_both_themes
-from tests.browser.round_player import BY_LENGTH, ROUNDS, KeyboardPlayer, RoundPlayer, TouchPlayer
+from tests.browser.round_player import BY_LENGTH, LESSON, ROUNDS, KeyboardPlayer, RoundPlayer, TouchPlayer
 
 WHOSE_LOG = next(each for each in ROUNDS if each.id == "whose-log")
-WRONG_RULES = {"the-read": "at-once+new", "the-change": "joint+at-once"}
+WRONG_RULES = {"the-read": "at-once+new", "the-change": "joint+at-once+own-entry"}
 """Mistakes with a difference at the verdict's own step, or a crowded stage. Other rounds test the broken rule."""
 
 
@@ -37,9 +37,16 @@ def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, ro
         expect(page.get_by_role("paragraph").filter(has_text="S1 starts another change").first).to_be_visible()
     player.finish()
     assert not frames.faults, frames.report()
+    if round_ is ROUNDS[0]:
+        player.press("Play the rest")
+        expect(player.panel.locator(".move-list .current")).to_contain_text("Read x")
+        player.panel.locator(".survived > summary").click()
+        player.panel.locator(".survived li", has_text="on two servers").get_by_role("button").click()
+        player.see("The rule holds.")
+        expect(page.locator(".figure-note")).to_contain_text("S1 left x = 2 uncommitted.")
     if round_ is WHOSE_LOG:
         offline = player.lab.open_offline_page(tmp_path).lesson
-        for text in (round_.steps[1].goals[0].title, "The rule holds.", player.repair.options[0].rule):
+        for text in (round_.steps[1].goals[0].title, "Your rule stops your attack."):
             offline.get_by_role("button", name="Next").click()
             expect(offline).to_contain_text(text)
 
@@ -80,3 +87,14 @@ def test_a_round_is_played_with_the_learners_own_moves(new_context, server, fram
     expect(player.panel.locator(".marked")).to_have_count(0)
     player.finish()
     assert not frames.faults, frames.report()
+
+
+def test_the_finale_shows_the_run_in_which_two_accepted_rules_clash(page, server):
+    rules = ",".join(round_.questions[0].right_options[0] for round_ in ROUNDS).replace("+", "%2B")
+    page.goto(f"{server.url}/recap/{LESSON}#rules={rules}")
+    verdict = page.locator(".attack-verdict")
+    expect(verdict).to_contain_text("These rules hold alone, but not together. A read waits")
+    expect(verdict.get_by_role("link")).to_have_text([re.compile("round 7"), re.compile("round 8")])
+    verdict.get_by_role("button", name="Watch this run").click()
+    expect(page.locator(".demonstration")).to_contain_text("A read waits")
+    expect(page.get_by_role("link", name="Back to your rules")).to_be_visible()

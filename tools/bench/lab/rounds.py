@@ -79,6 +79,8 @@ def _try_repairs(lab: LabPage, scenario: Scenario) -> list[float]:
     (form,) = scenario.repairs.values()
     wrong = next(rule for rule in form.rules() if not form.is_accepted(rule))
     for rule in (wrong, *form.right_options):
+        if not box.get_by_role("radiogroup").or_(box.get_by_role("switch")).count():
+            box.get_by_role("button", name="Change the rule").click()
         for control in controls_to_change(box, rule):
             control.click()
         waits.append(_time(lab, box.get_by_role("button", name="Test this rule"), ".rule-status:not(.outdated)"))

@@ -101,6 +101,10 @@ class Question(ABC):
         """Return whether `choice` is correct, given the outcome."""
         return choice == came_true
 
+    def decide_early(self, choice: str | None, steps: int) -> str | None:
+        """Return the outcome if it follows from the answer alone, this many steps after the question."""
+        return None
+
     def is_expected(self, choice: str | None, came_true: str) -> bool:
         """Return whether an outcome agrees with the author's answer."""
         return self.is_right(self.right_choice, came_true)

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
-from itertools import product
+from itertools import chain, product
 from math import prod
 from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from app.learning.lessons.error import LessonError
 from app.learning.lessons.questions.base import NamedText
+from app.learning.lessons.questions.design import STANDS
 from app.learning.lessons.questions.form_parts import HARMS, Blank, RuleVerdicts, StoredAttack, Table, combined_script
 from app.learning.lessons.questions.options import Option
-from app.learning.lessons.questions.repair import Phase, Repair, Verdict, beaten_rule, option_id
+from app.learning.lessons.questions.repair import Mistake, Repair, Verdict
+from app.learning.lessons.questions.repair_answer import RepairAnswer, rule_of
 
 if TYPE_CHECKING:
     from app.learning.lessons.questions.source import Source
@@ -30,27 +32,31 @@ LAST_READER: Final = "c2"
 class RuleForm(Repair):
     """A repair that the learner builds. A *rule* is the ID of one option of each blank, joined by `+`.
 
-    A rule takes the place of a repair's option ID. `RULE` and `RULE/attack` run the lab's attack, `RULE/attack/OTHER`
-    runs the one that has beaten another rule, and `RULE/search` lets the learner attack.
+    A rule takes the place of a repair's option ID. An accepted rule meets the learner's own attack, or the one that
+    beats another rule. `given` has the conditions that hold whatever the learner chooses.
 
-    `options` are the accepted rules, and `names` their names in the lesson. Any other rule falls to the first attack
-    that is aimed at it. `lessons check` proves both by running every rule, so a verdict needs no simulation.
+    `options` are the accepted rules, and `names` their other names in the lesson and in earlier revisions. Any other
+    rule falls to the first attack that is aimed at it. `lessons check` proves both by running every rule, so a verdict
+    needs no simulation.
     """
 
     blanks: tuple[Blank, ...]
     table: Table | None
     start: str
-    names: tuple[str, ...]
+    attacks: tuple[StoredAttack, ...]
+    names: tuple[tuple[str, ...], ...]
     attack_steps: int
+    given: str
 
-    own_fields = ("start", "falls", "steps", "rows", "columns", "labels")
+    kind = "form"
+    own_fields = ("given", "start", "falls", "steps", "rows", "columns", "labels")
     inner_fields: ClassVar = {
         "blank": ("logs",),
         "option": ("do", "moves"),
         "attack": ("against", "do", "then", "at", "harm", "instead"),
-        "accepted": ("choices", "name", "rule"),
+        "accepted": ("choices", "name", "rule", "was"),
     }
-    ends_with_read = True
+    first_phase = "attack"
 
     @classmethod
     def parse(cls, source: Source) -> RuleForm:
@@ -62,7 +68,7 @@ class RuleForm(Repair):
             raise source.invalid("steps", "the number of steps before this one in which the learner attacks")
         blanks = _parse_blanks(source)
         accepted = list(source.inner("accepted", MAX_RULES, minimum=1))
-        options = tuple(_parse_accepted(inner, blanks) for inner in accepted)
+        options = tuple(_parse_accepted(inner, blanks, source.text("given")) for inner in accepted)
         return cls(
             **source.common,
             answer=",".join(option.id for option in options),
@@ -75,7 +81,8 @@ class RuleForm(Repair):
             table=Table.parse(source, blanks) if "rows" in source or "columns" in source else None,
             start=_parse_rule(source, "start", blanks),
             attacks=tuple(StoredAttack.parse(inner, blanks) for inner in source.inner("attack", MAX_RULES, minimum=1)),
-            names=tuple(inner.block.name for inner in accepted),
+            names=tuple((inner.block.name, *inner.get("was").split()) for inner in accepted),
+            given=source.text("given"),
             attack_steps=int(steps),
         )
 
@@ -87,16 +94,22 @@ class RuleForm(Repair):
     @property
     def accepted(self) -> dict[str, Option]:
         """The accepted rules, by their choices and also by their names."""
-        return {option.id: option for option in self.options} | dict(zip(self.names, self.options, strict=True))
+        named = {name: option for names, option in zip(self.names, self.options, strict=True) for name in names}
+        return {option.id: option for option in self.options} | named
+
+    @property
+    def parts(self) -> Sequence[Option]:
+        return [option for blank in self.blanks for option in blank.options]
 
     def rules(self) -> Iterator[str]:
         return map("+".join, product(*(blank.by_id for blank in self.blanks)))
 
     def chosen(self, choice: str) -> dict[str, str]:
         """Return the option of each blank, by their IDs."""
-        return dict(zip((blank.id for blank in self.blanks), option_id(choice).split("+"), strict=True))
+        return dict(zip((blank.id for blank in self.blanks), rule_of(choice).split("+"), strict=True))
 
     def attacks_on(self, choice: str) -> list[StoredAttack]:
+        """Return the attacks that are aimed at a rule. The lab plays the first."""
         chosen = self.chosen(choice)
         return [] if self.is_accepted(choice) else [attack for attack in self.attacks if attack.is_aimed_at(chosen)]
 
@@ -109,16 +122,33 @@ class RuleForm(Repair):
             return Verdict(rule.id, rule.says, False, heading, attack.blank, attack.says, attack.instead)
         return Verdict(rule.id, rule.says, False, "", None, None, "")
 
-    def mistakes(self, choice: str) -> list[str]:
-        """Return the sentence of each choice that an attack is aimed at, beginning with the marked one."""
-        chosen = self.chosen(choice)
-        blamed = dict.fromkeys(attack.blank for attack in self.attacks_on(choice))
-        return [self._sentence(blank, chosen[blank]) for blank in blamed]
+    def victim_of(self, attack: StoredAttack) -> str:
+        """Return a rule that an attack beats, with no other mistake if there is such a rule."""
+        nearest = ("+".join((self.chosen(right) | dict(attack.against)).values()) for right in self.right_options)
+        return next(rule for rule in chain(nearest, self.rules()) if self.attacks_on(rule)[:1] == [attack])
 
-    def describe_change(self, choice: str) -> str:
-        chosen, attack = self.chosen(choice), self.attacks_on(beaten_rule(choice))[0]
-        changed = (self._sentence(blank, chosen[blank]) for blank, option in attack.against if chosen[blank] != option)
-        return next(changed, "")
+    def mistakes(self, choice: str) -> list[Mistake]:
+        """Return each choice that an attack is aimed at, beginning with the marked one."""
+        chosen, blamed = self.chosen(choice), dict[str, StoredAttack]()
+        for attack in self.attacks_on(choice):
+            blamed.setdefault(attack.blank, attack)
+        return [
+            Mistake(self._sentence(blank, chosen[blank]), attack.instead, self.victim_of(attack))
+            for blank, attack in blamed.items()
+        ]
+
+    def describe_aim(self, attack: StoredAttack) -> str:
+        """Return the choices that an attack needs, in words."""
+        return _join([self._sentence(blank, option) for blank, option in attack.against])
+
+    def changes(self, rule: str, earlier: str) -> list[tuple[str, str]]:
+        """Return each sentence in which a rule differs from an earlier one, and the rule without that change."""
+        chosen, before = self.chosen(rule), self.chosen(earlier)
+        return [
+            (self._sentence(blank, option), "+".join((chosen | {blank: before[blank]}).values()))
+            for blank, option in chosen.items()
+            if option != before[blank]
+        ]
 
     def _sentence(self, blank: str, option: str) -> str:
         return next(each for each in self.blanks if each.id == blank).filled(option)
@@ -127,36 +157,25 @@ class RuleForm(Repair):
         """Return any rule as an option. Raises KeyError if it is not one of this form."""
         if self.is_accepted(option):
             return Repair.option(self, option)
-        if not _is_rule(option_id(option), self.blanks):
+        if not _is_rule(rule_of(option), self.blanks):
             raise KeyError(option)
-        return _combine(option_id(option), self.blanks)
+        return _combine(rule_of(option), self.blanks)
 
-    def phase(self, choice: str) -> Phase:
-        return "search" if choice == f"{option_id(choice)}/search" else "attack"
+    def can_test(self, answer: RepairAnswer) -> bool:
+        if answer.beaten and not (_is_rule(answer.beaten, self.blanks) and self.attacks_on(answer.beaten)):
+            return False
+        return self.is_accepted(answer.rule) if answer.beaten or answer.stop else _is_rule(answer.rule, self.blanks)
 
-    def replays_own_attack(self, choice: str) -> bool:
-        return self.phase(choice) == "attack" and self.is_accepted(choice) and not beaten_rule(choice)
-
-    def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
-        match choice.split("/"):
-            case [rule] | [rule, "attack" | "search"]:
-                return _is_rule(rule, self.blanks)
-            case [rule, "attack", beaten]:
-                return self.is_accepted(rule) and _is_rule(beaten, self.blanks) and bool(self.attacks_on(beaten))
-        return False
+    def decide_early(self, choice: str | None, steps: int) -> str | None:
+        """Accept a rule at its answer's stop. `lessons check` has proved that it survives the rest."""
+        return STANDS if choice is not None and 0 < self.read(choice).stop <= steps else None
 
     def legal(self, candidates: Sequence[str]) -> str:
         return _pattern(self.blanks)
 
-    def after(self, choice: str, failed: Sequence[str]) -> str:
-        """Make an accepted rule meet the attack that has won last."""
-        beaten = [option_id(each) for each in failed if self.phase(each) == "attack"]
-        rematch = f"{option_id(choice)}/attack/{beaten[-1]}" if beaten else ""
-        return rematch if self.phase(choice) == "attack" and self.accepts(rematch, ()) else choice
-
     def instead(self, choice: str) -> str:
         """Explain the lab's attack. The learner's own may have used another mistake, so it gets no explanation."""
-        return self.verdict(choice).feedback if self.phase(choice) == "attack" else ""
+        return self.verdict(choice).feedback if self.read(choice).phase == "attack" else ""
 
     def describe(self, choice: str) -> str:
         return self.option(choice).says if self.accepts(choice, ()) else Repair.describe(self, choice)
@@ -165,10 +184,7 @@ class RuleForm(Repair):
         return []
 
     def corrections(self) -> list[tuple[str, str]]:
-        return [
-            (" ".join(self._sentence(blank, option) for blank, option in each.against), f"{each.says} {each.instead}")
-            for each in self.attacks
-        ]
+        return [(self.describe_aim(each), f"{each.says} {each.instead}") for each in self.attacks]
 
     def form(self) -> dict[str, Any]:
         blanks = [
@@ -180,7 +196,8 @@ class RuleForm(Repair):
             }
             for blank in self.blanks
         ]
-        return {"blanks": blanks, "start": self.start, "table": asdict(self.table) if self.table else None}
+        table = asdict(self.table) if self.table else None
+        return {"blanks": blanks, "start": self.start, "table": table, "given": self.given}
 
     def frame_fields(self, choice: str | None) -> dict[str, Any]:
         fields = Repair.frame_fields(self, choice)
@@ -188,6 +205,7 @@ class RuleForm(Repair):
         return fields
 
     def texts(self) -> Iterator[NamedText]:
+        yield NamedText("what is given", self.given)
         for blank in self.blanks:
             yield NamedText(f"blank {blank.id}", blank.says, "line")
             yield from (NamedText(f"option {option.id}", option.says, "line") for option in blank.options)
@@ -210,11 +228,15 @@ def _pattern(blanks: Sequence[Blank]) -> str:
     return "+".join(f"({'|'.join(blank.by_id)})" for blank in blanks)
 
 
+def _join(sentences: Sequence[str]) -> str:
+    # Chinese has no space between sentences.
+    return " ".join(filter(None, sentences)).replace("。 ", "。")
+
+
 def _combine(rule: str, blanks: Sequence[Blank]) -> Option:
     chosen = list(zip(blanks, rule.split("+"), strict=True))
     options = [blank.by_id[option] for blank, option in chosen]
-    # Chinese has no space between sentences.
-    says = " ".join(blank.filled(option) for blank, option in chosen).replace("。 ", "。")
+    says = _join([blank.filled(option) for blank, option in chosen])
     moves = tuple(move for option in options for move in option.moves)
     return Option(rule, says, "", "", "", (combined_script(options),), moves=moves)
 
@@ -236,8 +258,8 @@ def _parse_rule(source: Source, key: str, blanks: Sequence[Blank]) -> str:
     return rule
 
 
-def _parse_accepted(source: Source, blanks: Sequence[Blank]) -> Option:
+def _parse_accepted(source: Source, blanks: Sequence[Blank], given: str) -> Option:
     source.required("name")
     option = _combine(_parse_rule(source, "choices", blanks), blanks)
     says = source.text("rule") or option.says
-    return replace(option, says=says, because=source.prose(), rule=says, rule_name=source.text("name"))
+    return replace(option, says=says, because=source.prose(), rule=_join([says, given]), rule_name=source.text("name"))

@@ -3,23 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, ClassVar, Final, Literal
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any, ClassVar
 
 from app.learning.lessons.questions.design import Design
-from app.learning.lessons.questions.form_parts import StoredAttack
 from app.learning.lessons.questions.options import (
     MAX_OPTIONS,
     Option,
     parse_option,
     require_explanations,
 )
+from app.learning.lessons.questions.repair_answer import Phase, RepairAnswer, rule_of
 
 if TYPE_CHECKING:
     from app.learning.lessons.questions.source import Source
-
-Phase = Literal["replay", "search", "attack"]
-_PHASES: Final[Mapping[str, Phase]] = {"": "replay", "/search": "search", "/attack": "attack"}
 
 
 @dataclass(slots=True, frozen=True)
@@ -39,6 +36,15 @@ class Verdict:
 
 
 @dataclass(slots=True, frozen=True)
+class Mistake:
+    """A wrong choice in words, why it is wrong, and a rule that falls because of it."""
+
+    says: str
+    why: str
+    rule: str
+
+
+@dataclass(slots=True, frozen=True)
 class Repair(Design):
     """A design that replaces the rule which the learner has broken in the step before.
 
@@ -46,16 +52,14 @@ class Repair(Design):
     the learner's attack, `ID/search` lets the learner attack again, and `ID/attack` runs the lab's attack.
     """
 
-    attacks: tuple[StoredAttack, ...] = field(default=(), kw_only=True)
-    """The lab's attacks, unless each option has its own."""
-
+    kind = "repair"
     own_fields: ClassVar[tuple[str, ...]] = ("stands", "falls")
     inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {
         "option": ("do", "then", "moves", "because", "instead", "rule", "name")
     }
     rewinds = True
-    ends_with_read: ClassVar[bool] = False
-    """Whether the lab adds a read to the attack on an accepted rule, to show that the cluster still works."""
+    first_phase: ClassVar[Phase] = "replay"
+    """The phase of an answer that names only its rule."""
 
     @classmethod
     def parse(cls, source: Source) -> Repair:
@@ -75,58 +79,54 @@ class Repair(Design):
         """The repairs that are listed on the learner's sheet, by their IDs."""
         return {option.id: option for option in self.options if option.rule}
 
+    @property
+    def parts(self) -> Sequence[Option]:
+        """Everything that a learner can choose."""
+        return self.options
+
+    def read(self, choice: str) -> RepairAnswer:
+        """Parse an answer. Raises ValueError."""
+        return RepairAnswer.parse(choice, self.first_phase)
+
     def rules(self) -> Iterator[str]:
         """Yield the ID of every rule that a learner can test."""
         return (option.id for option in self.options)
 
     def is_accepted(self, choice: str) -> bool:
         """Return whether the rule of an answer is a right one."""
-        return option_id(choice) in self.right_options
-
-    def attacks_on(self, choice: str) -> list[StoredAttack]:
-        """Return those of `attacks` that are aimed at a rule. The lab plays the first."""
-        return []
+        return rule_of(choice) in self.right_options
 
     def verdict(self, choice: str) -> Verdict:
         """Return what the lab's attack does to a rule. Nothing is simulated, because `lessons check` has proved it."""
         rule, holds = self.option(choice), self.is_accepted(choice)
         return Verdict(rule.id, rule.says, holds, "", None, None, rule.because if holds else rule.instead)
 
-    def replays_own_attack(self, choice: str) -> bool:
-        """Return whether an answer is tested with the moves by which the learner broke the old rule."""
-        return self.phase(choice) == "replay"
-
-    def phase(self, choice: str) -> Phase:
-        """Return the phase in which an answer tests its option."""
-        return _PHASES[choice.removeprefix(option_id(choice))]
-
-    def after(self, choice: str, failed: Sequence[str]) -> str:
-        """Return the answer to record, given those that have fallen so far, in order."""
-        return choice
-
     def option(self, option: str) -> Option:
-        return Design.option(self, option_id(option))
+        return Design.option(self, rule_of(option))
 
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
-        choices = (f"{option.id}{suffix}" for option in self.options for suffix in _PHASES)
-        return choice in choices
+        try:
+            return self.can_test(self.read(choice))
+        except ValueError:
+            return False
+
+    def can_test(self, answer: RepairAnswer) -> bool:
+        """Return whether an answer names a rule and a test of this question."""
+        return answer.rule in self.rules() and not (answer.beaten or answer.stop)
 
     def is_expected(self, choice: str | None, came_true: str) -> bool:
-        return Design.is_expected(self, choice and option_id(choice), came_true)
+        return Design.is_expected(self, choice and rule_of(choice), came_true)
 
-    def mistakes(self, choice: str) -> list[str]:
-        """Return the wrong parts of a rule in words, or nothing if it is accepted."""
-        return [] if self.is_accepted(choice) else [self.describe(choice)]
-
-    def describe_change(self, choice: str) -> str:
-        """Return the part of a rule that stops the attack which has beaten another rule, or "" if that is unknown."""
-        return ""
+    def mistakes(self, choice: str) -> list[Mistake]:
+        """Return the wrong parts of a rule, or nothing if it is accepted."""
+        rule = self.option(choice)
+        return [] if self.is_accepted(choice) else [Mistake(rule.says, rule.instead, rule.id)]
 
     def describe(self, choice: str) -> str:
-        return Design.describe(self, option_id(choice))
+        return Design.describe(self, rule_of(choice))
 
     def frame_fields(self, choice: str | None) -> dict[str, Any]:
-        return {"chosen": choice and option_id(choice), "repair": {"test": None, "failed": []}}
+        return {"chosen": choice and rule_of(choice), "repair": {"test": None, "failed": []}}
 
     def check_asked(self, showing: Sequence[str]) -> str:
         """Report nothing, because a repair is asked when the harm has been done."""
@@ -138,13 +138,3 @@ def _parse_option(source: Source, answers: Sequence[str]) -> Option:
         source.required(key)
     then, rule, name = source.directives("then"), source.text("rule"), source.text("name")
     return replace(parse_option(source), then=then, moves=source.moves(), rule=rule, rule_name=name)
-
-
-def option_id(choice: str) -> str:
-    """Return the ID of the option that an answer to a repair tests."""
-    return choice.partition("/")[0]
-
-
-def beaten_rule(choice: str) -> str:
-    """Return the other rule whose attack an answer meets, or ""."""
-    return choice.partition("/attack/")[2]

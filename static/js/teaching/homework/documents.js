@@ -71,6 +71,7 @@
  * An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
  *
  * `points` is null until the work is handed in and graded. `shares` is null if the lesson no longer exists.
+ * `rules` has the student's accepted rule in each round, by `scenario/question`.
  * @typedef {object} Own
  * @property {string} homework
  * @property {string} code
@@ -91,6 +92,7 @@
  * @property {ExerciseProgress[]} exercises
  * @property {Points|null} points
  * @property {{[key: string]: Taken}} taken
+ * @property {{[key: string]: string}} rules
  * @property {number|null} handed_in
  * @property {boolean} ahead
  * @property {number} files

@@ -63,6 +63,7 @@ export class Working {
       // Hints cost no points, so a failure to record one must not disturb the student.
       onHint: (step, opened) =>
         ask("POST", `/${this.own.homework}/hints`, { scenario: this.scenario, step, opened }).catch(() => {}),
+      rules: this.own.rules,
       gradesChallenge: this.own.exercises.length > 0,
     };
     lab.uiState.inClass.parents = [...courseCrumbs(this.own.course, false), {

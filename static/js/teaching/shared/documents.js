@@ -950,10 +950,12 @@
  */
 
 /**
- * A wrong choice, with the number of students whose first rule had it.
+ * A wrong choice, with the number of students whose first rule had it. `script` has the attack on it.
  * @typedef {object} CommonMistake
  * @property {string} says
  * @property {number} students
+ * @property {string} why
+ * @property {string|null} script
  */
 
 /**

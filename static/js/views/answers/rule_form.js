@@ -3,7 +3,7 @@
 
 import { classes, html, icon } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
-import { chosenIn, GAP, votesFor, withOption } from "../../raft/rule_forms.js";
+import { chosenIn, GAP, tiedOptions, votesFor, withOption } from "../../raft/rule_forms.js";
 import { t } from "../../words/translate.js";
 import { option } from "./option.js";
 
@@ -137,21 +137,37 @@ function drawTable(state, { rows, rows_title, columns, columns_title }) {
 }
 
 /**
+ * Name each tie in the class's vote, unless the rule that is tested has moved on from its first option.
+ * @param {Pick<FormState, "form"|"rule"|"votes">} state
+ */
+const drawTies = ({ form, rule, votes }) =>
+  form.blanks.map((blank) => {
+    const [first, ...others] = tiedOptions(votes?.bars ?? [], blank);
+    if (!first || (rule !== null && chosenIn(form, rule, blank) !== first)) return null;
+    const values = {
+      first: form.table ? blank.says.replace(GAP, first.says) : first.says,
+      others: others.map(({ says }) => says).join(" / "),
+    };
+    return html`<p class="rule-tie">${t("A tie: “{first}” is tested before “{others}”.", values)}</p>`;
+  });
+
+/**
  * Draw a form with all its options.
  * @param {FormState} state
  */
 export function ruleForm(state) {
   const { blanks, table } = state.form;
   const content = table ? drawTable(state, table) : blanks.map((blank) => drawBlank(state, blank));
-  return html`<div class="rule-form">${content}</div>`;
+  const given = state.change && state.form.given && html`<p class="rule-given">${state.form.given}</p>`;
+  return html`<div class="rule-form">${content}${given}${state.rule === null && drawTies(state)}</div>`;
 }
 
 /**
  * Draw a rule in little room: its sentences, the marked case of its table, or else the whole table. The logs of the
  * cases are left out, because they would be mistaken for those of the run.
- * @param {Pick<FormState, "form"|"rule"|"marked">} state
+ * @param {Pick<FormState, "form"|"rule"|"marked"|"votes">} state
  */
-export function ruleSummary({ form, rule, marked }) {
+export function ruleSummary({ form, rule, marked, votes }) {
   const drawChoice = (/** @type {Blank} */ blank) =>
     html`
       <p class="${classes("rule-choice", blank.id === marked && "marked")}" data-blank="${blank.id}">
@@ -161,5 +177,5 @@ export function ruleSummary({ form, rule, marked }) {
     `;
   const shown = form.blanks.filter(({ id }) => !form.table || id === marked);
   const content = form.table && !marked ? drawTable({ form, rule }, form.table) : shown.map(drawChoice);
-  return html`<div class="rule-form brief">${content}</div>`;
+  return html`<div class="rule-form brief">${content}${drawTies({ form, rule, votes })}</div>`;
 }

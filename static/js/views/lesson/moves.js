@@ -123,11 +123,12 @@ export function moveButtons(moves, { vm, start, restart, send }) {
 
 /**
  * @param {string} script
- * @param {string|false} [look]
+ * @param {string} [look]
+ * @param {boolean} [isCurrent]
  */
-const moveItem = (script, look) =>
+const moveItem = (script, look, isCurrent) =>
   html`
-    <li class="${classes(look)}">
+    <li class="${classes(look, isCurrent && "current")}">
       <span>${describeMove(script)}</span>${" "}${look === "refused" && html`<b>${t("not possible now")}</b>`}
     </li>
   `;
@@ -143,18 +144,25 @@ export function madeMoves(vm, start) {
 }
 
 /**
- * Draw the moves that the lab makes, and mark how far it has come.
+ * Return the moves that the lab makes, with how far it has come.
  * @param {PlannedMove[]} moves
  * @param {ViewModel} vm
  * @param {number} start
  * @param {boolean} isOver
+ * @param {number|null} refused_us the time of a refused move that is the current one
  */
-export function plannedMoves(moves, vm, start, isOver) {
+export function moveStates(moves, vm, start, isOver, refused_us) {
   const made = movesAfter(vm, start);
-  const items = moves.map(({ directive, time_us, refused }) => {
+  return moves.map(({ directive, time_us, refused }) => {
     const step = made.find((each) => each.time_us === time_us && each.cause.directive === directive);
-    if (step) return moveItem(directive, step === made.at(-1) && "current");
-    return moveItem(directive, refused && (isOver || time_us <= vm.time_us) ? "refused" : "later");
+    const isCurrent = refused_us === null ? Boolean(step) && step === made.at(-1) : time_us === refused_us;
+    const isRefused = refused && (isOver || isCurrent || time_us <= vm.time_us);
+    return { directive, isCurrent, state: step ? "" : isRefused ? "refused" : "later" };
   });
+}
+
+/** @param {ReturnType<typeof moveStates>} moves */
+export function plannedMoves(moves) {
+  const items = moves.map(({ directive, state, isCurrent }) => moveItem(directive, state, isCurrent));
   return html`<ol class="move-list">${items}</ol>`;
 }

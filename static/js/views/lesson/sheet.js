@@ -38,8 +38,19 @@ export class LessonSheet {
       }
       [this.#held, this.#lines] = [held, undefined];
     }
-    if (!step.views.includes("sheet")) return null;
-    this.#lines ??= this.#read(lesson, scenario.id);
+    const isInRepair = vm.questions?.get(step.question ?? "")?.repair;
+    if (!step.views.includes("sheet") || (isInRepair && !held)) return null;
+    this.#lines ??= this.#read(lesson, scenario.id, vm.inClass?.rules ?? {});
+    if (isInRepair) {
+      // The step's figure shows the new rule, so the sheet is folded.
+      const counts = { found: this.#lines.filter(({ state }) => state === "holds").length, all: this.#lines.length };
+      return html`
+        <details class="own-sheet">
+          <summary>${t("Your rules: {found} of {all}", counts)}</summary>
+          ${ruleSheet([{ lines: this.#lines }])}
+        </details>
+      `;
+    }
     // The new line of a long sheet is out of view.
     const added = this.#held && this.#lines.find(({ id }) => id === scenario.id);
     return html`
@@ -54,11 +65,14 @@ export class LessonSheet {
    * The browser may be unable to store anything, so this run's repair is not read from there.
    * @param {Lesson} lesson
    * @param {string} scenario
+   * @param {Record<string, string>} recorded the rules in a homework's record, by `scenario/question`
    */
-  #read({ id, sheet = [] }, scenario) {
+  #read({ id, sheet = [] }, scenario, recorded) {
     return sheet.map((round) => {
       const isHere = round.scenario === scenario && round.question === this.#held?.id;
-      return sheetLine(round, isHere ? ownRule(this.#held) ?? this.#held?.chosen ?? undefined : foundRule(id, round));
+      if (isHere) return sheetLine(round, ownRule(this.#held) ?? this.#held?.chosen ?? undefined);
+      const rule = recorded[`${round.scenario}/${round.question}`];
+      return sheetLine(round, Object.hasOwn(round.rules, rule) ? rule : foundRule(id, round));
     });
   }
 }

@@ -36,12 +36,11 @@ const DEFAULTS = {
 };
 
 /** @param {Pick<Question, "kind"|"repair">} question */
-export function kindOf(question) {
-  // Frames call both kinds of repair a design.
-  const name = question.repair ? (question.repair.form ? "form" : "repair") : question.kind;
-  const kind = KINDS[name];
-  if (!kind) throw new Error(`The kind of question "${name}" is missing from views/question/registry.js`);
-  return { ...DEFAULTS, ...kind, name };
+export function kindOf({ kind, repair }) {
+  // The frames of 0.6.0 call both kinds of repair a design.
+  const name = kind === "design" && repair ? (repair.form ? "form" : "repair") : kind;
+  if (!KINDS[name]) throw new Error(`The kind of question "${name}" is missing from views/question/registry.js`);
+  return { ...DEFAULTS, ...KINDS[name], name };
 }
 
 /** @param {Question|null|undefined} question */

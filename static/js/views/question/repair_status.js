@@ -12,6 +12,7 @@ const RUNNING = {
   search: t("Your turn to break it"),
   attack: t("The lab attacks"),
 };
+const OWN = t("Your attack, against your rule");
 const BROKEN = { replay: t("Your attack still works"), search: t("You broke it"), attack: t("The lab broke it") };
 
 /**
@@ -71,6 +72,7 @@ export function describeTest(question, test, vm) {
   if (decision?.position === vm.position && decision.position !== question.position) {
     return { heading: t("Here the marked choice decides"), says: decision.says };
   }
+  if (repair?.verdict?.accepted && test.is_own) return { heading: t("Your rule stops your attack."), says: feedback };
   if (repair?.verdict) {
     // The run had no pause of its own for a decision that does the harm at once.
     const unread = decision?.position === question.position && decision?.says;
@@ -87,6 +89,7 @@ export function describeTest(question, test, vm) {
   if (test.phase === "replay" && isOver(test, vm)) {
     return { heading: t("It survived your attack"), says: t("That was one attack. Will it survive the next?") };
   }
-  const heading = reachedDifference(question, test, vm) ? t("Here the repair makes a difference") : RUNNING[test.phase];
+  const running = test.is_own ? OWN : RUNNING[test.phase];
+  const heading = reachedDifference(question, test, vm) ? t("Here the repair makes a difference") : running;
   return { heading, says: decision?.says ?? null };
 }

@@ -2,8 +2,10 @@
 
 import { button } from "../../page/buttons.js";
 import { html } from "../../page/html.js";
+import { onPhone } from "../../page/shell.js";
+import { describeMove } from "../../raft/move_sentences.js";
 import { t } from "../../words/translate.js";
-import { madeMoves, moveButtons, plannedMoves } from "../lesson/moves.js";
+import { madeMoves, moveButtons, moveStates, plannedMoves } from "../lesson/moves.js";
 import { describeDifference, isOver, reachedDifference } from "./repair_status.js";
 
 /**
@@ -37,7 +39,8 @@ export const playButton = ({ vm, send }) =>
 export function drawDifference({ question, vm }, test) {
   const difference = reachedDifference(question, test, vm);
   if (!difference) return null;
-  const rows = describeDifference(difference).map(([label, says]) =>
+  // At a figure, the rest is a note on the picture.
+  const rows = describeDifference(difference).slice(0, vm.figure ? 1 : undefined).map(([label, says]) =>
     html`
       <div>
         <dt>${label}</dt>
@@ -53,6 +56,29 @@ export function drawDifference({ question, vm }, test) {
 }
 
 /**
+ * @param {QuestionContext} asking
+ * @param {RepairTest} test
+ */
+function statesOf({ question, vm }, test) {
+  // A refused move has no step, so the picture is still at the move before it.
+  const refused_us = reachedDifference(question, test, vm)?.refused_us ?? null;
+  return moveStates(test.moves, vm, vm.began?.[question.stage] ?? 0, isOver(test, vm), refused_us);
+}
+
+/**
+ * Draw the lab's current move where the list of all moves is out of view: on a phone, and at a figure.
+ * @param {QuestionContext} asking
+ * @param {RepairTest} test
+ */
+export function drawCurrentMove(asking, test) {
+  const moves = onPhone() || asking.vm.figure ? statesOf(asking, test) : [];
+  const at = moves.findIndex(({ isCurrent }) => isCurrent);
+  if (at < 0) return null;
+  const values = { number: at + 1, all: moves.length, move: describeMove(moves[at].directive) };
+  return html`<p class="current-move">${t("Move {number} of {all}: {move}", values)}</p>`;
+}
+
+/**
  * Draw the moves of a test, with the buttons for them if the learner attacks.
  * @param {QuestionContext} asking
  * @param {RepairTest} test
@@ -60,7 +86,7 @@ export function drawDifference({ question, vm }, test) {
 export function drawMoves(asking, test) {
   const { question, vm, send } = asking;
   const start = vm.began?.[question.stage] ?? 0;
-  if (test.phase !== "search") return plannedMoves(test.moves, vm, start, isOver(test, vm));
+  if (test.phase !== "search") return plannedMoves(statesOf(asking, test));
   const restart = () => startPhase(asking, "search");
   const buttons = question.state === "locked" && mayAct(asking) &&
     moveButtons(/** @type {Move[]} */ (test.offered), { vm, start, restart, send });

@@ -157,7 +157,7 @@ export class Losses {
     const isAtEdge = outlines.get(loss.message.from) !== outlines.get(loss.message.to);
     // After the cross, a bare number would read as "x 1", which is how values are written.
     const long = isAtEdge ? t("{n:message|messages} just lost", { n }) : t("{n:message|messages} lost", { n });
-    for (const text of [long, t("lost: {n}", { n }), ""]) {
+    for (const text of [long, t("{n:message|messages}", { n }), ""]) {
       const half = (text ? textWidth(text, size, 600) + 1.7 * size : 1.3 * size) / 2;
       const box = SHIFTS.map((by) =>
         boxAround(along(way, clamp(part + by / (way.length || 1), 0, 1)), half, 0.7 * size)

@@ -83,7 +83,7 @@ async def test_a_difference_is_told_without_the_words_of_figure_2(make_settings,
         if difference := player.repair.repair.test.difference:
             told = f"{difference.before} {difference.now} {difference.why}"
             assert not re.search(r"ind(ex|ices)|configuration|c1|[a-z][A-Z]|[<>]", told)
-            assert difference.why or difference.now != "That does not happen."
+            assert "not happen" not in told
 
 
 @story

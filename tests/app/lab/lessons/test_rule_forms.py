@@ -64,37 +64,76 @@ async def test_each_attack_pauses_at_its_decision_and_then_fails_against_an_acce
         assert (player.repair.state, verdict.blank, verdict.decision) == ("wrong", attack.blank, attack.says)
 
         await player.choose_repair(right.id)
+        assert (player.repair.state, player.repair.repair.test.is_own) == ("right", True)
+        survived = player.repair.repair.survived
+        assert len(survived) == len(form.attacks)
+        await player.choose_repair(survived[form.attacks.index(attack)].answer)
         difference = player.repair.repair.test.difference
-        assert difference.position == player.room.branch.last_position
+        assert (difference.position, player.repair.repair.test.is_own) == (player.room.branch.last_position, False)
         assert difference.why
         assert not re.search(r"ind(ex|ices)|configuration|c1|[a-z][A-Z]", f"{difference.now} {difference.why}")
         again = [move.replace("c2", "c1") for move in moves_of(player)[: len(faults)]]
         assert right.moves or form.option(rule).moves or again == faults
-        await finish(player)
-        if attack.harm == "stuck":
-            assert player.room.session.world(player.room.branch).clients["c1"].recent[-1].outcome == "ok"
         assert (player.repair.feedback, player.progress.is_complete) == (right.because, True)
+        result = graded(signed(player.trace), lesson=LESSON)
+        assert (result.status, result.claims, result.would_score) == ("verified", (), 1)
+        if attack.harm == "stuck":
+            await player.go_on()
+            assert player.room.session.world(player.room.branch).clients["c1"].recent[-1].outcome == "ok"
     assert set(player.repair.repair.failed) == set(victims.values())
-    result = graded(signed(player.trace), lesson=LESSON)
-    assert (result.status, result.claims, result.would_score) == ("verified", (), 1)
+
+
+def figure_of(player):
+    return player.guide.goals(player.room.branch).figures[-1]
 
 
 @story
-async def test_a_rule_that_is_right_at_once_meets_the_learners_own_attack(make_settings):
+async def test_an_accepted_rule_meets_the_learners_own_attack_and_the_round_ends_where_it_acts(make_settings):
     player = await Player.at_the_attack(make_settings)
     moves = ["crash S2", "client c1 put x 7 to=S1", "restart S2", "crash S1", "timeout S2", "client c1 put x 8 to=S2"]
     await player.move(*moves)
+    await player.choose_repair(BY_LENGTH)
+    await finish(player)
     await player.choose_repair(RAFT)
     assert moves_of(player) == [*moves, "timeout S3", "client c2 get x read=log to=S3"]
-    await finish(player)
+    figure = figure_of(player)
+    assert (figure.position, player.progress.is_complete) == (player.room.branch.last_position, True)
+    assert [(note.says.partition(" in term")[0], note.targets) for note in figure.notes] == [
+        ("S3 refused to vote for S2", ["S3"])
+    ]
     reopened = Player(await opened(make_settings(), player.trace))
-    assert (reopened.repair.state, moves_of(reopened)) == ("right", moves_of(player))
+    assert (reopened.repair.state, figure_of(reopened).notes) == ("right", figure.notes)
+
+
+@story
+async def test_a_move_during_the_test_takes_away_the_note_that_it_may_have_made_false(make_settings):
+    player = await Player.at_the_repair(make_settings)
+    await player.answer("rule", RAFT)
+    await player.do("crash S2")
+    await player.go_on()
+    assert (player.repair.state, figure_of(player).notes) == ("right", [])
+
+
+@story
+async def test_a_refused_move_is_the_one_that_the_rule_changes(make_settings):
+    player = await Player.at_the_repair(make_settings, "the-change")
+    await player.choose_repair("one+committed+own-entry/attack/one+at-once+own-entry")
+    test = player.repair.repair.test
+    assert [each.directive for each in test.moves if each.time_us == test.difference.refused_us] == ["add S5 to=S1"]
+
+
+@story
+async def test_the_rule_of_the_bug_of_2015_loses_a_write(make_settings):
+    player = await Player.at_the_repair(make_settings, "the-change")
+    await player.choose_repair("one+committed+elected")
+    await finish(player)
+    assert (player.repair.kind, player.repair.state, player.repair.repair.verdict.blank) == ("form", "wrong", "first")
 
 
 @pytest.mark.parametrize(
     ("scenario", "now", "why"),
     [
-        ("the-ok", "That does not happen.", "S1 knows of too few copies: 1 of the 2 needed."),
+        ("the-ok", "S1 left x = 2 uncommitted.", "S1 knows of too few copies: 1 of the 2 needed."),
         ("the-vote", "S1 refused to vote for S3 in term 2.", "S1 has already given its vote to S2."),
         ("the-crash", "S2 refused to vote for S3 in term 2.", "S2 has already given its vote to S1."),
     ],
@@ -119,7 +158,7 @@ async def test_the_learners_own_attack_on_a_rule_is_not_explained_by_the_labs(ma
 @story
 async def test_a_stalled_disk_does_not_break_an_accepted_rule(make_settings):
     player = await Player.at_the_repair(make_settings, "the-ok")
-    await player.choose_repair("two+saved/search")
+    await player.choose_repair("majority+saved/search")
     await player.move("timeout S2", "client c1 put x 2 to=S1", "heal", "disk S2 hang", "client c1 get x read=log to=S2")
     assert (player.repair.state, player.repair.disturbed) == ("locked", False)
 
@@ -127,9 +166,7 @@ async def test_a_stalled_disk_does_not_break_an_accepted_rule(make_settings):
 @story
 async def test_the_reason_for_a_missing_vote_names_the_voter(make_settings):
     player = await Player.at_the_repair(make_settings, "the-crash")
-    await player.choose_repair("disk+disk+at-once")
-    await finish(player)
-    await player.choose_repair("disk+disk+saved")
+    await player.choose_repair("disk+disk+saved/attack/disk+disk+at-once")
     assert player.repair.repair.test.difference.why == "S2 sends nothing until its disk has finished."
     assert sum("get x" in move for move in moves_of(player)) == 1
 
@@ -137,7 +174,7 @@ async def test_the_reason_for_a_missing_vote_names_the_voter(make_settings):
 @story
 async def test_two_votes_elect_a_leader_but_two_copies_commit_nothing(make_settings):
     player = await Player.at_the_repair(make_settings, "the-vote")
-    await player.choose_repair("per-term+two/search")
+    await player.choose_repair("per-term+half/search")
     await player.move("partition S1 S2 | S3 S4", "timeout S3", "client c1 put x 2 to=S3")
     node = player.room.session.world(player.room.branch).server(3).node
     assert (node.role_name, node.log.last_index, node.commit_index < 2) == ("leader", 2, True)
@@ -156,8 +193,14 @@ async def test_a_wrong_rule_earns_nothing_by_a_read_or_by_another_name(make_sett
 @story
 async def test_an_answer_that_is_no_rule_of_the_form_is_refused(make_settings):
     player = await Player.at_the_repair(make_settings)
-    suffixes = ("+vote", "/replay", "/attack/", f"/attack/{RAFT}")
-    for choice in ("vote", "length", f"{BY_LENGTH}/attack/{BY_LENGTH}", *(RAFT + suffix for suffix in suffixes)):
+    suffixes = ("+vote", "/replay", "/attack/", f"/attack/{RAFT}", "@3", "/search@3", "/attack@0")
+    for choice in (
+        "vote",
+        "length",
+        f"{BY_LENGTH}/attack/{BY_LENGTH}",
+        f"{BY_LENGTH}/attack@1",
+        *(RAFT + suffix for suffix in suffixes),
+    ):
         with pytest.raises(RequestError):
             await player.choose_repair(choice)
     assert len(player.room.session.timeline.branches) == 1
@@ -174,7 +217,7 @@ async def test_a_test_continues_after_a_restart_in_a_copy_and_in_its_trace(make_
     await player.move(*solution_attack(room.guide.scenario, form))
     await player.choose_repair("majority+all+nothing")
     await finish(player)
-    await player.choose_repair(form.right_choice)
+    await player.answer("rule", form.right_choice)
     async with room.writing():
         room.log.mark(room.branch)
     copies = [
@@ -203,11 +246,38 @@ def test_a_form_starts_as_the_rule_that_the_learner_has_broken(round_):
 
 def test_the_sheet_and_the_mistakes_are_in_the_words_of_the_choices():
     (form,) = ROUNDS[0].questions
-    says = "Say OK when the write is on two servers. A server counts once it has saved the write."
+    says = (
+        "Say OK when the write is on more than half of the servers. A server counts once it has saved the write. "
+        "The leader counts itself in the same way."
+    )
     rules = sheet_document(built_in_lessons().lesson(LESSON))[0]["rules"]
-    # Browsers have stored the second key since release 88d0f181.
-    assert {key: rule["says"] for key, rule in rules.items()} == {"two+saved": says, "disks": says}
-    assert form.mistakes("two+received") == ["A server counts once it has received the write."]
+    # Browsers have stored the other keys, in releases 88d0f181 and 1a60e709.
+    assert {key: rule["says"] for key, rule in rules.items()} == dict.fromkeys(
+        ("majority+saved", "disks", "two+saved"), says
+    )
+    assert [each.says for each in form.mistakes("majority+received")] == [
+        "A server counts once it has received the write."
+    ]
+
+
+HABITS = {
+    "always the first": lambda options, start: options[0],
+    "always the last": lambda options, start: options[-1],
+    "change everything to the next": lambda options, start: options[(options.index(start) + 1) % len(options)],
+    "change everything to the previous": lambda options, start: options[options.index(start) - 1],
+    "change everything to the first other": lambda options, start: next(each for each in options if each != start),
+    "change everything to the last other": lambda options, start: next(each for each in options[::-1] if each != start),
+}
+
+
+@pytest.mark.parametrize("habit", HABITS)
+def test_a_habit_wins_at_most_one_round(habit):
+    won = []
+    for form in (round_.question("rule") for round_ in ROUNDS):
+        start = form.chosen(form.start)
+        rule = "+".join(HABITS[habit](list(blank.by_id), start[blank.id]) for blank in form.blanks)
+        won += [rule] if form.is_accepted(rule) else []
+    assert len(won) <= 1, won
 
 
 @pytest.mark.parametrize(

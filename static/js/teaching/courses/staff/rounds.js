@@ -1,24 +1,29 @@
 // The first rules, tries and hints in rounds, for one student and for the class.
 
-/** @import { RoundSummary, RoundWork } from "../../shared/documents.js" */
+/** @import { CommonMistake, RoundSummary, RoundWork } from "../../shared/documents.js" */
 
-import { classes, html } from "../../../page/html.js";
+import { classes, html, icon } from "../../../page/html.js";
+import { at } from "../../../page/base.js";
+import { button } from "../../../page/buttons.js";
 import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { warning } from "../../shared/templates.js";
+import { reporting } from "../page.js";
 import { factLine } from "../templates.js";
 
 const SHOWN_MISTAKES = 3;
 
 /**
- * Return a rule with its wrong sentences in bold.
+ * Return a rule with its wrong sentences marked.
  * @param {string} rule
  * @param {string[]} mistakes
  * @returns {unknown}
  */
 function withMistakes(rule, [mistake, ...others]) {
   if (!mistake) return rule;
-  return rule.split(mistake).map((part, at) => html`${at > 0 && html`<b>${mistake}</b>`}${withMistakes(part, others)}`);
+  return rule.split(mistake).map((part, place) =>
+    html`${place > 0 && html`<mark>${icon("cross")}${mistake}</mark>`}${withMistakes(part, others)}`
+  );
 }
 
 /**
@@ -46,6 +51,28 @@ export function roundRow(title, work) {
 }
 
 /**
+ * @param {string} round the round's title
+ * @param {CommonMistake} mistake
+ */
+function mistakeRow(round, { says, students, why, script }) {
+  const watch = reporting(async () => {
+    const { showInLab } = await import("../../../practice/show_me.js");
+    await showInLab(
+      { title: round, caption: `${says} ${why}`, script: script ?? "", start: 0, tab: null },
+      at("/"),
+      t("Back"),
+    );
+  });
+  return html`
+    <p class="round-rule">
+      <span class="chip fault">${t("{n:student|students}", { n: students })}</span>
+      <span>${says}${" "}<span class="muted">${why}</span></span>
+      ${script && button(t("Watch the attack"), watch, { look: "sm", subject: says })}
+    </p>
+  `;
+}
+
+/**
  * Return a round's common mistakes. The names are folded, because the page may be on the projector.
  * @param {RoundSummary} round
  */
@@ -57,11 +84,7 @@ export function roundSummary({ assignment, title, students, mistakes, unread }) 
     t("{n} opened the attack's solution", { n: counted("saw_solution") }),
     students.some((each) => each.may_lack_hints) && t("hints from before the upgrade are not counted"),
   ];
-  const common = mistakes.slice(0, SHOWN_MISTAKES).map(({ says, students: n }) =>
-    html`<p class="round-rule"><span class="chip fault">${
-      t("{n:student|students}", { n })
-    }</span><span>${says}</span></p>`
-  );
+  const common = mistakes.slice(0, SHOWN_MISTAKES).map((mistake) => mistakeRow(title, mistake));
   const rows = students.map((each) => roundRow(html`<a href="#students/${each.id}">${each.label}</a>`, each));
   return html`
     <li>

@@ -4,12 +4,12 @@ import { button } from "../../../page/buttons.js";
 import { classes, html } from "../../../page/html.js";
 import { onPhone } from "../../../page/shell.js";
 import { chosenIn, GAP } from "../../../raft/rule_forms.js";
-import { t } from "../../../words/translate.js";
+import { t, tc } from "../../../words/translate.js";
 import { ruleForm, ruleSummary } from "../../answers/rule_form.js";
 import { isJudged, shownAnswer } from "../asking.js";
 import { describeTested, drawOwnVote } from "../own_vote.js";
 import { describeTest, isOver, markedBlank } from "../repair_status.js";
-import { drawDifference, drawMoves, mayAct, playButton, startPhase } from "../repair_test.js";
+import { drawCurrentMove, drawDifference, drawMoves, mayAct, playButton, startPhase } from "../repair_test.js";
 import { drawStatus } from "./design.js";
 
 /**
@@ -46,6 +46,38 @@ function decisionButton({ question: { state, position: harm }, vm, send }, { dec
 }
 
 /**
+ * Draw the button that plays the moves after the verdict, if there are any.
+ * @param {QuestionContext} asking
+ * @param {RepairTest} test
+ */
+function restButton({ vm, send }, { ends_us }) {
+  const text = `play ${ends_us - vm.edge.time_us}us`;
+  return ends_us > vm.edge.time_us && !vm.playing &&
+    button(t("Play the rest"), () => send({ type: "act", text, step: "", id: "" }), { icon: "play" });
+}
+
+/**
+ * Draw the lab's attacks that an accepted rule survives, each with a button that plays it.
+ * @param {QuestionContext} asking
+ */
+function drawSurvived(asking) {
+  const { question: { id, repair }, send } = asking;
+  const attacks = repair?.survived ?? [];
+  const items = attacks.map(({ beats, answer }) => {
+    const watch = () => send({ type: "answer", question: id, choice: answer });
+    const control = mayAct(asking) && button(tc("attack", "Watch"), watch, { look: "sm", subject: beats });
+    return html`<li><span>${beats}</span>${control}</li>`;
+  });
+  return attacks.length > 0 && html`
+    <details class="survived">
+      <summary>${t("It survives the lab's {n:attack|attacks} too", { n: attacks.length })}</summary>
+      <p>${t("Each of them beats another choice:")}</p>
+      <ul>${items}</ul>
+    </details>
+  `;
+}
+
+/**
  * Draw the buttons that lead on from the state of a test.
  * @param {QuestionContext} asking
  * @param {RepairTest} test
@@ -57,7 +89,11 @@ function drawButtons(asking, test, edit) {
   if (!edit && draft !== question.chosen) return [button(t("Test this rule"), lock, { look: "primary" })];
   if (question.state === "wrong") return [change("primary") ?? button(t("Test again"), lock)];
   if (question.state === "right") {
-    return [button(t("Attack it yourself"), () => startPhase(asking, "search")), change("ghost")];
+    return [
+      restButton(asking, test),
+      button(t("Attack it yourself"), () => startPhase(asking, "search")),
+      change("ghost"),
+    ];
   }
   const isIdle = test.phase === "search" || isOver(test, vm) || question.disturbed;
   const attack = button(t("Watch the lab attack"), () => startPhase(asking, "attack"));
@@ -72,10 +108,12 @@ function drawButtons(asking, test, edit) {
 function drawTest(asking, test, edit) {
   const { question, vm, draft } = asking;
   const { ballot, chosen } = question;
-  // The form gives way to a phone's picture, to the learner's moves and to a student's own vote.
-  const isBrief = onPhone() || Boolean(ballot) || (test.phase === "search" && !isJudged(question));
+  // The form gives way to a phone's picture, to the learner's moves, to a student's own vote and to the verdict.
+  const isBrief = onPhone() || Boolean(ballot) || question.state === "right" ||
+    (test.phase === "search" && !isJudged(question));
+  const marked = markedBlank(question, vm);
   const shown = isBrief
-    ? ruleSummary({ form: formOf(question), rule: chosen, marked: markedBlank(question, vm) })
+    ? ruleSummary({ form: formOf(question), rule: chosen, marked })
     : drawForm(asking, draft, mayAct(asking));
   const isOutdated = !isBrief && draft !== chosen;
   return html`
@@ -83,13 +121,15 @@ function drawTest(asking, test, edit) {
     ${shown}
     <div class="${classes("rule-status", isOutdated && "outdated")}">
       ${isOutdated && html`<small>${t("Before your change:")}</small>`}
-      ${drawStatus(question, describeTest(question, test, vm))}${drawDifference(asking, test)}
+      ${drawStatus(question, describeTest(question, test, vm))}${drawCurrentMove(asking, test)}
+      ${drawDifference(asking, test)}
     </div>
+    ${drawSurvived(asking)}
     <div class="predict-f">
       ${mayAct(asking) && drawButtons(asking, test, isBrief ? edit : null)}${decisionButton(asking, test)}
     </div>
-    ${drawOwnVote(question)}
-    ${drawMoves(asking, test)}
+    ${drawOwnVote(question, marked)}
+    ${!vm.figure && drawMoves(asking, test)}
   `;
 }
 

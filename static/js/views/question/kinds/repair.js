@@ -5,7 +5,7 @@ import { html } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { drawOwnVote } from "../own_vote.js";
 import { describeTest, isOver } from "../repair_status.js";
-import { drawDifference, drawMoves, mayAct, playButton, startPhase } from "../repair_test.js";
+import { drawCurrentMove, drawDifference, drawMoves, mayAct, playButton, startPhase } from "../repair_test.js";
 import { design, drawTested } from "./design.js";
 
 /**
@@ -41,7 +41,7 @@ function drawRepairTest(asking, test, retry) {
   const { question, vm } = asking;
   return html`
     ${drawTested(question, describeTest(question, test, vm))}
-    ${drawDifference(asking, test)}
+    ${drawCurrentMove(asking, test)}${drawDifference(asking, test)}
     <div class="predict-f">${mayAct(asking) && drawButtons(asking, test, retry)}</div>
     ${drawOwnVote(question)}
     ${drawMoves(asking, test)}

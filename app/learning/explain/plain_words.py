@@ -142,17 +142,23 @@ def _describe_progress(event: happened.EntriesAppended | happened.CommitAdvanced
     index = event.new if isinstance(event, happened.CommitAdvanced) else event.last_index
     if not node.log.base_index < index <= node.log.last_index:
         return None
-    values = {"server": node.name, "entry": _describe_entry(node.log, index)}
+    entry = _describe_entry(node.log, index)
     if isinstance(event, happened.EntriesAppended):
         if not isinstance(node.log.entry(index).data, Command):
             return None
-        return Decision(_describe_append(node, index), PlainOmissions.not_appended(**values), node.name)
+        return Decision(
+            _describe_append(node, index), PlainOmissions.not_appended(server=node.name, entry=entry), node.name
+        )
     if any(other.node.commit_index >= index for other in world.members() if other.id != node.id):
         return None
     # Under another rule, an entry that no client has sent may not exist.
     is_request = isinstance(node.log.entry(index).data, Command)
-    otherwise = PlainOmissions.uncommitted(**values) if is_request else PlainOmissions.no_such_commit(node.name)
-    return Decision(PlainEvents.committed(**values), otherwise, node.name)
+    otherwise = (
+        PlainOmissions.uncommitted(server=node.name, entry=entry)
+        if is_request
+        else PlainOmissions.no_such_commit(node.name)
+    )
+    return Decision(PlainEvents.committed(server=node.name, entry=entry), otherwise, node.name)
 
 
 def _describe_append(node: Node, index: int) -> str:

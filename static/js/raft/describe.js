@@ -36,12 +36,11 @@ function cutOff(state) {
 export function describe(state) {
   const each = ofEach(state);
   const term = Math.max(...Object.values(state.servers).map((server) => server.term));
-  const candidates = each((id, { up, role }) =>
-    up && role === "candidate" &&
-      state.settings.variant.includes(MANUAL_FAILOVER)
+  const describeCandidate = (/** @type {string} */ id) =>
+    state.settings.variant.includes(MANUAL_FAILOVER)
       ? t("{id} is named to lead.", { id })
-      : t("{id} is a candidate (votes: {tally}).", { id, tally: describeTally(election(state, id).circles) })
-  );
+      : t("{id} is a candidate (votes: {tally}).", { id, tally: describeTally(election(state, id).circles) });
+  const candidates = each((id, { up, role }) => up && role === "candidate" && describeCandidate(id));
   const leaders = each((id, server) =>
     server.up && server.role === "leader" &&
     (server.term < term

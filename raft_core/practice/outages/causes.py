@@ -125,7 +125,7 @@ class SlowDisk(Cause):
     name, label, sign, verb = "slow-disk", Causes.slow_disk(), Causes.slow_disk_sign(), "replace-disk"
 
     def inject(self, run: MeteredRun, random: SeededRandom, level: int) -> Sequence[str]:
-        count = len(self.followers) // 2 + 1 if level == 3 and random.happens(60) else 1
+        count = len(self.followers) // 2 + 1 if level == 3 and random.happens(50) else 1
         return _slow_down(run, self.followers[:count], random.between(250, 430))
 
     def evidence(self, charts: Charts, server: str) -> Evidence | None:
@@ -206,7 +206,7 @@ class OneWayLink(Cause):
 
     def inject(self, run: MeteredRun, random: SeededRandom, level: int) -> Sequence[str]:
         server = self.leader if random.happens(20 * (level - 1)) else self.followers[0]
-        is_deaf = server == self.leader or random.happens(60)
+        is_deaf = server == self.leader or random.happens(45)
         run.do(*run.links(server_number(server), "cut {other}>{own}" if is_deaf else "cut {own}>{other}"))
         return [server]
 

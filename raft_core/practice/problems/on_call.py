@@ -31,10 +31,10 @@ class OnCallType(Texts):
 _BASIC: Final = tuple(each.name for each in earlier.BASIC_CAUSES)
 _ALL: Final = tuple(each.name for each in earlier.ALL_CAUSES)
 _CAUSES_OF: Final = {
-    "slow-disk": ("leader-disk", "leader-disk", "leader-disk", "slow-disk", "slow-disk"),
+    "slow-disk": ("leader-disk", "slow-disk"),
     "short-timeouts": ("short-timeouts", "slow-network"),
 }
-"""The topics that have several causes. One that is listed twice is twice as likely."""
+"""The topics that have several causes."""
 _DECOYS: Final = {
     "short-timeouts": ("one-way-link", "nothing"),
     "slow-disk": ("hanging-disk", "short-timeouts", "nothing"),

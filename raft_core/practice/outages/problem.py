@@ -82,8 +82,8 @@ class Outages(Texts):
     not_cured = Text("Your action did not cure the cluster. {symptom}")
     untreated = Text("Without an action, the problem remains. {symptom}")
     needless = Text("The cluster needed nothing, and every change is a risk.")
-    watch_yours = Text("Watch this run on the stage")
-    watch_cure = Text("Watch a cure on the stage")
+    watch_yours = Text("Watch it on the stage")
+    watch_cure = Text("Watch a cure")
     caption = Text("The run starts just before the fault. The Metrics tab has its charts.")
     caption_healthy = Text("The run has no fault. The Metrics tab has its charts.")
 

@@ -2,7 +2,6 @@
 
 import { button } from "../../page/buttons.js";
 import { html } from "../../page/html.js";
-import { onPhone } from "../../page/shell.js";
 import { describeMove } from "../../raft/move_sentences.js";
 import { t } from "../../words/translate.js";
 import { madeMoves, moveButtons, moveStates, plannedMoves } from "../lesson/moves.js";
@@ -66,12 +65,12 @@ function statesOf({ question, vm }, test) {
 }
 
 /**
- * Draw the lab's current move where the list of all moves is out of view: on a phone, and at a figure.
+ * Draw the lab's current move beside the status, because the list of all moves is often out of view.
  * @param {QuestionContext} asking
  * @param {RepairTest} test
  */
 export function drawCurrentMove(asking, test) {
-  const moves = onPhone() || asking.vm.figure ? statesOf(asking, test) : [];
+  const moves = statesOf(asking, test);
   const at = moves.findIndex(({ isCurrent }) => isCurrent);
   if (at < 0) return null;
   const values = { number: at + 1, all: moves.length, move: describeMove(moves[at].directive) };

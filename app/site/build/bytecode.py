@@ -33,7 +33,7 @@ LEFT_OUT: Final = re.compile(
 )
 """The files that are not packed unless they were imported. The lessons are packed in their parsed form."""
 FOR_EDITOR: Final = re.compile(
-    r"app/checking/|app/lab/offline/(imported_log|log_reading|logged_clients)|raft_core/observe/"
+    r"app/checking/|app/lab/offline/(imported_log|log_reading|logged_clients|metrics/)|raft_core/observe/"
     r"|(_pydatetime|_pyio|argparse|bdb|cProfile|cmd|code|compileall|configparser|fileinput|ftplib|imaplib|mailbox"
     r"|modulefinder|optparse|pickletools|plistlib|poplib|profile|pstats|smtplib|socketserver|tarfile|trace|wave)\.py"
 )

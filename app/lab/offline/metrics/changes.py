@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from itertools import groupby, pairwise
+from itertools import accumulate, groupby, islice, pairwise
 from statistics import median
 from typing import Final
 
@@ -79,7 +79,16 @@ def _of_chart(samples: Sequence[Sample], member: str, chart: str) -> Iterator[tu
         return
     usual = median(value for _, value in points[:BASELINE_VALUES])
     if chart == "commits":
-        verb, marked = "fell", [(time_us, 2 * value < usual) for time_us, value in points]
+        # A dip lasts until the rate is nearly back, so that noise does not split it.
+        lows = accumulate(
+            (value for _, value in points),
+            lambda is_low, value: value < usual * (0.9 if is_low else 0.5),
+            initial=False,
+        )
+        verb, marked = (
+            "fell",
+            [(time_us, is_low) for (time_us, _), is_low in zip(points, islice(lows, 1, None), strict=True)],
+        )
     else:
         limit = max(FACTOR * usual, usual + _MIN_RISE.get(chart, 0))
         verb, marked = "rose", [(time_us, value > limit) for time_us, value in points]

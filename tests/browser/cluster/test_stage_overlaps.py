@@ -135,7 +135,7 @@ def test_the_longest_words_of_beginners_stay_on_the_stage(server: Server, new_co
     lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=the-november-storm")
     for _ in range(2):
         lab.lesson.locator("button.act.next").click()
-    expect(lab.stage.get_by_text("Named to lead")).to_be_visible()
+    expect(lab.stage.get_by_text("Named to lead", exact=True)).to_be_visible()
     assert overlaps(page) == []
 
     lab.open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=two-generals")

@@ -112,6 +112,8 @@ def test_on_a_phone_the_conclusion_is_visible_and_leaves_room_for_the_text(
     text, end = lab.lesson.locator(".lesson-body"), lab.lesson.locator(".reveal")
     expect(end).to_be_in_viewport(ratio=1)
 
+    lab.lesson.get_by_role("button", name="Show the whole step").tap()
+    lab.settle(lab.lesson)
     text.evaluate("text => text.scrollTo({ top: 0, behavior: 'instant' })")
     read_again = end.evaluate("end => end.getBoundingClientRect().top - end.parentElement.getBoundingClientRect().top")
     assert read_again >= 170, "at least seven lines"
@@ -125,7 +127,7 @@ def test_on_a_phone_feedback_is_fully_visible(new_context: NewContext, server: S
     read_on(lab, steps=2)
     expect(lab.lesson.locator(".feedback")).to_be_in_viewport(ratio=1)
     lab.settle(lab.lesson)
-    expect(lab.lesson.locator(".opt:visible")).to_have_text([re.compile("As soon as one"), re.compile("Only when")])
+    expect(lab.lesson.get_by_text("You said: “As soon as one")).to_be_visible()
     reason, end = (lab.lesson.locator(part).bounding_box() for part in (".feedback", ".reveal"))
     assert end["y"] >= reason["y"] + reason["height"]
 
@@ -150,7 +152,7 @@ def test_an_opened_hint_scrolls_into_view(new_context: NewContext, server: Serve
 def test_logs_show_their_newest_entries_after_several_steps(new_context: NewContext, server: Server) -> None:
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=one-log-three-views")
-    read_on(lab, steps=3)
+    read_on(lab, steps=4)
     expect(lab.logs.locator(".mx-row").last.locator(".cell", has_text="seq").last).to_be_in_viewport(ratio=1)
     expect(lab.logs.get_by_role("button", name="Newest entries")).to_be_hidden()
 
@@ -261,7 +263,7 @@ def test_the_conclusion_is_visible_when_a_step_is_complete(
 
 @pytest.mark.exhaustive
 def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server: Server) -> None:
-    page = new_context(390, 700).new_page()
+    page = new_context(390, 560).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=2)
     lab.settle(lab.lesson)

@@ -115,8 +115,9 @@ export function layoutOf(uiState, state) {
   return {
     optional: PANELS.filter((panel) => !open.includes(panel) || ON_REQUEST.includes(panel)),
     folded: PANELS.filter((panel) => closed.includes(panel) || !(open.includes(panel) || opened.includes(panel))),
-    // The other panels are strips, which cannot take the cluster's place on a phone.
-    main: needed.find((panel) => ["stage", "logs", "inspector", "picture"].includes(panel)) ?? "stage",
+    // The other panels and the lamps are strips, which cannot take the cluster's place on a phone.
+    main: views.filter((view) => view !== "lamps").map(panelOf)
+      .find((panel) => ["stage", "logs", "inspector", "picture"].includes(panel)) ?? "stage",
     picture: views.find((view) => panelOf(view) === "picture") ?? null,
     full: uiState.full && !uiState.projector,
   };

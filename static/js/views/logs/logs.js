@@ -194,14 +194,18 @@ class LogMatrix {
   }
 
   /**
-   * Scroll to the first entry that the lesson points at, unless it is in view.
+   * Scroll to the first entries that the lesson points at, unless they are in view.
    * @param {ViewModel} vm
    */
   #scrollToTarget({ targets = [], state }) {
-    const [[index] = []] = Object.keys(state?.servers ?? {}).flatMap((id) =>
+    const [[first, last] = []] = Object.keys(state?.servers ?? {}).flatMap((id) =>
       pointedEntries(targets, id, this.#columns.leader)
     );
-    if (index !== undefined) this.#reveal(index);
+    if (first === undefined || last === undefined) return;
+    const [from, to] = this.#window.visible;
+    // Of a range that does not fit, the start is shown.
+    const end = Math.min(last, first + Math.max(0, to - from - 1));
+    if (this.#window.isMeasured && (first <= from || end >= to)) this.#center((first + end) / 2);
   }
 
   /**

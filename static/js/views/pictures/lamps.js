@@ -43,22 +43,27 @@ function countPassed({ position, stateAt }, id) {
 }
 
 /**
- * Draw the count of deliveries, and what the oldest message would do.
+ * Return the number of messages that have arrived in the step on screen. Its figure is where the next step begins.
+ * @param {ViewModel} vm
+ */
+function countDelivered({ began, figure, steps, position: shown }) {
+  const start = began?.findLast((position) => position < shown + Number(!figure)) ?? 0;
+  return steps.filter(({ position }) => start < position && position <= shown)
+    .flatMap(({ events }) => events).filter(({ kind }) => kind === "MessageDelivered").length;
+}
+
+/**
+ * Say what the oldest message would do, and how long it can wait.
  * @param {ViewModel} vm
  * @param {State} state
  * @param {Lamps} lamps
  */
 function dueMessage(vm, state, { lit, settles }) {
-  const start = vm.began?.findLast((position) => position < vm.position + Number(!vm.figure)) ?? 0;
-  const delivered = vm.steps.filter(({ position }) => start < position && position <= vm.position)
-    .flatMap(({ events }) => events).filter(({ kind }) => kind === "MessageDelivered").length;
-  const count = html`<p><b data-target="count">${t("Delivered in this step: {n}", { n: delivered })}</b></p>`;
   const oldest = oldestMessage(state);
-  if (lit.length < 2 || vm.figure || vm.awaitsAnswer) return lit.length > 1 && delivered > 0 && count;
-  if (!oldest) return [count, html`<p>${t("No message is on its way. Let a timer run out.")}</p>`];
+  if (lit.length < 2 || vm.figure || vm.awaitsAnswer) return null;
+  if (!oldest) return html`<p>${t("No message is on its way. Let a timer run out.")}</p>`;
   const [{ from, to, type }, left] = [oldest, MAX_PASSED - countPassed(vm, oldest.id)];
   return html`
-    ${count}
     <p class="${classes("lamps-due", settles && "warns")}">
       ${t("Oldest, from {from} to {to}: “{says}”", { from, to, says: wordingsOf(oldest, state)[0] ?? type })}<br>
       ${settles && html`<b>${t("Delivering it now would settle it for {id}.", { id: settles })}</b>${" "}`}
@@ -93,8 +98,11 @@ function lampsFigure(vm, state, lamps, send) {
   };
   const back = () => origin && send({ type: "branch", branch: origin });
   return html`
-    <h2>${t("Whose entry can still be first?")}</h2>
-    <ul data-target="all">${ids.map(lamp)}</ul>
+    <header>
+      <h2>${t("Whose entry can still be first?")}</h2>
+      ${!origin && html`<p data-target="count">${t("Delivered: {n}", { n: countDelivered(vm) })}</p>`}
+    </header>
+    <ul>${ids.map(lamp)}</ul>
     <div role="status">
       ${origin
         ? html`<p>${t("This is one way in which your run could go on.")}</p>${

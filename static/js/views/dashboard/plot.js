@@ -77,7 +77,7 @@ function plotValues(chart, { samples, span, servers }) {
     ...place(runs.flat().reduce((a, b) => b.value > a.value ? b : a)),
   }))
     .sort((a, b) => a.y - b.y);
-  const hasReturned = second && second.y - peak.y > 25 && peak.x < 85 &&
+  const hasReturned = chart.name !== "latency" && second && second.y - peak.y > 25 && peak.x < 85 &&
     groups.some(({ y, servers: named }) => named.includes(peak.server) && named.length > 1 && y - peak.y > 25);
   const peakLabel = hasReturned &&
     html`<i class="dash-peak" .style="left: ${peak.x}%; top: ${peak.y}%">${namesOf(servers, [peak.server])}</i>`;

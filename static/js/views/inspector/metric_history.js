@@ -1,7 +1,6 @@
 // The samples and changes of a run, and the part of them that the Metrics tab shows.
 
 import { describeMove } from "../../raft/move_sentences.js";
-import { describeSetting } from "../../raft/setting_sentences.js";
 import { t } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
 
@@ -60,18 +59,25 @@ export function spanOf(samples, window_us) {
   return { from_us, to_us: Math.max(samples[samples.length - 1].time_us, from_us + 2 * window_us) };
 }
 
+/** @param {string} pair a setting and its value, as in Raft script */
+function describeSetting(pair) {
+  const [key, value] = pair.split("=");
+  const [low, high] = value.split("..");
+  if (key === "election_timeout" && high) return t("Election timeout: {low} to {high}", { low, high });
+  if (key === "snapshot_every" && value !== "off") {
+    return t("A snapshot every {count:entry|entries}", { count: Number(value) });
+  }
+  return pair === "pre_vote=on" ? t("PreVote: on") : pair;
+}
+
 /**
  * Name a learner's action in a lesson.
  * @param {string} directive
  */
 export function describeAction(directive) {
-  const [verb, server] = directive.split(" ");
-  if (verb === "set") {
-    return directive.split(" ").slice(1).map((pair) =>
-      describeSetting(.../** @type {[string, string]} */ (pair.split("=")))
-    ).join(" ");
-  }
-  return verb === "transfer" ? t("Move leadership to {server}", { server }) : describeMove(directive);
+  const [verb, ...words] = directive.split(" ");
+  if (verb === "set") return words.map(describeSetting).join("; ");
+  return verb === "transfer" ? t("Move leadership to {server}", { server: words[0] }) : describeMove(directive);
 }
 
 /**
@@ -81,8 +87,7 @@ export function describeAction(directive) {
  * @param {(directive: string) => string} describe
  */
 export function markersOf(changes, hidden, describe) {
-  const isRepeated = (/** @type {string} */ directive, /** @type {number} */ i) =>
-    directive.startsWith("set ") && changes[i - 1]?.directive === directive;
-  return changes.filter(({ directive }, i) => !hidden?.includes(directive) && !isRepeated(directive, i))
+  return changes.filter(({ directive }) => !hidden?.includes(directive))
+    .filter(({ directive }, i, shown) => !directive.startsWith("set ") || shown[i - 1]?.directive !== directive)
     .map(({ time_us, directive }) => ({ time_us, says: describe(directive) }));
 }

@@ -2,6 +2,7 @@
 
 import { button } from "../../page/buttons.js";
 import { html, render } from "../../page/html.js";
+import { setData } from "../../page/shell.js";
 import { formatDuration } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { measuredCharts, SCALE } from "../dashboard/charts.js";
@@ -109,6 +110,7 @@ export class MetricsTab {
    */
   #show(vm) {
     const setup = dashboardOf(vm);
+    setData(document.body, "hidesFaults", setup?.hides.length ? "" : null);
     if (setup?.samples) {
       const { samples, charts } = setup;
       this.#dashboard.show({

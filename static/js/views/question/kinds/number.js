@@ -14,6 +14,12 @@ import { isJudged } from "../asking.js";
  */
 const unitFor = (number, unit) => number === "1" && /[a-z]{2}s\b/.test(unit) ? "" : unit;
 
+/**
+ * Round a measured time, which has microseconds.
+ * @param {string} number
+ */
+const rounded = (number) => /\.\d{3}/.test(number) ? String(Number(Number(number).toFixed(2))) : number;
+
 /** @param {string|null} unit */
 const drawUnit = (unit) => unit && html`<span class="unit">${unit}</span>`;
 
@@ -32,7 +38,7 @@ function drawAnswer({ question }) {
     ? t("You gave no answer")
     : html`${t("You said {number}", { number: chosen })}${" "}${drawUnit(unitFor(chosen, unit))}${mark}`;
   const truth = isJudged(question) && came_true !== null && came_true !== chosen &&
-    describeOutcome(came_true, unitFor(came_true, unit));
+    describeOutcome(rounded(came_true), unitFor(came_true, unit));
   return html`
     <p class="picked on">${answer}</p>
     ${truth && html`<p class="how">${truth}</p>`}
@@ -67,7 +73,7 @@ function drawNumber(asking) {
 export const number = {
   heading: t("Predict the number before you see it"),
   draw: drawNumber,
-  describe: ({ unit }, answer) => `${answer} ${unitFor(answer, unit)}`.trim(),
+  describe: ({ unit }, answer) => `${rounded(answer)} ${unitFor(answer, unit)}`.trim(),
   announce: ({ prompt }) => t("Time waits for your answer. Question: {prompt} The answer is a number.", { prompt }),
   compare: (a, b) => Number(a) - Number(b),
   recap: ({ tolerance }, right) => ({ right, wrong: tolerance ? [] : [`${Math.abs(Math.round(Number(right)) - 1)}`] }),

@@ -3,7 +3,7 @@ import { nextRule, tiedOptions } from "../../static/js/raft/rule_forms.js";
 
 /** @param {string} id @param {string} options */
 const blank = (id, options) => ({ id, says: "___", logs: [], options: [...options].map((id) => ({ id, says: id })) });
-const form = { blanks: [blank("first", "abc"), blank("second", "xy")], start: "a+x", table: null };
+const form = { blanks: [blank("first", "abc"), blank("second", "xy")], start: "a+x", table: null, given: "" };
 const bars = Object.entries({ "first=b": 1, "first=c": 2, "second=y": 9 })
   .map(([choice, count]) => ({ choice, count, right: null }));
 

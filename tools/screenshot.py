@@ -14,6 +14,8 @@ from typing import Any, Final
 
 from playwright.sync_api import Browser, Page, sync_playwright
 
+from app.cli.sheets.reader import Reader
+from app.learning.lessons import load
 from raft_core.practice import MISCONCEPTIONS, ProblemKey, pose
 from raft_core.practice.fields import as_names
 from tools import animation, browser
@@ -135,6 +137,25 @@ def invent(site: Site, path: Path) -> None:
     animation.record_round(site.new_user(1180, 680), path.with_suffix(".gif"))
 
 
+def figure(site: Site, path: Path) -> None:
+    """Show the end of a step: its verdict, and the notes on its figure."""
+    page = site.new_user()
+    scenario = load(ROOT / "lessons").lesson(LESSON).scenario("the-election-restriction")
+    page.goto(f"/lab?lesson={LESSON}&scenario={scenario.id}")
+    reader = Reader(page, speed_keys="")
+    for number, step in enumerate(scenario.steps[:2]):
+        if number > 0:
+            reader.press("next")
+        while (wanted := reader.next_input()) != "next":
+            if wanted == "answer":
+                reader.answer(step.question)
+            else:
+                reader.press(wanted)
+    page.mouse.move(0, 0)
+    page.wait_for_timeout(ANIMATION_MS)
+    page.screenshot(path=path)
+
+
 def space_time(site: Site, path: Path) -> None:
     """Show a leader's crash and the next election in the space-time view."""
     page = site.open_lab(SPACE_TIME_SCRIPT)
@@ -231,7 +252,6 @@ def homework(site: Site, path: Path) -> None:
         student.get_by_role("button", name="timer run out").click()
         student.get_by_role("button", name=re.compile("^S4.*candidate")).wait_for()
         if option == RIGHT and hands_in:
-            student.get_by_role("button", name="Go on", exact=True).click()
             student.get_by_role("button", name="Next", exact=True).click()
             student.get_by_role("button", name="Crash S1, S2 and S3").click()
             student.get_by_role("radio", name="nobody wins").wait_for()
@@ -350,6 +370,7 @@ SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
     "viewpoint": viewpoint,
     "repair": repair,
     "invent": invent,
+    "figure": figure,
     "space-time": space_time,
     "service-log": service_log,
     "starting-logs": starting_logs,

@@ -38,6 +38,7 @@ from app.lab.routes.log_imports import imports_router
 from app.lab.routes.pages import add_error_handlers, pages_router
 from app.lab.routes.practice import practice_pages_router, practice_router
 from app.lab.routes.public_turns import PublicTurns
+from app.lab.routes.recap_figures import recap_figures_router
 from app.lab.routes.recordings import recordings_router
 from app.lab.routes.reference import reference_router
 from app.lab.routes.room_socket import socket_router
@@ -260,6 +261,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield handbook_figures_router(context)
     yield practice_pages_router(context)
     yield lesson_endings_router(context)
+    yield recap_figures_router(context)
     yield class_pages_router(context)
     yield homework_pages_router(context)
     yield course_pages_router(context)

@@ -29,25 +29,28 @@ EXPECT: Final = """async ([wanted, timeout]) => {
     const cut = Math.max(view.top - box.top, box.bottom - Math.min(view.bottom, innerHeight));
     if (cut > 1) yield `${name} is cut off by ${cut.toFixed()} px`;
   }
-  const control = () => typeof wanted.control === "number"
-    ? all(".predict input[type=radio]").map((radio) => radio.closest("label"))[wanted.control]
-    : all("button").find((button) => isDrawn(button) && plain(button.textContent) === wanted.control);
+  const control = () => all("button").find((each) => isDrawn(each) && plain(each.textContent) === wanted.control);
   function* problems() {
     const step = one(".steps[role=img]");
     if (!isDrawn(step) || step.ariaLabel !== wanted.step) return yield `the panel is at "${step?.ariaLabel}"`;
     if (one("[aria-busy]")) yield "a request is pending";
     const box = one(".predict[role=group][aria-labelledby=question]");
     const heading = one(".predict-h");
-    if (wanted.prompt && plain(one("#question")?.textContent) !== plain(wanted.prompt)) return yield "not asked";
     if (wanted.asks) yield* inView("the question", box, wanted.asks);
     if (wanted.headings && !wanted.headings.includes(heading.textContent)) yield `it says "${heading.textContent}"`;
     if (wanted.verdict) yield* inView("the verdict", heading, wanted.verdict);
-    if (wanted.feedback) yield* inView("the feedback", one(".predict > .feedback"), wanted.feedback);
+    const feedback = one(".predict > .feedback");
+    if (wanted.verdict && isDrawn(feedback)) yield* inView("the feedback", feedback);
+    if (wanted.figure) {
+      const notes = [...document.querySelectorAll(".figure-note, .dash-notes p")];
+      if (!notes.some(isDrawn)) yield "the figure has no note";
+      for (const note of notes) if (note.hasAttribute("data-lost")) yield `"${note.textContent}" points at nothing`;
+    }
     if (wanted.conclusion) yield* inView("the conclusion", one(".reveal"), wanted.conclusion);
     for (const title of wanted.goals ?? []) {
       const goals = all(".goals > li, .attack-goal");
       const goal = goals.find(({ textContent }) => plain(textContent).includes(plain(`Met: ${title}`)));
-      const isCollapsed = isDrawn(one(".sofar[aria-expanded=false]")) && isDrawn(one(".goals"));
+      const isCollapsed = isDrawn(one(".sofar[aria-expanded=false]"));
       if (!goal || !(isDrawn(goal) || isCollapsed)) yield `"${title}" is not shown as met`;
     }
     if (wanted.control === undefined) return;
@@ -67,21 +70,18 @@ EXPECT: Final = """async ([wanted, timeout]) => {
 class Wanted(TypedDict, total=False):
     """The conditions to wait for. Question, verdict, feedback and conclusion must be entirely in view."""
 
-    prompt: str
     asks: str
     headings: list[str]
     verdict: str
-    feedback: str
+    figure: bool
     conclusion: str
     goals: list[str]
 
 
-def expect_panel(
-    page: Page, step: str, control: str | int | None = None, **wanted: Unpack[Wanted]
-) -> tuple[float, float]:
+def expect_panel(page: Page, step: str, control: str | None = None, **wanted: Unpack[Wanted]) -> tuple[float, float]:
     """Wait until the panel shows a step in the wanted state, and return the centre of `control`.
 
-    `control` is the label of a button or the number of an option, and must be enabled and uncovered.
+    `control` is the label of a button, which must be enabled and uncovered.
     """
     asked = {"step": step, **wanted} if control is None else {"step": step, "control": control, **wanted}
     found = page.evaluate(EXPECT, [asked, TIMEOUT_MS])

@@ -1,14 +1,12 @@
 """The built static site on a plain file server. Import the fixtures."""
 
 import fcntl
-import json
 import os
 
 import pytest
 
 from app.cli import main
 from app.common.site import read_manifest
-from tests.browser.walk import Walk
 from tools.bench.static_host import static_host
 from tools.environment import ROOT, is_offline
 
@@ -81,33 +79,3 @@ def fetch(page, path):
 
 def room_of(page):
     return page.evaluate("new URLSearchParams(location.hash.slice(1)).get('room')")
-
-
-class PageSocket:
-    """A second connection to the page's room, with the methods of a `websockets` client."""
-
-    def __init__(self, page):
-        self._socket = page.evaluate_handle(
-            """(room) => {
-              const socket = new WebSocket(`ws://site${orbitalRaftSite.url(`/ws/rooms/${room}?key=control`)}`);
-              const texts = new ReadableStream({ start: (to) => socket.onmessage = ({ data }) => to.enqueue(data) });
-              return Object.assign(socket, { reader: texts.getReader() });
-            }""",
-            room_of(page),
-        )
-        while json.loads(self.recv())["type"] != "welcome":
-            pass
-
-    def send(self, text):
-        self._socket.evaluate("(socket, text) => socket.send(text)", text)
-
-    def recv(self, timeout=None):
-        return self._socket.evaluate("async ({ reader }) => (await reader.read()).value")
-
-
-class SiteWalk(Walk):
-    """A walk through a scenario of the static site."""
-
-    def connect(self, url, query):
-        self.lab.open(f"{url}/lab.html{query}")
-        return PageSocket(self.page)

@@ -47,7 +47,7 @@ Deno.test("a cell's style shows whether its entry is being written, stored, comm
   assert.equal(cellAt(S3, null, 50)?.look, "cell committed tk3");
   assert.equal(cellAt(S3, null, 51)?.look, "cell stored tk3");
   assert.equal(cellAt({ ...S3, durable_index: 50 }, null, 51)?.look, "cell writing tk3");
-  assert.equal(cellAt({ ...S3, durable_index: 49 }, null, 50)?.look, "cell committed tk3");
+  assert.equal(cellAt({ ...S3, durable_index: 49 }, null, 50)?.look, "cell committed writing tk3");
 });
 
 Deno.test("a server that is down knows of no commit, whatever its starting state says", () => {

@@ -90,7 +90,8 @@ Deno.test("the meter counts the copies that the leader knows of, and goes when e
 
 Deno.test("an entry of an older term passes the mark and says why it does not count, unless that is the question", () => {
   const state = led([2, 2, 1, 1], { log: logOf(1, 2), blocked_entries: 1 });
-  assert.equal(countAt(state), "old term: not counted yet");
+  const warnings = tagOf("S1", vm, state).lines.flatMap((line) => line.look === "fault" ? line.wordings[0] : []);
+  assert.deepEqual([countAt(state), ...warnings], ["", "old term: not counted yet"]);
   assert.equal(countAt(state, { awaitsAnswer: true }), "S1 has heard from 3 of 5");
   assert.equal(countAt(state, { awaitsAnswer: true, held: true }), "");
 });

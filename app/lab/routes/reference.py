@@ -60,6 +60,10 @@ HTTP: Final = (
         "GET /api/handbook/runs/RUN/ENDING",
         "the recording of a figure in the handbook; ENDING is with, without or answer",
     ),
+    (
+        "GET /api/recap/LESSON/SCENARIO",
+        "the figure that stands for a scenario in its lesson's recap, with its recording",
+    ),
     ("GET /api/handbook/corpus", "the texts and synonyms that the search of the handbook indexes in the browser"),
     ("GET /api/handbook/election-times?minimum=150&spread=50", "the time without a leader in each of many trials"),
     ("GET /schema/frames.json", "the frames as JSON Schema"),

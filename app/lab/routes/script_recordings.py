@@ -12,16 +12,21 @@ from app.common.languages import Words
 from app.lab.offline.recording import BranchRecording, Recording
 from app.lab.offline.render import RenderedSession, tell
 from raft_core.script import parse, run
+from raft_core.session import Session
+from raft_core.sim.timeline import MAIN, Branch
 
 
 def record_script(script: str, words: Words) -> RenderedSession:
     """Run a script, and return the frames that a viewer of it would receive."""
     session = run(parse(script)).session
-    main = session.main
-    branch = BranchRecording(
-        main.id, main.id, None, 0, session.timeline.recorded(main), main.last_position, main.now_us
-    )
-    return tell(Recording(session.timeline.scenario, [branch], main.id, "", "", words=words))
+    return record_branch(session, session.main, words)
+
+
+def record_branch(session: Session, branch: Branch, words: Words) -> RenderedSession:
+    """Return the frames that a viewer would receive if a branch were the only one."""
+    records = session.timeline.recorded(branch)
+    only = BranchRecording(MAIN, MAIN, None, 0, records, branch.last_position, branch.now_us)
+    return tell(Recording(session.timeline.scenario, [only], MAIN, "", "", words=words))
 
 
 class RecordingCache:

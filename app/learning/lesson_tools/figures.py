@@ -9,6 +9,7 @@ from app.learning.lessons.conditions import operand, predicate, value_of
 from app.learning.lessons.figures import MAX_NOTES, Note, filled_note, is_true
 from app.learning.lessons.model import Scenario
 from app.learning.lessons.progress import Progress
+from app.learning.lessons.questions.base import Question
 from app.learning.lessons.views import SHOWN_IN, VIEWS, needed_views
 from raft_core.ids import SERVER_NAMES
 from raft_core.script import View
@@ -31,7 +32,7 @@ def false_notes(scenario: Scenario, at: int, progress: Progress, view: View) -> 
     if len(taken.notes) < min(len(notes), MAX_NOTES):
         for written, note in zip(step.figure.notes, notes, strict=True):
             if note is None:
-                yield f"{where} says {written.says!r}, but there is no such server then"
+                yield f"{where} says {written.says!r}, but one of its placeholders has no value then"
             elif not is_true(note, view):
                 yield f"{where} says {note.says!r}, but {_why_false(note, view)}"
     if step.figure.focus and not taken.focus:
@@ -44,7 +45,11 @@ def false_notes(scenario: Scenario, at: int, progress: Progress, view: View) -> 
 def misplaced_figure(at: int, progress: Progress, position: int) -> str:
     """Return why a step's figure is not at `position`, where its last action has ended, or "" if it is."""
     step, taken = progress.scenario.steps[at], progress.figures.get(at)
-    if step.figure is None or not step.acts or (taken is not None and taken.position == position):
+    if step.figure is None or not step.acts:
+        return ""
+    if step.is_detour and (early := [each for each in progress.scenario.questions if _is_early(each, at, progress)]):
+        return f"step {step.id}: question {early[0].id} of a later step is asked during this detour; narrow its ask:"
+    if taken is not None and taken.position == position:
         return ""
     # A design that the next step asks for at its start has been applied by now, after the figure.
     designs = [each for each in progress.scenario.questions if each.step == at + 1 and each.is_per_branch]
@@ -57,6 +62,10 @@ def misplaced_figure(at: int, progress: Progress, position: int) -> str:
         f"step {step.id}: its last action ends at event {position}, but its figure {found}; "
         "give the figure a when: that first holds there, or end the action at the figure"
     )
+
+
+def _is_early(question: Question, at: int, progress: Progress) -> bool:
+    return question.step > at and progress.asked(question.id) is not None
 
 
 def _why_false(note: Note, view: View) -> str:

@@ -51,15 +51,7 @@ class _Learner:
     def take(self, scenario: Scenario) -> None:
         """Follow every step. Raises _Stuck."""
         for at, step in enumerate(scenario.steps):
-            for act in step.acts:
-                self.pause_to_read(step)
-                try:
-                    self.do(act, at)
-                except _Stuck as stuck:
-                    raise _Stuck(f"step {step.id}: '{act.text}' {stuck}") from None
-            if self.runs:
-                self.advance(MAX_WAIT_US, partial(self.is_past, at))
-            self.read()
+            self.follow(step, at)
             missing = [goal.id for goal in step.goals if goal.required and not self.trial.progress.mark(goal.id).met]
             if missing:
                 raise _Stuck(f"step {step.id}: following its text does not meet {', '.join(missing)}")
@@ -76,6 +68,18 @@ class _Learner:
             if answer is None or answer.came_true is None:
                 fate = "asked" if answer is None else "decided"
                 raise _Stuck(f"question {question.id} is never {fate} if one follows the text")
+
+    def follow(self, step: Step, at: int) -> None:
+        """Press the buttons of a step. Raises _Stuck."""
+        for act in step.acts:
+            self.pause_to_read(step)
+            try:
+                self.do(act, at)
+            except _Stuck as stuck:
+                raise _Stuck(f"step {step.id}: '{act.text}' {stuck}") from None
+        if self.runs:
+            self.advance(MAX_WAIT_US, partial(self.is_past, at))
+        self.read()
 
     def is_past(self, step: int) -> bool:
         """Return whether a step is complete."""
@@ -155,6 +159,16 @@ class _Learner:
 def can_be_rehearsed(scenario: Scenario) -> bool:
     """Return whether every step with a required goal has actions in its text."""
     return all(step.acts for step in scenario.steps if any(goal.required for goal in step.goals))
+
+
+def play_to_end_of(scenario: Scenario, last: int) -> Trial:
+    """Follow the text with right answers, up to the end of a step or to an action that fails."""
+    learner = _Learner(beginning(scenario), Random(0))  # noqa: S311
+    learner.trial.observe("", right)
+    with suppress(_Stuck):
+        for at, step in enumerate(scenario.steps[: last + 1]):
+            learner.follow(step, at)
+    return learner.trial
 
 
 def play_detours(trial: Trial, choose: Chooser = right) -> Trial:

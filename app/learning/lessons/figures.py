@@ -58,17 +58,20 @@ def take_figure(figure: Figure, known: Mapping[str, str], view: View) -> TakenFi
     true = [note for note in notes if note is not None and is_true(note, view)]
     try:
         focus = _resolved(figure.focus, known, view)
-    except NoSuchServerError:
+    except (NoSuchServerError, ScriptError):
         focus = ()
     return TakenFigure(view.world.position, focus, tuple(true[:MAX_NOTES]))
 
 
 def filled_note(note: Note, known: Mapping[str, str], view: View) -> Note | None:
-    """Return a note with its placeholders filled in, or None if it is about a server that does not exist."""
+    """Return a note with its placeholders filled in, or None if one has no value.
+
+    That happens if no server has the role, or if the learner's run has skipped the question that remembers the value.
+    """
     try:
         values = values_now(f"{note.says} {note.holds}", known, view)
         return Note(filled(note.says, values), _resolved(note.targets, known, view), filled(note.holds, values))
-    except NoSuchServerError:
+    except (NoSuchServerError, ScriptError):
         return None
 
 

@@ -169,6 +169,12 @@ class Scenario:
     exercise: Challenge | None = None
 
     @property
+    def recap_step(self) -> Step | None:
+        """The step whose figure stands for this scenario in the lesson's recap."""
+        steps = [step for step in reversed(self.steps) if step.figure is not None]
+        return max(steps, key=lambda step: step.figure is not None and step.figure.is_in_recap, default=None)
+
+    @property
     def recordings(self) -> Mapping[str, Path]:
         """The paths of the recorded logs that learners can watch, by name."""
         return {path.stem: path for path in sorted(self.folder.glob("*.jsonl"))}

@@ -30,6 +30,7 @@ from app.lab.routes.home_cluster import home_cluster_router
 from app.lab.routes.lesson_endings import lesson_endings_router
 from app.lab.routes.pages import pages_router
 from app.lab.routes.practice import practice_pages_router
+from app.lab.routes.recap_figures import recap_figures_router
 from app.lab.routes.recordings import recordings_router
 from app.learning.handbook.load import handbook
 from app.site import bridge
@@ -68,8 +69,9 @@ async def render_site(version: str, minify: Callable[[str], bytes]) -> dict[str,
         data_folder("templates"), languages, BASE, lambda: address, site=json.dumps(config), has_own_raft=True
     )
     context = replace(context, templates=templates)
-    more = pages_router, home_cluster_router, practice_pages_router, lesson_endings_router, recordings_router
-    app = create_app(context, *ROUTERS, *more, reading_router, lambda _: _own_raft_pages(context, python))
+    pages = pages_router, home_cluster_router, practice_pages_router, lesson_endings_router, reading_router
+    runs = recordings_router, recap_figures_router
+    app = create_app(context, *ROUTERS, *pages, *runs, lambda _: _own_raft_pages(context, python))
     files: dict[str, bytes] = {}
     for tag in languages.tags:
         folder = "" if tag == ENGLISH_TAG else f"/{tag}"
@@ -111,6 +113,8 @@ def _urls(context: LabContext, tag: str) -> Iterator[str]:
         yield f"/recap/{lesson.id}"
         for scenario in lesson.scenarios:
             yield from (f"/recordings/{lesson.id}/{scenario.id}/{name}" for name in scenario.recordings)
+            if scenario.recap_step is not None and not lesson.is_in_rounds:
+                yield from (f"{prefix}/recap/{lesson.id}/{scenario.id}" for prefix in ("", "/api"))
             if scenario.challenge is not None:
                 yield f"/challenge/{lesson.id}/{scenario.id}"
 

@@ -109,3 +109,23 @@ function showResults() {
 showResults();
 listenToProgress(showResults);
 addEventListener("pageshow", showResults);
+
+/** Load the figures one by one, including those out of view, so that all of them are there when the page is printed. */
+async function loadFigures() {
+  const frames = [...document.querySelectorAll("iframe")];
+  const shown = frames.map((frame) => new Promise((resolve) => frame.addEventListener("shown", resolve)));
+  for (const [i, frame] of frames.entries()) {
+    frame.loading = "eager";
+    if (!frame.contentDocument?.body?.dataset.figure) await shown[i];
+  }
+}
+
+const loaded = loadFigures();
+const printButton = /** @type {HTMLButtonElement} */ (document.getElementById("print"));
+Object.assign(printButton, { hidden: false, textContent: t("Print this page") });
+printButton.addEventListener("click", async () => {
+  printButton.ariaBusy = "true";
+  await loaded;
+  printButton.ariaBusy = null;
+  print();
+});

@@ -23,6 +23,7 @@ import { createInspector } from "../views/inspector/inspector.js";
 import { createLaser } from "../views/laser.js";
 import { createLesson } from "../views/lesson/lesson.js";
 import { createLogs } from "../views/logs/logs.js";
+import { explainMarks } from "../views/marks.js";
 import { createMenu } from "../views/menu.js";
 import { createPalette } from "../views/palette.js";
 import { createPickHint } from "../views/pick_hint.js";
@@ -252,6 +253,7 @@ export function openLab(makeSource, recorded = null, more = []) {
   lab.grown = () => loop.grown();
   const receive = createReceive(lab);
   listenToKeys(lab);
+  explainMarks(["stage", "logs", "time"].map(landmark));
   watchScreen(lab);
   lab.source.connect();
   lab.changed();

@@ -23,10 +23,10 @@ export const usualHue = (term) => (term - 1) % HUES + 1;
 export const assignHue = (term, hue) => void assignedHues.set(term, hue);
 
 /**
- * Return the CSS classes that colour a term. Six colours repeat, and every second cycle is striped.
+ * Return the CSS classes that colour a term. Six colours repeat, and every second cycle is dotted.
  * @param {number} term
  */
 export function termClass(term) {
   if (term <= 0) return "tk0";
-  return `tk${assignedHues.get(term) ?? usualHue(term)}${Math.floor((term - 1) / HUES) % 2 ? " striped" : ""}`;
+  return `tk${assignedHues.get(term) ?? usualHue(term)}${Math.floor((term - 1) / HUES) % 2 ? " dotted-term" : ""}`;
 }

@@ -100,7 +100,7 @@ function staleRead(outcome, outcomes) {
     says: missed
       ? t("A client read {read} after {write} was confirmed.", { read, write: describeWrite(missed.operation) })
       : t("A client read {read}, which was out of date.", { read }),
-    wrong: blame(server ? [server] : [], t("gave a stale answer"), t("stale answer"), t("stale")),
+    wrong: blame(server ? [server] : [], ...staleWordings(outcome.operation.read)),
     trace: traceOf(missed, t("Missed")),
   };
 }
@@ -179,3 +179,12 @@ export function harmsIn(state) {
   cache.set(state, harms);
   return harms;
 }
+
+/**
+ * Return the wordings of a stale answer. They name a local read, so that the server's lease does not get the blame.
+ * @param {string|null|undefined} read
+ */
+const staleWordings = (read) =>
+  read === "local"
+    ? [t("its local read was stale"), t("stale local read"), t("stale")]
+    : [t("gave a stale answer"), t("stale answer"), t("stale")];

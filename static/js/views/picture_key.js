@@ -6,7 +6,7 @@ import { t } from "../words/translate.js";
 import { html } from "../page/html.js";
 import { logCell, roleGlyph } from "../page/symbols.js";
 
-const words = {
+export const MEANINGS = {
   servers: {
     follower: t("a follower: it copies the leader's log"),
     candidate: t("a candidate: it wants to lead"),
@@ -22,9 +22,9 @@ const words = {
       "the band: committed, even if a server has not heard of it or has forgotten it. An entry of the leader's term is committed once a majority has stored it, with all before it. The band grows when the leader learns that.",
     ),
     writing: t("dashed: not on disk yet"),
-    stored: t("on disk. The server has not heard that it counts, or forgot that in a crash."),
-    committed: t("filled: this server knows that the entry is committed"),
-    conflict: t("differs from the leader's log, and will be replaced"),
+    stored: t("white: on disk, but not committed"),
+    committed: t("filled: committed, whether or not this server knows it"),
+    conflict: t("hatched: differs from the leader's log, or from a committed entry"),
     doomed: t("committed, yet it differs from the leader's log: a broken promise"),
     overwritten: t("has replaced a committed entry: a broken promise"),
     configuration: t("a configuration: it adds or removes servers"),
@@ -32,7 +32,7 @@ const words = {
     snapshot: t("snapshot: it has replaced the entries up to an index"),
     noop: t("no-op: an empty entry. A new leader may begin with one."),
     term: t("the number in a box: the term in which the entry was written"),
-    frontier: t("the line: all entries before it count, as far as the server knows"),
+    frontier: t("the black bar: this server knows that the entries up to here are committed"),
   },
 };
 
@@ -65,7 +65,7 @@ const ring = () =>
     </svg>
   `;
 
-/** @returns {Record<keyof typeof words.servers, unknown>} */
+/** @returns {Record<keyof typeof MEANINGS.servers, unknown>} */
 const servers = () => ({
   follower: server("follower"),
   candidate: server("candidate"),
@@ -75,7 +75,7 @@ const servers = () => ({
   heartbeat: heartbeat(),
 });
 
-/** @returns {Record<keyof typeof words.logs, unknown>} */
+/** @returns {Record<keyof typeof MEANINGS.logs, unknown>} */
 const logs = () => ({
   band: html`<span class="bandkey"></span>`,
   writing: box("writing"),
@@ -109,10 +109,10 @@ function list(samples, says) {
 }
 
 /** Create the legend for log entries. */
-export const logKey = () => list(logs(), words.logs);
+export const logKey = () => list(logs(), MEANINGS.logs);
 
 /** Create all sections of the legend. */
 export const pictureKey = () => [
-  { title: t("Servers"), content: list(servers(), words.servers) },
+  { title: t("Servers"), content: list(servers(), MEANINGS.servers) },
   { title: t("Logs"), content: logKey() },
 ];

@@ -1,7 +1,8 @@
-"""Every scenario is played in the browser by its solution, alternating right and wrong answers.
+"""Every scenario is played in the browser with its buttons, alternating right and wrong answers.
 
 At 1280x720, each question, verdict and conclusion must be visible without scrolling when it appears. The walk also
-checks each step's word and control counts, which `pytest -s` prints, and that every text is legible.
+checks each step's word and control counts, which `pytest -s` prints, that every text is legible, and that every note
+of a figure finds what it points at.
 tests/lessons/test_the_course.py covers every wrong answer without a browser, and test_rounds.py plays Invent Raft.
 """
 
@@ -9,7 +10,6 @@ from __future__ import annotations
 
 import re
 import sys
-from contextlib import closing
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -17,7 +17,6 @@ from playwright.sync_api import Page, expect
 from app.learning.lesson_tools.trial import Chooser, right
 from app.learning.lessons import Lesson, Scenario
 from tests.browser.conftest import NewContext, Server
-from tests.browser.course import course_of
 from tests.browser.legibility import Frames
 from tests.browser.step_limits import table
 from tests.browser.walk import Walk
@@ -55,29 +54,29 @@ def by_turns(scenario: Scenario) -> Chooser:
 def test_a_scenario_can_be_completed_and_links_to_the_next(
     calm_page: Page, server: Server, lesson: Lesson, scenario: Scenario, frames: Frames
 ) -> None:
-    with closing(Walk(calm_page, server.url, lesson.id, course_of(scenario, by_turns(scenario)), frames)) as walk:
-        walk.take()
+    url = f"{server.url}/lab?lesson={lesson.id}&scenario={scenario.id}"
+    walk = Walk(calm_page, url, scenario, by_turns(scenario), frames)
+    walk.take()
     sys.stdout.write(f"{table(walk.counts)}\n")
     assert [excess for each in walk.counts for excess in each.excess()] == []
     assert not frames.faults, frames.report()
     walk.expect_the_end()
-    verdicts = {answer.correct for answer in walk.course.trial.progress.given}
-    assert verdicts == {True, False} or len(scenario.questions) < 2
+    assert set(walk.verdicts.values()) == {True, False} or len(scenario.questions) < 2
     # Only the URL matters here, since test_challenges.py has the pages that follow.
     calm_page.route(
         re.compile(r"/(lab\?|challenge/|recap/)"),
         lambda route: route.fulfill(body="<!doctype html><title>next</title>"),
     )
     is_last = lesson.after(scenario) is None
-    walk.leave("Take the challenge" if scenario.challenge else "Lesson recap" if is_last else "Next scenario")
+    walk.press("Take the challenge" if scenario.challenge else "Lesson recap" if is_last else "Next scenario")
     expect(calm_page).to_have_title("next")
 
 
 def test_a_reload_stays_on_the_last_step(calm_page: Page, server: Server) -> None:
     lesson = built_in_lessons().lesson("capstone")
     scenario = next(each for each in lesson.scenarios if each.id == "the-hasty-disk")
-    with closing(Walk(calm_page, server.url, lesson.id, course_of(scenario, right))) as walk:
-        walk.take()
-        calm_page.reload()
-        walk.lab.ready()
-        walk.expect_step()
+    walk = Walk(calm_page, f"{server.url}/lab?lesson={lesson.id}&scenario={scenario.id}", scenario, right)
+    walk.take()
+    calm_page.reload()
+    walk.lab.ready()
+    walk.expect_step()

@@ -63,7 +63,7 @@ def spoken(name: str, state: dict[str, Any]) -> set[str]:
     says = {
         f"term {server['term']}",
         *volatile_state(server),
-        f"voted {server['voted_for']}" if server["voted_for"] else "no vote",
+        f"voted {server['voted_for']}" if server["voted_for"] else "has not voted",
     }
     if server["paused"]:
         says.add("paused")
@@ -91,7 +91,11 @@ def expect_truth(lab: Lab, server: Server, room: dict[str, str]) -> None:
     for name in drawn["servers"]:
         parts = name.split(", ")
         assert parts[1] in (role_of(servers[name[:2]]), "learner"), name
-        said = {part for part in parts if re.match(r"term|commit|applied|voted|no vote$|paused|\d+ messages? in", part)}
+        said = {
+            part
+            for part in parts
+            if re.match(r"term|commit|applied|voted|has not voted$|paused|\d+ messages? in", part)
+        }
         assert said == spoken(name[:2], state)
     assert set(drawn["rows"]) == {
         ", ".join([name, role_of(one), f"term {one['term']}", *volatile_state(one)]) for name, one in servers.items()

@@ -3,7 +3,6 @@
 import json
 import re
 import shutil
-from contextlib import closing
 from html.parser import HTMLParser
 from urllib.parse import unquote, urljoin, urlsplit
 
@@ -20,10 +19,8 @@ from app.learning.lessons import load
 from app.site.build import folder as site_folder
 from raft_core.export.forms import FORMS
 from raft_core.practice import LEVELS, TYPES
-from raft_core.trace.record import Header, write_trace
 from tests.app.line import NO_CERTIFICATES
 from tests.browser.conftest import Watch
-from tests.browser.course import course_of
 from tests.browser.engines import engine, wait_for  # noqa: F401 - fixture
 from tests.browser.lab import Lab
 from tests.browser.practice import ProblemPage
@@ -34,7 +31,6 @@ from tests.browser.site import (  # noqa: F401 - fixtures
     REACHED_NOTHING,
     READY,
     START_MS,
-    SiteWalk,
     built_site,
     fetch,
     host,
@@ -42,6 +38,7 @@ from tests.browser.site import (  # noqa: F401 - fixtures
     reaching_out,
     room_of,
 )
+from tests.browser.walk import Walk
 from tools.bench.static_host import static_host
 
 # ruff: noqa: F811
@@ -116,16 +113,14 @@ def test_every_link_is_relative_and_leads_to_a_file(built_site):
 @pytest.mark.parametrize("lesson", [each for each in LESSONS if each.id != INVENT_RAFT], ids=lambda lesson: lesson.id)
 @pytest.mark.ci_sample("the-raft-algorithm")
 def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_path):
-    course = course_of(lesson.scenarios[0], right)
-    with closing(SiteWalk(page, host.url, lesson.id, course)) as walk:
-        walk.take()
+    scenario = lesson.scenarios[0]
+    walk = Walk(page, f"{host.url}/lab.html?lesson={lesson.id}&scenario={scenario.id}", scenario, right)
+    walk.take()
     walk.expect_the_end()
 
     trace = tmp_path / "run.trace.jsonl"
     trace.write_text(fetch(page, f"/api/rooms/{room_of(page)}/trace?key=control"), encoding="utf-8")
-    end = json.loads(trace.read_text(encoding="utf-8").splitlines()[-1])
-    native = json.loads(write_trace(course.trial.session, course.trial.branch, Header()).splitlines()[-1])
-    assert (end["position"], end["digest"]) == (native["position"], native["digest"])
+    # This replays the run natively, and compares its digests.
     assert main(["verify", str(trace)]) == 0
     assert main(["grade", "--format", "json", "--out", str(tmp_path / "grades.json"), str(trace)]) == 0
     graded = json.loads((tmp_path / "grades.json").read_bytes())["students"][0]["scenarios"][0]

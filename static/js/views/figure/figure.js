@@ -17,7 +17,7 @@ import { fadeOthers, findTarget, isDrawn } from "./targets.js";
 
 const PANES = "#stage, #picture, #logs, #inspector";
 const SOLID = `.node > :is(.body, .badge, .timer), .tag rect, .tag circle, .msg .shape, .xmark, .cell, .snap, .pointed,
-  .mx-band-h, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, canvas, figure), .insp-f :is(svg, canvas), [data-solid]`;
+  .mx-band-h, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, figure, :empty), .insp-f :is(svg, canvas), [data-solid]`;
 /** The maximum widths that a note is tried with, in multiples of its font size. */
 const WIDTHS = [16, 12, 22, 9.5];
 /** The time for which the picture may still move after a change. */
@@ -78,6 +78,13 @@ function sizesOf(note) {
   });
 }
 
+/**
+ * Draw a note. A write such as "x = 5" stays on one line.
+ * @param {{says: string}} note
+ */
+const drawNote = ({ says }) =>
+  mount(html`<p class="figure-note"><span>${says.replaceAll(" = ", "\u00a0=\u00a0")}</span></p>`);
+
 /** @param {import("../stage/geometry.js").Point[]} line */
 const drawLine = ([from, to]) =>
   svg`
@@ -119,7 +126,7 @@ class FigureView {
     if (key === this.#key) return;
     [this.#key, this.#figure, this.#placed] = [key, figure, { boxes: [], targets: "" }];
     setData(document.body, "figure", figure && (figure.notes.length > 0 ? "noted" : "plain"));
-    this.#notes = figure?.notes.map(({ says }) => mount(html`<p class="figure-note"><span>${says}</span></p>`)) ?? [];
+    this.#notes = figure?.notes.map(drawNote) ?? [];
     render([], this.#lines);
     this.#root.replaceChildren(this.#lines, ...this.#notes);
     this.#mutations.disconnect();

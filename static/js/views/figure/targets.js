@@ -116,3 +116,9 @@ export function fadeOthers(figure) {
   }
   for (const node of wanted) node.setAttribute("data-faded", "");
 }
+
+/**
+ * Return the targets that the views must draw for a figure. Servers and links are drawn anyway.
+ * @param {import("../../types/frames.js").StepFigure} figure
+ */
+export const pointedAt = (figure) => targetsOf(figure).filter((target) => !/^S\d+(-S\d+)?$/.test(target));

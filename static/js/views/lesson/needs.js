@@ -4,7 +4,7 @@ import { isProjecting } from "../../page/projector.js";
 import { onPhone } from "../../page/shell.js";
 import { panelOf } from "../../state/layout.js";
 import { isVoting } from "../../state/view_model.js";
-import { targetsOf } from "../figure/targets.js";
+import { pointedAt } from "../figure/targets.js";
 import { serversNamedIn } from "../pointing.js";
 import { ifLeft, verdictMoment } from "./moments.js";
 import { gesturesFor } from "./moves.js";
@@ -76,7 +76,7 @@ export function needsOf(status, text) {
     views: views.includes("logs") && onPhone() ? views.filter((view) => view !== "timeline") : views,
     figure,
     targets: figure
-      ? targetsOf(figure).filter((target) => !/^S\d+(-S\d+)?$/.test(target))
+      ? pointedAt(figure)
       : step.targets.length > 0
       ? step.targets
       : serversNamedIn(textBeingRead(status, text)),

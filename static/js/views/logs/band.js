@@ -1,4 +1,4 @@
-// The band behind the logs, which shows the entries that are committed in fact. A cell's fill shows only what its server knows.
+// The band behind the logs, which shows the entries that are committed in fact. A server's bar shows how much of that it knows.
 
 /** @import { CommittedLog } from "../../raft/committed.js" */
 /** @import { Entry, Server, State } from "../../types/state.js" */
@@ -7,7 +7,7 @@ import { el, setHidden, setProperty, setText } from "../../page/elements.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { committedEntry, committedIn } from "../../raft/committed.js";
 import { t, tc } from "../../words/translate.js";
-import { firstIndex, heldEntry, isSameEntry, knownCommit, lastIndex } from "./model.js";
+import { entryAt, firstIndex, heldEntry, isSameEntry, knownCommit, lastIndex } from "./model.js";
 
 /**
  * One row's part of the band.
@@ -42,6 +42,26 @@ export function rowBand(state, server, committed) {
   if (state.violations.length === 0) { while (index > first && differs(index - 1)) index--; }
   else for (index = first; index <= last && !differs(index);) index++;
   return index <= last ? { end: index - 1, differsFrom: index } : { end: committed.index, differsFrom: null };
+}
+
+/**
+ * Return the last index up to which a server's log is committed in fact, or 0 if the picture must not tell: in a puzzle, or
+ * from one server's point of view.
+ * @param {Pick<import("../../types/view.js").ViewModel, "verbs"|"viewpoint">} vm
+ * @param {State} state
+ * @param {Server} server
+ */
+export function committedEnd({ verbs, viewpoint }, state, server) {
+  const committed = verbs || viewpoint ? null : bandOf(state);
+  if (!committed) return 0;
+  const { end, differsFrom } = rowBand(state, server, committed);
+  if (differsFrom === null || state.violations.length === 0) return end;
+  // After a broken rule, servers go on committing entries that follow another history than the band's.
+  const shared = Object.values(state.servers).map((other) => {
+    const index = Math.min(knownCommit(other), lastIndex(server));
+    return entryAt(other, index)?.term === entryAt(server, index)?.term ? index : 0;
+  });
+  return Math.max(end, ...shared);
 }
 
 /**

@@ -39,6 +39,11 @@ export const MIN_WIDTHS = { command: 33, detail: 14, line: 50 };
 const MAX_COMMAND_PX = { short: 110, full: 200 };
 /** A cell's border and padding, and the gap to the next one. */
 const FRAME_PX = 11;
+/** The panel has room for at least this many entries. */
+const MIN_ENTRIES = 4;
+/** The words of a script that append an entry. A new leader appends a no-op. */
+const APPENDING = /\b(put|append|cas|delete|read=log|add|remove|promote|reconfigure|lead|timeout|transfer|leaders = 2)\b/g;
+const CHANGING = /\b(add|remove|promote|reconfigure)\b/g;
 const WIDE_TEXT = 14.5 / TEXT_PX;
 const TERM_PX = 22;
 const MAX_TERM_PX = 48;
@@ -93,14 +98,21 @@ export function cellSize({ room, rowHeight, scale, columns, labels, size, prefer
 }
 
 /**
- * Estimate the width of the labels of all entries that a scenario's actions append, so that the panel can start wide.
- * @param {import("../../types/frames.js").Lesson|null} lesson
+ * Estimate how many entries a scenario's actions append, so that the panel can keep one width from the start.
+ * @param {import("../../types/frames.js").Lesson} lesson
  */
-export function plannedWidth(lesson) {
-  const steps = /** @type {import("../lesson/scenario.js").Scenario|undefined} */ (lesson?.scenario)?.steps ?? [];
-  const scripts = steps.flatMap(({ html, solution }) => `${html}${solution?.html}`.match(/data-do="[^"]*/g) ?? [])
-    .join();
-  const commands = scripts.match(/\b(put|append|cas|delete|read=log)\b/g) ?? [];
-  const changes = scripts.match(/\b(add|remove|promote|reconfigure)\b/g) ?? [];
-  return commands.length * MIN_WIDTHS.command + changes.length * MIN_WIDTHS.line;
+export function plannedEntries(lesson) {
+  const steps = /** @type {import("../lesson/scenario.js").Scenario|undefined} */ (lesson.scenario)?.steps ?? [];
+  const scripts = steps.flatMap(({ html, solution }) => `${html}${solution?.html}`.match(/data-do="[^"]*/g) ?? []);
+  // The cell of a configuration is wider than that of a write.
+  return [APPENDING, CHANGING].reduce((sum, words) => sum + (scripts.join().match(words)?.length ?? 0), 0);
 }
+
+/**
+ * Return the width that the columns of this many entries need to show their commands.
+ * @param {number} entries
+ * @param {LabelWidths} labels
+ * @param {number} scale
+ */
+export const neededWidth = (entries, labels, scale) =>
+  Math.ceil((Math.max(MIN_ENTRIES, entries) + SPARE_SHARE) * (labels.command * scale + FRAME_PX + 6));

@@ -12,7 +12,7 @@ import { currentHarm, currentTrace } from "../harm.js";
 import { createRemoved } from "./removed.js";
 import { createTrace } from "./trace.js";
 import { markTargets, pointedEntries } from "../pointing.js";
-import { bandOf, bandWordings, createBandHead, firstDoubleCommit, rowBand } from "./band.js";
+import { bandOf, bandWordings, committedEnd, createBandHead, firstDoubleCommit, rowBand } from "./band.js";
 import { createBar } from "./bar.js";
 import { createBrokenEntries } from "./broken.js";
 import { createMap } from "./map.js";
@@ -23,7 +23,7 @@ import { notesOf, placeNotes } from "./notes.js";
 import { columnOf, createRow } from "./row.js";
 import { drawPointed } from "./pointed.js";
 import { textWidth } from "../stage/measure.js";
-import { cellSize, labelWidths, MIN_WIDTHS, plannedWidth, TALL_ROW_PX, TEXT_PX } from "./cell_size.js";
+import { cellSize, labelWidths, MIN_WIDTHS, neededWidth, plannedEntries, TALL_ROW_PX, TEXT_PX } from "./cell_size.js";
 import { LogWindow } from "./window.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesAnswer, hidesCounts, usesPlainWords } from "../../state/view_model.js";
@@ -38,8 +38,10 @@ import { hidesAnswer, hidesCounts, usesPlainWords } from "../../state/view_model
 
 /** After a jump over more steps than this, removed entries disappear without animation. */
 const MAX_ANIMATED_STEPS = 64;
-/** Logs whose commands take up to this width leave more of the window to the stage. */
-const SHORT_LOG_PX = 4 * MIN_WIDTHS.command + 8;
+/** The panel of a sandbox has room for this many entries at first. */
+const SANDBOX_ENTRIES = 6;
+/** More entries than any panel can show. */
+const MAX_ENTRIES = 100;
 /** The size of the usual cluster. */
 const FEW_SERVERS = 5;
 
@@ -83,6 +85,8 @@ class LogMatrix {
    * @type {string|undefined}
    */
   #step;
+  /** The number of entries for which the panel has taken its width. */
+  #entries = 0;
   #notes = el("p", { class: "log-notes", hidden: true });
   #column = el("span", { class: "mx-col", hidden: true, "aria-hidden": "true" });
   #matrix = el("div", {
@@ -314,6 +318,23 @@ class LogMatrix {
   }
 
   /**
+   * Take the width that the logs will need, and leave the rest to the stage. The stage must not keep moving, so a
+   * scenario's panel grows only when a step begins, and that of a sandbox only once.
+   * @param {ViewModel} vm
+   * @param {number} scale
+   */
+  #fitPanel({ lesson, lessonStep, origin }, scale) {
+    const { last } = this.#columns;
+    if (lesson && lessonStep === this.#step && this.#entries > 0) return;
+    this.#step = lessonStep;
+    const given = Math.max(0, ...Object.values(origin?.servers ?? {}).map(lastIndex));
+    const planned = lesson ? given + plannedEntries(lesson) : SANDBOX_ENTRIES;
+    if (Math.max(planned, last) <= this.#entries) return;
+    this.#entries = lesson || last <= planned ? Math.max(planned, last) : MAX_ENTRIES;
+    setProperty(document.body, "--entries-w", `${neededWidth(this.#entries, MIN_WIDTHS, scale)}px`);
+  }
+
+  /**
    * Size the cells for the longest command so far and the number of columns.
    * @param {ViewModel} vm
    * @param {State} state
@@ -322,11 +343,7 @@ class LogMatrix {
     const { space, built } = this.#window;
     const measure = (/** @type {string} */ text) => textWidth(text, TEXT_PX * space.scale, 600) / space.scale;
     this.#labels = labelWidths(state, built, { least: this.#labels, isFull: this.#size === "full", measure });
-    // The panel widens only when a lesson step begins, because the stage must not move during a run. Elsewhere it starts wide.
-    const isLong = vm.lessonStep !== this.#step &&
-      Math.max(this.#columns.last * this.#labels.command, plannedWidth(vm.lesson)) > SHORT_LOG_PX;
-    if (isLong || !vm.lesson) this.root.classList.add("long");
-    this.#step = vm.lessonStep;
+    this.#fitPanel(vm, space.scale);
     const { width, look } = cellSize({
       ...space,
       columns: this.#columns.count,
@@ -388,7 +405,9 @@ class LogMatrix {
     // The trace of a lost write replaces the marks and notes that would also point at the healthy servers.
     const hasTrace = currentTrace(vm)?.isLost;
     const broken = this.#findBroken(vm, state, asked || hasTrace ? null : leader, this.#window.built);
-    const committed = hidesCounts(vm) ? null : bandOf(state);
+    // The band ends where a log differs from the committed one, which is what a pick among entries may ask for.
+    const isHidden = vm.verbs || (hidesAnswer(vm) && vm.question?.picks === "entries");
+    const committed = isHidden ? null : bandOf(state);
     this.#drawBandHead(bandWordings(state, usesPlainWords(vm)), committed?.index ?? 0);
     // A step that points at some entries has not come to the others yet, and a later question may be about them.
     const pointed = servers.filter((id) => pointedEntries(vm.targets ?? [], id, this.#columns.leader).length > 0);
@@ -398,13 +417,14 @@ class LogMatrix {
       marksOf: progressShown(vm, state),
       repeats: Object.keys(committedIn(state)?.repeats ?? {}).length,
       isPaused: !vm.playing,
-      doubleCommit: committed && firstDoubleCommit(state, committed),
+      doubleCommit: committed && !asked ? firstDoubleCommit(state, committed) : null,
     };
     const rows = servers.map((id, order) => ({
       ...this.#rowProps(vm, state, { id, order, animates, active }),
       ...shared,
       broken: broken.get(id),
       band: committed && rowBand(state, state.servers[id], committed),
+      filledTo: committedEnd(vm, state, state.servers[id]),
       marksConflicts: !this.#columns.asked && !isAhead(id),
     }));
     const { inRows, below } = placeNotes(

@@ -144,9 +144,10 @@ export function isConflicting(server, leader, index) {
  * @param {Server} server
  * @param {Server|null} leader
  * @param {number} index
+ * @param {number} [committed] the last index up to which this log is committed in fact
  * @returns {Cell|null}
  */
-export function cellAt(server, leader, index) {
+export function cellAt(server, leader, index, committed = 0) {
   const isKept = index <= server.log.snapshot.index;
   const entry = heldEntry(server, index);
   if (!entry) return null;
@@ -154,7 +155,8 @@ export function cellAt(server, leader, index) {
   const stage = isApplied ? "applied" : index <= knownCommit(server) ? "committed" : "stored";
   const writing = index > server.durable_index;
   const conflict = leader !== null && isConflicting(server, leader, index);
-  let look = `cell ${writing && stage === "stored" ? "writing" : stage} ${termClass(entry.term)}`;
+  const fill = stage === "stored" && index <= committed ? "committed" : stage;
+  let look = `cell ${!writing ? fill : fill === "stored" ? "writing" : `${fill} writing`} ${termClass(entry.term)}`;
   if (isKept) look += " kept";
   if (conflict) look += " conflict";
   if (entry.kind === "configuration") look += " cfg";

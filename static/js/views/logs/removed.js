@@ -58,7 +58,7 @@ export function createRemoved() {
       const { id, before, lost } = removal;
       const cells = lost.filter(({ index }) => index > base && index >= first && index <= last).map((entry) =>
         html`
-          <span class="${classes("cell stored conflict outdated", termClass(entry.term))}" .style="--i: ${entry.index -
+          <span class="${classes("cell stored conflict", termClass(entry.term))}" .style="--i: ${entry.index -
             base - 1}">
             <b data-word="${t("term")}">${entry.term}</b><i>${captionOf(before, before.servers[id], entry).text}</i>
           </span>

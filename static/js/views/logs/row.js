@@ -48,6 +48,7 @@ const SNAPSHOT_FRAME_PX = 8;
  * @property {boolean} animates whether to animate new, removed and committed entries
  * @property {boolean} calm
  * @property {import("./band.js").RowBand|null} band
+ * @property {number} [filledTo] the last index up to which the log is committed in fact
  * @property {boolean} marksConflicts whether to mark the entries that conflict with the leader's or will be overwritten
  * @property {number|null} [doubleCommit] the first index at which two different entries were committed
  * @property {string|null} marksOf the leader whose matchIndex and nextIndex are shown
@@ -128,7 +129,7 @@ function isSame(a, b) {
     progressOf(a)?.match_index === progressOf(b)?.match_index &&
     progressOf(a)?.next_index === progressOf(b)?.next_index && a.columns.base === b.columns.base &&
     a.band?.end === b.band?.end && a.band?.differsFrom === b.band?.differsFrom && a.repeats === b.repeats &&
-    a.doubleCommit === b.doubleCommit &&
+    a.doubleCommit === b.doubleCommit && a.filledTo === b.filledTo &&
     a.isRemoteView === b.isRemoteView &&
     a.columns.leader === b.columns.leader && a.marksConflicts === b.marksConflicts &&
     a.state.violations.length === b.state.violations.length && a.first === b.first &&
@@ -226,7 +227,7 @@ function updateCells(node, cells, props, shown) {
   const isRecounted = shown?.pickVotes !== props.pickVotes;
   const rebased = shown !== null && shown.columns.base !== columns.base;
   for (let index = Math.max(props.first, start); index <= Math.min(props.last, end); index++) {
-    const cell = cellAt(server, leaderToCompare(props, index), index);
+    const cell = cellAt(server, leaderToCompare(props, index), index, props.filledTo);
     if (!cell) continue;
     let { look } = cell;
     const broken = props.broken?.doomed.includes(index)
@@ -237,8 +238,9 @@ function updateCells(node, cells, props, shown) {
     const outdated = !broken && isOutdated(props, index);
     const caption = captionOf(props.state, server, cell.entry);
     if (broken) look += ` ${broken}`;
-    // After a broken rule, such an entry may well stay, so it is not struck out.
-    if (outdated && !cell.conflict) look += props.state.violations.length === 0 ? " conflict" : " differs";
+    // After a broken rule, such an entry may well stay, so it keeps its fill.
+    const follows = index > (props.band?.differsFrom ?? 0) && index <= (props.filledTo ?? 0);
+    if (outdated && !cell.conflict && !follows) look += props.state.violations.length === 0 ? " conflict" : " differs";
     if (isClipped(index)) look += " clipped";
     if (index <= (props.band?.end ?? 0)) look += " in-band";
     if (caption.detail && cell.entry.kind === "command") look += " repeat";

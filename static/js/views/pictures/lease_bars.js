@@ -59,7 +59,9 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
       Boolean,
     ).join(", ");
     const seconds = ticks_ms.map((ms, i) =>
-      html`<span class="lease-second num" .style="${place(ticks_ms[i - 1] ?? from_ms, ms)}">${i + 1}</span>`
+      html`<span class="lease-second num" .style="${place(ticks_ms[i - 1] ?? from_ms, ms)}">${
+        i === 0 ? t("{seconds} s", { seconds: 1 }) : i + 1
+      }</span>`
     );
     return html`
       <p>${caption}${isEarly && html`<b>${` ${tc("promise", "too early")}`}</b>`}</p>

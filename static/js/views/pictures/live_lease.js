@@ -4,15 +4,20 @@ import { html, render } from "../../page/html.js";
 import { leadersOf } from "../../raft/members.js";
 import { isAsking } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
+import { countUpTo } from "../fold.js";
+import { currentHarm } from "../harm.js";
 import { leaseBars } from "./lease_bars.js";
 
 /**
  * @import { Server, State } from "../../types/state.js"
+ * @import { ViewModel } from "../../types/view.js"
  * @import { Clock } from "./lease_bars.js"
  */
 
 /** The part of the axis that follows the longest bar. */
 const MARGIN = 1.25;
+/** The number of steps that are searched for a follower's last heartbeat. */
+const MAX_STEPS = 400;
 
 /**
  * Return a bar that ends at `until_ms`, and lasts `lasts_ms` on a server's clock. It is cut off at the start of the
@@ -57,12 +62,53 @@ export function leaseClocks(state, promised) {
   return { clocks: [own, ...followers], now_ms: state.time_us / 1000 - origin_ms };
 }
 
-/** @param {ReturnType<typeof leaseClocks>} found */
-function figure(found) {
+/**
+ * Return when each follower's promise to the leader of each term ends, from the last request that it had from that leader.
+ * @param {ViewModel} vm
+ * @param {State} state
+ */
+function promisesIn({ steps, position }, { servers, settings }) {
+  /** @type {Map<string, number>} */
+  const promised = new Map();
+  const end = countUpTo(steps, position, (step) => step.position);
+  for (const { cause: { message }, time_us } of steps.slice(Math.max(0, end - MAX_STEPS), end)) {
+    const server = message?.type === "AppendEntries" && servers[message.to];
+    if (!server) continue;
+    const lasts_us = settings.election_timeout[0] * 100 / server.clock_rate_percent;
+    promised.set(`${message.to} ${message.term}`, (time_us + lasts_us) / 1000);
+  }
+  return promised;
+}
+
+/**
+ * Return the marks of the present, and of a rival's election.
+ * @param {NonNullable<ReturnType<typeof leaseClocks>>} found
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @returns {import("./lease_bars.js").Pin[]}
+ */
+function pinsOf({ clocks: [{ server, until_ms }], now_ms }, vm, state) {
+  const isStale = currentHarm(vm)?.outcome.operation.read === "lease";
+  const now = { server, at_ms: now_ms, says: isStale ? t("stale read") : tc("lease figure", "now"), isHarm: isStale };
+  const [rival] = leadersOf(state).find(([, one]) => one.term > state.servers[server].term) ?? [];
+  const won = vm.steps.findLast(({ position, events }) =>
+    position <= vm.position && events.some((event) => event.kind === "BecameLeader" && event.server === rival)
+  );
+  if (!rival || !won) return [now];
+  const at_ms = now_ms - (state.time_us - won.time_us) / 1000;
+  return [now, { server: rival, at_ms, says: t("{id} is elected", { id: rival }), isHarm: at_ms < (until_ms ?? 0) }];
+}
+
+/**
+ * @param {ViewModel} vm
+ * @param {State} state
+ */
+function figure(vm, state) {
+  const found = leaseClocks(state, promisesIn(vm, state));
   if (!found) return html`<p class="lease-key">${t("No server holds a lease now.")}</p>`;
   const { clocks, now_ms } = found;
   const axisMs = Math.max(now_ms, ...clocks.map(({ until_ms }) => (until_ms ?? 0) * MARGIN));
-  const pins = [{ server: clocks[0].server, at_ms: now_ms, says: tc("lease figure", "now"), isHarm: false }];
+  const pins = pinsOf(found, vm, state).filter(({ at_ms }) => at_ms >= 0);
   return leaseBars({ clocks, is_real_time: true }, { axisMs, pins });
 }
 
@@ -71,15 +117,12 @@ function figure(found) {
  * @returns {import("../../types/view.js").View}
  */
 export function createLiveLease(root) {
-  /** @type {Map<string, number>} */
-  const promised = new Map();
   return {
     update(vm) {
-      const found = vm.state && leaseClocks(vm.state, promised);
       // The bars reach into the future, so they would show the outcome that a question asks for.
       const content = isAsking(vm)
         ? html`<p class="lease-key">${t("The bars appear once the question is answered.")}</p>`
-        : figure(found);
+        : vm.state && figure(vm, vm.state);
       render(html`<div class="lease-figure">${content}</div>`, root);
     },
   };

@@ -8,8 +8,8 @@ import { distance, touches } from "./geometry.js";
 const SEGMENTS = 32;
 /** The number of directions from which a wire may reach a server. */
 const DIRECTIONS = 12;
-/** The places on the figure's upper edge at which a wire may start. */
-const STARTS = [0.5, 0.3, 0.7, 0.06, 0.94];
+/** The places on the figure's upper edge at which a wire may start. Further right, it would point at one of the answers. */
+const STARTS = [0.3, 0.5, 0.18, 0.06];
 /** The cost of a stretch behind a label, and behind a server or outside the stage, relative to a free one. */
 const [BEHIND_LABEL, HIDDEN] = [8, 30];
 

@@ -38,7 +38,8 @@ export function createEmptySeat(send) {
      * @param {State} state
      */
     update(vm, state) {
-      setHidden(node, isBeginner(vm) || !canSend(vm, "add S1"));
+      const isNeeded = !vm.lesson || vm.full || vm.gestures?.includes("members") || vm.subjects?.includes("members");
+      setHidden(node, isBeginner(vm) || !isNeeded || !canSend(vm, "add S1"));
       const isChanging = changeInProgress(state) !== null;
       node.classList.toggle("changing", isChanging);
       setText(

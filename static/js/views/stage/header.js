@@ -35,8 +35,9 @@ function ruleChip(name, vm, send) {
  * Return the settings to list, each with its explanation. Only the full view lists options that are off.
  * @param {State["settings"]} settings
  * @param {boolean} isFull
+ * @param {boolean} isGuided whether a lesson's buttons deliver the messages and fire the timers
  */
-function optionsOf({ pre_vote, check_quorum, network, timers }, isFull) {
+function optionsOf({ pre_vote, check_quorum, network, timers }, isFull, isGuided) {
   const said = [];
   if (pre_vote || (isFull && pre_vote !== undefined)) {
     said.push([
@@ -50,6 +51,7 @@ function optionsOf({ pre_vote, check_quorum, network, timers }, isFull) {
       t("With CheckQuorum, a leader that no longer hears from a majority steps down."),
     ]);
   }
+  if (isGuided && !isFull) return said;
   if (network === "manual") said.push([t("Messages move by hand")]);
   if (timers === "manual") said.push([t("Timers fire by hand")]);
   return said;
@@ -97,7 +99,7 @@ export function createHeader(send, key, redraw) {
         rulebook().then(redraw, () => {});
       }
       // Logs imported from other implementations contain no settings.
-      const options = vm.recorded?.imported ? [] : optionsOf(settings, vm.full ?? false);
+      const options = vm.recorded?.imported ? [] : optionsOf(settings, vm.full ?? false, vm.lesson !== null);
       const content = html`
         <ul class="facts" ?hidden="${isBeginner(vm)}">${options.map(([text, means]) =>
           html`<li title="${means}">${text}</li>`

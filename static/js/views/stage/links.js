@@ -34,7 +34,7 @@ function labelOf({ odd, look }) {
 }
 
 /**
- * Return the ID of the link to highlight: that of the selected message, or of the message that caused the current step.
+ * Return the ID of the link to highlight: that of the selected message, or of the message that caused the selected event.
  * @param {ViewModel} vm
  * @param {State} state
  * @param {string[]} ids
@@ -45,8 +45,7 @@ function highlightedLink(vm, state, ids) {
     const message = state.messages.find(({ id }) => String(id) === selection.id);
     return message ? pairId(message.from, message.to, ids) : "";
   }
-  const position = selection?.kind === "event" ? selection.position : vm.position;
-  if (vm.playing || position !== vm.position) return "";
+  if (vm.playing || selection?.kind !== "event" || selection.position !== vm.position) return "";
   const carried = vm.step?.cause.message;
   return carried ? pairId(carried.from, carried.to, ids) : "";
 }

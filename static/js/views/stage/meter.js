@@ -45,7 +45,7 @@ export function slotsOf({ stands, yes }, asker) {
 function drawSlots({ tally, isAsked }, circle, { left, step, height, font }) {
   const width = step - GAP;
   const nameOf = (/** @type {string} */ id) =>
-    height < 1.1 * font ? "" : textWidth("S4", font, WEIGHT) < width ? id : 0.7 * font < width ? id.slice(1) : "";
+    height < 1.1 * font ? "" : textWidth("S4", font, WEIGHT) < width ? id : id && 0.8 * font < width ? "✓" : "";
   const arm = Math.min(width, height) / 4;
   const cross = `M${width / 2 - arm},${-arm}l${2 * arm},${2 * arm}m0,${-2 * arm}l${-2 * arm},${2 * arm}`;
   const slots = slotsOf(circle, tally.asker).map(({ stand, id }, i) => {
@@ -89,7 +89,8 @@ export function drawMeter(meter, { tagWidth, fonts }, height) {
   const content = svg`
     <g class="meter ${termClass(
       term,
-    )}" data-target="majority" data-kind="${kind}" ?data-decided="${decided}">${rows}</g>
+    )}" data-target="majority" data-kind="${kind}" ?data-decided="${decided}"
+      ?data-blocked="${meter.tally.blocked && !meter.isAsked}">${rows}</g>
   `;
   return { width: left + count * step + MARK - GAP, content };
 }

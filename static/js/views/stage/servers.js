@@ -15,7 +15,7 @@ import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
 import { hidesAnswer, hidesCounts } from "../../state/view_model.js";
-import { t, tc } from "../../words/translate.js";
+import { t } from "../../words/translate.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { termClass } from "../../page/term_hues.js";
 import { drawTag } from "./tag_drawing.js";
@@ -246,7 +246,7 @@ function arcPath(degrees, r) {
 const tenth = (part) => Math.round((part ?? -1) * 10);
 
 /** @param {string|null} who */
-const voteLabel = (who) => who ? t("voted {who}", { who }) : tc("server vote", "no vote");
+const voteLabel = (who) => who ? t("voted {who}", { who }) : t("has not voted");
 
 /**
  * @param {string} id

@@ -304,12 +304,12 @@ class Stage {
     } else {
       const reserved = ring.lines < 0 ? tags : [...ring.spots.values()].map((spot) => shifted(spot.tag, spot));
       labels.push(...this.#configurations.label([...labels, ...reserved], ring));
-      this.#clients.update(vm, state, ring, this.#space.client, {
-        reserved: [...labels, ...reserved],
-        texts: [...labels, ...tags],
-      });
       if (vm.figure && !vm.targets?.includes("losses")) this.#losses.clear();
       else this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
+      this.#clients.update(vm, state, ring, this.#space.client, {
+        reserved: [...labels, ...reserved, ...this.#losses.labels],
+        texts: [...labels, ...tags],
+      });
     }
     // The client's place may be empty, and its figure covers an outline anyway.
     const { client } = this.#space;

@@ -6,12 +6,14 @@
 import { svg } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
 import { t, tc } from "../../words/translate.js";
+import { committedEnd } from "../logs/band.js";
 import { captionOf } from "../logs/captions.js";
 import { heldEntry, knownCommit, lastIndex } from "../logs/model.js";
 import { longestFitting, textWidth } from "./measure.js";
 
 /**
- * @typedef {{index: number, left: number, width: number, labels: Record<string, string>}} Column `labels` is by server
+ * @typedef {{index: number, left: number, width: number, labels: Record<string, string>, committedOn: string[]}} Column
+ *   `labels` is by server, and `committedOn` has the servers whose entry is committed, whether or not they know it
  */
 
 const MAX_COLUMNS = 5;
@@ -48,6 +50,10 @@ function labelOf(state, server, index, { tagWidth, fonts }) {
  */
 export function stripColumns(state, size, { last, most = MAX_COLUMNS } = {}) {
   const servers = Object.values(state.servers);
+  const ends = Object.entries(state.servers).map(([id, server]) => ({
+    id,
+    end: Math.max(knownCommit(server), committedEnd({}, state, server)),
+  }));
   const columns = [];
   let left = GAP;
   for (let index = last ?? Math.max(...servers.map(lastIndex)); index > 0 && columns.length < most; index--) {
@@ -57,7 +63,8 @@ export function stripColumns(state, size, { last, most = MAX_COLUMNS } = {}) {
     const width = Math.ceil(isHeld ? Math.max(...widths) : size.fonts.line) + 2 * PADDING;
     if (width + GAP - left > size.tagWidth) break;
     left -= width + GAP;
-    columns.unshift({ index, left, width, labels: Object.fromEntries(labels) });
+    const committedOn = ends.filter(({ end }) => index <= end).map(({ id }) => id);
+    columns.unshift({ index, left, width, labels: Object.fromEntries(labels), committedOn });
     // One column stands for everything that all servers have compacted.
     if (!isHeld) break;
   }
@@ -92,10 +99,11 @@ const rightEdge = (columns) => Math.max(0, ...columns.map(({ left, width }) => l
  * Return how a server holds an index, in the words of the log table's classes.
  * @param {Server} server
  * @param {number} index
+ * @param {number} [committed] the last index that is drawn as committed
  */
-export function lookAt(server, index) {
+export function lookAt(server, index, committed = knownCommit(server)) {
   if (!heldEntry(server, index)) return "compacted";
-  return index <= knownCommit(server) ? "committed" : index <= server.durable_index ? "stored" : "writing";
+  return index <= committed ? "committed" : index <= server.durable_index ? "stored" : "writing";
 }
 
 /**
@@ -105,8 +113,9 @@ export function lookAt(server, index) {
  * @param {Size} size
  * @param {number} height
  */
-function drawCell(id, server, { index, left, width, labels }, size, height) {
-  const [entry, look, font] = [heldEntry(server, index), lookAt(server, index), size.fonts.line];
+function drawCell(id, server, { index, left, width, labels, committedOn }, size, height) {
+  const look = lookAt(server, index, committedOn.includes(id) ? index : 0);
+  const [entry, font] = [heldEntry(server, index), size.fonts.line];
   const [x, y] = [left + width / 2, height / 2];
   const content = look === "compacted" && width > font
     ? svg`<use href="#i-camera" x="${x - font / 2}" y="${y - font / 2}" width="${font}" height="${font}" />`
@@ -142,7 +151,7 @@ export function drawStrip(id, server, columns, size, mark = "bar") {
     return { width: textWidth(text, font, NOTE_WEIGHT), content };
   }
   const [{ left, index: first }] = held;
-  const committed = Math.max(0, rightEdge(held.filter(({ index }) => index <= knownCommit(server))) - left);
+  const committed = Math.max(0, rightEdge(held.filter(({ committedOn }) => committedOn.includes(id))) - left);
   // The label must not reach under entries that are not committed, so it may begin before the strip.
   const word = typeof mark === "object" ? mark.label : "";
   const start = Math.min(left, left + committed - textWidth(word, font, WEIGHT));

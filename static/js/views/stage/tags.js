@@ -93,7 +93,7 @@ const line = (look, text, ...shorter) => text ? [{ look, wordings: [text, ...sho
 export const describeStanding = (membership) =>
   ({
     voter: "",
-    learner: t("no vote"),
+    learner: t("cannot vote"),
     joining: t("new only"),
     leaving: t("old only"),
     outside: t("not a member"),
@@ -171,7 +171,7 @@ function meterLines(id, vm, state) {
   const meter = [{ look: "meter", tally, subject: subjectWordings(tally, state), isAsked }];
   const wordings = countWordings(tally, isAsked || usesPlainWords(vm));
   /** @type {Line[]} */
-  const count = tally.circles.length > 1 ? [] : [{ look: "count", wordings }];
+  const count = tally.circles.length > 1 ? [] : [{ look: tally.blocked && !isAsked ? "fault" : "count", wordings }];
   return { meter, count, kind: tally.kind, comesFirst: !tally.decided || pointsAtMeter(id, vm) };
 }
 

@@ -33,7 +33,8 @@ function countdownOf(server, { election_timeout: [timeout_us], clock_drift_bound
   if (left_us <= 0) return { share: 0, wordings: [isLeader ? t("lease over") : t("promise over")] };
   // Finer digits would change too fast to be read.
   const unit_us = timeout_us >= 1e6 ? 1e5 : 1e4;
-  const duration = formatDuration(Math.ceil(left_us / unit_us) * unit_us);
+  // A server knows only what its own clock says.
+  const duration = formatDuration(Math.ceil(left_us * rate / 100 / unit_us) * unit_us);
   const wordings = isLeader
     ? [t("lease: {duration} left", { duration }), t("lease {duration}", { duration }), t("lease")]
     : [

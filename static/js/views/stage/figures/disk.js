@@ -25,10 +25,14 @@ const savedBy = ({ survives, durable_term, durable_voted_for, durable_index }) =
 /** @param {{term: number, voted_for: string|null}} ballot */
 function ballotWordings({ term, voted_for: who }) {
   if (who) {
-    return [t("term {term}, voted {who}", { term, who }), t("T{term}, voted {who}", { term, who }), `T${term}, ${who}`];
+    return [
+      t("term {term}, voted {who}", { term, who }),
+      t("T{term}, voted {who}", { term, who }),
+      t("voted {who}", { who }),
+    ];
   }
-  if (term === 0) return [t("no term, no vote"), t("no term")];
-  return [t("term {term}, no vote", { term }), t("T{term}, no vote", { term }), `T${term}`];
+  if (term === 0) return [t("no term, not voted"), t("no term")];
+  return [t("term {term}, not voted", { term }), t("T{term}, not voted", { term }), `T${term}`];
 }
 
 /**

@@ -1,4 +1,4 @@
-// The end of a server's log, with a mark under the entries that it knows to be committed.
+// The end of a server's log, with a mark under the entries that are committed.
 
 /** @import { State } from "../../../types/state.js" */
 /** @import { Figure } from "../tags.js" */
@@ -28,8 +28,9 @@ export function logFigure(id, state, word, isMain) {
       const columns = lastColumns(state, size);
       if (columns.length === 0 || strip > free) return null;
       if (!isMain && !size.hasStrip && size.room < strip / font + METER) return null;
+      // Under a log that goes on, the label would seem to be about the later entries too.
       const hasCommit = (/** @type {string} */ one) =>
-        state.servers[one].up && state.servers[one].commit_index >= columns[0].index;
+        columns.some(({ index, committedOn }) => index === lastIndex(state.servers[one]) && committedOn.includes(one));
       const [leader] = leaderOf(state) ?? [];
       const isRoomy = size.room >= strip / font + LABEL + METER;
       const candidates = Object.keys(state.servers).filter(hasCommit);

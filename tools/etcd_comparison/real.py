@@ -25,6 +25,7 @@ HOST: Final = "127.0.0.1"
 SCRAPE_S: Final = 1.0
 WRITE_TIMEOUT_S: Final = 2.0
 START_TIMEOUT_S: Final = 30
+START_ATTEMPTS: Final = 3
 
 
 class Member:
@@ -37,6 +38,10 @@ class Member:
             self.peer_url = f"http://{HOST}:{second.getsockname()[1]}"
         self._options: list[str] = []
         self._processes: list[subprocess.Popen[bytes]] = []
+
+    @property
+    def is_running(self) -> bool:
+        return any(process.poll() is None for process in self._processes[:1])
 
     def configure(self, members: list[Member], snapshot_every: int) -> None:
         url = f"http://{HOST}:{self.port}"
@@ -71,6 +76,9 @@ class Member:
 
     def scrape(self) -> list[str]:
         """Return the lines of `/metrics` that the dashboard reads, or none if the member does not answer."""
+        if not self.is_running:
+            # Its port may belong to another process by now.
+            return []
         with suppress(OSError, HTTPException), closing(HTTPConnection(HOST, self.port, timeout=SCRAPE_S / 2)) as http:
             http.request("GET", "/metrics")
             return [line for line in http.getresponse().read().decode().splitlines() if is_wanted(line)]
@@ -84,11 +92,7 @@ def record(incident: Incident, out: Path) -> None:
     """Cause an incident, and write each member's scrapes into the folder `out`."""
     out.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(prefix="etcd-") as folder, ExitStack() as stack:
-        members = [Member(f"m{number}", Path(folder)) for number in (1, 2, 3)]
-        for member in members:
-            member.configure(members, incident.snapshot_every)
-            stack.callback(member.kill)
-            member.start()
+        members = _start_cluster(stack, Path(folder), incident.snapshot_every)
         leader = _wait_for_leader(members)
         cast = dict(zip(("S1", "S2", "S3"), sorted(members, key=lambda each: each is not leader), strict=True))
         for number in range(len(LOAD_CLIENTS)):
@@ -101,6 +105,22 @@ def record(incident: Incident, out: Path) -> None:
             _scrape_into(stack, member, out / f"{member.name}.prom")
         for line in (f"run {CALM_S}s", *incident.lines):
             _carry_out(line, cast)
+
+
+def _start_cluster(stack: ExitStack, folder: Path, snapshot_every: int) -> list[Member]:
+    """Start three members. One exits if another process has taken its port meanwhile, and then all start again."""
+    for attempt in range(START_ATTEMPTS):
+        members = [Member(f"m{number}", folder / str(attempt)) for number in (1, 2, 3)]
+        for member in members:
+            member.configure(members, snapshot_every)
+            stack.callback(member.kill)
+            member.start()
+        time.sleep(2)
+        if all(member.is_running for member in members):
+            return members
+        for member in members:
+            member.kill()
+    raise OSError(f"etcd did not start in {START_ATTEMPTS} attempts")
 
 
 def _wait_for_leader(members: list[Member]) -> Member:

@@ -328,7 +328,7 @@ def test_a_mistake_links_to_the_rule_that_was_missed(shared):
     end = next(at for at, part in enumerate(parts, 1) if "advance_commit_index" in part.picture.code[0])
     assert linked(key, parts[:end], {"answer": 0}) == "the-path-of-one-write"
     key = ProblemKey("on-call", 2, 960041)
-    assert linked(key, [pose(key)], pose(key).solution | {"treatment": "nothing"}) == "compaction"
+    assert linked(key, [pose(key)], pose(key).solution | {"action": "nothing"}) == "compaction"
 
 
 def test_the_core_set_covers_every_outcome_in_about_two_hours(shared):

@@ -43,6 +43,7 @@ LEFT_OUT: Final = (
     "script/texts.py",
     "script/words.py",
     "sim/__init__.py",
+    "sim/blocking.py",
     "sim/intervention/texts.py",
     "descriptions/",
     "text.py",

@@ -1,4 +1,4 @@
-"""What an operator would conclude from the samples of an incident, by the same rules for etcd and the simulator."""
+"""An operator's conclusions from the samples of an incident, by the same rules for etcd and the simulator."""
 
 from __future__ import annotations
 

@@ -52,7 +52,7 @@ class Reading(Document):
 
 
 class Report(Document):
-    """What a server reports about itself. `values` are by chart, in thousandths of its unit."""
+    """A server's state and metrics. `values` are by chart, in thousandths of its unit."""
 
     state: Literal["leader", "follower", "leaderless", "silent"]
     values: dict[str, int]

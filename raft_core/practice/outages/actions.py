@@ -1,4 +1,4 @@
-"""What an operator can do, and the run that follows. An action is a verb, or a verb and its target: "restart S2"."""
+"""An operator's actions, and the run that follows each. An action is a verb with an optional target."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

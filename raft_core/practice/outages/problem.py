@@ -162,7 +162,7 @@ class Outage(Problem):
             *(note.chart for note in self._evidence.notes),
             *(each.chart for each in (*self._symptoms[:1], *remaining[:1])),
         ]
-        # Charts stand in rows of two.
+        # The charts are laid out in rows of two.
         count = 4 if len(set(charts)) <= 4 else 6
         picture = replace(
             self._picture,

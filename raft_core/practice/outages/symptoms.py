@@ -1,4 +1,4 @@
-"""What is not healthy in some samples, and what users would complain about."""
+"""The symptoms in a cluster's samples, and the users' complaints about them."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass

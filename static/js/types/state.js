@@ -407,7 +407,7 @@
  */
 
 /**
- * What a server reports about itself. `values` are by chart, in thousandths of its unit.
+ * A server's state and metrics. `values` are by chart, in thousandths of its unit.
  * @typedef {object} Report
  * @property {"leader"|"follower"|"leaderless"|"silent"} state
  * @property {{[key: string]: number}} values

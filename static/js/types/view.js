@@ -45,7 +45,7 @@
  */
 
 /**
- * How a lesson step sets up the dashboard. lessons/README.md describes the fields.
+ * A lesson step's settings for the dashboard. lessons/README.md describes the fields.
  * @typedef {{charts: string[], hides: string[], since: string, samples: import("./state.js").Sample[]|null}} StepDashboard
  */
 

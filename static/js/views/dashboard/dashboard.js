@@ -50,7 +50,7 @@ export class Dashboard {
   /** @type {"charts"|"table"} */
   #view = "charts";
   #showsSettings = false;
-  /** @type {string|null} the server whose lines stand out */
+  /** @type {string|null} the server whose lines are highlighted */
   #singled = null;
   #seek;
 
@@ -114,7 +114,7 @@ export class Dashboard {
     render(content, this.node);
   }
 
-  /** Draw a button for each server, which makes its lines stand out, and the key to the lanes. */
+  /** Draw a button for each server, which highlights its lines, and the key to the lanes. */
   #legend() {
     const { servers, samples } = this.#data;
     const buttons = servers.map((server) => {
@@ -257,7 +257,7 @@ export class Dashboard {
 }
 
 /**
- * Return the markers in a span, with those that are too close to be told apart joined.
+ * Return the markers in a span. Those that would overlap are merged.
  * @param {Marker[]} markers in order of time
  * @param {Span} span
  */

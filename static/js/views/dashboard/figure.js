@@ -47,7 +47,7 @@ function placeOf(target, samples) {
 }
 
 /**
- * Return the charts that a figure is about, and its notes. A note's text stands at its first target.
+ * Return the charts that a figure is about, and its notes. A note's text is shown at its first target.
  * @param {StepFigure|null|undefined} figure
  * @param {Sample[]} samples those up to the figure
  */

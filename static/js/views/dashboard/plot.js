@@ -71,7 +71,7 @@ function plotValues(chart, { samples, span, servers }) {
     }" .style="left: ${x}%; top: ${y}%">${label}</i>`;
   });
   const groups = groupEnds(lasts.filter((last) => !hasStopped(last)));
-  // A line that stood out and has returned to the others is named at its peak too.
+  // An outlier that has returned to the other lines gets a label at its peak too.
   const [peak, second] = lines.map(({ server, runs }) => ({
     server,
     ...place(runs.flat().reduce((a, b) => b.value > a.value ? b : a)),

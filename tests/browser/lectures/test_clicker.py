@@ -41,7 +41,7 @@ def hall_for(new_context: NewContext, server: Server, name: str, scale: float = 
     return LectureHall(new_context, server, lesson, built_in_lessons().lesson(lesson).scenario(scenario), scale)
 
 
-@pytest.mark.parametrize("name", planned_scenarios())
+@pytest.mark.parametrize("name", [*planned_scenarios(), "why-consensus-is-hard/you-are-the-network"])
 @pytest.mark.ci_sample("the-raft-algorithm/the-election-restriction")
 def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, name: str, frames: Frames) -> None:
     with hall_for(new_context, server, name, frames.scale) as hall:

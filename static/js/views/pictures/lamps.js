@@ -3,12 +3,13 @@
 /** @import { Lamps, State } from "../../types/state.js" */
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 
+import { moveItems } from "../../input/move_menus.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, render } from "../../page/html.js";
 import { lampsIn, oldestMessage } from "../../raft/lamps.js";
 import { exampleOrigin } from "../../state/branches.js";
 import { list } from "../../words/punctuation.js";
-import { t } from "../../words/translate.js";
+import { t, tc } from "../../words/translate.js";
 import { wordingsOf } from "../stage/wordings.js";
 
 /** The number of other moves after which the oldest message must be delivered. */
@@ -73,6 +74,18 @@ function dueMessage(vm, state, { lit, settles }) {
 }
 
 /**
+ * Draw the game's moves. The projector needs them here, because it has no room for those of the lesson panel.
+ * @param {ViewModel} vm
+ * @param {Send} send
+ */
+function projectedMoves(vm, send) {
+  const moves = [...moveItems("oldest", vm), ...moveItems("timeout", vm)].map(({ says, script = "" }) =>
+    button(says, () => send({ type: "directive", text: script }))
+  );
+  return html`<div class="lamps-moves">${moves}${button(tc("puzzle", "Undo"), () => send({ type: "undo" }))}</div>`;
+}
+
+/**
  * @param {ViewModel} vm
  * @param {State} state
  * @param {Lamps} lamps
@@ -90,7 +103,7 @@ function lampsFigure(vm, state, lamps, send) {
     const mayShow = isLit && mayAct && !isOver && !origin && !vm.awaitsAnswer && !vm.playing;
     return html`
       <li class="${classes(isLit && "lit")}" data-target="${id}" data-solid>
-        <i role="img" aria-label="${isLit ? t("Lamp on") : t("Lamp off")}"></i>
+        <i data-target="${isLit && "lit"}" role="img" aria-label="${isLit ? t("Lamp on") : t("Lamp off")}"></i>
         <span><b>${t("{id}’s entry", { id })}</b>${" "}<small>${describeEntry(id, state, lamps)}</small></span>
         ${mayShow && button(t("Show how"), show, { look: "sm ghost", icon: "play", subject: id })}
       </li>
@@ -100,9 +113,10 @@ function lampsFigure(vm, state, lamps, send) {
   return html`
     <header>
       <h2>${t("Whose entry can still be first?")}</h2>
-      ${!origin && html`<p data-target="count">${t("Delivered: {n}", { n: countDelivered(vm) })}</p>`}
+      ${!origin && html`<p>${t("Delivered: {n}", { n: countDelivered(vm) })}</p>`}
     </header>
     <ul>${ids.map(lamp)}</ul>
+    ${vm.projector && mayAct && !origin && vm.gestures?.includes("deliver") && projectedMoves(vm, send)}
     <div role="status">
       ${origin
         ? html`<p>${t("This is one way in which your run could go on.")}</p>${

@@ -75,6 +75,10 @@ def test_a_member_with_an_empty_file_never_answered():
     assert changes(text(range(10)), "") == ["22:14:01 m2: did not answer, until the end"]
 
 
+def test_a_scraper_that_stops_one_round_before_the_others_is_no_outage():
+    assert changes(text(range(10)), text(range(9))) == []
+
+
 def test_members_that_are_scraped_at_different_times_do_not_seem_to_lag():
     assert changes(*(text([15 * number + offset for number in range(20)], rate=1000) for offset in (0, 4, 7))) == []
 

@@ -44,7 +44,7 @@ def format_clock(time_us: int, form: str = "%H:%M:%S") -> str:
 
 
 def find_changes(samples: Sequence[Sample], scrapes: Mapping[str, Sequence[Scrape]]) -> list[Change]:
-    """Return at most one change for each member and chart or state, by time. Members share one that is the same."""
+    """Return at most one change for each member and chart or state, by time. Equal changes are merged."""
     members: dict[tuple[int, str, str], list[str]] = defaultdict(list)
     for member, own in scrapes.items():
         found = [*_of_states(samples, member), *_restarts(own)]

@@ -98,7 +98,13 @@ def samples_of(scrapes: Mapping[str, Sequence[Scrape]]) -> list[Sample]:
         time_s = start_s + number * step_s
         reports = {name: _report(member, time_s + step_s / 2, members) for name, member in members.items()}
         samples.append(Sample(time_us=round(time_s * 1_000) * 1_000, servers=reports))
-    return samples[1:]
+    # Scrapers that are stopped together can still differ by one round.
+    is_incomplete = len(samples) > 1 and not _silent(samples[-1]) <= _silent(samples[-2])
+    return samples[1 : -1 if is_incomplete else None]
+
+
+def _silent(sample: Sample) -> set[str]:
+    return {name for name, report in sample["servers"].items() if report["state"] == SILENT}
 
 
 def _report(member: _Member, time_s: float, members: Mapping[str, _Member]) -> Report:

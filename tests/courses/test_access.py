@@ -105,6 +105,7 @@ ROUTES = {
     f"POST {C}/students": (STAFF, {"name": "New"}),
     f"GET {C}/students/{{}}": (STAFF,),
     f"PATCH {C}/students/{{}}": (STAFF, {"login": "ada"}),
+    f"GET {C}/students/{{}}/name-matches": (OWNERS,),
     f"POST {C}/students/{{}}/link": (STAFF,),
     f"POST {C}/assignments": (STAFF, {"kind": "project", "title": "P"}),
     f"GET {C}/assignments/{{}}": (STAFF,),

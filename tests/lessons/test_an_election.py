@@ -17,6 +17,7 @@ from tests.lessons.samples import Room
 
 MINUTE = 60_000_000
 SECOND = 1_000_000
+STEPS = ["timeout", "votes", "third-vote", "split-vote", "next-term", "authority"]
 
 
 @pytest.fixture(scope="module")
@@ -25,8 +26,9 @@ def scenario() -> Scenario:
 
 
 def test_steps_cover_timeout_votes_split_vote_and_authority(scenario: Scenario) -> None:
-    assert [step.id for step in scenario.steps] == ["timeout", "votes", "split-vote", "authority"]
-    assert all(step.goals and step.question is not None and step.acts for step in scenario.steps)
+    assert [step.id for step in scenario.steps] == STEPS
+    assert all(step.goals and step.acts for step in scenario.steps)
+    assert [step.id for step in scenario.steps if step.question] == ["timeout", "votes", "split-vote", "authority"]
     assert all(question.aim for question in scenario.questions)
 
 
@@ -82,13 +84,13 @@ def test_correct_answers_hold_for_other_seeds_and_timings(scenario: Scenario, se
     play_until_decided("two-of-two")
     hesitate()
     room.do("restart S1")
-    play_until_step(2)
-    hesitate()
-    room.do("timeout S1", "timeout S4", "timeout S5")  # The current leader rejects its timeout.
     play_until_step(3)
     hesitate()
+    room.do("timeout S1", "timeout S4", "timeout S5")  # The current leader rejects its timeout.
+    play_until_step(4)
+    hesitate()
     room.do("restart S2", "restart S3")
-    room.run(2 * SECOND)
+    play_until_step(5)
     (leader,) = [
         server.node.name for server in room.session.world(room.branch).members() if server.node.role_name == "leader"
     ]
@@ -98,5 +100,5 @@ def test_correct_answers_hold_for_other_seeds_and_timings(scenario: Scenario, se
         assert room.branch.now_us < 5 * MINUTE
     hesitate()
     room.do(f"resume {leader}")
-    play_until_step(4)
+    play_until_step(6)
     assert [answer.correct for answer in room.progress.answers.given.values()] == [True] * 4

@@ -25,6 +25,12 @@ RELEASED = {
 """The revisions of release 24dce098, which had no core path."""
 REWRITTEN = {"you-are-the-network"}
 """The scenarios whose steps have all been replaced since."""
+REMOVED = {
+    "only-your-own-term": {"repaired"},
+    "the-careless-voter": {"whole-again", "old-leader"},
+    "hold-the-line": {"ended", "all-kept"},
+}
+"""The goals and questions that were removed with a step or an action. Their points have gone to others."""
 OUTCOMES_PAGE = (Path(__file__).parents[2] / "docs/instructors/outcomes.md").read_text(encoding="utf-8")
 QUOTES = {
     "what consensus is": "servers decide on one of the proposed values",
@@ -33,11 +39,11 @@ QUOTES = {
     "what FLP assumes": "delays have no upper bound",
     "what FLP states": "no deterministic consensus protocol can guarantee that it ever decides",
     "how Raft gets round it": "it assumes partial synchrony",
-    "from the request to the answer": "Each running follower wrote it to disk, then acknowledged it",
+    "from the request to the answer": "Each running follower wrote the entry to disk, then acknowledged it",
     "the followers' state machines": "applies the entries up to that index in order",
     "a follower's disk": "to disk before it responds",
     "the leader's disk": "counts itself only once its own disk has the entry",
-    "the restriction in code": "where RequestVote is handled",
+    "the restriction in code": "a voter handles RequestVote",
     "why safety depends on it": "every leader must already have every committed entry",
     "leader stability": "the share of time with a leader",
     "election frequency": "Election frequency is high",
@@ -138,7 +144,8 @@ def test_results_saved_in_a_browser_still_name_the_goals_and_questions_of_their_
             now = built_in_lessons().lesson(lesson).scenario(old.id)
             before, after = ([*one.goals, *one.questions] for one in (old, now))
             # A new question must not inherit the result of the one that it replaces, so it has another ID.
-            assert old.id in REWRITTEN or {each.id for each in before} <= {each.id for each in after}, old.id
+            gone = {each.id for each in before} - {each.id for each in after}
+            assert old.id in REWRITTEN or gone == REMOVED.get(old.id, set()), old.id
             # The browser saves a scenario's total, and keeps the best one only while the possible points stay the same.
             assert sum(each.points for each in before) == sum(each.points for each in after), old.id
 

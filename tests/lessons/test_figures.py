@@ -10,7 +10,7 @@ from tests.catalogue import built_in_lessons
 from tests.lessons.samples import LESSON, Room, only_lesson, only_reason, replaced, scenario_of, write_lesson
 
 SETUP = "cluster S1 S2 S3 seed=7 timing=classroom\n"
-SOLUTION = "timeout S3\nrun until S2.commit = 1\n"
+SOLUTION = "crash S1\ntimeout S3\nrun until S2.commit = 1\n"
 SCENARIO = """---
 id: first
 title: A first scenario
@@ -24,10 +24,10 @@ title: Elect S3
 source: §5.2
 shows: only stage logs
 
-Nobody leads yet. [Elect S3]{timeout S3; play until S2.commit = 1}
+Nobody leads yet. [Elect S3]{crash S1; timeout S3; play until S2.commit = 1}
 
 ::: goal leads
-eventually: leader = S3 and S3.term = 1 and S3.clock < 1s
+eventually: leader = S3 and not S1.up
 
 S3 leads
 :::
@@ -56,16 +56,16 @@ title: A crash
 source: §5.2
 detour: yes
 
-Try a crash. [Crash S1]{crash S1}
+Try a crash. [Crash S2]{crash S2}
 
 ::: figure
-when: not S1.up
+when: not S2.up
 
 ::: note
-at: S1
-holds: not S1.up
+at: S2
+holds: not S2.up
 
-S1 is down.
+S2 is down.
 :::
 :::
 :::
@@ -98,9 +98,11 @@ def test_a_figure_is_taken_where_the_last_action_ends_with_its_targets_resolved(
 
 def test_a_run_that_never_fits_gets_a_late_figure_without_its_false_notes(tmp_path):
     room = Room(scenario_of(tmp_path, SCENARIO, SETUP))
-    room.do("crash S2", "timeout S3")
+    room.do("crash S1", "timeout S3")
+    while not room.progress.is_complete:
+        room.run(1_000)
+    room.do("crash S2")
     room.run(MAX_WAIT_US // 2)
-    assert room.progress.is_complete
     assert not room.progress.figures
     room.run(MAX_WAIT_US)
     assert [note.says for note in room.progress.figures[0].notes] == ["S3 asked first."]
@@ -151,10 +153,10 @@ def test_a_malformed_figure_is_refused(tmp_path, old, new, reason):
 
 def test_a_detour_ends_on_its_own_figure_and_the_next_step_leaves_it_behind(tmp_path):
     scenario = scenario_of(tmp_path, WITH_DETOUR, SETUP)
-    assert [note.says for note in play_to_end_of(scenario, 0).progress.figures[0].notes] == ["S1 is down."]
+    assert [note.says for note in play_to_end_of(scenario, 0).progress.figures[0].notes] == ["S2 is down."]
     trial = play_to_end_of(scenario, 1)
     assert trial.progress.is_complete
-    assert all(server.up for server in trial.session.world(trial.branch).members())
+    assert [server.up for server in trial.session.world(trial.branch).members()] == [False, True, True]
 
 
 @pytest.mark.parametrize(("lesson", "scenario"), BUILT_IN)

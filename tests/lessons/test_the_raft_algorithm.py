@@ -81,7 +81,8 @@ def test_scenario_is_short_and_has_enough_goals_and_questions(name: str) -> None
     assert len(scenario.goals) >= 5
     assert len(scenario.questions) >= 3
     assert all(question.aim for question in scenario.questions)
-    assert all(step.acts and step.reveal and step.notes for step in scenario.steps)
+    # Without a conclusion, the explanation of the question stands beside the figure.
+    assert all(step.acts and (step.reveal or step.question) and step.notes for step in scenario.steps)
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
@@ -176,11 +177,11 @@ def test_log_repair_works_with_other_deliveries_and_another_conflict() -> None:
     room.do("set network=auto", "heartbeat S1")
     room.until("converged")
     room.do("crash S1", "timeout S7")
-    room.until_step(7)
+    room.until_step(8)
     room.do("partition S6 S7 | S1 S2 S3 S4 S5", "client c1 put x 1 to=S7", "restart S1", "timeout S3")
     room.until("idle")
     room.do("heal", "heartbeat S3")
-    room.until_step(8)
+    room.until_step(9)
     assert room.progress.is_complete
 
 
@@ -191,14 +192,14 @@ def before_the_bug(first_leader: str, seed: int | None = None) -> SeededRoom:
         room.do(f"timeout {candidate}")
         room.until("idle")
     room.do("heartbeat S3")
-    room.until_step(4)
+    room.until_step(5)
     room.do("crash S4", "client c2 put x 5")
     room.until("c2.last = ok")
     room.do("crash S3", "restart S4", "timeout S4")
-    room.until_step(5)
+    room.until_step(6)
     room.until("idle")
     room.do("timeout S4")
-    room.until_step(6)
+    room.until_step(7)
     room.until("idle")
     return room
 
@@ -207,7 +208,7 @@ def before_the_bug(first_leader: str, seed: int | None = None) -> SeededRoom:
 def test_either_up_to_date_server_may_become_leader(first_leader: str) -> None:
     room = before_the_bug(first_leader, 4)
     room.do("set variant=compares_last_term_only", "timeout S4")
-    room.until_step(7)
+    room.until_step(8)
     assert room.verdicts() == [True] * 6
 
 
@@ -218,7 +219,7 @@ def test_variant_can_still_be_set_after_a_second_failed_election() -> None:
     assert room.progress.is_disturbed("what-of-the-write")
     assert room.progress.answers.given["what-of-the-write"].correct is None
     room.do("set variant=compares_last_term_only", "timeout S4")
-    room.until_step(7)
+    room.until_step(8)
 
 
 @pytest.mark.parametrize("seed", range(6))

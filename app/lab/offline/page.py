@@ -28,6 +28,8 @@ LIVE_ONLY: Final = frozenset({"views/side/rules.js", "views/side/setup.js", "vie
 """Panels that are imported on demand and never open in a recording, because they need a room."""
 LESSON_ONLY: Final = re.compile(r"views/pictures/(?!pictures\.js)")
 """The pictures, which `pictures.js` imports when a lesson step shows one."""
+WITHOUT_LESSON: Final = {"views/lesson/panel.js": "export const createLessonPanel = null;"}
+"""Replacements for the modules that are always imported, but only called for a lesson."""
 POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'nonce-{nonce}'; img-src data: blob:; "
     "base-uri 'none'; form-action 'none'"
@@ -155,6 +157,8 @@ def offline_script(folder: Path, words: Words, *, has_lesson: bool = True) -> st
     generated = words.browser_modules()
 
     def read(path: str) -> str:
+        if not has_lesson and path in WITHOUT_LESSON:
+            return WITHOUT_LESSON[path]
         is_unused = path in LIVE_ONLY or (not has_lesson and LESSON_ONLY.match(path))
         return "" if is_unused else generated.get(path) or _text(folder / path)
 

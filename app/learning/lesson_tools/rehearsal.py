@@ -47,6 +47,7 @@ class _Learner:
     runs: bool = False
     waited: bool = False
     """Whether the cluster kept running during a pause."""
+    started_late: bool = False
 
     def take(self, scenario: Scenario) -> None:
         """Follow every step. Raises _Stuck."""
@@ -57,7 +58,9 @@ class _Learner:
                 raise _Stuck(f"step {step.id}: following its text does not meet {', '.join(missing)}")
             # The test of a repair has left the branch on which the attack before it ended.
             ended = self.trial.attacks.get(at, self.trial)
-            if problem := misplaced_figure(at, ended.progress, ended.branch.last_position):
+            problem = misplaced_figure(at, ended.progress, ended.branch.last_position)
+            # Like the claims, a figure describes the run of a learner who starts from the set-up.
+            if problem and not self.started_late:
                 raise _Stuck(problem)
             marks = {goal.id: self.trial.progress.mark(goal.id) for goal in step.goals if goal.missed}
             late = [goal for goal, mark in marks.items() if mark.missed_at is not None]
@@ -205,7 +208,7 @@ def rehearse(scenario: Scenario, seeds: int = SEEDS, ahead_us: int = 0) -> Itera
         claims = ClaimChecker(scenario)
         trial = replace(beginning(scenario), claims=None if ahead_us else claims, plays_actions=True)
         trial.observe("", right)
-        learner = _Learner(trial, Random(seed))  # noqa: S311 - not used for security
+        learner = _Learner(trial, Random(seed), started_late=ahead_us > 0)  # noqa: S311 - not used for security
         learner.advance(ahead_us, lambda: False)
         try:
             learner.take(scenario)

@@ -155,7 +155,9 @@ function drawBriefly(question) {
   const isLong = question.options.length > 0 && !kindOf(question).hasOptions;
   const parts = [
     chosen !== null && !isLong &&
-    (state === "right" && question.options.length > 0 ? name(chosen) : t("You said: “{option}”. ", { option: name(chosen) })),
+    (state === "right" && question.options.length > 0
+      ? name(chosen)
+      : t("You said: “{option}”. ", { option: name(chosen) })),
     hasRight && t("Right answer: {answer}", { answer: name(came_true) }),
   ];
   return html`<p class="briefly">${parts}</p>`;

@@ -1,10 +1,12 @@
-"""Playback stops at the moment that a verdict or a conclusion describes."""
+"""Playback stops at a step's figure or, if it has none, at the moment that a verdict or a conclusion describes."""
 
 import asyncio
+from dataclasses import replace
 
 import pytest
 
 from app.lab.live import playback_clock
+from app.lab.live.room import Room
 from tests.app.curious import Learner
 from tests.app.watching import ask
 from tests.catalogue import built_in_lessons
@@ -31,9 +33,13 @@ class Watcher(Learner):
         while self.room.clock.playing:  # noqa: ASYNC110 - the clock has no event for stopping
             await asyncio.sleep(0)
         for answer in self.progress.given:
-            if answer.came_true is not None and answer.question.id not in self.stops:
-                frame = self.frame_of(answer.question.id)
+            if answer.came_true is None or answer.question.id in self.stops:
+                continue
+            frame, at = self.frame_of(answer.question.id), answer.question.step
+            if self.guide.scenario.steps[at].figure is None or frame.repair:
                 self.stops[frame.id] = (frame.stopped_at or frame.position, self.room.branch.last_position)
+            elif figure := self.progress.figures.get(at):
+                self.stops[frame.id] = (figure.position, self.room.branch.last_position)
 
     async def send(self, text, position=None, **fields):
         frame = {"type": "act", "request": 1, "text": text, "speed": 20, "branch": self.room.branch.id}
@@ -76,9 +82,17 @@ def test_playback_stops_at_every_verdict_and_the_points_stay(make_settings, less
     assert all(answer.correct for answer in learner.progress.given)
 
 
+async def without_figures(settings, lesson, scenario):
+    """Return a learner in a scenario whose steps have no figures, like those of an instructor's own lesson."""
+    opened = (await Watcher.open(settings, lesson, scenario)).room
+    steps = tuple(replace(step, figure=None) for step in opened.guide.scenario.steps)
+    plain = opened.guide.lesson, replace(opened.guide.scenario, steps=steps)
+    return Watcher(Room(opened.session.timeline.scenario, opened.settings, opened.metrics, lesson=plain))
+
+
 async def before_the_restart(settings):
     """Return a learner who has predicted what S2 knows after a restart."""
-    learner = await Watcher.open(settings, "raft-in-practice", "what-the-disk-must-remember")
+    learner = await without_figures(settings, "raft-in-practice", "what-the-disk-must-remember")
     for act in learner.guide.scenario.steps[0].acts[:3]:
         await learner.send(act.text)
     await learner.finish()
@@ -101,7 +115,7 @@ def test_the_rest_of_an_action_waits_if_its_gesture_has_decided_the_question(mak
 
 def test_play_without_an_action_stops_at_the_conclusion(make_settings):
     async def take():
-        learner = await Watcher.open(make_settings(), "the-raft-algorithm", "only-your-own-term")
+        learner = await without_figures(make_settings(), "the-raft-algorithm", "only-your-own-term")
         first, second = learner.guide.scenario.steps[0].acts
         await learner.send(first.text)
         await learner.send("; ".join((*second.lines, "play")))

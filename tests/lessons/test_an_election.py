@@ -88,6 +88,9 @@ def test_correct_answers_hold_for_other_seeds_and_timings(scenario: Scenario, se
     hesitate()
     room.do("timeout S1", "timeout S4", "timeout S5")  # The current leader rejects its timeout.
     play_until_step(4)
+    while not room.progress.mark("no-winner").met:
+        room.run(SECOND)
+        assert room.branch.now_us < 5 * MINUTE
     hesitate()
     room.do("restart S2", "restart S3")
     play_until_step(5)

@@ -16,7 +16,7 @@ from app.learning.lessons.conditions import predicate
 from app.learning.lessons.designing import WHO, Plan
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.lab_moves import plan_lab_moves
-from raft_core.script import View, parse_directive
+from raft_core.script import RunUntil, View, parse_directive
 from raft_core.script.predicate.outlook import is_idle
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.timeline import Branch
@@ -79,7 +79,7 @@ def moment_of(room: Room, act: Act) -> Moment | None:
     # Playback evaluates the condition after every step and cannot wait for a trial, so only authors may ask for one.
     steps = room.guide.scenario.steps if room.guide is not None else ()
     if list_trials(until) and not any(act.until == own.until for step in steps for own in step.acts):
-        raise RequestError("bad_act", Errors.unexpected(act.until), where="text", legal=f"run until {act.until}")
+        raise RequestError("bad_act", Errors.unexpected(act.until), where="text", legal=RunUntil(until).directive)
     return Moment(until.holds, branch.now_us + round(CONDITION_TIMEOUT_US * _pace(room, branch)))
 
 

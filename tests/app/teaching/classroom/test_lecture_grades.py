@@ -273,7 +273,7 @@ def test_refusal_that_only_decides_a_question_is_recorded_again_after_a_rewind(m
         opened = (await Learner.open(make_settings(), *MEMBERSHIP)).room
         first = opened.guide.scenario.steps[0]
         # The step stays open, but no goal needs the refusal.
-        later = [goal for goal in opened.guide.scenario.goals if goal.id == "caught-up"]
+        later = [replace(goal, step=0) for goal in opened.guide.scenario.goals if goal.id == "caught-up"]
         goals = (*(goal for goal in first.goals if goal.id != "refused-early"), *later)
         lesson = opened.guide.lesson, replace(opened.guide.scenario, steps=(replace(first, goals=goals),))
         room = Room(opened.session.timeline.scenario, opened.settings, opened.metrics, lesson=lesson)

@@ -17,7 +17,7 @@ import { fadeOthers, findTarget, isDrawn } from "./targets.js";
 
 const PANES = "#stage, #picture, #logs, #inspector";
 const SOLID = `.node > :is(.body, .badge, .timer), .tag rect, .tag circle, .msg .shape, .xmark, .cell, .snap, .pointed,
-  .mx-band-h, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, figure, :empty), .insp-f :is(svg, canvas), [data-solid]`;
+  .mx-band-h, .fall-bar, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, figure, :empty), .insp-f :is(svg, canvas), [data-solid]`;
 /** The maximum widths that a note is tried with, in multiples of its font size. */
 const WIDTHS = [16, 12, 22, 9.5];
 /** The time for which the picture may still move after a change. */

@@ -1,0 +1,27 @@
+"""The figures of a lesson's recap."""
+
+import pytest
+
+from tests.catalogue import built_in_lessons
+
+SCENARIOS = [
+    pytest.param(lesson.id, scenario, id=scenario.id, marks=[] if scenario.number == 1 else [pytest.mark.exhaustive])
+    for lesson in built_in_lessons().working
+    for scenario in lesson.scenarios
+    if not lesson.is_in_rounds
+]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("lesson", "scenario"), SCENARIOS)
+def test_the_recap_frames_a_figure_of_each_scenario(client, lesson, scenario):
+    path = f"/recap/{lesson}/{scenario.id}"
+    assert f'<iframe src="{path}"' in client.get(f"/recap/{lesson}").text
+    assert "frame-ancestors 'self'" in client.get(path).headers["content-security-policy"]
+    figure = client.get(f"/api{path}").json()["figure"]
+    assert figure["step"] == scenario.recap_step.id
+    assert figure["notes"]
+
+
+def test_an_unknown_scenario_has_no_figure(client):
+    assert client.get("/api/recap/capstone/no").status_code == 404

@@ -1,0 +1,60 @@
+"""A step's figure in the lab and in the recap, and the marks that explain themselves."""
+
+import pytest
+from playwright.sync_api import expect
+
+from app.cli.sheets.pictures import QuickReader
+from tests.browser.lab import Lab
+
+ELECTION = "lab?lesson=the-raft-algorithm&scenario=the-election-restriction"
+JUST_COMMITTED = """cluster S1 S2 S3 seed=7 timing=classroom
+timeout S1
+run until S1.commit = 1
+"""
+
+
+@pytest.fixture
+def page(new_context):
+    return new_context(width=1280, height=720, reduced_motion="reduce").new_page()
+
+
+@pytest.mark.slow
+def test_a_figure_leaves_with_its_moment_and_comes_back(page, server):
+    lab, reader = Lab(page).open(f"{server.url}/{ELECTION}"), QuickReader(page)
+    while (wanted := reader.next_input()) != "next":
+        reader.press(wanted)
+    notes = page.locator(".figure-note")
+    expect(notes).to_have_count(2)
+    # What is faded can still be reached, and comes back when it has the focus.
+    faded = lab.stage.locator(".node[data-faded]").first
+    faded.get_by_role("button").first.focus()
+    expect(faded).to_have_css("opacity", "1")
+
+    lab.lesson.get_by_role("button", name="Watch it again").focus()
+    page.keyboard.press("ArrowLeft")
+    expect(notes).to_have_count(0)
+    expect(page.locator("[data-faded]")).to_have_count(0)
+    for button in ("Show the figure", "Watch it again"):
+        lab.lesson.get_by_role("button", name=button).click()
+        expect(notes).to_have_count(2)
+
+
+def test_a_committed_entry_is_filled_before_its_server_knows_and_says_so(page, server):
+    lab = Lab(page).enter(server.url, JUST_COMMITTED)
+    expect(lab.logs.get_by_role("rowheader", name="S2, ")).to_contain_text("commit 0")
+    cell = page.locator("#cell-S2-1")
+    expect(cell).to_contain_class("committed")
+    cell.hover()
+    expect(page.locator(".marktip")).to_contain_text("committed, whether or not this server knows it")
+
+
+@pytest.mark.slow
+def test_the_recap_prints_its_figure_with_its_sentence(page, server):
+    page.goto(f"{server.url}/recap/first-steps")
+    page.evaluate("() => { window.print = () => { document.body.dataset.printed = 'yes'; }; }")
+    page.get_by_role("button", name="Print this page").click()
+    page.locator("body[data-printed]").wait_for()
+    page.emulate_media(media="print")
+    expect(page.frame_locator("iframe").locator(".figure-note:not([data-lost])").first).to_contain_text("fell silent")
+    expect(page.locator(".recap-caption")).to_contain_text("Your value is safe")
+    expect(page.locator(".topbar")).to_be_hidden()

@@ -23,6 +23,7 @@ from raft_core.messages import (
     RequestVoteReply,
 )
 from raft_core.node import Node
+from raft_core.programs.deferred_messages import DeferredMessages
 from raft_core.programs.departures import describe_difference, explain_follower_commit
 from raft_core.programs.disk_audit import DiskAudit
 from raft_core.programs.duties import Duties
@@ -106,12 +107,15 @@ class Reference:
         self.duties = Duties()
         self.disks = DiskAudit()
         self._configurations = RemovedConfigurations()
+        self._deferred = DeferredMessages()
         self._explains = explains
         self._reads_disks = reads_disks
         self._listener = Listener()
         self.latest: Comparison | None = None
         # The matchIndex of each follower, by leader and term.
         self._match: dict[tuple[ServerId, int], dict[ServerId, int]] = {}
+        # For each server, those values before its latest input.
+        self._match_before: dict[ServerId, dict[ServerId, int]] = {}
         # The successful replies of earlier terms, by the leader that received them and its term.
         self._stale: dict[tuple[ServerId, int], list[AppendEntriesReply]] = {}
         # The time at which each server last heard from a leader.
@@ -142,8 +146,16 @@ class Reference:
         exchange = Exchange(world.time_us, world.position, was, node, moment, cause, _sent(world.events))
         key = was.id, was.current_term
         match = self._match.setdefault(key, {})
-        is_misled = id(cause) in self._misleading
-        comparison = None if is_misled else compare(world, before, node, moment, cause, match, self._listener)
+        handled, is_comparable = cause, True
+        if isinstance(player, Player):
+            handled, is_comparable = self._deferred.find_cause(exchange, player)
+        is_comparable = is_comparable and id(handled) not in self._misleading
+        # The reference has to learn of a queued acknowledgement now, and not when it arrived.
+        acknowledged = match if handled is cause else self._match_before.get(was.id, match)
+        comparison = None
+        if is_comparable:
+            comparison = compare(world, before, node, moment, handled, acknowledged, self._listener)
+        self._match_before[was.id] = match.copy()
         self.latest = comparison
         if isinstance(cause, AppendEntriesReply) and cause.success:
             if cause.term == was.current_term:
@@ -158,7 +170,7 @@ class Reference:
         if node.commit_index > was.commit_index or node.role.kind != was.role.kind:
             self._note_catching_up(node)
         if comparison is not None:
-            self._note_differences(world, comparison, exchange)
+            self._note_differences(world, comparison, replace(exchange, cause=handled))
         if self._explains:
             self.exchanges[world.position] = exchange
             if isinstance(player, Player) and player.tells >= {"term", "role"}:

@@ -180,3 +180,14 @@ def test_a_vote_that_is_cleared_at_a_timer_is_named_with_its_line():
     assert "cleared its vote within term 1" in check.cause.says
     assert "disk" not in check.says + check.figure_2
     assert variables_behind(check.step.what) == {"voted_for", "answer.vote"}
+
+
+@pytest.mark.parametrize("words", ["a vote counts once", "an old answer does not count", "conflicting entries"])
+def test_a_message_that_waits_for_a_tick_is_no_difference_from_figure_2(words):
+    tried = try_once(with_feature("reads only on ticks").build(), *script(words), SEED, compares=True)
+    assert [deviation.says for deviation in tried.deviations] == []
+
+
+def test_a_mistake_at_a_tick_is_blamed_on_the_message_that_waited_for_it():
+    program = with_feature("reads only on ticks")._replace(batch=1).build(FAULTS["trusts_leader_commit"])
+    assert "last new entry" in failure(program, "a commit stops where the request ends").cause.says

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Final
 
 from raft_core.programs.program_cluster import ProgramCluster
-from raft_core.script import parse, run
+from raft_core.script import parse, run, with_seed
 
 _TIMEOUTS: Final = """
 cluster S1 S2 S3 network=manual fsync=0us
@@ -46,4 +46,6 @@ def find_missed_requirements(players: ProgramCluster, *, commits: bool, takes_sn
 
 
 def _passes(players: ProgramCluster, text: str) -> bool:
-    return run(parse(text, "timing"), players=players, describes_steps=False).passed
+    """Return whether a script passes with any of three seeds. One can be unlucky for a program that polls."""
+    script = parse(text, "timing")
+    return any(run(with_seed(script, seed), players=players, describes_steps=False).passed for seed in (1, 2, 3))

@@ -102,9 +102,9 @@ def test_a_step_marks_no_conflict_that_a_later_step_asks_about(page, server):
     expect(lab.logs.locator(".mx-band:visible")).to_have_count(0)
     lab.lesson.get_by_role("button", name="Skip").click()
     expect(lab.logs.locator(".mx-band:visible")).to_have_count(8)
-    while not lab.logs.get_by_role("rowheader", name=re.compile("^S1, leader")).is_visible():
-        lab.next_action.click()
-        lab.expect_paused()
+    for label in ("Let S1 ask for votes", "Deliver the first requests", "Deliver the rest"):
+        lab.next_action.filter(has_text=label).click()
+    expect(lab.logs.get_by_role("rowheader", name=re.compile("^S1, leader"))).to_be_visible()
     expect(lab.logs.locator(".conflict")).to_have_count(0)
 
 

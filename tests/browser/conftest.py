@@ -18,6 +18,7 @@ import httpx
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_playwright
 
+from app.learning.lessons.history import packaged_files, read_packaged
 from tests import commands
 from tests.app.line import NO_CERTIFICATES
 from tests.browser.legibility import Frames
@@ -27,6 +28,7 @@ from tests.servers import nginx
 TIMEOUT_MS = 60_000
 """Default timeout: about ten times the longest wait on a busy machine."""
 LIMIT_S = 600
+RELEASED_LESSONS = {"first-steps": "27441ac1c82c", "the-raft-algorithm": "5d2d6f7fd103", "capstone": "f185dab6b088"}
 FLAGS = (
     "--no-sandbox",
     "--disable-gpu",
@@ -188,6 +190,24 @@ def kinds(chromium: Path, tmp_path_factory: pytest.TempPathFactory, request: pyt
     """Start a server with one small scenario for each kind of question."""
     assert chromium.exists()
     running = start_server(request, tmp_path_factory.mktemp("kinds"), "--lessons-dir", KINDS, "--only-lessons-dir")
+    yield running
+    running.stop()
+
+
+@pytest.fixture(scope="session")
+def without_figures(
+    chromium: Path, tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRequest
+) -> Iterator[Server]:
+    """Start a server with lessons of 0.6.0. Their steps have no figures, like those of many instructors' lessons."""
+    assert chromium.exists()
+    lessons = tmp_path_factory.mktemp("released-lessons")
+    for lesson, revision in RELEASED_LESSONS.items():
+        document = read_packaged(packaged_files(lesson)[revision])
+        for name, text in document["files"].items():
+            path = lessons / document["folder"] / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(text, encoding="utf-8")
+    running = start_server(request, tmp_path_factory.mktemp("released"), "--lessons-dir", lessons, "--only-lessons-dir")
     yield running
     running.stop()
 

@@ -31,7 +31,11 @@ def read_on(lab: Lab, *, steps: int = 0, twice: bool = False) -> int:
 
 
 def _press_again(lab: Lab, button: ElementHandle) -> None:
-    """Wait until an action is done, then press its button again. One that has stopped at a verdict is not done."""
+    """Wait until an action is done, then press its button again. At a figure, *Watch it again* takes its place."""
     lab.page.wait_for_function("button => button.matches('.done, .next')", arg=button)
-    if button.evaluate("button => button.matches('.done')"):
+    again = lab.lesson.get_by_role("button", name="Watch it again")
+    lab.settle(lab.lesson)
+    if again.is_visible():
+        again.click()
+    elif button.is_visible() and button.evaluate("button => button.matches('.done')"):
         button.click()

@@ -70,10 +70,9 @@ def test_a_step_can_be_restarted_after_a_manual_action(page: Page, server: Serve
 
 def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
-    read_on(lab, steps=5)
+    read_on(lab, steps=6)
     lab.lesson.get_by_role("button", name="Next").click()
-    for action in ("Crash this leader, too", "Go back in time"):
-        lab.lesson.locator(".act.next", has_text=action).click()
+    lab.lesson.locator(".act.next", has_text="Go back in time").click()
     lab.play.click()
     lab.expect_time_to_pass(1.5)
     read_on(lab, steps=1)
@@ -83,7 +82,6 @@ def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(pag
     page.get_by_role("group", name="Branches").get_by_role("button", name=re.compile("^main")).click()
     expect(lab.picker).to_contain_text("main")
     expect(end).to_be_hidden()
-    expect(lab.lesson.get_by_text("The conclusion is about an earlier moment")).to_be_visible()
     lab.lesson.get_by_role("button", name="Next").click()
     expect(lab.lesson.get_by_role("heading", name="You know the basics")).to_be_visible()
     expect(lab.picker).to_contain_text("A")
@@ -293,6 +291,7 @@ def test_a_reload_continues_with_the_next_action(page: Page, server: Server) -> 
     expect(lab.lesson.get_by_role("heading", name="One is not enough")).to_be_visible()
     expect(lab.lesson.get_by_text("they copy the leader's log")).to_be_visible()
     lab.lesson.get_by_role("button", name="Back", exact=True).click()
+    lab.lesson.get_by_role("button", name="Show the whole step").click()
     expect(lab.lesson.get_by_role("button", name="Done: Write x = 5")).to_be_visible()
 
 
@@ -304,9 +303,11 @@ def _hidden_below(end: Locator) -> float:
     return found
 
 
-def test_on_a_phone_the_verdict_is_shown_before_the_next_action(new_context: NewContext, server: Server) -> None:
+def test_on_a_phone_the_verdict_is_shown_before_the_next_action(
+    new_context: NewContext, without_figures: Server
+) -> None:
     # On this screen the next action does not fit below the verdict.
-    lab = Lab(new_context(390, 590).new_page()).open(server.url + WRITE_IT)
+    lab = Lab(new_context(390, 590).new_page()).open(without_figures.url + WRITE_IT)
     read_on(lab, steps=1)
     lab.lesson.get_by_role("button", name="Next", exact=True).click()
     lab.lesson.get_by_role("radio", name="S1 has to come back").check()
@@ -413,8 +414,8 @@ def test_log_rows_show_the_labels_of_figure_7(page: Page, server: Server) -> Non
     )
 
 
-def test_a_verdict_and_a_conclusion_are_shown_only_with_their_moments(page: Page, server: Server) -> None:
-    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
+def test_a_verdict_and_a_conclusion_are_shown_only_with_their_moments(page: Page, without_figures: Server) -> None:
+    lab = Lab(page).open(f"{without_figures.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     reader = Reader(page, speed_keys="0===")
     feedback, conclusion = lab.lesson.locator(".feedback"), lab.lesson.locator(".reveal")
     again = lab.lesson.get_by_role("button", name="Show it again")

@@ -11,7 +11,7 @@ ADDRESS = "/lab?lesson=raft-in-practice&scenario=from-three-to-five"
 
 def open_at_the_picture(page, server):
     lab = Lab(page).open(server.url + ADDRESS)
-    read_on(lab, steps=2)
+    read_on(lab, steps=1)
     lab.lesson.locator(".btn.next.ready").click()
     return lab
 

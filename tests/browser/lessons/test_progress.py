@@ -21,7 +21,9 @@ def take_first_step(lab: Lab) -> None:
     lab.lesson.get_by_role("button", name="Skip").click()
     lab.page.keyboard.press("4")
     lab.page.keyboard.press("e")
-    expect(lab.lesson.get_by_text("S4 is now a candidate")).to_be_visible()
+    expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, "))
+    lab.page.keyboard.press("Space")
+    expect(lab.lesson.locator(".reveal")).to_contain_text("S4 becomes a candidate")
 
 
 def test_a_lesson_resumes_where_it_was_left(page: Page, server: Server) -> None:
@@ -29,7 +31,7 @@ def test_a_lesson_resumes_where_it_was_left(page: Page, server: Server) -> None:
     take_first_step(lab)
     page.goto(server.url)
     entry = page.get_by_role("listitem").filter(has=page.get_by_role("link", name=re.compile("^Leader election")))
-    expect(entry).to_contain_text("Step 2 of 4")
+    expect(entry).to_contain_text("Step 2 of 6")
     page.get_by_role("link", name="Resume “Leader election”").click()
     lab.ready()
     expect(lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()

@@ -73,7 +73,9 @@ export class Disturbance {
     const question = disturbedQuestion(status);
     const run = `${vm.branch} ${step.id}`;
     // Ignore the interventions of later steps when the learner returns to a completed one.
-    const unexpected = at < farthest && areMet(goals) ? [] : vm.unexpected ?? [];
+    // The step after a detour begins together with it.
+    const isBehind = at + Number(Boolean(step.is_detour) && !isFinished) < farthest;
+    const unexpected = isBehind && areMet(goals) ? [] : vm.unexpected ?? [];
     if (!isFinished || question || this.#run !== run) this.#lines = unexpected;
     this.#run = run;
     const wasShown = this.isShown;

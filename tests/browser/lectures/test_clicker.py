@@ -142,7 +142,7 @@ def test_the_class_votes_discusses_and_votes_again(new_context: NewContext, serv
         expect(lesson.get_by_role("listitem").filter(has_text="Ask whether")).to_contain_text("1st vote12nd vote0")
 
         # PageUp looks back while the next vote is open, and reopens it once it is closed. No answer is lost.
-        for move in ("play", "turn", "act"):
+        for move in ("turn", "act"):
             assert hall.check(hall.lab)["move"] == move
             hall.press(hall.lab)
         hall.check(hall.lab)

@@ -49,7 +49,7 @@ EXPORTED: Final = """Student,ID,SIS User ID,SIS Login ID,Section,Tuesday group (
 USERS: Final = {name: [f"S{number}"] for number, name in enumerate(("Amara", "Ben", "Chidi", "Dana", "Emre"), 1)}
 """Moodle's users and their ID numbers."""
 NOTE: Final = "Ask the class who told S4"
-EXPLANATION: Final = "S4 increments its term (currentTerm), and votes for itself"
+EXPLANATION: Final = "it increments its term (currentTerm), votes for itself"
 
 
 def join(new_context: NewContext, address: str, name: str, *, on_a_phone: bool = False) -> Person:

@@ -147,7 +147,11 @@ export function stepContent(step, vm, splits, conclusions) {
   const isOpen = asked?.state === "open";
   const isOver = isReached(step, vm.goals) && done === acts.length - 1 && !isUnderWay(vm) && !isOpen;
   const isComplete = isOver && Boolean(asked || !step.question) && !asked?.disturbed;
-  const ending = step.figure && isReached(step, vm.goals) && !isOpen ? endingOf(step, vm, !isComplete) : null;
+  // A presenter who meets the goals without the buttons has no use for them, as in the lesson's panel.
+  const isByHand = done < 0 && vm.goals.some(({ id, required }) => required && step.goals.includes(id)) &&
+    (!step.question || asked?.state === "right" || asked?.state === "wrong");
+  const isLeftToPlay = !isComplete && !isByHand;
+  const ending = step.figure && isReached(step, vm.goals) && !isOpen ? endingOf(step, vm, isLeftToPlay) : null;
   const question = step.figure && !ending ? withoutVerdict(asked) : asked;
   const moment = step.figure ? ending?.figure ?? null : conclusions.update(step, isComplete, vm);
   const hasEnded = step.figure ? ending !== null && wentAsExpected(question) : isComplete;

@@ -34,7 +34,7 @@ REMOVED = {
 OUTCOMES_PAGE = (Path(__file__).parents[2] / "docs/instructors/outcomes.md").read_text(encoding="utf-8")
 QUOTES = {
     "what consensus is": "servers decide on one of the proposed values",
-    "why linearizable operations need it": "all five must agree on which writes happened",
+    "why linearizable operations need it": "takes agreement on the order of writes",
     "why automatic failover needs it": "needs it to choose one leader",
     "what FLP assumes": "delays have no upper bound",
     "what FLP states": "no deterministic consensus protocol can guarantee that it ever decides",

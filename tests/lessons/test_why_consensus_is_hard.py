@@ -184,7 +184,9 @@ def test_the_lab_can_go_on_from_any_game_that_heeds_the_warnings(seed: int) -> N
         others = [server.node.name for server in world.members() if server.node.role_name != "leader"]
         if world.held and Valence(world, learner.session.checks(learner.branch)).settled_by(world.held[0]):
             learner.do(f"timeout S{world.held[0].message.target}")
-        elif not world.held or (learner.holds("passed_over < 2") and learner.chance.random() < seed / 12):
+        elif not world.held or (
+            learner.holds("passed_over < 2 and delivered < 19") and learner.chance.random() < seed / 12
+        ):
             learner.do(f"timeout {learner.chance.choice(others)}")
         else:
             learner.do(oldest_delivery(learner))
@@ -192,6 +194,15 @@ def test_the_lab_can_go_on_from_any_game_that_heeds_the_warnings(seed: int) -> N
     let_lab_move(learner, 4)
     assert learner.progress.is_complete
     assert learner.progress.points == learner.progress.possible_points
+
+
+def test_a_split_vote_alone_does_not_win_the_game() -> None:
+    learner = start_game(1)
+    learner.do("timeout S1", "timeout S2", "timeout S3")
+    while not learner.holds("quiet"):
+        learner.do(oldest_delivery(learner))
+    assert learner.holds("delivered = 28")
+    assert not learner.progress.mark("twelve").met
 
 
 @pytest.mark.parametrize("moves", [["timeout S1"] * 4, ["timeout S1", "drop S1>S2"]])

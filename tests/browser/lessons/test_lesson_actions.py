@@ -68,11 +68,14 @@ def test_a_step_can_be_restarted_after_a_manual_action(page: Page, server: Serve
     read_on(lab)
 
 
-def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(page: Page, server: Server) -> None:
-    lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
-    read_on(lab, steps=6)
+def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(
+    page: Page, without_figures: Server
+) -> None:
+    lab = Lab(page).open(f"{without_figures.url}/lab?lesson=first-steps&scenario=your-first-cluster")
+    read_on(lab, steps=5)
     lab.lesson.get_by_role("button", name="Next").click()
-    lab.lesson.locator(".act.next", has_text="Go back in time").click()
+    for action in ("Crash this leader, too", "Go back in time"):
+        lab.lesson.locator(".act.next", has_text=action).click()
     lab.play.click()
     lab.expect_time_to_pass(1.5)
     read_on(lab, steps=1)
@@ -82,6 +85,7 @@ def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(pag
     page.get_by_role("group", name="Branches").get_by_role("button", name=re.compile("^main")).click()
     expect(lab.picker).to_contain_text("main")
     expect(end).to_be_hidden()
+    expect(lab.lesson.get_by_text("The conclusion is about an earlier moment")).to_be_visible()
     lab.lesson.get_by_role("button", name="Next").click()
     expect(lab.lesson.get_by_role("heading", name="You know the basics")).to_be_visible()
     expect(lab.picker).to_contain_text("A")

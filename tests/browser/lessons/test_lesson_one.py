@@ -45,7 +45,7 @@ def test_the_game_can_be_lost_and_won_by_touch(new_context, server):
     expect(moves).to_have_count(5)
 
     move()
-    expect(lit).to_contain_text(["on S1 and S3: decided, not yet committed"])
+    expect(lit).to_contain_text(["on S1 and S3: decided, but nobody knows yet"])
     expect(lab.lesson).to_contain_text("Too late: only one lamp is lit.")
     lab.lesson.get_by_role("button", name="Undo").tap()
     expect(moves).to_have_count(5)

@@ -69,7 +69,9 @@ export class Disturbance {
    * @returns {boolean} whether the notice has just appeared
    */
   update(status) {
-    const { vm, step, at, farthest, goals, isFinished } = status;
+    const { vm, step, at, farthest, goals } = status;
+    // A detour has no goals, so only its figure ends it.
+    const isFinished = step.is_detour ? Boolean(status.ending?.figure) : status.isFinished;
     const question = disturbedQuestion(status);
     const run = `${vm.branch} ${step.id}`;
     // Ignore the interventions of later steps when the learner returns to a completed one.

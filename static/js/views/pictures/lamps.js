@@ -27,7 +27,7 @@ function describeEntry(id, { servers }, { lit, authors }) {
   if (holders.some((holder) => servers[holder].commit_index > 0)) return t("committed");
   if (holders.length === 0) return t("not written yet");
   const ids = list(holders);
-  return lit.length === 1 ? t("on {ids}: decided, not yet committed", { ids }) : t("on {ids}", { ids });
+  return lit.length === 1 ? t("on {ids}: decided, but nobody knows yet", { ids }) : t("on {ids}", { ids });
 }
 
 /**

@@ -85,7 +85,7 @@ def test_the_verdict_stays_beside_the_conclusion_until_the_presenter_continues(v
     lesson.get_by_role("button", name="Lock in answer").click()
     visitor.press("4")
     visitor.press("e")
-    for text in ("It went differently", "Start an election", "That is PreVote", "has gone up by one"):
+    for text in ("It went differently", "You said", "That is PreVote", "it increments its"):
         expect(lesson.get_by_text(text).first).to_be_in_viewport(ratio=1)
     assert illegible_at_rest(visitor.page) == []
     lesson.get_by_role("button", name="Next").click()

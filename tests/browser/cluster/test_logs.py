@@ -98,8 +98,8 @@ def test_an_open_question_hides_the_size_of_the_majority(page, server):
 def test_a_step_marks_no_conflict_that_a_later_step_asks_about(page, server):
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
     expect(lab.lesson.get_by_role("button", name="Skip")).to_be_visible()
-    # Three entries are committed, but the first question is open.
-    expect(lab.logs.locator(".mx-band:visible")).to_have_count(0)
+    # Only a pick among entries hides the band of committed entries, and this one is among servers.
+    expect(lab.logs.locator(".mx-band:visible")).to_have_count(8)
     lab.lesson.get_by_role("button", name="Skip").click()
     expect(lab.logs.locator(".mx-band:visible")).to_have_count(8)
     for label in ("Let S1 ask for votes", "Deliver the first requests", "Deliver the rest"):

@@ -411,8 +411,11 @@ class LogMatrix {
     this.#drawBandHead(bandWordings(state, usesPlainWords(vm)), committed?.index ?? 0);
     // A step that points at some entries has not come to the others yet, and a later question may be about them.
     const pointed = servers.filter((id) => pointedEntries(vm.targets ?? [], id, this.#columns.leader).length > 0);
+    // A figure about votes compares the ends of logs, and has not come to their conflicts either.
+    const comparesEnds = Boolean(vm.figure) && vm.subjects?.[0] === "votes";
     const isAhead = (/** @type {string} */ id) =>
-      pointed.length > 0 && !pointed.includes(id) && Boolean(vm.lesson) && state.violations.length === 0;
+      pointed.length > 0 && (comparesEnds || !pointed.includes(id)) && Boolean(vm.lesson) &&
+      state.violations.length === 0;
     const shared = {
       marksOf: progressShown(vm, state),
       repeats: Object.keys(committedIn(state)?.repeats ?? {}).length,

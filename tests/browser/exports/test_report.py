@@ -33,8 +33,8 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def test_a_report_shows_the_score_and_verification(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     expect(page.get_by_role("heading", level=1)).to_have_text("Ada")
-    # The traces name no revision, so they are graded by the lesson as it was released.
-    expect(page.get_by_role("main")).to_contain_text("Score 15 of 140")
+    # The traces name no revision, so each is graded by the one that fits it best.
+    expect(page.get_by_role("main")).to_contain_text("Score 15 of 141")
     expect(page.get_by_role("main")).to_contain_text("Replay verified")
     expect(page.get_by_role("main")).to_contain_text("Signed by the server.")
     goals = page.get_by_role("list").filter(has_text="S4 starts an election").last.get_by_role("listitem")
@@ -60,7 +60,7 @@ def test_a_wrong_answer_is_shown_with_the_outcome_and_feedback(page: Page, folde
 
 def test_a_modified_trace_is_flagged_and_scores_zero(page: Page, folder: Path) -> None:
     page.goto((folder / "Eve.html").as_uri())
-    expect(page.get_by_role("main")).to_contain_text("Score 0 of 140")
+    expect(page.get_by_role("main")).to_contain_text("Score 0 of 141")
     expect(page.get_by_role("main")).to_contain_text("the replay differs at position 3")
     expect(page.get_by_role("main")).to_contain_text("If it were verified, it would score")
 

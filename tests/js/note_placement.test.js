@@ -1,4 +1,4 @@
-// Where the notes of a lesson's figure go.
+// The placement of the notes on a lesson's figure.
 
 import assert from "node:assert/strict";
 import { isFree, linesTo, placeNote } from "../../static/js/views/figure/placement.js";

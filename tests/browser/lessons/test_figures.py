@@ -25,7 +25,7 @@ def test_a_figure_leaves_with_its_moment_and_comes_back(page, server):
         reader.press(wanted)
     notes = page.locator(".figure-note")
     expect(notes).to_have_count(2)
-    # What is faded can still be reached, and comes back when it has the focus.
+    # A faded server can still take the focus, and is then opaque.
     faded = lab.stage.locator(".node[data-faded]").first
     faded.get_by_role("button").first.focus()
     expect(faded).to_have_css("opacity", "1")

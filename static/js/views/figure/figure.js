@@ -64,6 +64,17 @@ function measureScene(measure) {
   return scene;
 }
 
+/** The radius of the dot at the end of a line. */
+const DOT = 3.5;
+
+/**
+ * Widen a target, so that the dot on its edge covers none of its text.
+ * @param {Box} box
+ */
+const withMargin = ({ left, right, top, bottom }) => (
+  { left: left - DOT, right: right + DOT, top: top - DOT, bottom: bottom + DOT }
+);
+
 /**
  * Return the sizes that a note can have. Each is as narrow as its lines.
  * @param {HTMLElement} note
@@ -89,7 +100,7 @@ const drawNote = ({ says }) =>
 const drawLine = ([from, to]) =>
   svg`
     <path d="M${from.x},${from.y}L${to.x},${to.y}" />
-    <circle cx="${to.x}" cy="${to.y}" r="3.5" />
+    <circle cx="${to.x}" cy="${to.y}" r="${DOT}" />
   `;
 
 class FigureView {
@@ -152,7 +163,7 @@ class FigureView {
     const found = figure.notes.map((note) => note.targets.map(findTarget));
     const targets = found.map((ofNote) =>
       ofNote.map(({ nodes, isGroup }) => {
-        const boxes = nodes.map((node) => measure(node.getBoundingClientRect()));
+        const boxes = nodes.map((node) => withMargin(measure(node.getBoundingClientRect())));
         return isGroup && boxes.length > 0 ? [union(boxes)] : boxes;
       })
     );
@@ -176,7 +187,9 @@ class FigureView {
     // A line must not be hidden by a later note, nor a target by an earlier one.
     scene.solid.push(...targets.flat(2));
     return this.#notes.map((note, i) => {
-      const box = placeNote(sizesOf(note), targets[i], scene);
+      // A phone shows one view at a time, so a note's targets may be in another.
+      const hasTarget = targets[i].some((boxes) => boxes.length > 0);
+      const box = hasTarget ? placeNote(sizesOf(note), targets[i], scene) : null;
       note.classList.toggle("floats", box !== null);
       const place = box && { left: `${box.left}px`, top: `${box.top}px`, width: `${box.right - box.left}px` };
       Object.assign(note.style, { maxWidth: "", left: "", top: "", width: "", ...place });

@@ -1,4 +1,4 @@
-// The frames around the entries that a lesson points at. A place that a log has not filled yet is only underlined, so that it
+// The frames around the entries that a lesson points at. A place that a log has not filled yet has a dotted frame, so that it
 // does not look like an entry.
 
 import { el, setProperty } from "../../page/elements.js";
@@ -20,6 +20,7 @@ export function drawPointed(row, ranges, base, end) {
     const frame = el("span", { class: look, "aria-hidden": "true", "data-range": `${first} ${last}` });
     setProperty(frame, "--a", String(Math.max(0, first - base - 1)));
     setProperty(frame, "--b", String((first > end ? last : Math.min(last, end)) - base));
+    frame.classList.toggle("from-snapshot", first <= base);
     row.append(frame);
   }
 }

@@ -239,7 +239,8 @@ function updateCells(node, cells, props, shown) {
     const caption = captionOf(props.state, server, cell.entry);
     if (broken) look += ` ${broken}`;
     // After a broken rule, such an entry may well stay, so it keeps its fill.
-    const follows = index > (props.band?.differsFrom ?? 0) && index <= (props.filledTo ?? 0);
+    const differsFrom = props.band?.differsFrom ?? 0;
+    const follows = index > differsFrom && differsFrom <= (props.filledTo ?? 0);
     if (outdated && !cell.conflict && !follows) look += props.state.violations.length === 0 ? " conflict" : " differs";
     if (isClipped(index)) look += " clipped";
     if (index <= (props.band?.end ?? 0)) look += " in-band";

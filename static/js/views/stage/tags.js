@@ -305,7 +305,6 @@ function voteLines(id, server, vm) {
     ...line(
       "fault",
       refusal && !hidesCounts(vm) && !who && reason && t("{who}: {reason}", { who: ids.join(", "), reason }),
-      reason ?? "",
     ),
   ];
 }

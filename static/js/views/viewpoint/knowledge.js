@@ -3,6 +3,7 @@
 
 /** @import { Log, Server, State } from "../../types/state.js" */
 
+import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { election, nextCommit } from "../../raft/quorum.js";
 import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
@@ -138,6 +139,10 @@ export function describeKnowledge(seen, id) {
   if (!up) return t("{id} is down. It knows only what is on its disk.", { id });
   if (voters.length === 0) return t("{id} knows no voters yet.", { id });
   const values = { id, term, n: new Set([...voters, ...outgoing_voters]).size };
+  // Where a person names the leader, nobody is a voter.
+  if (leader_id && leader_id !== id && seen.settings.variant.includes(MANUAL_FAILOVER)) {
+    return t("{id} follows {leader} in term {term}.", { id, term, leader: leader_id });
+  }
   if (role === "leader") {
     return `${t("{id} leads term {term}, with {n:voter|voters}.", values)} ${describeLeading(seen, id)}`;
   }

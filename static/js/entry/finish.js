@@ -5,7 +5,7 @@ import { button } from "../page/buttons.js";
 import { html, icon, render } from "../page/html.js";
 import { listenToProgress } from "../room/progress.js";
 import { foundRule, sheetLine } from "../state/found_rules.js";
-import { DesignAttack } from "../views/design_attack.js";
+import { DesignAttack } from "../practice/design_attack.js";
 import { ruleSheet } from "../views/rule_sheet.js";
 import { t } from "../words/translate.js";
 

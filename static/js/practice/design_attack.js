@@ -68,7 +68,7 @@ export class DesignAttack {
    * @param {string} script
    */
   async #watch(title, caption, script) {
-    const { showInLab } = await import("../practice/show_me.js");
+    const { showInLab } = await import("./show_me.js");
     try {
       await showInLab({ title, caption, script, start: 0, tab: null }, at("/"), t("Back to your rules"));
     } catch {

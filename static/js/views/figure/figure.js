@@ -64,17 +64,6 @@ function measureScene(measure) {
   return scene;
 }
 
-/** The radius of the dot at the end of a line. */
-const DOT = 3.5;
-
-/**
- * Widen a target, so that the dot on its edge covers none of its text.
- * @param {Box} box
- */
-const withMargin = ({ left, right, top, bottom }) => (
-  { left: left - DOT, right: right + DOT, top: top - DOT, bottom: bottom + DOT }
-);
-
 /**
  * Return the sizes that a note can have. Each is as narrow as its lines.
  * @param {HTMLElement} note
@@ -96,12 +85,11 @@ function sizesOf(note) {
 const drawNote = ({ says }) =>
   mount(html`<p class="figure-note"><span>${says.replaceAll(" = ", "\u00a0=\u00a0")}</span></p>`);
 
-/** @param {import("../stage/geometry.js").Point[]} line */
-const drawLine = ([from, to]) =>
-  svg`
-    <path d="M${from.x},${from.y}L${to.x},${to.y}" />
-    <circle cx="${to.x}" cy="${to.y}" r="${DOT}" />
-  `;
+/**
+ * Draw a line. It has no dot or arrowhead, which could cover a label beside its target.
+ * @param {import("../stage/geometry.js").Point[]} line
+ */
+const drawLine = ([from, to]) => svg`<path d="M${from.x},${from.y}L${to.x},${to.y}" />`;
 
 class FigureView {
   #root;
@@ -163,7 +151,7 @@ class FigureView {
     const found = figure.notes.map((note) => note.targets.map(findTarget));
     const targets = found.map((ofNote) =>
       ofNote.map(({ nodes, isGroup }) => {
-        const boxes = nodes.map((node) => withMargin(measure(node.getBoundingClientRect())));
+        const boxes = nodes.map((node) => measure(node.getBoundingClientRect()));
         return isGroup && boxes.length > 0 ? [union(boxes)] : boxes;
       })
     );

@@ -39,13 +39,6 @@ function shortestLine(from, to) {
 const lengthOf = ([a, b]) => Math.hypot(a.x - b.x, a.y - b.y);
 
 /**
- * @param {Box} outer
- * @param {Box} inner
- */
-const encloses = (outer, inner) =>
-  outer.left <= inner.left && outer.right >= inner.right && outer.top <= inner.top && outer.bottom >= inner.bottom;
-
-/**
  * Return the lines from a note to its targets.
  * @param {Box} note
  * @param {Targets} targets
@@ -71,14 +64,12 @@ export function isFree(box, { panes, solid }) {
  * @param {Box} box
  * @param {[Point, Point][]} lines
  * @param {Scene} scene
- * @param {Box[]} targets
  */
-function clutter(box, lines, { panes, solid, faint }, targets) {
+function clutter(box, lines, { panes, solid, faint }) {
   const crossings = lines.flatMap(([a, b]) => {
-    const dot = { left: b.x - 3, right: b.x + 3, top: b.y - 3, bottom: b.y + 3 };
-    // A line may end on its target and on what encloses that, but not on a neighbour.
-    const isOwn = (/** @type {Box} */ other) => targets.some((target) => encloses(other, target));
-    return solid.filter((other) => (overlaps(other, dot) || crosses(a, b, other)) && !isOwn(other));
+    // What the line ends on is its target.
+    const end = { left: b.x - 3, right: b.x + 3, top: b.y - 3, bottom: b.y + 3 };
+    return solid.filter((other) => !overlaps(other, end) && crosses(a, b, other));
   });
   const straddled = panes.filter((pane) => overlaps(box, pane)).length - 1;
   const covered = faint.filter((other) => overlaps(box, other, MARGIN)).length;
@@ -111,7 +102,7 @@ export function placeNote(sizes, targets, scene) {
   let best = { box: /** @type {Box|null} */ (null), cost: Infinity };
   for (const { box, lines, cost } of candidates.sort((a, b) => a.cost - b.cost)) {
     if (cost >= best.cost) break;
-    const total = isFree(box, scene) ? cost + clutter(box, lines, scene, near) : Infinity;
+    const total = isFree(box, scene) ? cost + clutter(box, lines, scene) : Infinity;
     if (total < best.cost) best = { box, cost: total };
   }
   return best.box;

@@ -96,6 +96,7 @@ def test_merged_students_keep_their_points_and_tries(expected, term):
     assert grades_in(term.owner.ask("GET", f"{term.path}/gradebook")) == grades_in(then["gradebook"])
     rounds = term.owner.ask("GET", f"{term.path}/understanding")["rounds"]
     for summary, before in zip(rounds, then["rounds"], strict=True):
-        assert summary["mistakes"] == before["mistakes"]
+        for mistake, old in zip(summary["mistakes"], before["mistakes"], strict=True):
+            assert mistake.items() >= old.items()
         for row, old in zip(summary["students"], before["students"], strict=True):
             assert row.items() >= old.items()

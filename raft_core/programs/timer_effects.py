@@ -154,7 +154,7 @@ def may_be_queued(standing: Standing, cause: object, answer: Answer, *, has_own_
     if isinstance(cause, ProgramMessage):
         return has_own_timers and not standing.leads
     if cause.type_name.endswith("Reply"):
-        # What a leader makes of an acknowledgement can wait for the next `heartbeat`.
+        # A leader's response to an acknowledgement can wait for the next `heartbeat`.
         return has_own_timers and (not standing.leads or cause.term > standing.term)
     return True
 

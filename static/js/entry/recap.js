@@ -110,13 +110,17 @@ showResults();
 listenToProgress(showResults);
 addEventListener("pageshow", showResults);
 
+/** A frame whose page fails to load sends no event, and must not block the others or the printing. */
+const FIGURE_TIMEOUT_MS = 10_000;
+
 /** Load the figures one by one, including those out of view, so that all of them are there when the page is printed. */
 async function loadFigures() {
   const frames = [...document.querySelectorAll("iframe")];
   const shown = frames.map((frame) => new Promise((resolve) => frame.addEventListener("shown", resolve)));
   for (const [i, frame] of frames.entries()) {
     frame.loading = "eager";
-    if (!frame.contentDocument?.body?.dataset.figure) await shown[i];
+    if (frame.contentDocument?.body?.dataset.figure) continue;
+    await Promise.race([shown[i], new Promise((resolve) => setTimeout(resolve, FIGURE_TIMEOUT_MS))]);
   }
 }
 

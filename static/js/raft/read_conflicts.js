@@ -1,4 +1,4 @@
-// Which reads are wrong by themselves, and which only in combination. A write may take effect at any moment between its
+// Tells reads that are wrong alone from those that are wrong together. A write may take effect at any moment between its
 // request and its response, or at any later one if it got no response (Herlihy and Wing).
 
 /** @import { Operation, State } from "../types/state.js" */

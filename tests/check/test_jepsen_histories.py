@@ -144,7 +144,6 @@ def test_invalid_history_is_refused_with_its_place(check, capsys, lines, says):
 
 @pytest.mark.slow
 @pytest.mark.skipif(not PUBLISHED.is_dir(), reason="no published histories: see docs/contributors/testing.md")
-@pytest.mark.exhaustive
 def test_published_histories_give_their_published_verdicts():
     published = dict(line.split("\t") for line in (PUBLISHED / "verdicts.tsv").read_text().splitlines()[1:])
     assert len(published) == 229

@@ -166,7 +166,6 @@ class School:
         return [data for (data,) in self.database.query(query, stream, kind)]
 
 
-@pytest.mark.exhaustive
 def test_nothing_confirmed_is_lost_or_repeated_in_faults_and_restarts(tmp_path):
     with ExitStack() as stack:
         postgres = stack.enter_context(Postgres.running())

@@ -83,7 +83,6 @@ def students_of(term):
     return term.owner.ask("GET", f"{term.path}/gradebook")["students"]
 
 
-@pytest.mark.ci_sample("sqlite-74b33157", "postgres-736d5e8")
 @pytest.mark.parametrize("release", RELEASES)
 def test_each_person_is_erased_in_turn(installation):
     terms, stored = installation
@@ -114,7 +113,6 @@ def test_each_person_is_erased_in_turn(installation):
             assert found_in(stored() + str(term.history()).encode(), logins) == []
 
 
-@pytest.mark.ci_sample("sqlite-736d5e8")
 @pytest.mark.parametrize("release", RELEASES)
 def test_nobody_is_left_after_the_retention_period(installation):
     terms, stored = installation

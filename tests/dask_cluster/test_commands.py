@@ -116,7 +116,6 @@ def test_a_program_at_a_relative_path_gets_the_same_report(cluster, sent, run, t
     assert len(sent) == 2
 
 
-@pytest.mark.exhaustive
 def test_a_failure_on_a_worker_is_explained_as_a_local_one(cluster, sent, run, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("app.checking.own_raft.running.BATCH", 1)
@@ -131,7 +130,6 @@ def test_a_failure_on_a_worker_is_explained_as_a_local_one(cluster, sent, run, t
     assert len(sent) == 2
 
 
-@pytest.mark.exhaustive
 def test_a_worker_without_the_program_is_named(cluster, run, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     shutil.copy(RAFT, "mine.py")
@@ -151,7 +149,6 @@ def test_a_worker_with_another_version_is_named(cluster, run, monkeypatch):
     assert re.search(r"the worker tcp://\S+ has orbital-raft \S+ \(plain, source \w+\), but this is 0.0.1", error)
 
 
-@pytest.mark.exhaustive
 def test_each_task_checks_its_worker_again(cluster, tmp_path):
     (tmp_path / "mine.py").touch()
     files = ProgramFiles.from_command((sys.executable, str(tmp_path / "mine.py")))
@@ -163,7 +160,6 @@ def test_each_task_checks_its_worker_again(cluster, tmp_path):
 
 
 @pytest.mark.parametrize("is_replaced", [False, True])
-@pytest.mark.exhaustive
 def test_a_command_waits_only_a_while_for_a_worker_after_the_last_has_died(is_replaced, run, monkeypatch, tmp_path):
     command = ["explore", "--schedules", "55", "--steps", "5"]
     monkeypatch.setattr(dask_cluster, "POLL_S", 0.02)

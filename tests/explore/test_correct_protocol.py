@@ -23,9 +23,10 @@ def test_two_thousand_schedules_find_nothing(block: int) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
-def test_longer_schedules_find_nothing_either() -> None:
-    assert all(run_schedule(seed, steps=2_000).findings == () for seed in range(100_000, 100_040))
+@pytest.mark.parametrize("first", range(100_000, 100_040, 8))
+@pytest.mark.ci_sample("100000")
+def test_longer_schedules_find_nothing_either(first: int) -> None:
+    assert all(run_schedule(seed, steps=2_000).findings == () for seed in range(first, first + 8))
 
 
 def test_the_removals_strategy_finds_the_bug_of_edition_1() -> None:

@@ -94,7 +94,6 @@ def check(writer: TlaWriter, folder: Path, name: str) -> tuple[bool, int]:
 
 @pytest.mark.parametrize("name", ACCEPTED)
 @pytest.mark.slow
-@pytest.mark.ci_sample("figure_8_e", "dissertation_4_6")
 def test_tlc_accepts_correct_runs(name: str, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCENARIOS / f"{name}.raft"))
     assert len(writer.records) > 10
@@ -121,7 +120,6 @@ def test_tlc_rejects_variant_runs(name: str, tmp_path: Path) -> None:
     ],
 )
 @pytest.mark.slow
-@pytest.mark.ci_sample("Commit-index-7")
 def test_tlc_rejects_a_tampered_record(event: str, field: str, value: object, tmp_path: Path) -> None:
     writer = writer_of(trace_of(SCENARIOS / "majority_side_goes_on.raft"))
     place = next(place for place, record in enumerate(writer.records) if record["event"] == event)

@@ -11,7 +11,6 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("leader-disk-slow", "leader-disk-stalls")
 @pytest.mark.parametrize("incident", INCIDENTS, ids=[each.name for each in INCIDENTS])
 def test_a_blocking_disk_gives_the_conclusions_that_the_manual_reports_of_etcd(incident):
     page = (ROOT / "docs/reference/etcd-comparison.md").read_text(encoding="utf-8")

@@ -48,7 +48,6 @@ def test_each_row_of_the_manual_has_a_design_in_the_sweep():
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("4")
 @pytest.mark.parametrize("number", range(len(FROM_ASSUMPTIONS)))
 def test_a_design_passes_with_few_checks_untested(number):
     design = FROM_ASSUMPTIONS[number]

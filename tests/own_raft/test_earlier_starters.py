@@ -22,7 +22,6 @@ def project(tmp_path, language):
     return tmp_path / language
 
 
-@pytest.mark.ci_sample("go")
 def test_a_program_elects_a_leader_and_is_not_taken_for_a_typed_one(project, language):
     command = build(language, project)
     elects(command)
@@ -30,7 +29,6 @@ def test_a_program_elects_a_leader_and_is_not_taken_for_a_typed_one(project, lan
 
 
 @needs_root
-@pytest.mark.ci_sample("java")
 def test_the_autograder_builds_and_passes_a_program(project, language, tmp_path):
     result = graded(autograder(tmp_path, language), project)
     assert result["score"] == sum(test["max_score"] for test in result["tests"]) > 0, result["output"]

@@ -45,7 +45,6 @@ def failing(*command: str) -> list[str]:
     return failed
 
 
-@pytest.mark.ci_sample("pre-vote")
 @pytest.mark.parametrize(
     ("options", "failed"),
     [((), ["an old log holds nobody up"]), (("-pre-vote", "-check-quorum"), [])],

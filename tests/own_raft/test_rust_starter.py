@@ -59,7 +59,6 @@ def whole(tmp_path_factory):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("stage", STAGES, ids=lambda stage: stage.name)
-@pytest.mark.ci_sample("membership")
 def test_a_whole_raft_passes_every_script(whole, stage):
     assert broken_scripts(whole, [stage]) == []
 
@@ -81,7 +80,6 @@ def test_a_raft_on_the_earlier_starter_passes_every_script(tmp_path):
         ("cargo", "cargo test --offline --test raft"),
     ],
 )
-@pytest.mark.exhaustive
 def test_the_starter_passes_cargos_checks(tmp_path, tool, command):
     if shutil.which(tool) is None:
         pytest.skip(f"THE RUST STARTER IS NOT CHECKED WITH {tool}, which is not installed")
@@ -111,7 +109,6 @@ def test_any_text_survives_the_disk(whole):
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
 def test_students_can_add_messages_and_timers(tmp_path):
     source = new("rust", tmp_path) / "src"
     edit(source / "message.rs", "RequestVote(RequestVote),", "RequestVote(RequestVote), Ping(Ping),")
@@ -138,7 +135,6 @@ def test_the_first_failure_is_in_rust_and_the_briefs_examples_compile(tmp_path, 
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("commit")
 @pytest.mark.parametrize(
     ("correct", "wrong", "check", "named"),
     [

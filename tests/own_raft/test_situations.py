@@ -44,14 +44,12 @@ def test_every_script_names_its_event():
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("usual")
 @pytest.mark.parametrize("features", [USUAL, WITHOUT_TIMERS], ids=["usual", "without_timers"])
 def test_every_script_tests_a_program_with_all_features(features):
     assert judge_correct(LIBRARY._replace(features=features)) == ([], [])
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
 def test_every_script_tests_a_program_with_its_own_message_format():
     program = LIBRARY.build(OWN_FORMAT)
     tried = {scene.name: try_until_tested(program, stage, scene) for stage, scene in SCRIPTS}

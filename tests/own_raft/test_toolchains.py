@@ -53,7 +53,6 @@ def autograder(folder, language):
 @pytest.mark.slow
 @needs_root
 @pytest.mark.parametrize("language", LANGUAGES)
-@pytest.mark.ci_sample("go", "rust")
 def test_a_starter_with_the_files_of_newer_tools_is_built_with_the_systems_compiler(tmp_path, language):
     source = autograder(tmp_path, language)
     result = graded(source, write(new(language, tmp_path / "mine"), FROM_NEWER_TOOLS[language]))

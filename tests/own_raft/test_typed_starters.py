@@ -110,7 +110,6 @@ def test_a_raft_elects_a_leader_keeps_any_text_and_names_the_line_of_a_crash(lan
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("go")
 @pytest.mark.parametrize("language", RAFT)
 def test_a_failure_names_the_line(language, tmp_path, capsys):
     starter, path = TYPED_STARTERS[language], whole_raft(language, tmp_path) / RAFT[language]
@@ -128,7 +127,6 @@ def test_a_failure_names_the_line(language, tmp_path, capsys):
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
 @pytest.mark.parametrize("language", RAFT)
 def test_a_whole_raft_passes_every_script(language, tmp_path):
     assert broken_scripts(build(language, whole_raft(language, tmp_path))) == []
@@ -136,7 +134,6 @@ def test_a_whole_raft_passes_every_script(language, tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-@pytest.mark.exhaustive
 def test_students_can_add_messages_timers_and_the_briefs_examples(language, tmp_path):
     source = (edit_all(new(language, tmp_path), ADDITIONS[language]) / RAFT[language]).read_text(encoding="utf-8")
     examples = re.findall(rf"(?s)```{language}\n(.*?)```", project_briefs(language)["en"])
@@ -158,7 +155,6 @@ CHECKS = {
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
 @pytest.mark.parametrize("language", RAFT)
 def test_the_starter_has_no_warnings_and_its_unit_tests_pass(language, tmp_path):
     build(language, new(language, tmp_path))
@@ -173,7 +169,6 @@ LOST_FIELDS = {
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("go")
 @pytest.mark.parametrize("language", RAFT)
 def test_a_field_that_would_be_lost_is_an_error(language, tmp_path, capfd):
     *change, error = LOST_FIELDS[language]
@@ -185,7 +180,6 @@ def test_a_field_that_would_be_lost_is_an_error(language, tmp_path, capfd):
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
 def test_a_term_and_an_index_cannot_be_swapped_in_cpp(tmp_path, capfd):
     handler = "void Raft::on_snapshot(Index index, const std::string& data) {"
     swap = "raft.cpp", handler, handler + "state.set_last_included(state.current_term(), index);"

@@ -78,7 +78,6 @@ def test_no_introductory_level_is_graded():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("graded", graded_exercises() if os.getenv("ORBITAL_ALL_LEVELS") else SMALLEST_POOLS, ids=str)
-@pytest.mark.ci_sample("quick-check-3-etcd")
 def test_exercise_has_no_shortcut_and_a_large_pool(graded):
     cases = [draw(graded, number) for number in range(GRADED)]
     known = mean(situation(case.parts[0]) in printed(graded.type, graded.level) for case in cases)

@@ -284,7 +284,6 @@ def check_misconceptions_fail_and_are_named(cases):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", TYPES)
-@pytest.mark.ci_sample(*(name for name in TYPES if name != "puzzle"))
 def test_type_meets_the_standard(name):
     cases = [Case.from_key(ProblemKey(name, LEVELS[seed % len(LEVELS)], seed)) for seed in range(SEEDS)]
     check_problems_differ(cases)

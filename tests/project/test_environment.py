@@ -42,7 +42,6 @@ def clone(tmp_path: Path) -> Path:
 @pytest.mark.slow
 @pytest.mark.skipif("ORBITAL_OFFLINE" in os.environ, reason="ORBITAL_OFFLINE is set: no packages can be had")
 @pytest.mark.parametrize("installer", INSTALLERS)
-@pytest.mark.ci_sample("uv")
 def test_environment_is_installed_only_once(clone: Path, installer: str) -> None:
     # Remove uv from the search path, so that pip installs the pinned version.
     bare = {name: value for name, value in os.environ.items() if not name.startswith("UV_")} | {"PATH": os.defpath}

@@ -17,19 +17,35 @@ PAGES = {
     *("class", "homework", "course", "editor"),
 }
 MAX_SMOKE_TESTS = 10
+MAX_EXHAUSTIVE_BROWSER_TESTS = 60
+SEEDS = {"seed", "first", "block"}
+SIZES = {"size", "width", "height", "n", "count", "depth", "attacks", "last_stage"}
+"""With `SEEDS`, the only parameters in which an exhaustive case may differ from a case that CI runs."""
+IMAGE = "tests/browser/test_image.py"
+CLICKER = "tests/browser/lectures/test_clicker.py"
+KNOWN_FAILURES = {
+    f"{CLICKER}::test_a_lecture_survives_drags_rewinds_and_reloads[the-raft-algorithm/the-path-of-one-write-2]",
+    f"{CLICKER}::test_page_down_presents_a_scenario[the-raft-algorithm/the-path-of-one-write]",
+    f"{CLICKER}::test_page_down_presents_a_scenario[the-raft-algorithm/only-your-own-term]",
+    f"{CLICKER}::test_page_down_presents_a_scenario[raft-in-practice/one-server-at-a-time]",
+    f"{CLICKER}::test_page_down_presents_a_scenario[raft-in-practice/what-another-server-buys]",
+    f"{CLICKER}::test_page_down_presents_a_scenario[capstone/the-careless-voter]",
+}
 DESCRIBE_SUITE = """
 import json, sys, pytest
 
+def describe(item):
+    parameters = item.callspec.params if hasattr(item, "callspec") else {}
+    return {
+        "id": item.nodeid,
+        "markers": {m.name: m.args if m.name in ("smoke", "ci_sample") else () for m in item.iter_markers()},
+        "parameters": {key: value if isinstance(value, int | str) else id(value) for key, value in parameters.items()},
+    }
+
 class Writer:
     def pytest_collection_finish(self, session):
-        smoke, samples = [], {}
-        for item in session.items:
-            smoke += [marker.args for marker in item.iter_markers("smoke")]
-            if sample := item.get_closest_marker("ci_sample"):
-                test = item.nodeid.partition("[")[0]
-                samples[test] = [each for each in samples.get(test, sample.args) if each != item.callspec.id]
         with open(sys.argv[1], "w") as file:
-            json.dump({"smoke": smoke, "samples": samples}, file)
+            json.dump([describe(item) for item in session.items], file)
 
 raise SystemExit(pytest.main(["--collect-only", "-qqq"], [Writer()]))
 """
@@ -91,21 +107,45 @@ def test_ci_runs_only_the_sample_of_a_sweep(select, tmp_path):
 
 @pytest.fixture(scope="module")
 def suite(tmp_path_factory):
-    """Return the pages of the smoke tests, and each sampled test with the IDs of its sample that name no case."""
+    """Return the ID, markers and parameters of every test."""
     file = tmp_path_factory.mktemp("suite") / "suite.json"
     subprocess.run([sys.executable, "-c", DESCRIBE_SUITE, file], cwd=ROOT, check=True)
     return json.loads(file.read_text())
 
 
+def marked(suite, marker):
+    return [test for test in suite if marker in test["markers"]]
+
+
+def function_of(test):
+    return test["id"].partition("[")[0]
+
+
+def behaviour_of(test):
+    """Return a test's function, and its parameters other than seeds and sizes."""
+    return function_of(test), *(each for each in test["parameters"].items() if each[0] not in SEEDS | SIZES)
+
+
+@pytest.mark.slow
+def test_ci_leaves_out_only_further_seeds_and_sizes_other_browsers_and_the_image(suite):
+    in_ci = {behaviour_of(test) for test in suite if "exhaustive" not in test["markers"]}
+    exhaustive = marked(suite, "exhaustive")
+    sweeps = [test for test in exhaustive if "engine" not in test["parameters"] and not test["id"].startswith(IMAGE)]
+    assert {test["id"] for test in sweeps if behaviour_of(test) not in in_ci} == KNOWN_FAILURES
+    assert len(marked(exhaustive, "browser")) <= MAX_EXHAUSTIVE_BROWSER_TESTS
+
+
 @pytest.mark.slow
 def test_samples_name_existing_cases(suite):
     """Otherwise, renaming a scenario would silently remove a test from CI."""
-    assert suite["samples"]
-    assert {test: unknown for test, unknown in suite["samples"].items() if unknown} == {}
+    sampled = marked(suite, "ci_sample")
+    named = {f"{function_of(test)}[{case}]" for test in sampled for case in test["markers"]["ci_sample"]}
+    assert named
+    assert named - {test["id"] for test in sampled} == set()
 
 
 @pytest.mark.slow
 def test_smoke_tests_cover_the_main_pages(suite):
-    tests = suite["smoke"]
+    tests = [test["markers"]["smoke"] for test in marked(suite, "smoke")]
     assert PAGES - {page for pages in tests for page in pages} == set()
     assert len(tests) <= MAX_SMOKE_TESTS

@@ -84,7 +84,6 @@ def test_installed_wheel_serves_the_lab(installed: Path, tmp_path: Path) -> None
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
 def test_the_services_of_the_compose_file_work_without_containers(
     installed: Path, database: str, tmp_path: Path
 ) -> None:

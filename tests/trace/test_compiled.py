@@ -113,7 +113,6 @@ def test_every_module_can_be_translated_to_c():
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
 def test_the_compiled_simulator_produces_the_same_history(compiled: Path) -> None:
     source, *expected = printed(ROOT)
     library, *found = printed(compiled, ROOT)

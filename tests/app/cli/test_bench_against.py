@@ -34,7 +34,6 @@ def test_each_workload_has_a_ratio(monkeypatch: pytest.MonkeyPatch, capsys: pyte
 
 @pytest.mark.slow
 @needs_git
-@pytest.mark.exhaustive
 def test_first_release_runs_every_workload(tmp_path: Path) -> None:
     try:
         check_out("695e81e", tmp_path)
@@ -59,7 +58,6 @@ def test_benchmark_modes_are_mutually_exclusive(capsys: pytest.CaptureFixture[st
 
 @pytest.mark.slow
 @needs_git
-@pytest.mark.exhaustive
 def test_cost_of_a_room_is_compared_with_a_revision() -> None:
     then, _, _, _, now, _, _, _, ratio = compare("HEAD", Options(sandboxes=5, seconds=2), rounds=1)
     assert now.name == "now, 5 sandboxes: processor per room-second"

@@ -9,7 +9,6 @@ from tools.bench.load.long_rooms import memory
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux reports the memory of the process")
-@pytest.mark.exhaustive
 def test_memory_is_measured_for_the_server_and_for_a_room():
     empty, room = memory(rooms=2, steps=50)
     assert empty.measured > 0

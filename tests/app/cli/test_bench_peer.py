@@ -12,7 +12,6 @@ from app.cli.benchmarks.work import Work
 
 
 @pytest.mark.slow
-@pytest.mark.exhaustive
 def test_both_implementations_run_the_workload(capsys: pytest.CaptureFixture[str]) -> None:
     with Measurer(peer.MODULE, HERE) as measurer:
         rows = report.measure(Work(entries=30, clients=3), 1, (peer.peer_version(), measurer))

@@ -37,7 +37,6 @@ def violations_on(
 
 
 @pytest.mark.parametrize("tour", DESKTOP_TOURS.values(), ids=DESKTOP_TOURS)
-@pytest.mark.ci_sample("pages", "handbook", "practice", "tabs", "dialogs", "lesson", "dashboard", "a student")
 def test_no_violations_on_a_desktop(page: Page, server: Server, watch: Watch, tour: tuple[State, ...]) -> None:
     assert violations_on(Visitor(page, server), tour) == []
     if no_room in tour:
@@ -45,7 +44,6 @@ def test_no_violations_on_a_desktop(page: Page, server: Server, watch: Watch, to
 
 
 @pytest.mark.parametrize("tour", PHONE_TOURS.values(), ids=PHONE_TOURS)
-@pytest.mark.ci_sample("panels")
 def test_no_violations_on_a_phone(new_context: NewContext, server: Server, tour: tuple[State, ...]) -> None:
     # The desktop test covers the colours of both themes.
     page = new_context(390, 844, has_touch=True, is_mobile=True, color_scheme="dark").new_page()
@@ -53,7 +51,7 @@ def test_no_violations_on_a_phone(new_context: NewContext, server: Server, tour:
 
 
 @pytest.mark.parametrize(("width", "height"), [(1280, 720), (800, 1000)])
-@pytest.mark.exhaustive
+@pytest.mark.ci_sample("800-1000")
 def test_no_violations_on_a_small_screen(new_context: NewContext, server: Server, width: int, height: int) -> None:
     visitor = Visitor(new_context(width, height).new_page(), server)
     why_tab(visitor)

@@ -56,7 +56,6 @@ def test_tab_visits_the_panels_in_order(visitor: Visitor) -> None:
     assert len(places) < MANY
 
 
-@pytest.mark.exhaustive
 def test_shift_tab_visits_the_panels_in_reverse(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     visitor.lab.time.get_by_role("slider", name="Time").focus()
@@ -77,14 +76,12 @@ def test_the_skip_link_leads_to_the_cluster(visitor: Visitor) -> None:
     assert visitor.page.evaluate(LANDMARK) == "Cluster"
 
 
-@pytest.mark.exhaustive
 def test_the_central_play_button_passes_on_the_focus(visitor: Visitor) -> None:
     visitor.go("/lab")
     visitor.lab.stage.get_by_role("button", name="Play", exact=True).press("Enter")
     expect(visitor.lab.pause).to_be_focused()
 
 
-@pytest.mark.exhaustive
 def test_help_starts_with_the_keys_that_reach_links(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     visitor.press("?")
@@ -118,7 +115,6 @@ def test_arrow_keys_move_between_servers_links_and_messages(visitor: Visitor) ->
     expect(visitor.lab.server("S2")).to_have_accessible_name(re.compile(", votes: 1 of 5, need 3, "))
 
 
-@pytest.mark.exhaustive
 def test_focus_moves_from_a_delivered_message_to_its_receiver(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     message = visitor.lab.stage.get_by_role("button", name=re.compile("^RequestVote, S2 to S")).first
@@ -184,7 +180,6 @@ def test_refusals_are_announced(visitor: Visitor) -> None:
     expect(polite(visitor)).to_have_text(re.compile("^S2 already leads\\.\u00a0$"), use_inner_text=False)
 
 
-@pytest.mark.exhaustive
 def test_each_step_is_announced(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     visitor.press("Home")
@@ -254,7 +249,6 @@ def test_shortcuts_can_be_turned_off_and_stay_off(visitor: Visitor) -> None:
     expect(visitor.lab.inspector.get_by_role("tab", name="Safety")).to_have_attribute("aria-selected", "true")
 
 
-@pytest.mark.exhaustive
 def test_a_closed_menu_releases_the_keyboard(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.press("Enter")

@@ -33,7 +33,6 @@ def test_a_chinese_locale_gets_chinese_pages(new_context: NewContext, server: Se
     expect(page.get_by_role("region", name="课程").get_by_role("heading", name="领导者选举")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_meter_counts_servers_in_chinese(new_context: NewContext, server: Server) -> None:
     page = chinese(new_context)
     script = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\ntimeout S1\nrun 3s\n"
@@ -76,7 +75,6 @@ def test_the_picked_language_is_remembered_and_overrides_the_locale(new_context:
     expect(page.get_by_role("region", name="日志").get_by_role("rowheader").first).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_lesson_can_be_reopened_in_a_newly_picked_language(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}{ELECTION}")
     lab.lesson.get_by_role("button", name="Skip").click()
@@ -120,7 +118,6 @@ def test_explanations_and_refusals_are_translated(new_context: NewContext, serve
     expect(inspector).not_to_contain_text(re.compile("[a-z]{3} (?:the|is|of) [a-z]{2}"))
 
 
-@pytest.mark.exhaustive
 def test_findings_and_rules_are_translated(new_context: NewContext, server: Server) -> None:
     page = chinese(new_context)
     script = SCRIPTS["votes_twice"].read_text(encoding="utf-8")
@@ -135,7 +132,6 @@ def test_findings_and_rules_are_translated(new_context: NewContext, server: Serv
     expect(rules.get_by_text("每个任期最多投一票。")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_class_is_taught_and_joined_in_chinese(new_context: NewContext, server: Server) -> None:
     page = new_context().new_page()
     code = open_class(page, server).code
@@ -166,7 +162,6 @@ def type_line(page: Page, palette: str, line: str) -> None:
 
 
 @pytest.mark.parametrize("address", ["/", "/lab", "/classroom", "/join", "/nowhere"])
-@pytest.mark.ci_sample("/lab")
 def test_the_picker_works_by_keyboard_on_every_phone_page(
     new_context: NewContext, server: Server, address: str, watch: Watch
 ) -> None:
@@ -195,7 +190,6 @@ def test_an_english_page_loads_no_translations(page: Page, server: Server) -> No
     assert [url for url in asked if url.endswith("/scripts/entry/live.js")] != []
 
 
-@pytest.mark.exhaustive
 def test_an_offline_page_keeps_the_language_of_its_export(
     new_context: NewContext, server: Server, tmp_path: Path
 ) -> None:

@@ -110,7 +110,6 @@ def test_messages_move_smoothly_by_default(new_context: NewContext, server: Serv
 
 
 @pytest.mark.parametrize("asked", ["of the system", "on the page"])
-@pytest.mark.ci_sample("of the system")
 def test_reduced_motion_moves_messages_and_timers_in_discrete_steps(
     new_context: NewContext, server: Server, asked: str
 ) -> None:
@@ -124,7 +123,6 @@ def test_reduced_motion_moves_messages_and_timers_in_discrete_steps(
     assert visitor.page.evaluate(SLOW) in ("0ms", "0s")
 
 
-@pytest.mark.exhaustive
 def test_the_motion_setting_reflects_the_system_preference(new_context: NewContext, server: Server) -> None:
     visitor = enter_with(new_context, server, reduced_motion="reduce")
     visitor.lab.open(f"{server.url}/lab")
@@ -153,7 +151,6 @@ def test_sound_is_off_until_enabled(new_context: NewContext, server: Server) -> 
         assert ("click" in heard) == asked
 
 
-@pytest.mark.exhaustive
 def test_reduced_motion_briefly_strikes_through_removed_entries(new_context: NewContext, server: Server) -> None:
     visitor = enter_with(new_context, server, reduced_motion="reduce")
     visitor.enter(TWO_LOGS)
@@ -169,7 +166,6 @@ def test_reduced_motion_briefly_strikes_through_removed_entries(new_context: New
     expect(struck).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_increased_contrast_strengthens_lines_and_text(new_context: NewContext, server: Server) -> None:
     plain, strong = (enter_with(new_context, server, contrast=wish) for wish in ("no-preference", "more"))
     for visitor in (plain, strong):
@@ -186,7 +182,6 @@ def test_increased_contrast_strengthens_lines_and_text(new_context: NewContext, 
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-@pytest.mark.ci_sample("light")
 def test_selected_controls_are_distinct_in_forced_colours(new_context: NewContext, server: Server, scheme: str) -> None:
     visitor = enter_with(new_context, server, forced_colors="active", color_scheme=scheme)
     state_tab(visitor)

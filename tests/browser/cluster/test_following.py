@@ -28,7 +28,6 @@ def view_as(lab, name):
         ("set loss=30%", "S1 leads. It reaches 5 of 5, and needs 3."),
     ],
 )
-@pytest.mark.ci_sample("set loss=30%-S1 leads. It reaches 5 of 5, and needs 3.")
 def test_second_line_says_whether_writes_can_commit(page, server, faults, says):
     lab = Lab(page).enter(server.url, WRITTEN + faults.replace("; ", "\n"))
     expect(lab.situation).to_have_text(says if "5 of 5" in says else f"{says} Why no progress?")
@@ -99,7 +98,6 @@ def photograph_as_s1(lab, server, script):
     return truth, page.screenshot(animations="disabled")
 
 
-@pytest.mark.exhaustive
 def test_runs_in_which_a_server_gets_the_same_inputs_look_the_same_to_it(page, server):
     """In one run the others crash. In the other they are cut off, elect a leader and commit another write."""
     lab, quiet = Lab(page), WRITTEN + "settle\n"
@@ -184,7 +182,6 @@ isolate S1; run until leaders = 2 within 20s
 """
 
 
-@pytest.mark.exhaustive
 def test_a_long_violation_is_not_cut_off_on_a_narrow_stage(new_context, server):
     lab = Lab(new_context(390, 844).new_page()).enter(server.url, EARLY_ELECTION)
     expect(lab.headline).to_contain_text(re.compile("^Safety broken: .* still valid for"))

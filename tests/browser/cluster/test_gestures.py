@@ -195,7 +195,6 @@ def test_a_second_press_writes_the_next_value_while_the_first_waits(page: Page, 
     expect(lab.cell("S3", "x equals 9", "(stored|committed|applied)")).to_be_attached()
 
 
-@pytest.mark.exhaustive
 def test_pointing_at_an_entry_highlights_its_server_and_the_message_that_carries_it(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, LED + "client c1 put x 1\nrun 50ms\n")
     lab.cell("S1", "x equals 1", "").hover()

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
@@ -49,7 +48,6 @@ def test_a_repeated_request_is_marked_and_the_client_names_the_first_index(page,
     expect(lab.outcome("x = 1")).to_contain_text("index 2")
 
 
-@pytest.mark.exhaustive
 def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):
     lab = Lab(page).enter(server.url, RETRIED)
     lab.top.get_by_role("button", name="Save or share").click()
@@ -72,7 +70,6 @@ def test_match_index_and_next_index_appear_only_for_a_selected_leader(page, serv
     expect(page.get_by_text("as S1 believes")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_explanation_of_an_overwritten_commit_is_on_screen(new_context, server):
     lab = Lab(new_context(1280, 720).new_page()).enter(server.url, OVERWRITTEN)
     expect(lab.page.get_by_text("S1 and S2: a committed entry was overwritten.")).to_be_in_viewport(ratio=1)
@@ -108,7 +105,6 @@ def test_a_step_marks_no_conflict_that_a_later_step_asks_about(page, server):
     expect(lab.logs.locator(".conflict")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_commands_are_not_cut_off_while_the_cells_shrink(page, server):
     lab = Lab(page)
     for writes in range(3, 8):
@@ -118,7 +114,6 @@ def test_commands_are_not_cut_off_while_the_cells_shrink(page, server):
         assert illegible_at_rest(page) == [], writes
 
 
-@pytest.mark.exhaustive
 def test_nine_logs_stay_in_view_above_the_inspector(new_context, server):
     script = LEADING.replace("S5 seed", "S5 S6 S7 S8 S9 seed") + "isolate S1; client c2 put x 2 to=S1; run 20s"
     lab = Lab(new_context(1280, 720).new_page()).enter(server.url, script)
@@ -128,7 +123,6 @@ def test_nine_logs_stay_in_view_above_the_inspector(new_context, server):
         expect(lab.logs.get_by_role("rowheader", name=f"S{number}, ")).to_be_in_viewport(ratio=1)
 
 
-@pytest.mark.exhaustive
 def test_the_stage_of_a_sandbox_keeps_its_width_as_the_logs_grow(page, server):
     widths = []
     for writes in (0, 5):

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
@@ -148,7 +147,6 @@ def test_clicks_that_come_300_ms_late_open_their_message_and_cut_no_link(page, s
     expect(lab.stage.locator(".link.cut")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_a_pointer_that_rests_on_a_link_cuts_it_between_heartbeats(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timing=classroom\ntimeout S1; run 3s")
     stage = Stage(lab)

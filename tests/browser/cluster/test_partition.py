@@ -101,7 +101,6 @@ def test_the_stage_can_be_zoomed_and_reset(stage: Stage) -> None:
     assert lab.server("S2").bounding_box() == before
 
 
-@pytest.mark.exhaustive
 def test_panning_ends_when_the_mouse_is_released_outside_the_stage(stage: Stage) -> None:
     mouse, drawing = stage.lab.page.mouse, stage.root.locator("svg:has([data-server])")
     whole = drawing.get_attribute("viewBox")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewContext, Server
@@ -29,7 +28,6 @@ def test_undo_works_during_playback(new_context: NewContext, server: Server) -> 
     expect(lab.play).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_releasing_a_long_press_selects_no_menu_item(new_context: NewContext, server: Server) -> None:
     context = new_context(390, 844, has_touch=True, is_mobile=True)
     lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")

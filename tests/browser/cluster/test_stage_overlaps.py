@@ -115,7 +115,6 @@ CROWDED: Final = {
 
 
 @pytest.mark.parametrize("name", CROWDED)
-@pytest.mark.exhaustive
 def test_no_label_covers_another_in_a_crowded_sandbox(name: str, server: Server, new_context: NewContext) -> None:
     page = new_context(*SIZES[0]).new_page()
     lab = Lab(page).enter(server.url, CROWDED[name])
@@ -129,7 +128,6 @@ def test_no_label_covers_another_in_a_crowded_sandbox(name: str, server: Server,
         assert overlaps(page) == [], f"{width}x{height}"
 
 
-@pytest.mark.exhaustive
 def test_the_longest_words_of_beginners_stay_on_the_stage(server: Server, new_context: NewContext) -> None:
     page = new_context(*SIZES[0]).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=the-november-storm")

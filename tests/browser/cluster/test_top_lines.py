@@ -33,7 +33,6 @@ def test_a_disruptive_removed_server_can_be_stopped_from_the_second_line(new_con
 
 
 @pytest.mark.parametrize("size", [(1280, 720), (800, 600), (390, 844)])
-@pytest.mark.exhaustive
 def test_a_long_toast_does_not_cover_the_headline(new_context, server, size):
     lab = Lab(new_context(*size).new_page()).enter(server.url, LED + "crash S5; pause S4; isolate S3; isolate S2")
     expect(lab.headline).to_contain_text("S2")

@@ -103,7 +103,6 @@ def test_back_and_forward_return_to_the_same_room(page: Page, server: Server) ->
     assert page.url == room
 
 
-@pytest.mark.exhaustive
 def test_the_theme_can_be_changed_and_is_remembered(new_context: NewContext, server: Server) -> None:
     page = new_context(color_scheme="dark").new_page()
     lab = Lab(page).open(f"{server.url}/lab")
@@ -118,7 +117,6 @@ def test_the_theme_can_be_changed_and_is_remembered(new_context: NewContext, ser
 
 
 @pytest.mark.parametrize(("width", "height"), SIZES)
-@pytest.mark.exhaustive
 def test_nothing_is_wider_than_the_screen(new_context: NewContext, server: Server, width: int, height: int) -> None:
     page = new_context(width, height).new_page()
     for path in ("/", "/classroom", "/join", "/lab", "/lab?lesson=the-raft-algorithm&scenario=the-path-of-one-write"):

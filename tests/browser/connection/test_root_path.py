@@ -84,13 +84,11 @@ def test_lazily_loaded_views_find_their_stylesheets(proxy: SubPath, page: Page) 
     assert f"{ROOT}/static/v-" in (loaded.get_attribute("href") or "")
 
 
-@pytest.mark.exhaustive
 def test_the_prefix_works_without_a_trailing_slash(proxy: SubPath, page: Page) -> None:
     page.goto(proxy.url)
     expect(page.get_by_role("link", name=re.compile("^Begin")).first).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_404_page_links_back_under_the_prefix(proxy: SubPath, page: Page, watch: Watch) -> None:
     assert (
         httpx.get(f"{proxy.url}/api/nowhere", headers={"accept": "text/html"}, timeout=120).json()["code"]
@@ -105,7 +103,6 @@ def test_the_404_page_links_back_under_the_prefix(proxy: SubPath, page: Page, wa
     watch.errors.clear()
 
 
-@pytest.mark.exhaustive
 def test_practice_keeps_the_prefix(proxy: SubPath, page: Page) -> None:
     page.goto(f"{proxy.url}/practice")
     expect(page.get_by_role("link", name="Start with")).to_have_attribute("href", re.compile("^/raft/practice/"))

@@ -6,7 +6,6 @@ import re
 import sqlite3
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from app.common.settings import Settings
@@ -79,7 +78,6 @@ def test_an_open_lab_continues_after_a_restart(new_context: NewContext, restarte
     watch.errors[:] = [said for said in watch.errors if not DROPPED.search(said)]
 
 
-@pytest.mark.exhaustive
 def test_an_open_lab_continues_through_a_rolling_restart(
     page: Page, database: str, tmp_path: Path, watch: Watch
 ) -> None:

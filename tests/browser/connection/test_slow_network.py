@@ -39,7 +39,6 @@ def test_a_second_button_pressed_before_the_reply_takes_effect(page: Page, serve
     expect(lab.notices.get_by_role("listitem")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_the_key_pressed_twice_before_the_reply_does_two_actions(page: Page, server: Server, network: Network) -> None:
     lab = open_storm(page, server)
     network.hold()
@@ -72,7 +71,6 @@ def test_a_button_pressed_right_after_an_answer_takes_effect(page: Page, server:
     expect(lab.lesson.locator(".act.done")).to_have_count(3)
 
 
-@pytest.mark.exhaustive
 def test_play_pressed_right_after_an_answer_takes_effect(page: Page, server: Server, network: Network) -> None:
     lab = Lab(page).open(server.url + ELECTION)
     skip = lab.lesson.get_by_role("button", name="Skip")

@@ -225,7 +225,6 @@ def test_a_small_course(page: Page, new_context: NewContext, server: Server, tmp
     expect(page.get_by_text("From the graded problems of 1 student.")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_late_student_uploads_and_deletes_a_project(page: Page, new_context: NewContext, server: Server) -> None:
     url = f"{server.url}/courses/{create_course(Visitor(page, server))}"
     owner, student = StaffPage(page), StudentPage(new_context().new_page())
@@ -263,7 +262,6 @@ def test_a_late_student_uploads_and_deletes_a_project(page: Page, new_context: N
     expect(page.get_by_text("Export the gradebook now")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_gradebook_of_a_large_course(page: Page, server: Server) -> None:
     roster = "Name,ID\nJosé Álvarez,9\n" + "".join(f"Student {number},{number}\n" for number in range(1000, 2999))
     course = create_course(Visitor(page, server), roster, projects=15)

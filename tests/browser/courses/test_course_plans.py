@@ -4,7 +4,6 @@ import re
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.axe import violations
@@ -35,7 +34,6 @@ def schedule_of(page):
     }
 
 
-@pytest.mark.exhaustive
 def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_context, server):
     page = new_context(1440, 900, timezone_id=ZONE).new_page()
     staff = StaffPage(page)
@@ -125,7 +123,6 @@ def test_homework_needs_only_a_lesson_and_can_be_duplicated(page, server):
     expect(page.locator("[aria-invalid=true]")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_schedule_keeps_edits_and_makes_room_for_a_holiday(new_context, server):
     page = new_context(1440, 900, timezone_id=ZONE).new_page()
     page.goto(f"{server.url}/courses")
@@ -156,7 +153,6 @@ def test_schedule_keeps_edits_and_makes_room_for_a_holiday(new_context, server):
     assert planned["Final quiz"] == ("Sat 2041-04-13 12:00", 30)
 
 
-@pytest.mark.exhaustive
 def test_planned_lecture_leads_through_its_own_scenarios(page, server):
     course, staff = create_course(Visitor(page, server), projects=0), StaffPage(page)
     options = {"lesson": "the-raft-algorithm", "scenarios": ["split-votes"]}

@@ -58,7 +58,6 @@ def test_form_refuses_late_work_by_default_and_shows_the_rule_of_earlier_assignm
     expect(page.get_by_text(re.compile("open-book.*trial and error"))).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_pages_agree_on_a_student_in_the_middle_of_a_quiz(page, new_context, watch, term, keys):
     homework, ada = term.assign("homework", weights={}), term.join("Ada Lovelace")
     quiz = assign(term, "quiz", QUIZ, title="Quiz", weights={"total": 30})
@@ -160,7 +159,6 @@ def test_staff_see_the_tries_and_hints_of_a_round_and_merge_its_student(page, wa
     )
 
 
-@pytest.mark.exhaustive
 def test_a_lecture_says_why_it_has_no_points_and_exports_one_lesson(page, serve):  # noqa: F811
     owner = presenter(serve(), students=ROSTER)
     student(owner, "Ada Lovelace")

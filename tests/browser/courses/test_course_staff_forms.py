@@ -72,7 +72,6 @@ def test_comment_from_an_old_tab_does_not_remove_a_corrected_score(page, watch, 
     expect(staff.item("Project")).to_contain_text("11 / 12")
 
 
-@pytest.mark.exhaustive
 def test_duplicate_of_past_work_warns_that_everyone_will_be_missing(page, term):
     project, warning = term.assign("project", due=in_days(-3)), page.get_by_text("This date has passed.")
     open_as(page, term, term.owner, f"#assignments/{project['id']}")
@@ -84,7 +83,6 @@ def test_duplicate_of_past_work_warns_that_everyone_will_be_missing(page, term):
     expect(warning).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_student_who_joined_late_is_excused_from_all_missing_work(page, new_context, watch, term, tmp_path):
     project = term.assign("project", due=in_days(-3), weights={"total": 10})
     term.assign("homework", due=in_days(-2))
@@ -120,7 +118,6 @@ def test_student_who_joined_late_is_excused_from_all_missing_work(page, new_cont
     assert [line.split(",")[-2] for line in lines[2:]] == ["EX", "9.00", "EX", "0"]
 
 
-@pytest.mark.exhaustive
 def test_rare_settings_appear_only_where_they_are_in_use(page, term):
     usual = term.assign("homework", "Usual")
     unusual = term.assign("homework", "Unusual", weights={"goals": 2}, options={**usual["options"], "unsigned": 50})
@@ -159,7 +156,6 @@ def test_presenter_is_told_that_a_student_would_lose_their_grade(page, term):
     assert len(term.served.context.classes.find(path.rpartition("/")[2]).state.students) == 1
 
 
-@pytest.mark.exhaustive
 def test_old_tab_does_not_restore_the_settings_of_single_homework(page, term, watch):
     path, due = f"/api/homework/{set_homework(term.admin)['homework']}", in_days(20)
     term.admin.ask("PUT", f"{path}/weights", {"total": 12, "participation": 1})

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.classes import open_class
@@ -12,7 +11,6 @@ from tests.browser.classes import open_class
 NOTICE = re.compile(r"will be deleted on \w+ \d+, \d{4}\.")
 
 
-@pytest.mark.exhaustive
 def test_every_page_with_grades_shows_the_deletion_date(page, own_server):
     open_class(page, own_server)
     expect(page.get_by_text(NOTICE)).to_be_visible()

@@ -108,7 +108,6 @@ def test_student_solves_problems_on_a_phone_and_sees_the_score(page, new_context
     expect(page.get_by_role("row", name="Amara")).to_contain_text("25 of 100")
 
 
-@pytest.mark.exhaustive
 def test_graded_puzzle_is_played_in_the_lab(page, served, keys):
     begin(page, served, set_homework(page, served, "a-leader-that-does-not-know"))
     page.get_by_role("link", name="Start: Puzzle").click()

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.classes import open_class, paste_list, wait_for_list
@@ -86,7 +85,6 @@ def test_withdrawals_are_decided_one_by_one_in_a_current_preview(page, own_serve
     watch.errors[:] = [said for said in watch.errors if "409" not in said]
 
 
-@pytest.mark.exhaustive
 def test_first_upload_reads_a_workbook_and_closes_joining(page, own_server):
     fill_course(page, own_server)
     owner, dialog = create_course(page)
@@ -105,7 +103,6 @@ def test_first_upload_reads_a_workbook_and_closes_joining(page, own_server):
     expect(page.get_by_label("Let students join who are not on the roster")).not_to_be_checked()
 
 
-@pytest.mark.exhaustive
 def test_list_of_a_class_without_a_course_is_corrected_in_its_table(page, own_server):
     open_class(page, own_server)
     page.goto(f"{own_server.url}/class")

@@ -32,7 +32,6 @@ def open_dialog(page):
     return page.locator(".embed-dialog")
 
 
-@pytest.mark.exhaustive
 def test_dialog_says_when_no_site_is_listed(server, page):
     page.goto(server.url + LESSON)
     expect(page.locator(".lesson .narr").first).to_be_visible()

@@ -56,7 +56,6 @@ def test_a_run_can_be_downloaded_in_every_export_format(lab: Lab, new_context: N
     expect(picture).to_have_title(re.compile("^Space-time diagram of S1 "))
 
 
-@pytest.mark.exhaustive
 def test_the_svg_follows_the_colour_scheme(new_context: NewContext, tmp_path: Path) -> None:
     (tmp_path / "a.raft").write_text("cluster S1 S2 S3\ntimeout S1\nrun 300ms\n", encoding="utf-8")
     trace, picture = tmp_path / "a.trace.jsonl", tmp_path / "a.svg"
@@ -97,7 +96,6 @@ def test_a_dropped_log_is_shown_with_its_findings(lab: Lab) -> None:
     assert page.url == before
 
 
-@pytest.mark.exhaustive
 def test_one_file_for_each_server_opens_with_a_column_for_each(lab: Lab) -> None:
     page = lab.page
     page.evaluate(
@@ -120,7 +118,6 @@ def test_one_file_for_each_server_opens_with_a_column_for_each(lab: Lab) -> None
     assert violations_in_both_themes(page) == []
 
 
-@pytest.mark.exhaustive
 def test_a_log_in_which_nothing_was_checked_has_no_tick_and_no_quorum(page: Page, tmp_path: Path) -> None:
     source, out = tmp_path / "out.txt", tmp_path / "out.html"
     source.write_text("a is leader\n", encoding="utf-8")
@@ -160,7 +157,6 @@ def test_a_free_form_log_asks_for_a_pattern(lab: Lab) -> None:
     expect(page.get_by_text("S1 is 1, S2 is 2")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_log_with_several_runs_offers_a_choice(lab: Lab) -> None:
     page, run = lab.page, text_of(*BROKEN)
     drop(page, "out.txt", f"Test (3A): one ...\n{run}  ... Passed\nTest (3A): two ...\n{run}PASS\n")
@@ -171,7 +167,6 @@ def test_a_log_with_several_runs_offers_a_choice(lab: Lab) -> None:
     expect(page.get_by_text("2 findings, each on the Safety tab once the run gets there.")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_an_imported_log_works_offline(new_context: NewContext, tmp_path: Path) -> None:
     source, out = tmp_path / "mine.jsonl", tmp_path / "mine.html"
     source.write_text(text_of(*BROKEN), encoding="utf-8")

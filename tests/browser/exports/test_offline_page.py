@@ -90,7 +90,6 @@ def alone(page: Page) -> OfflinePage:
 
 
 @pytest.mark.parametrize("theme", ["light", "dark"])
-@pytest.mark.ci_sample("light")
 def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, theme: str) -> None:
     alone = OfflinePage(new_context(color_scheme=theme).new_page()).open(story)
     lab, keys = alone.lab, alone.page.keyboard
@@ -146,7 +145,6 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
     assert set(alone.asked) == {story.as_uri()}
 
 
-@pytest.mark.exhaustive
 def test_why_explains_servers_and_events(story: Path, alone: OfflinePage) -> None:
     lab, keys = alone.open(story).lab, alone.page.keyboard
     keys.press("Alt+2")
@@ -178,7 +176,6 @@ def test_why_explains_servers_and_events(story: Path, alone: OfflinePage) -> Non
     expect(alone.why()).to_have_text(cause or "")
 
 
-@pytest.mark.exhaustive
 def test_a_long_recording_reports_omitted_explanations(
     story: Path, alone: OfflinePage, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -354,7 +351,6 @@ def test_a_recorded_lesson_can_be_read_but_not_answered(
     expect(lesson.get_by_role("button", name="All lessons")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_the_recording_header_fits_on_a_phone(story: Path, new_context: NewContext) -> None:
     alone = OfflinePage(new_context(390, 844, has_touch=True).new_page()).open(story)
     width = alone.page.evaluate("document.documentElement.scrollWidth")

@@ -67,7 +67,7 @@ def test_a_modified_trace_is_flagged_and_scores_zero(page: Page, folder: Path) -
 
 @pytest.mark.parametrize("name", ["Ada", "Ben", "Eve"])
 @pytest.mark.parametrize("size", [(1280, 720), (390, 844)], ids=["desktop", "phone"])
-@pytest.mark.ci_sample("desktop-Ben", "phone-Eve")
+@pytest.mark.ci_sample("desktop-Ada", "desktop-Ben", "phone-Eve")
 def test_a_report_is_accessible_and_fits_the_screen(page: Page, folder: Path, name: str, size: tuple[int, int]) -> None:
     page.set_viewport_size({"width": size[0], "height": size[1]})
     page.goto((folder / f"{name}.html").as_uri())
@@ -75,7 +75,6 @@ def test_a_report_is_accessible_and_fits_the_screen(page: Page, folder: Path, na
     assert not page.evaluate("document.documentElement.scrollWidth > innerWidth")
 
 
-@pytest.mark.exhaustive
 def test_the_theme_can_be_changed(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     before = page.evaluate("getComputedStyle(document.body).backgroundColor")
@@ -83,7 +82,6 @@ def test_the_theme_can_be_changed(page: Page, folder: Path) -> None:
     assert page.evaluate("getComputedStyle(document.body).backgroundColor") != before
 
 
-@pytest.mark.exhaustive
 def test_a_printed_report_is_black_on_white_without_controls(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     page.get_by_role("button", name="Change theme").click()

@@ -256,7 +256,6 @@ def is_frozen(page: Page, amara: Person) -> None:
     expect_role(amara, "S5", "down")
 
 
-@pytest.mark.exhaustive
 def test_the_presenter_decides_who_may_act(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server)
     amara = student(new_context, server, dashboard.code, "Amara")
@@ -303,7 +302,6 @@ def is_locked(dashboard: Dashboard, stranger: Page, amara: Person, address: str)
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_class_is_joined_locked_and_ended(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server, "Soon over")
     address = f"{server.url}/join#{dashboard.code}"

@@ -33,7 +33,6 @@ def test_an_unknown_code_shows_an_error_at_its_field(page: Page, server: Server,
     forgive_refusals(watch)
 
 
-@pytest.mark.exhaustive
 def test_codes_ignore_case_and_separators(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server)
     learner = new_context(390, 844).new_page()
@@ -46,7 +45,6 @@ def test_codes_ignore_case_and_separators(page: Page, new_context: NewContext, s
     Lab(learner).ready()
 
 
-@pytest.mark.exhaustive
 def test_a_wrong_instructor_key_is_rejected(page: Page, server: Server, watch: Watch) -> None:
     page.goto(f"{server.url}/classroom")
     page.get_by_role("textbox", name="Name of the lecture").fill("Tuesday group")
@@ -58,7 +56,6 @@ def test_a_wrong_instructor_key_is_rejected(page: Page, server: Server, watch: W
     forgive_refusals(watch)
 
 
-@pytest.mark.exhaustive
 def test_students_and_strangers_cannot_open_the_dashboard(
     page: Page, new_context: NewContext, server: Server, watch: Watch
 ) -> None:
@@ -105,7 +102,6 @@ def test_the_owner_can_delete_an_ended_class(page: Page, server: Server, watch: 
 
 
 @pytest.mark.parametrize(("width", "height"), [(1280, 720), (390, 844)])
-@pytest.mark.exhaustive
 def test_the_join_dialog_fits_and_shows_a_qr_code(
     new_context: NewContext, server: Server, width: int, height: int
 ) -> None:
@@ -123,7 +119,6 @@ def test_the_join_dialog_fits_and_shows_a_qr_code(
 
 
 @pytest.mark.parametrize(("width", "height"), [(1280, 720), (390, 844)])
-@pytest.mark.exhaustive
 def test_a_long_name_does_not_hide_the_status(new_context: NewContext, server: Server, width: int, height: int) -> None:
     page = new_context(width, height).new_page()
     dashboard = open_class(page, server)
@@ -137,7 +132,6 @@ def test_a_long_name_does_not_hide_the_status(new_context: NewContext, server: S
     assert box["width"] >= 80
 
 
-@pytest.mark.exhaustive
 def test_the_instructor_key_reopens_a_class_on_another_device(
     page: Page, new_context: NewContext, server: Server, watch: Watch
 ) -> None:

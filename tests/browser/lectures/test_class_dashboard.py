@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from typing import Final
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.class_states import ask
@@ -25,7 +24,6 @@ NAMES: Final = (
 )
 
 
-@pytest.mark.exhaustive
 def test_students_can_be_searched_filtered_and_sorted(page: Page, new_context: NewContext, server: Server) -> None:
     dashboard = open_class(page, server)
     for name in NAMES:

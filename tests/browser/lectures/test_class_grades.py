@@ -71,7 +71,6 @@ def test_the_dashboard_shows_and_exports_grades(
     assert {row["ID number"]: row["Lecture 1"] for row in rows} == {"S7": "1", "S8": "0"}
 
 
-@pytest.mark.exhaustive
 def test_a_long_name_leaves_the_points_visible(page: Page, new_context: NewContext, server: Server) -> None:
     student(new_context, server, open_class(page, server).code, "W" * 40)
     page.get_by_role("link", name="Grades", exact=True).click()
@@ -79,7 +78,6 @@ def test_a_long_name_leaves_the_points_visible(page: Page, new_context: NewConte
     expect(points).to_be_in_viewport(ratio=0.99, timeout=GRADING_MS)
 
 
-@pytest.mark.exhaustive
 def test_grades_explain_a_run_that_does_not_count(page: Page, own_server: Server) -> None:
     open_class(page, own_server)
     api = f"{own_server.url}/api/homework"

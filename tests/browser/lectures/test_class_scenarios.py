@@ -71,7 +71,6 @@ def points_of(grades: list[dict[str, str]], name: str) -> float:
 
 @pytest.mark.slow
 @pytest.mark.timeout(2 * LIMIT_S)
-@pytest.mark.exhaustive
 def test_moving_to_the_next_scenario_keeps_all_work(
     page: Page, new_context: NewContext, server: Server, tmp_path: Path
 ) -> None:
@@ -129,7 +128,6 @@ def test_moving_to_the_next_scenario_keeps_all_work(
     assert all(verify(trace).returncode == 0 for trace in traces)
 
 
-@pytest.mark.exhaustive
 def test_the_scenario_dialog_works_with_the_keyboard(page: Page, server: Server) -> None:
     dashboard = open_class(page, server)
     button = page.get_by_role("button", name="Next scenario")
@@ -156,7 +154,6 @@ def test_the_scenario_dialog_works_with_the_keyboard(page: Page, server: Server)
     expect(button).to_be_focused()
 
 
-@pytest.mark.exhaustive
 def test_a_failed_move_shows_an_error_in_the_dialog(page: Page, server: Server, watch: Watch) -> None:
     open_class(page, server)
     dialog = ask_to_move(page)
@@ -169,7 +166,6 @@ def test_a_failed_move_shows_an_error_in_the_dialog(page: Page, server: Server, 
     expect(page.get_by_role("heading", level=1, name=NEXT)).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_presenter_can_move_the_class_from_the_last_step(
     page: Page, new_context: NewContext, kinds: Server
 ) -> None:

@@ -76,7 +76,6 @@ def test_the_stage_and_the_logs_are_side_by_side_under_the_caption(visitor: Visi
     assert visitor.page.evaluate(OVERFLOW) == []
 
 
-@pytest.mark.exhaustive
 def test_the_verdict_stays_beside_the_conclusion_until_the_presenter_continues(visitor: Visitor) -> None:
     question(visitor)
     project(visitor)
@@ -92,7 +91,6 @@ def test_the_verdict_stays_beside_the_conclusion_until_the_presenter_continues(v
     expect(lesson.get_by_text("It went differently")).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_the_logs_are_large_and_a_snapshot_shows_its_last_term(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     project(visitor)
@@ -101,7 +99,6 @@ def test_the_logs_are_large_and_a_snapshot_shows_its_last_term(visitor: Visitor)
     assert illegible_at_rest(visitor.page) == []
 
 
-@pytest.mark.exhaustive
 def test_text_and_messages_are_enlarged(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     names = (".sid", ".lrole", "#headline > p", ".clock b", ".tag .count", ".mx-row b")
@@ -114,7 +111,6 @@ def test_text_and_messages_are_enlarged(visitor: Visitor) -> None:
     assert box(visitor.page.locator(".msg .shape").first)["width"] >= 1.2 * silhouette
 
 
-@pytest.mark.exhaustive
 def test_the_layout_fills_every_screen_size(visitor: Visitor) -> None:
     visitor.enter(FIGURE_7, select="7")
     project(visitor)
@@ -132,7 +128,6 @@ def test_the_layout_fills_every_screen_size(visitor: Visitor) -> None:
             assert seen["right"] <= stage["right"], width
 
 
-@pytest.mark.exhaustive
 def test_the_layout_follows_a_resized_window(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     project(visitor)
@@ -146,7 +141,6 @@ def test_the_layout_follows_a_resized_window(visitor: Visitor) -> None:
     expect_projector(visitor)
 
 
-@pytest.mark.exhaustive
 def test_a_narrow_window_shows_a_notice(new_context: NewContext, server: Server) -> None:
     visitor = at(new_context, server, 800, 1000)
     visitor.enter(ELECTION)
@@ -176,7 +170,6 @@ def test_the_mode_is_toggled_by_keys_button_and_palette(visitor: Visitor) -> Non
     expect_desk(visitor)
 
 
-@pytest.mark.exhaustive
 def test_the_mode_survives_a_reload_and_applies_to_one_tab(visitor: Visitor) -> None:
     visitor.enter(ELECTION)
     project(visitor)
@@ -209,7 +202,6 @@ def test_a_question_is_asked_in_the_caption(visitor: Visitor) -> None:
     expect(visitor.lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_each_explanation_stays_long_enough_to_be_read(visitor: Visitor) -> None:
     visitor.enter(UNREST)
     visitor.press("Escape")
@@ -228,7 +220,6 @@ def test_each_explanation_stays_long_enough_to_be_read(visitor: Visitor) -> None
     assert all(later - earlier >= STAYS_MS - SLACK_MS for earlier, later in itertools.pairwise(shown)), said
 
 
-@pytest.mark.exhaustive
 def test_the_verdict_of_a_broken_rule_fits_above_the_cluster(visitor: Visitor) -> None:
     page, lab = visitor.page, visitor.lab.open(f"{visitor.server.url}/lab")
     lab.top.get_by_role("button", name="Break a rule").click()
@@ -248,7 +239,7 @@ def test_a_violation_is_the_headline(visitor: Visitor) -> None:
 
 
 @pytest.mark.parametrize(("width", "height"), [(1280, 720), (1920, 1080)])
-@pytest.mark.exhaustive
+@pytest.mark.ci_sample("1920-1080")
 def test_the_laser_is_a_ring_at_the_pointer(new_context: NewContext, server: Server, width: int, height: int) -> None:
     visitor = at(new_context, server, width, height)
     visitor.enter(ELECTION)
@@ -273,7 +264,6 @@ def test_the_laser_is_a_ring_at_the_pointer(new_context: NewContext, server: Ser
     expect(laser).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_pointer_coordinates_account_for_the_zoom(new_context: NewContext, server: Server) -> None:
     visitor = at(new_context, server, 1920, 1080)
     visitor.enter(TROUBLE)

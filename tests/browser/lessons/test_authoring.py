@@ -55,7 +55,6 @@ def test_changes_and_errors_are_reported_while_the_lesson_is_open(page: Page, wr
     expect(strip.get_by_role("listitem")).to_contain_text("S2 is marked as the right answer, but S1 comes true")
 
 
-@pytest.mark.exhaustive
 def test_a_broken_lesson_shows_its_error_and_opens_once_fixed(
     page: Page, writing: Server, lessons: Path, watch: Watch
 ) -> None:

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
@@ -24,7 +23,6 @@ def test_a_stray_crash_blocks_the_answer_until_the_step_is_started_again(page, s
     expect(lock).to_be_enabled()
 
 
-@pytest.mark.exhaustive
 def test_a_restart_undoes_what_was_done_in_an_earlier_step(page, server):
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     read_on(lab, steps=1)

@@ -24,21 +24,12 @@ from tests.catalogue import built_in_lessons
 from tests.lessons.wrong import wrong
 
 LESSONS = built_in_lessons().working
-
-
-def marks_of(scenario: Scenario) -> list[pytest.MarkDecorator]:
-    """Return a scenario's markers. CI plays the core path here, and the other scenarios only without a browser."""
-    if scenario is LESSONS[0].scenarios[0]:
-        return [pytest.mark.smoke("lab")]
-    return [] if scenario.is_core else [pytest.mark.exhaustive]
-
-
 EVERY = [
     pytest.param(
         lesson,
         scenario,
         id=f"{lesson.number}.{scenario.number}-{scenario.id}",
-        marks=marks_of(scenario),
+        marks=[pytest.mark.smoke("lab")] if scenario is LESSONS[0].scenarios[0] else [],
     )
     for lesson in LESSONS
     for scenario in lesson.scenarios

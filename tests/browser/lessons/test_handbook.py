@@ -29,7 +29,6 @@ def test_a_reader_finds_a_page_and_breaks_its_rule_without_opening_a_room(page, 
     expect(page.locator("iframe")).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_a_rule_of_figure_2_opens_at_its_decision(page, server):
     page.goto(f"{server.url}/handbook/figure-2")
     page.locator("#one-vote").get_by_role("link", name="See it decide").click()
@@ -48,7 +47,6 @@ def test_a_figure_opens_at_the_moment_that_its_text_describes(page, server):
     ).to_have_count(2)
 
 
-@pytest.mark.exhaustive
 def test_the_reader_chooses_a_range_of_timeouts(page, server):
     page.goto(f"{server.url}/handbook/timeouts")
     page.get_by_label("Random spread").press("ArrowLeft")
@@ -66,7 +64,6 @@ def search(page, query):
     return [re.split("[/=]", link)[-1] for link in links[:3]]
 
 
-@pytest.mark.exhaustive
 def test_search_allows_for_endings_mistakes_synonyms_and_the_other_language(page, server):
     page.goto(f"{server.url}/handbook?q=drifting")
     expect(page.locator(".hb-hit mark").first).to_be_visible()
@@ -89,7 +86,6 @@ def test_search_allows_for_endings_mistakes_synonyms_and_the_other_language(page
     expect(page.locator(".hb-contents")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_variant_that_is_found_opens_in_the_lab(page, server):
     page.goto(f"{server.url}/handbook?q=E-06")
     page.get_by_role("link", name="Forgets its vote in a crash").click()

@@ -34,7 +34,6 @@ def test_an_action_runs_by_click_or_key_and_then_pauses(page: Page, server: Serv
     expect(lab.lesson.get_by_role("button", name="Next")).to_have_class(re.compile("ready"))
 
 
-@pytest.mark.exhaustive
 def test_the_first_scenario_can_be_completed_with_its_buttons(page: Page, server: Server) -> None:
     page.goto(server.url)
     page.get_by_role("link", name="Begin “Your first cluster”").click()
@@ -91,7 +90,6 @@ def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(
     expect(lab.picker).to_contain_text("A")
 
 
-@pytest.mark.exhaustive
 def test_the_first_screen_has_few_words_and_controls(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
     words = page.evaluate("document.body.innerText.split(/\\s+/).filter((word) => /\\w/.test(word)).length")
@@ -102,7 +100,6 @@ def test_the_first_screen_has_few_words_and_controls(page: Page, server: Server)
     expect(lab.logs).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_on_a_phone_the_conclusion_is_visible_and_leaves_room_for_the_text(
     new_context: NewContext, server: Server
 ) -> None:
@@ -134,7 +131,6 @@ def test_on_a_phone_feedback_is_fully_visible(new_context: NewContext, server: S
     assert end["y"] >= reason["y"] + reason["height"]
 
 
-@pytest.mark.exhaustive
 def test_on_a_phone_the_verdict_stays_visible_when_the_step_ends(new_context: NewContext, server: Server) -> None:
     page = new_context(390, 844, has_touch=True).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=hold-the-line")
@@ -143,14 +139,12 @@ def test_on_a_phone_the_verdict_stays_visible_when_the_step_ends(new_context: Ne
     expect(lab.lesson.get_by_text("It went differently")).to_be_in_viewport(ratio=1)
 
 
-@pytest.mark.exhaustive
 def test_an_opened_hint_scrolls_into_view(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context(1280, 600).new_page()).open(server.url + WRITE_IT)
     lab.lesson.get_by_role("button", name="Hint").click()
     expect(lab.lesson.locator(".hint")).to_be_in_viewport(ratio=1)
 
 
-@pytest.mark.exhaustive
 def test_logs_show_their_newest_entries_after_several_steps(new_context: NewContext, server: Server) -> None:
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=one-log-three-views")
@@ -159,7 +153,6 @@ def test_logs_show_their_newest_entries_after_several_steps(new_context: NewCont
     expect(lab.logs.get_by_role("button", name="Newest entries")).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_a_reload_stays_on_the_completed_first_step(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=1)
@@ -169,7 +162,6 @@ def test_a_reload_stays_on_the_completed_first_step(page: Page, server: Server) 
     expect(lab.lesson.get_by_role("heading", name="Appointed by hand")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     watch = lab.lesson.get_by_role("link", name="Watch etcd")
@@ -185,7 +177,6 @@ def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, se
     expect(lab.lesson).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_step_with_an_immediate_question_starts_scrolled_to_the_top(new_context: NewContext, server: Server) -> None:
     # On this screen the question does not fit below the text.
     page = new_context(390, 700).new_page()
@@ -197,7 +188,6 @@ def test_a_step_with_an_immediate_question_starts_scrolled_to_the_top(new_contex
     expect(lab.lesson.get_by_role("button", name="Lock in answer")).to_be_in_viewport(ratio=1)
 
 
-@pytest.mark.exhaustive
 def test_an_action_out_of_order_names_the_first_one_for_beginners(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + RUNBOOK)
     lab.lesson.get_by_role("button", name="Write x = 1").click(force=True)
@@ -205,7 +195,6 @@ def test_an_action_out_of_order_names_the_first_one_for_beginners(page: Page, se
     assert lab.leaders().count() == 0
 
 
-@pytest.mark.exhaustive
 def test_the_next_action_removes_the_notice_of_a_refusal(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=raft-in-practice&scenario=one-server-at-a-time")
     for action in ("Make S1 the leader", "Add S4 as a learner"):
@@ -248,7 +237,6 @@ def test_skipping_an_action_warns_once(page: Page, server: Server) -> None:
 
 
 @pytest.mark.parametrize(("scenario", "steps"), [("two-generals", 4), ("the-november-storm", 3)])
-@pytest.mark.exhaustive
 def test_the_conclusion_is_visible_when_a_step_is_complete(
     new_context: NewContext, server: Server, scenario: str, steps: int
 ) -> None:
@@ -263,7 +251,6 @@ def test_the_conclusion_is_visible_when_a_step_is_complete(
         lab.lesson.get_by_role("button", name="Next", exact=True).click()
 
 
-@pytest.mark.exhaustive
 def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server: Server) -> None:
     page = new_context(390, 560).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
@@ -330,7 +317,6 @@ def test_on_a_phone_the_verdict_is_shown_before_the_next_action(
 
 
 @pytest.mark.parametrize("height", [844, 700])
-@pytest.mark.exhaustive
 def test_on_a_phone_a_step_with_many_views_is_read_from_its_start(
     new_context: NewContext, server: Server, height: int
 ) -> None:
@@ -346,7 +332,6 @@ def test_on_a_phone_a_step_with_many_views_is_read_from_its_start(
     assert [fault for fault in illegible_at_rest(page) if "#lesson" in fault] == []
 
 
-@pytest.mark.exhaustive
 def test_a_play_only_action_stays_done_after_a_reload(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=raft-in-practice&scenario=from-three-to-five")
     for name in ("Make S1 the leader", "Add S4 and S5", "Let C-old,new commit"):
@@ -378,7 +363,6 @@ def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server
     expect(following).to_contain_text("Restart S1")
 
 
-@pytest.mark.exhaustive
 def test_scrolling_an_element_into_view_does_not_move_the_lab(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context(390, 600).new_page()).open(server.url + WRITE_IT)
     read_on(lab, steps=2)
@@ -386,7 +370,6 @@ def test_scrolling_an_element_into_view_does_not_move_the_lab(new_context: NewCo
     assert lab.page.locator(".topbar").bounding_box()["y"] == 0
 
 
-@pytest.mark.exhaustive
 def test_on_a_phone_a_recording_links_back_to_its_lesson(new_context: NewContext, server: Server) -> None:
     context = new_context(390, 844)
     lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
@@ -400,7 +383,6 @@ def test_on_a_phone_a_recording_links_back_to_its_lesson(new_context: NewContext
     assert context.pages[-1] == lab.page
 
 
-@pytest.mark.exhaustive
 def test_figure_8_branches_into_both_endings(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=only-your-own-term")
     read_on(lab, steps=4)

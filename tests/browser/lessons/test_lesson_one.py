@@ -55,7 +55,6 @@ def test_the_game_can_be_lost_and_won_by_touch(new_context, server):
     expect(page.locator(".figure-note").first).to_contain_text("2 outcomes are still open")
 
 
-@pytest.mark.exhaustive
 @pytest.mark.parametrize(("scenario", "steps"), [("the-runbook", 8), ("the-november-storm", 4)])
 def test_nobody_votes_where_a_person_names_the_leader(new_context, server, scenario, steps):
     page = new_context(1280, 720, reduced_motion="reduce").new_page()

@@ -116,7 +116,6 @@ def test_the_space_time_view_marks_a_stale_read(page, server):
     expect(lab.outcome("stale")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_log_repair_caption_and_the_controls_fit_a_small_laptop(new_context, server):
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")

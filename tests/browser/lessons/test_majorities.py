@@ -1,6 +1,5 @@
 """The picture of two majorities that the learner tries to pull apart."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
@@ -16,7 +15,6 @@ def open_at_the_picture(page, server):
     return lab
 
 
-@pytest.mark.exhaustive
 def test_the_picture_starts_from_the_real_cut_and_marks_changes(new_context, server):
     page = new_context(1280, 720).new_page()
     lab = open_at_the_picture(page, server)
@@ -50,7 +48,6 @@ def test_only_a_direct_switch_is_pulled_apart_by_mouse_and_keyboard(new_context,
     assert lab.event() == position
 
 
-@pytest.mark.exhaustive
 def test_a_tap_moves_a_server_on_a_phone(new_context, server):
     page = new_context(390, 844, has_touch=True).new_page()
     open_at_the_picture(page, server)

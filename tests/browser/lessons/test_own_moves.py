@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
@@ -28,7 +27,6 @@ def test_a_crash_by_hand_gets_its_tick_and_plays_on(new_context, server):
     expect(lab.lesson.get_by_text("You also did")).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_a_partition_can_be_dragged_piece_by_piece(new_context, server):
     lab, stage = open_scenario(new_context, server, "why-consensus-is-hard", "the-november-storm")
     gesture = lab.lesson.locator(".gesture")
@@ -78,7 +76,6 @@ def test_the_solution_comes_after_the_last_hint(new_context, server):
     expect(lab.lesson.locator(".reveal")).to_contain_text("The attack needs")
 
 
-@pytest.mark.exhaustive
 def test_a_stray_crash_is_not_mistaken_for_the_crash_of_the_leader(new_context, server):
     lab, stage = open_scenario(new_context, server, "first-steps", "your-first-cluster")
     read_on(lab, steps=4)
@@ -101,7 +98,6 @@ def test_a_plan_that_can_no_longer_succeed_says_so_until_it_is_undone(new_contex
     expect(note).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_a_refusal_leaves_its_remedy_free_and_going_on_stops_by_itself(new_context, server):
     lab, _ = open_scenario(new_context, server, "raft-in-practice", "one-server-at-a-time")
     read_on(lab, steps=5)

@@ -6,7 +6,6 @@ import re
 from pathlib import Path
 from urllib.parse import urlsplit
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Server, Watch
@@ -39,7 +38,6 @@ def test_a_lesson_resumes_where_it_was_left(page: Page, server: Server) -> None:
     expect(lab.notices).to_contain_text("You are back where you left off.")
 
 
-@pytest.mark.exhaustive
 def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, watch: Watch) -> None:
     first = Server(tmp_path)
     lab = Lab(page).open(f"{first.url}{ELECTION}")
@@ -93,7 +91,6 @@ def test_a_completed_scenario_is_ticked_and_the_next_is_offered(page: Page, kind
     expect(page.get_by_role("link", name="Begin “Pick an entry”")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_progress_is_shared_between_tabs_and_can_be_cleared(new_context: NewContext, kinds: Server) -> None:
     context = new_context()
     catalogue, other = context.new_page(), context.new_page()
@@ -123,7 +120,6 @@ def test_watching_stores_no_progress(new_context: NewContext, kinds: Server) -> 
     assert watcher.evaluate("localStorage.getItem('orbital-raft.progress')") is None
 
 
-@pytest.mark.exhaustive
 def test_invalid_stored_progress_is_ignored(page: Page, server: Server) -> None:
     page.goto(server.url)
     page.evaluate('localStorage.setItem(\'orbital-raft.progress\', \'{"version":1,"scenarios":{"x/y":{}},"last":7}\')')
@@ -132,7 +128,6 @@ def test_invalid_stored_progress_is_ignored(page: Page, server: Server) -> None:
     Lab(page).ready()
 
 
-@pytest.mark.exhaustive
 def test_the_rounds_lead_from_the_home_page_to_a_sheet_that_can_be_shared(page: Page, server: Server) -> None:
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.goto(server.url)
@@ -162,7 +157,6 @@ def test_the_rounds_lead_from_the_home_page_to_a_sheet_that_can_be_shared(page: 
     expect(page.get_by_text("Invent Raft, round 5 of 9")).to_be_attached()
 
 
-@pytest.mark.exhaustive
 def test_deeper_scenarios_are_folded_until_one_has_a_result(page: Page, server: Server) -> None:
     page.goto(server.url)
     split_votes = page.locator('[data-scenario="the-raft-algorithm/split-votes"]')

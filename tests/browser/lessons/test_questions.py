@@ -118,7 +118,6 @@ def expire_and_crash(lab: Lab) -> None:
     lab.page.keyboard.press("c")
 
 
-@pytest.mark.exhaustive
 def test_on_a_phone_an_entry_is_picked_above_the_question(new_context: NewContext, kinds: Server) -> None:
     page = new_context(**PHONE, has_touch=True).new_page()
     lab = open_scenario(page, kinds, "pick-an-entry")
@@ -165,7 +164,6 @@ def test_steps_are_put_in_order(page: Page, kinds: Server, with_keys: bool) -> N
     expect(lab.lesson.get_by_text("You were right")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_wrong_order_is_shown_with_the_actual_order(page: Page, kinds: Server, tmp_path: Path) -> None:
     lab = open_scenario(page, kinds, "order-the-steps")
     expire(lab, "1")
@@ -248,7 +246,6 @@ def test_a_skipped_question_still_shows_the_outcome(page: Page, kinds: Server) -
     expect(lab.lesson.get_by_text("Only S1 has a log that is more up to date")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_trying_another_design_resets_the_step(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     button = partial(lab.lesson.get_by_role, "button")
@@ -278,7 +275,6 @@ def test_trying_another_design_resets_the_step(page: Page, server: Server) -> No
     expect(done.or_(button(name="Done so far")).filter(visible=True).first).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_an_expanded_rule_is_still_open_when_the_verdict_is_shown_again(page: Page, kinds: Server) -> None:
     lab = open_scenario(page, kinds, "pick-a-server")
     lab.server("S2").click()

@@ -16,7 +16,6 @@ WRONG_RULES = {"the-read": "at-once+new", "the-change": "joint+at-once+own-entry
 
 
 @pytest.mark.parametrize("round_", ROUNDS, ids=lambda each: each.id)
-@pytest.mark.ci_sample("the-ok", "whose-log", "the-read", "the-change")
 def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, round_, tmp_path):
     page = new_context(1280, 720, device_scale_factor=frames.scale).new_page()
     player = RoundPlayer(page, f"{server.url}/lab", round_, frames)
@@ -58,7 +57,6 @@ def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, ro
         pytest.param(TouchPlayer, {"width": 390, "height": 844, "has_touch": True, "is_mobile": True}, id="touch"),
     ],
 )
-@pytest.mark.ci_sample("keyboard")
 def test_a_round_is_played_with_the_learners_own_moves(new_context, server, frames, kind, window):
     page = new_context(**window, device_scale_factor=frames.scale).new_page()
     player = kind(page, f"{server.url}/lab", WHOSE_LOG, frames)

@@ -5,14 +5,11 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
-
 from app.cli import main
 
 WRITE = "import sys; from app.cli import main; sys.exit(main(sys.argv[1:]))"
 
 
-@pytest.mark.exhaustive
 def test_a_sheet_has_the_text_and_a_screenshot_of_every_stop(chromium: Path, tmp_path: Path) -> None:
     # Playwright cannot be started twice in one thread.
     command = [sys.executable, "-c", WRITE, "lessons", "sheets", "--only", "two-generals", "--size", "1280x720"]

@@ -4,7 +4,6 @@ import json
 import re
 from urllib.parse import parse_qs, urlsplit
 
-import pytest
 from playwright.sync_api import expect
 
 from app.learning.practice.documents import part_document, verdict_document
@@ -114,7 +113,6 @@ def test_a_wrong_answer_is_diagnosed_and_shown_in_the_lab(new_context, server):
     assert page.evaluate(SAVED) is None
 
 
-@pytest.mark.exhaustive
 def test_drawn_problems_count_once_and_lead_to_mastery(page, server):
     earlier = [{"type": "who-can-win", "level": 1, "seed": seed, "correct": True} for seed in (1, 2)]
     page.goto(f"{server.url}/practice")
@@ -156,7 +154,6 @@ def test_a_problem_with_two_parts_is_answered_by_keyboard(page, server):
     expect(problem.picture.locator(".entry-pick[data-outcome]")).to_have_text(["wrong", "answer"])
 
 
-@pytest.mark.exhaustive
 def test_the_line_follows_taps_and_drags_on_a_phone(new_context, server):
     page = new_context(390, 844, has_touch=True, is_mobile=True, color_scheme="dark").new_page()
     problem = mount_two_parts(page, server)
@@ -170,7 +167,6 @@ def test_the_line_follows_taps_and_drags_on_a_phone(new_context, server):
     assert page.evaluate("document.documentElement.scrollWidth") == 390
 
 
-@pytest.mark.exhaustive
 def test_the_browser_follows_each_levels_rule_for_mastery(page, server):
     rng = SeededRandom(1)
     histories = [
@@ -203,7 +199,6 @@ def test_the_browser_follows_each_levels_rule_for_mastery(page, server):
     assert {bool(outcomes) for _, outcomes in expected} == {True, False}
 
 
-@pytest.mark.exhaustive
 def test_a_problem_and_its_feedback_fit_a_laptop_and_the_replay_lists_the_commit(page, server):
     page.set_viewport_size({"width": 1280, "height": 720})
     problem = ProblemPage(page, server.url, "commit-index", level=2, seed=548278936)

@@ -3,7 +3,6 @@
 import re
 from urllib.parse import parse_qs, urlsplit
 
-import pytest
 from playwright.sync_api import expect
 
 from raft_core.practice import ProblemKey, pose
@@ -30,7 +29,6 @@ def test_a_problem_that_is_solved_with_hints_does_not_count(page, server):
     assert page.evaluate(SAVED)["attempts"] == []
 
 
-@pytest.mark.exhaustive
 def test_the_worked_example_is_solved_in_its_picture(page, server):
     ProblemPage(page, server.url, "who-can-win", level=2, seed=7)
     page.get_by_text("How to solve this").click()
@@ -46,7 +44,6 @@ def test_the_worked_example_is_solved_in_its_picture(page, server):
     expect(example).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_the_self_test_survives_a_reload_and_ends_with_what_to_revise(page, server):
     page.add_init_script("Math.random = () => 0")
     page.goto(f"{server.url}/practice")

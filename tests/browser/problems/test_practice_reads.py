@@ -2,7 +2,6 @@
 
 from itertools import count
 
-import pytest
 from playwright.sync_api import expect
 
 from raft_core.practice import ProblemKey, pose
@@ -37,7 +36,6 @@ def test_an_impossible_read_is_clicked_after_a_change_of_mind(page, server):
     assert problem.check() == "correct"
 
 
-@pytest.mark.exhaustive
 def test_a_wrong_time_is_corrected_and_the_bars_change_to_real_time(page, server):
     problem = open_problem(page, server, "choose-a-read", answer="index")
     expect(problem.picture.locator(".lease-gap")).to_have_count(0)

@@ -8,7 +8,6 @@ import os
 from functools import cache
 from itertools import product
 
-import pytest
 from playwright.sync_api import expect
 
 from app.learning.practice.documents import part_document, verdict_document
@@ -67,7 +66,6 @@ def test_a_problem_with_its_answer_and_feedback_needs_no_scrolling(new_context, 
     assert {key: pixels for key, pixels in overflows.items() if pixels > 0} == {}
 
 
-@pytest.mark.exhaustive
 def test_a_projected_problem_and_its_answer_fit_with_large_text(new_context, server):
     dashboard = open_class(new_context(1280, 720, reduced_motion="reduce").new_page(), server)
     page = present(dashboard.page).page

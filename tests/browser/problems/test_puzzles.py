@@ -62,7 +62,6 @@ def test_a_click_on_a_link_is_a_move_that_can_be_undone_and_dragging_is_not(serv
     expect(puzzle.score).to_have_text("0 of 3 moves")
 
 
-@pytest.mark.exhaustive
 def test_wrong_run_on_a_phone_gets_the_solution(server, new_context):
     puzzle = PuzzlePage(new_context(390, 844, has_touch=True).new_page(), server.url, "drop-a-write")
     puzzle.open_lab()
@@ -98,7 +97,6 @@ def test_unsolved_run_is_submitted_only_after_a_confirmation(server, page):
     assert len(answers) == 1
 
 
-@pytest.mark.exhaustive
 def test_an_unsafe_change_is_proved_in_the_lab_and_the_problem_continues(server, page):
     proof = ProofPage(page, server.url, ChangeTexts.ignores_logs())
     proof.answer()

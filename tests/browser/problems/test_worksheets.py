@@ -13,7 +13,6 @@ PIXELS_PER_MM = 96 / 25.4
 WIDTH, HEIGHT = round(180 * PIXELS_PER_MM), round(251 * PIXELS_PER_MM)
 
 
-@pytest.mark.exhaustive
 def test_every_type_fits_on_one_page_of_a4_and_letter(page, tmp_path):
     worksheet = create_worksheet([ProblemKey(name, 3, 1) for name in TYPES])
     page.set_viewport_size({"width": WIDTH, "height": HEIGHT})

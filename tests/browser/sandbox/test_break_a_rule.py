@@ -31,7 +31,6 @@ def way(rules: Locator, title: str, words: str) -> Locator:
     return rules.get_by_role("article", name=title)
 
 
-@pytest.mark.exhaustive
 def test_rules_unfold_to_their_variants_and_are_searchable(rules: Locator) -> None:
     vote = rules.get_by_text("Vote only for a candidate whose log is at least as up to date as yours.")
     expect(rules.locator(".sheet-line")).to_have_count(16)
@@ -101,7 +100,6 @@ def test_a_broken_rule_loses_a_confirmed_write_on_a_timeline_that_fits(page: Pag
     assert playhead["x"] - axis["x"] > axis["width"] * 0.6
 
 
-@pytest.mark.exhaustive
 def test_the_first_suggestion_plays_to_the_harm_and_leads_back(lab: Lab, rules: Locator) -> None:
     page, own_room = lab.page, lab.page.url
     rules.get_by_role("button", name="Watch it").click()
@@ -117,7 +115,6 @@ def test_the_first_suggestion_plays_to_the_harm_and_leads_back(lab: Lab, rules: 
     expect(page).to_have_url(own_room)
 
 
-@pytest.mark.exhaustive
 def test_a_search_can_be_cancelled(lab: Lab, rules: Locator) -> None:
     refuses = way(rules, "Refuses the candidate it voted for", "refuses the candidate")
     refuses.get_by_role("button", name="Find a break").click()
@@ -130,7 +127,6 @@ def test_a_search_can_be_cancelled(lab: Lab, rules: Locator) -> None:
     expect(lab.top.get_by_role("button", name="Break a rule")).to_be_focused()
 
 
-@pytest.mark.exhaustive
 def test_a_notice_reports_a_counterexample_when_the_panel_is_closed(lab: Lab, rules: Locator) -> None:
     find = way(rules, "Forgets its vote in a crash", "forgets vote crash").get_by_role("button", name="Find a break")
     close = rules.get_by_role("button", name="Close this panel").element_handle()

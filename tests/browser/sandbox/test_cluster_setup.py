@@ -114,7 +114,6 @@ def test_a_shared_link_opens_the_same_position(lab: Lab, new_context: NewContext
     ("fragment", "says"),
     [("#open=2.abc", "a newer version"), ("#open=1.???", "damaged"), ("#open=1.abcd", "damaged")],
 )
-@pytest.mark.ci_sample("#open=1.abcd-damaged")
 def test_an_invalid_link_shows_an_error(page: Page, server: Server, fragment: str, says: str) -> None:
     page.goto(f"{server.url}/lab{fragment}")
     expect(page.get_by_text(re.compile(says))).to_be_visible()
@@ -156,7 +155,6 @@ def test_an_invalid_trace_shows_a_notice_and_keeps_the_room(lab: Lab, watch: Wat
     refused(watch)
 
 
-@pytest.mark.exhaustive
 def test_unknown_text_opens_the_log_importer_and_back_returns(lab: Lab) -> None:
     before = lab.page.url
     drop(lab.page, "notes.txt", "dear diary")

@@ -6,7 +6,6 @@ import json
 import re
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Server
@@ -60,7 +59,6 @@ def test_by_mouse(page: Page, server: Server, tmp_path: Path) -> None:
     check(lab.save(coming.value, tmp_path), f"crash {leader.id}")
 
 
-@pytest.mark.exhaustive
 def test_by_keyboard_alone(page: Page, server: Server, tmp_path: Path) -> None:
     lab = Lab(page).open(f"{server.url}/lab")
     keys = page.keyboard

@@ -24,7 +24,6 @@ def test_metrics_marks_a_crash_that_is_newer_than_its_last_sample(page, server):
     expect(metrics).to_contain_text("crash S1")
 
 
-@pytest.mark.exhaustive
 def test_a_phone_has_a_metrics_tab(new_context, server):
     lab = Lab(new_context(390, 844).new_page()).enter(server.url, LEADING)
     lab.page.locator("#panels").get_by_role("button", name="Metrics").click()
@@ -32,7 +31,6 @@ def test_a_phone_has_a_metrics_tab(new_context, server):
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (1024, 768), (390, 844)])
-@pytest.mark.exhaustive
 def test_a_notice_covers_neither_the_buttons_nor_the_sentence(new_context, server, size):
     lab = Lab(new_context(*size).new_page()).enter(server.url, LEADING)
     lab.page.keyboard.press("Shift+ArrowLeft")
@@ -52,7 +50,6 @@ def test_sixty_writes_before_the_page_has_drawn_one_are_all_different(page, serv
     expect(lab.logs.get_by_role("gridcell", name=re.compile("^index 61, term 1, x equals 60,"))).to_be_attached()
 
 
-@pytest.mark.exhaustive
 def test_a_cluster_that_is_only_set_up_is_still_the_sandbox(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3")
     expect(lab.top.get_by_role("navigation", name="Breadcrumb")).to_have_text("Sandbox")

@@ -40,7 +40,7 @@ def is_whole(place: Locator) -> bool:
 
 
 @pytest.mark.parametrize("width", [1440, 1280])
-@pytest.mark.exhaustive
+@pytest.mark.ci_sample("1280")
 def test_the_cluster_size_is_readable_beside_a_changed_rule(
     new_context: NewContext, server: Server, width: int
 ) -> None:
@@ -53,7 +53,7 @@ def test_the_cluster_size_is_readable_beside_a_changed_rule(
 
 @pytest.mark.parametrize("count", [5, 7, 9])
 @pytest.mark.parametrize("height", [900, 720])
-@pytest.mark.exhaustive
+@pytest.mark.ci_sample("720-5", "720-9")
 def test_badges_do_not_cover_server_names(new_context: NewContext, server: Server, count: int, height: int) -> None:
     names = " ".join(f"S{i}" for i in range(1, count + 1))
     page = new_context(1440, height).new_page()
@@ -83,7 +83,6 @@ def test_the_compare_button_toggles_the_comparison(page: Page, server: Server) -
     expect(compare).to_have_attribute("aria-pressed", "false")
 
 
-@pytest.mark.exhaustive
 def test_only_the_latest_fork_has_a_notice(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(TROUBLE)
@@ -97,7 +96,6 @@ def test_only_the_latest_fork_has_a_notice(page: Page, server: Server) -> None:
     expect(visitor.lab.notices.get_by_text(re.compile("This new run is branch B"))).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_names_of_compared_branches_are_not_covered(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(TROUBLE)
@@ -123,7 +121,6 @@ def test_the_names_of_compared_branches_are_not_covered(page: Page, server: Serv
     assert whole["y"] + whole["height"] - foot["y"] - foot["height"] < 20
 
 
-@pytest.mark.exhaustive
 def test_five_log_rows_fit_on_a_short_screen_with_three_faults(new_context: NewContext, server: Server) -> None:
     visitor = Visitor(new_context(1280, 720).new_page(), server)
     visitor.enter(TROUBLE)
@@ -132,7 +129,6 @@ def test_five_log_rows_fit_on_a_short_screen_with_three_faults(new_context: NewC
     assert box_of(last)["y"] + box_of(last)["height"] <= box_of(visitor.lab.time)["y"] + 1
 
 
-@pytest.mark.exhaustive
 def test_a_short_snapshot_label_is_not_clipped(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(TROUBLE)
@@ -141,7 +137,6 @@ def test_a_short_snapshot_label_is_not_clipped(page: Page, server: Server) -> No
 
 
 @pytest.mark.parametrize(("width", "height", "address"), [(390, 844, "/lab"), (1280, 720, "/lab")])
-@pytest.mark.exhaustive
 def test_the_empty_stage_message_covers_no_server(
     new_context: NewContext, server: Server, width: int, height: int, address: str
 ) -> None:
@@ -163,7 +158,6 @@ EDGES = """() => {
 }"""
 
 
-@pytest.mark.exhaustive
 def test_the_lanes_end_at_the_playhead_when_playing_and_paused(page: Page, server: Server) -> None:
     visitor = Visitor(page, server)
     visitor.enter(CALM)

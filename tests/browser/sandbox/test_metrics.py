@@ -3,7 +3,6 @@
 import re
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Server
@@ -18,7 +17,6 @@ DROP = """(files) => {
 }"""
 
 
-@pytest.mark.exhaustive
 def test_the_background_load_makes_a_slow_disk_visible(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 fsync=2ms; timeout S1; run 3s; disk S3 fsync=40ms")
     lab.inspector.get_by_role("tab", name="Metrics").click()

@@ -50,7 +50,6 @@ def find_the_vote(lab: Lab) -> Locator:
     return row
 
 
-@pytest.mark.exhaustive
 def test_why_compares_the_program_with_figure_2_live_and_in_its_log(
     page: Page, program: Server, tmp_path: Path
 ) -> None:
@@ -73,7 +72,6 @@ def test_why_compares_the_program_with_figure_2_live_and_in_its_log(
     expect(find_the_vote(lab)).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_counterexample_opens_at_the_mistake(page: Page, tmp_path: Path) -> None:
     faulty = tmp_path / "my_raft.py"
     faulty.write_text(source(next(fault for fault in FAULTS if fault.name == "votes_twice")), encoding="utf-8")

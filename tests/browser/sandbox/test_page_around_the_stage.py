@@ -99,7 +99,6 @@ def test_opened_panels_and_the_full_view_are_remembered(page: Page, server: Serv
     expect(lanes).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_pointing_at_a_server_highlights_it_in_both_views(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, LED)
     lab.server("S3").hover()
@@ -110,7 +109,6 @@ def test_pointing_at_a_server_highlights_it_in_both_views(page: Page, server: Se
 
 
 @pytest.mark.parametrize("motion", ["no-preference", "reduce"])
-@pytest.mark.ci_sample("no-preference")
 def test_a_repair_shows_the_old_entry_leave_and_the_new_one_arrive(
     new_context: NewContext, server: Server, motion: str
 ) -> None:
@@ -148,7 +146,6 @@ def test_a_screen_reader_hears_the_lesson_and_the_headline_but_no_packets(page: 
     assert not [says for says in page.evaluate("spoken") if re.search("AppendEntries|RequestVote", says)]
 
 
-@pytest.mark.exhaustive
 def test_a_phone_shows_the_logs_beside_a_step_that_talks_about_them(new_context: NewContext, server: Server) -> None:
     lab = Lab(new_context(390, 844, has_touch=True).new_page()).open(server.url + FIRST_LESSON)
     read_on(lab, steps=3)

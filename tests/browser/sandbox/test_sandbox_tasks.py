@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Server
@@ -65,7 +64,6 @@ def test_only_the_first_action_starts_time(page, server):
     lab.expect_paused()
 
 
-@pytest.mark.exhaustive
 def test_every_suggested_task_can_be_completed(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab")
     lab.faster()

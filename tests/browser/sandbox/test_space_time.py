@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import NewContext, Server
@@ -97,7 +96,6 @@ def test_folds_open_individually_or_all_at_once(page: Page, server: Server) -> N
     expect(box).not_to_be_checked()
 
 
-@pytest.mark.exhaustive
 def test_heartbeats_are_counted_and_can_be_shown(page: Page, server: Server) -> None:
     view = opened(page, server)
     box = view.tools.get_by_role("checkbox", name=re.compile(r"^Heartbeats \(\d+ hidden\)$"))
@@ -132,7 +130,6 @@ def test_clicking_a_message_explains_it_and_highlights_its_causes(page: Page, se
     expect(view.marks(".dim")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_keys_move_between_events(page: Page, server: Server) -> None:
     view = opened(page, server)
     view.drawing.focus()
@@ -172,7 +169,6 @@ def test_the_table_lists_the_drawn_events(page: Page, server: Server) -> None:
     expect(view.drawing).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_saved_svg_is_self_contained(page: Page, server: Server, tmp_path: Path) -> None:
     view = opened(page, server)
     with page.expect_download() as coming:
@@ -190,7 +186,6 @@ def test_the_saved_svg_is_self_contained(page: Page, server: Server, tmp_path: P
     assert not re.search(r'href="(?!#)', text)
 
 
-@pytest.mark.exhaustive
 def test_time_runs_vertically_on_a_phone(new_context: NewContext, server: Server) -> None:
     page = new_context(390, 844, has_touch=True, is_mobile=True).new_page()
     view = opened(page, server)
@@ -204,7 +199,6 @@ def test_time_runs_vertically_on_a_phone(new_context: NewContext, server: Server
     view.selected()
 
 
-@pytest.mark.exhaustive
 def test_reduced_motion_runs_no_animations(new_context: NewContext, server: Server) -> None:
     page = new_context(reduced_motion="reduce").new_page()
     view = opened(page, server)

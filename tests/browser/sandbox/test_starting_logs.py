@@ -56,7 +56,6 @@ def paste_into_the_table(page, editor):
 
 
 @pytest.mark.parametrize("build", [build_by_hand, type_rows, paste_into_the_table])
-@pytest.mark.ci_sample("build_by_hand", "paste_into_the_table")
 def test_an_old_leaders_entries_are_replaced_although_no_client_writes(page, editor, build):
     build(page, editor)
     editor.get_by_label("Term of S1", exact=True).fill("1")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.classes import open_class, present, student
@@ -45,7 +44,6 @@ def test_followers_see_the_views_that_the_presenter_opens(new_context: NewContex
     expect(follower.lab.inspector.get_by_role("tabpanel")).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_finished_actions_collapse_to_a_line_that_opens_again(new_context: NewContext, server: Server) -> None:
     page = new_context(1280, 520).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
@@ -58,7 +56,6 @@ def test_finished_actions_collapse_to_a_line_that_opens_again(new_context: NewCo
     expect(done).to_be_hidden()
 
 
-@pytest.mark.exhaustive
 def test_on_a_phone_a_question_about_logs_shows_the_logs_and_points_at_its_entry(
     new_context: NewContext, server: Server
 ) -> None:

@@ -111,7 +111,6 @@ def test_every_link_is_relative_and_leads_to_a_file(built_site):
 
 
 @pytest.mark.parametrize("lesson", [each for each in LESSONS if each.id != INVENT_RAFT], ids=lambda lesson: lesson.id)
-@pytest.mark.ci_sample("the-raft-algorithm")
 def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_path):
     scenario = lesson.scenarios[0]
     walk = Walk(page, f"{host.url}/lab.html?lesson={lesson.id}&scenario={scenario.id}", scenario, right)
@@ -128,7 +127,6 @@ def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_
 
 
 @pytest.mark.parametrize("level", LEVELS)
-@pytest.mark.ci_sample("2")
 def test_every_type_of_problem_equals_the_servers(page, host, server, level):
     page.goto(f"{host.url}/practice.html")
     for path in (f"/api/practice/{name}?level={level}&seed=7" for name in TYPES):
@@ -136,7 +134,6 @@ def test_every_type_of_problem_equals_the_servers(page, host, server, level):
         assert json.loads(fetch(page, path)) == served.json(), path
 
 
-@pytest.mark.exhaustive
 def test_a_round_of_invent_raft_is_played(page, host):
     player = RoundPlayer(page, f"{host.url}/lab.html", ROUNDS[0])
     player.set_the_scene()
@@ -145,7 +142,6 @@ def test_a_round_of_invent_raft_is_played(page, host):
     player.finish()
 
 
-@pytest.mark.exhaustive
 def test_a_problem_is_solved_and_shown_in_the_lab(page, host):
     open_problems_as_files(page)
     problem = ProblemPage(page, host.url, "who-can-win", level=2, seed=7)
@@ -157,7 +153,6 @@ def test_a_problem_is_solved_and_shown_in_the_lab(page, host):
     Lab(page).ready()
 
 
-@pytest.mark.exhaustive
 def test_given_logs_get_their_run(page, host):
     page.goto(f"{host.url}/practice.html")
     page.get_by_role("link", name="Check the logs of an exam question").click()
@@ -168,7 +163,6 @@ def test_given_logs_get_their_run(page, host):
     expect(page.get_by_text("Raft can reach these logs.")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_a_broken_rule_is_demonstrated(page, host):
     lab = Lab(page).open(f"{host.url}/lab.html")
     lab.top.get_by_role("button", name="Break a rule").click()
@@ -178,7 +172,6 @@ def test_a_broken_rule_is_demonstrated(page, host):
     expect(page.locator(".demonstration")).to_contain_text("A confirmed write is gone")
 
 
-@pytest.mark.exhaustive
 def test_a_puzzle_is_solved(page, host):
     open_problems_as_files(page)
     puzzle = PuzzlePage(page, host.url, "two-leaders")
@@ -188,7 +181,6 @@ def test_a_puzzle_is_solved(page, host):
     assert puzzle.check_in_lab() == "correct"
 
 
-@pytest.mark.exhaustive
 def test_a_run_is_saved_in_every_form_and_shared_as_a_link(page, host, tmp_path):
     lab = Lab(page).open(f"{host.url}/lab.html")
     lab.play.click()
@@ -239,7 +231,6 @@ def finish_action(lab):
     expect(lab.lesson.locator(".lesson-nav .ready")).to_be_visible()
 
 
-@pytest.mark.exhaustive
 def test_the_first_clicks_need_no_python_and_work_survives_closing_the_browser(browser, watch, host):
     with open_context(browser, watch) as context:
         # Without shared workers, as on some phones, only what was saved can outlive a page.
@@ -351,7 +342,6 @@ def test_one_visit_suffices_to_work_offline_and_a_new_build_spares_open_tabs(
         assert [error for error in watch.errors if "ERR_EMPTY_RESPONSE" not in error] == []
 
 
-@pytest.mark.exhaustive
 def test_a_browser_that_prefers_chinese_gets_it_until_english_is_chosen(browser, watch, host):
     with open_context(browser, watch, locale="zh-CN") as context:
         page = context.new_page()
@@ -367,7 +357,6 @@ def test_a_browser_that_prefers_chinese_gets_it_until_english_is_chosen(browser,
         page.wait_for_url(f"{host.url}/handbook.html")
 
 
-@pytest.mark.exhaustive
 def test_a_failed_download_is_reported_and_a_reload_works_even_with_storage_blocked(browser, built_site, host):
     refuse = """for (const name of ["localStorage", "sessionStorage", "indexedDB", "caches", "SharedWorker"]) {
       Object.defineProperty(globalThis, name, { get() { throw new DOMException("denied", "SecurityError"); } });

@@ -77,7 +77,6 @@ def editor(shared):
     assert (watch.errors, watch.strangers) == ([], [])
 
 
-@pytest.mark.exhaustive
 def test_the_starter_fails_with_the_first_instruction_and_runs_in_a_terminal(browser, watch, host, tmp_path):
     with open_context(browser, watch) as context:
         editor = Editor(page := context.new_page(), f"{host.url}/own-raft.html")
@@ -152,7 +151,6 @@ def test_a_complete_solution_passes_its_stages_and_its_report_is_graded(editor, 
     assert (student["score"] == student["possible"]) == (count == len(STAGES))
 
 
-@pytest.mark.exhaustive
 def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     editor.test(on_starter(source(next(fault for fault in FAULTS if fault.name == "forgets_vote"))))
     expect(editor.failure.locator("summary").first).to_contain_text("persistence", timeout=START_MS)
@@ -174,7 +172,6 @@ def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     expect(editor.page.locator("#cluster iframe")).to_have_count(0)
 
 
-@pytest.mark.exhaustive
 def test_a_failure_opens_in_the_handler_with_the_mistake_and_a_variable_leads_to_its_line(editor):
     page, mistake = editor.page, "self.match[sender] = self.last()"
     current, variable = page.locator("#source .cm-line.current"), page.locator("[data-variable=match]")
@@ -214,7 +211,6 @@ def test_a_failure_opens_in_the_handler_with_the_mistake_and_a_variable_leads_to
         ("while True: pass", "endless loop"),
     ],
 )
-@pytest.mark.ci_sample("start['nothing']-KeyError: 'nothing'", "while True: pass-endless loop")
 def test_a_mistake_marks_its_line(editor, code, says):
     editor.test(with_code(code))
     expect(editor.failure).to_contain_text(says, timeout=START_MS)
@@ -223,7 +219,6 @@ def test_a_mistake_marks_its_line(editor, code, says):
     assert editor.code == with_code(code)
 
 
-@pytest.mark.exhaustive
 def test_a_loop_that_ignores_its_interruption_is_stopped_with_the_code_intact(editor):
     stubborn = with_code("import itertools\nsum(itertools.repeat(0))")
     editor.test(stubborn)
@@ -233,7 +228,6 @@ def test_a_loop_that_ignores_its_interruption_is_stopped_with_the_code_intact(ed
     expect(editor.failure).to_contain_text("self.set_timer", timeout=START_MS)
 
 
-@pytest.mark.exhaustive
 def test_play_runs_the_code_as_a_cluster_that_can_be_crashed_and_cut(editor):
     handler = "    def on_request(self, command):\n"
     editor.write(COMPLETE.replace(handler, f"{handler}        1 / 0\n") + "print('started')\n")

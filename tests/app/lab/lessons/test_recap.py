@@ -5,7 +5,7 @@ import pytest
 from tests.catalogue import built_in_lessons
 
 SCENARIOS = [
-    pytest.param(lesson.id, scenario, id=scenario.id, marks=[] if scenario.number == 1 else [pytest.mark.exhaustive])
+    pytest.param(lesson.id, scenario, id=scenario.id)
     for lesson in built_in_lessons().working
     for scenario in lesson.scenarios
     if not lesson.is_in_rounds

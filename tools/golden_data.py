@@ -15,7 +15,7 @@ import json
 import subprocess
 import sys
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import CancelledError
 from contextlib import suppress
 from itertools import count
@@ -33,7 +33,7 @@ from starlette.testclient import TestClient
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.practice import LEVELS, TYPES, Problem, ProblemKey, Response, pose, solve
 from raft_core.practice.fields import guess_response
-from raft_core.script import RunFor, RunUntil, parse
+from raft_core.script import RunFor, RunUntil, parse, parse_directive
 
 LESSON: Final = "why-consensus-is-hard"
 SCENARIOS: Final = ("the-runbook", "two-generals")
@@ -41,6 +41,11 @@ SCENARIOS: Final = ("the-runbook", "two-generals")
 ROUNDS_LESSON: Final = "invent-raft"
 ROUNDS: Final = ("the-ok", "whose-log")
 """The rounds of the second class and homework."""
+DETOURS: Final = {
+    "why-consensus-is-hard": ("you-are-the-network",),
+    "the-raft-algorithm": ("the-path-of-one-write", "the-election-restriction", "only-your-own-term"),
+}
+"""The scenarios whose archives and autograders are stored, by lesson."""
 GRADE: Final = "import sys; from app.cli import main; sys.exit(main())"
 STUDENTS: Final = ("student a", "student b", "student c", "student d")
 ROSTER: Final = "Name,ID\n" + "".join(f"{name},S{number}\n" for number, name in enumerate(STUDENTS, 1))
@@ -100,7 +105,7 @@ class Recorder:
             return True
 
         answer()
-        for action in actions[: round(len(actions) * share)]:
+        for action in self._with_detours(seat, actions[: round(len(actions) * share)]):
             line = action.directive
             end_us = room.branch.now_us + action.duration_us if isinstance(action, RunFor) else 0
             self._send(seat, "intervene", directive=line, branch=room.branch.id, position=None)
@@ -110,6 +115,21 @@ class Recorder:
                 self._send(seat, "intervene", directive=rest, branch=room.branch.id, position=None)
                 if room.branch.now_us == before_us and room.guide.held(room.branch) is None:
                     break
+
+    def _with_detours(self, seat: Json, solution: Iterable[Json]) -> Iterator[Json]:
+        """Yield the actions of a solution, and those of each detour with a question, which is then rewound."""
+        room = self.context.rooms.find(seat["room"])
+        steps = room.guide.scenario.steps
+        detours = [at for at, step in enumerate(steps) if step.is_detour and step.question]
+        for action in solution:
+            if detours and room.guide.progress(room.branch).step > detours[0]:
+                branch, position = room.branch.id, room.branch.last_position
+                for act in steps[detours.pop(0)].acts:
+                    yield from map(parse_directive, act.lines)
+                    if act.plays:
+                        yield parse_directive(f"run until {act.until}" if act.until else f"run {act.for_us}us")
+                self._send(seat, "fork", branch=branch, position=position)
+            yield action
 
     def _test_repairs(self, seat: Json, repair: Json, voters: Iterable[Json], *, gives_up: bool) -> None:
         """Test a wrong repair and then a right one, each against the learner's attack and the lab's."""
@@ -450,6 +470,24 @@ def unlink_students(recorder: Recorder) -> str:
     return path
 
 
+def export_work(recorder: Recorder, lesson: str, folder: Path) -> Json:
+    """Save the archives of a lecture and of homework, and an autograder's assignment. Return the server's points."""
+    folder.mkdir(parents=True)
+    lecture = f"/api/classes/{recorder.teach_class(lesson, DETOURS[lesson])['id']}"
+    homework = f"/api/homework/{recorder.set_homework(lesson, DETOURS[lesson])['id']}"
+    scores = {}
+    for name, path, archive in (("lecture", lecture, "traces?names=true"), ("homework", homework, "handed-in")):
+        (folder / f"{name}.zip").write_bytes(recorder.request("instructor", "GET", f"{path}/{archive}").content)
+        totals = recorder.post("instructor", f"{path}/grades", form="totals")["students"]
+        scores[name] = {each["student"]: [each["score"], each["possible"]] for each in totals}
+    with TemporaryDirectory() as temporary:
+        out = f"{temporary}/autograder.zip"
+        subprocess.run([sys.executable, "-c", GRADE, "grade-package", lesson, "--out", out], check=True)
+        with ZipFile(out) as autograder:
+            autograder.extract("assignment.json", folder)
+    return scores
+
+
 def grade(folder: Path) -> Json:
     """Return what `orbital-raft grade` gives for the traces: the score and the possible score of each lesson."""
     command = [sys.executable, "-c", GRADE, "grade", str(folder / "traces"), "--data-dir", str(folder / "data")]
@@ -473,6 +511,7 @@ def record(folder: Path) -> None:
         }
         course = teach_course(recorder)
         merged, unlinked = teach_rounds(recorder), unlink_students(recorder)
+        archives = {lesson: export_work(recorder, lesson, folder / "archives" / lesson) for lesson in DETOURS}
         seats = recorder.open_lessons()
         for name, seat in seats.items():
             path = folder / "traces" / ("halfway" if name.startswith("half-") else "finished") / f"{name}.trace.jsonl"
@@ -487,6 +526,7 @@ def record(folder: Path) -> None:
             "course": course,
             "merged": merged,
             "unlinked": unlinked,
+            "archives": archives,
         }
     (folder / "expected.json").write_text(json.dumps({**expected, "grades": grade(folder)}), encoding="utf-8")
 
@@ -496,7 +536,7 @@ def main(out: str) -> None:
         folder = Path(temporary)
         record(folder)
         for path in sorted(folder.rglob("*")):
-            if path.is_file() and path.suffix in (".sqlite", ".key", ".json", ".jsonl"):
+            if path.is_file() and path.suffix in (".sqlite", ".key", ".json", ".jsonl", ".zip"):
                 archive.write(path, path.relative_to(folder))
 
 

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 from tests.app.classmates import person
 
-RELEASES = ("695e81e", "736d5e8", "73a4cade", "24dce098", "89430072", "74b33157", "88d0f181", "1a60e709")
+RELEASES = ("695e81e", "736d5e8", "73a4cade", "24dce098", "89430072", "74b33157", "88d0f181", "1a60e709", "2b54c065")
 FOREVER = {"keep_days": 36_500, "grade_days": 36_500}
 
 

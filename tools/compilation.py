@@ -46,6 +46,7 @@ LEFT_OUT: Final = (
     "sim/blocking.py",
     "sim/intervention/texts.py",
     "descriptions/",
+    "status/",
     "text.py",
     "trace/read.py",
     "trace/texts.py",

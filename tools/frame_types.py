@@ -9,6 +9,7 @@ import argparse
 import inspect
 import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import is_dataclass
 from json import dumps
 from pathlib import Path
 from posixpath import dirname, relpath
@@ -47,11 +48,12 @@ from app.common.wire.events import EVENT_MODELS
 from app.common.wire.fields import Shape
 from app.common.wire.schema import frame_type
 from app.learning.lessons.unexpected import HARMLESS_VERBS
+from raft_core.status import model as status
 from tools.environment import ROOT
 
 FOLDER: Final = ROOT / "static" / "js"
 SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
-    "types/state.js": (state, metrics, step),
+    "types/state.js": (state, metrics, step, status),
     "types/frames.js": (diagnosis, server),
     "teaching/class/frames.js": (classroom,),
     "teaching/homework/documents.js": (homework,),
@@ -69,6 +71,7 @@ ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {
 BASE_CLASSES: Final = (server.ServerFrame, courses.CourseRequest)
 RENAMED: Final[Mapping[type, str]] = {classroom.View: "Looked", state.Read: "WaitingRead"}
 BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
+    state.State: ("{Status} [status] the engine's verdicts, which frames carry beside the state",),
     server.Why: ("{boolean} [bare] the verdicts are omitted, as for most events of a long recording",),
     server.Question: (
         "{boolean} [missed] the class continued before this member answered",
@@ -200,12 +203,16 @@ def _models(module: ModuleType) -> Iterator[type]:
     for value in vars(module).values():
         if not isinstance(value, type) or value.__module__ != module.__name__ or value in BASE_CLASSES:
             continue
-        if is_typeddict(value) or (issubclass(value, BaseModel) and not issubclass(value, browser.BrowserFrame)):
+        is_model = is_typeddict(value) or is_dataclass(value) or issubclass(value, BaseModel)
+        if is_model and not issubclass(value, browser.BrowserFrame):
             yield value
 
 
 def _fields(model: type[Any]) -> Iterator[tuple[str, Any, bool]]:
     """Yield each key of a model with its annotation and whether it may be absent."""
+    if is_dataclass(model):
+        yield from ((key, annotation, False) for key, annotation in get_type_hints(model).items())
+        return
     if is_typeddict(model):
         for key, annotation in get_type_hints(model, include_extras=True).items():
             # With postponed annotations, `__optional_keys__` does not know of NotRequired.

@@ -1,5 +1,6 @@
 """The times that are in effect for each server: its own election timeout, its clock, its disk and its links."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from raft_core.diagnosis.reach import working_servers
@@ -11,10 +12,7 @@ from raft_core.units import told_duration
 
 @dataclass(slots=True, frozen=True)
 class Timing:
-    """The extremes among the working servers and the links between them, in world time.
-
-    `timingOf` in static/js/raft/availability.js computes the same for the status line, and a test compares the two.
-    """
+    """The extremes among the working servers and the links between them, in world time."""
 
     shortest_timeout_us: int
     longest_timeout_us: int
@@ -23,9 +21,9 @@ class Timing:
     fsync_us: int
 
 
-def timing_of(world: World) -> Timing:
-    """Return the timing of the working servers, or of all servers if none works."""
-    servers = [world.server(server) for server in working_servers(world)] or world.members()
+def timing_of(world: World, group: Sequence[ServerId] = ()) -> Timing:
+    """Return the timing of a group. The default is the working servers, or all servers if none works."""
+    servers = [world.server(server) for server in group or working_servers(world)] or world.members()
     timeouts = [limit for server in servers for limit in election_timeout_of(world, server)]
     links = [(one.id, other.id) for one in servers for other in servers if not world.network.is_cut(one.id, other.id)]
     return Timing(

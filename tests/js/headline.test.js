@@ -112,18 +112,6 @@ Deno.test("a leader that a person has named has won no election", () => {
   assert.equal(news([WINS], state, { steps }).says, "Safety broken: Too few votes.");
 });
 
-Deno.test("the commit of a compare-and-set says if it changes nothing", () => {
-  /** @type {Entry} */
-  const cas = { index: 2, term: 2, kind: "command", data: { op: "cas", key: "x", expected: "1", value: "3" } };
-  const log = { snapshot: { index: 0, term: 0 }, entries: [ENTRIES[0], cas] };
-  const says = (/** @type {string} */ x) =>
-    news([commits("S2", 2)], cluster({ S2: { ...LEADER, log, kv: { x } } }), {
-      origin: cluster({ S2: LEADER }),
-    }).says;
-  assert.match(says("2"), /nothing changes\.$/);
-  assert.doesNotMatch(says("1"), /nothing changes/);
-});
-
 Deno.test("a broken property is alarming news, unless it would answer the open question", () => {
   const violations = [{ property: "election_safety", position: 2, time_us: 0, servers: [], says: "Two leaders." }];
   assert.deepEqual(news([WINS, { violations }]), { says: "Safety broken: Two leaders.", position: 2, alarming: true });

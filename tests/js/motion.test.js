@@ -183,55 +183,8 @@ Deno.test("outcomes are listed newest first, each with a kind and a description"
     "differs: x, was not 7",
     "unk: x=1, outcome unknown",
     "unk: read x, no answer",
-    "okk: x=1, index 2, 0.40 s",
+    "ok: x=1, index 2, 0.40 s",
   ]);
-});
-
-Deno.test("a lost write stays lost while there is no leader", () => {
-  const state = initialState();
-  const gone = operation({ serial: 1, index: 3 });
-  state.clients.c1 = { last: "ok", value: null, leader: null, operation: null, recent: [gone] };
-  for (const server of Object.values(state.servers)) {
-    Object.assign(server, { role: "follower", commit_index: 4, log: { ...server.log, entries: [] } });
-  }
-  assert.equal(outcomesOf(state, 9)[0].kind, "gone");
-});
-
-Deno.test("a write is lost once another entry is committed at its index", () => {
-  const state = initialState();
-  state.clients.c1 = {
-    last: "ok",
-    value: null,
-    leader: null,
-    operation: null,
-    recent: [operation({ serial: 1, index: 3 })],
-  };
-  for (const server of Object.values(state.servers)) {
-    Object.assign(server, { role: "follower", commit_index: 2, log: { ...server.log, entries: [] } });
-  }
-  const [newer, older] = Object.values(state.servers);
-  Object.assign(newer, { role: "leader", term: 6 });
-  Object.assign(older, {
-    role: "leader",
-    term: 5,
-    log: {
-      ...older.log,
-      entries: [{
-        index: 3,
-        term: 5,
-        kind: "command",
-        data: { client: "c1", serial: 1, op: "put", key: "x", value: "1" },
-      }],
-    },
-  });
-  assert.equal(outcomesOf(state, 9)[0].kind, "okk");
-  Object.assign(newer, { commit_index: 3 });
-  assert.equal(outcomesOf(state, 9)[0].kind, "gone");
-  assert.equal(outcomesOf(state, 9)[0].note, "was done, and is lost");
-  Object.assign(older, { commit_index: 3 });
-  assert.equal(outcomesOf(state, 9)[0].kind, "gone", "the newest leader lacks it");
-  Object.assign(newer, { role: "follower" });
-  assert.equal(outcomesOf(state, 9)[0].note, "was done, but logs disagree");
 });
 
 Deno.test("of two simultaneous requests, the first client's counts as older", () => {

@@ -48,12 +48,15 @@ Deno.test("the list states the reply, and its arrow returns only if there was on
     [{ outcome: "refused", completed_at_us: 0 }, "refused", true],
     [{ outcome: "ok", completed_at_us: 0 }, "OK", true],
     [{ outcome: "ok", completed_at_us: 0, op: "get", result: "7" }, "7", true],
-    [{ outcome: "ok", completed_at_us: 0, op: "get", result: "7", stale: true }, "7, stale", true],
   ];
   for (const [operation, ...expected] of cases) {
     const state = stateWith({ c1: operation });
     assert.deepEqual([answerIn(state), activeClients(state, 0)[0].isAnswered], expected);
   }
+  const state = stateWith({ c1: { outcome: "ok", completed_at_us: 0, op: "get", result: "7" } });
+  state.status =
+    /** @type {any} */ ({ wrong_answers: [{ client: "c1", serial: PENDING.serial, kind: "stale", indices: [] }] });
+  assert.deepEqual([answerIn(state), activeClients(state, 0)[0].isAnswered], ["7, stale", true]);
 });
 
 Deno.test("old replies and the background load are not shown, and at most three clients are", () => {

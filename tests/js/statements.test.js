@@ -65,9 +65,9 @@ function completed(fields) {
   return outcomesOf(state, 1)[0];
 }
 
-Deno.test("a stale read is marked, and only a write that timed out may still take effect", () => {
+Deno.test("only the status marks a read as stale, and only a write that timed out may still take effect", () => {
   assert.equal(completed({}).kind, "read");
-  assert.equal(completed({ stale: true }).kind, "stale");
+  assert.equal(completed({ stale: true }).kind, "read");
   assert.notEqual(completed({ outcome: "timeout" }).note, completed({ outcome: "timeout", op: "put" }).note);
 });
 

@@ -13,6 +13,7 @@ from app.common.wire.state import Document, Said, State
 from app.common.wire.step import Committed, Lamps, Step
 from raft_core import ENGINE_VERSION
 from raft_core.sim.settings import EDITION
+from raft_core.status.model import Status
 
 
 class ServerFrame(BaseModel):
@@ -152,6 +153,7 @@ class Keyframe(ServerFrame):
     time_us: int
     state: State
     committed: Committed | None = None
+    status: Status = OPTIONAL
     lamps: Lamps = OPTIONAL
 
 

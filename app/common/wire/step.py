@@ -38,6 +38,7 @@ from app.common.wire.state import (
     WaitingReply,
 )
 from raft_core.event import Event as EngineEvent
+from raft_core.status.model import Availability, Leadership, Trouble, WrongAnswer
 
 
 class Cause(Document):
@@ -153,6 +154,16 @@ class Committed(CommitChange):
     configuration: Configuration
 
 
+class StatusChange(Document):
+    """The parts of the status that a step has changed. Each replaces the earlier one."""
+
+    availability: Availability | None = OPTIONAL
+    leaders: dict[ServerName, Leadership] = OPTIONAL
+    removed: list[ServerName] = OPTIONAL
+    trouble: Trouble | None = OPTIONAL
+    wrong_answers: list[WrongAnswer] = OPTIONAL
+
+
 class Rest(Document):
     """A rest in playback, as a short stretch of simulated time and the real time that it takes."""
 
@@ -187,6 +198,7 @@ class Step(Document):
     metrics: Reading = OPTIONAL
     sample: Sample = OPTIONAL
     committed: CommitChange = OPTIONAL
+    status: StatusChange = OPTIONAL
     lamps: Lamps = OPTIONAL
     max_speed: float = OPTIONAL
     rest: Rest = OPTIONAL

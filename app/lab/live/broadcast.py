@@ -20,6 +20,7 @@ from app.lab.live.stream import Stream
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
+from raft_core.status.history import StatusHistory
 from raft_core.trace.document import state_document
 
 KEPT_KEYFRAMES: Final = 8
@@ -68,7 +69,12 @@ class Broadcast:
 
     def open(self, branch: Branch) -> Stream:
         """Create the stream for a new branch."""
-        stream = self.streams[branch.id] = Stream(self._session, branch)
+        world = self._session.world(branch)
+        if branch.parent is None:
+            status = StatusHistory(world, self._session.checks(branch))
+        else:
+            status = self.streams[branch.parent.id].status.fork(world)
+        stream = self.streams[branch.id] = Stream(self._session, branch, status)
         return stream
 
     def stream(self, identity: str) -> Stream:
@@ -107,6 +113,7 @@ class Broadcast:
             "time_us": world.time_us,
             "state": with_disks(state_document(world, findings, lineage[-1].linearizable(position)), world),
             "committed": committed_document([each.commits for each in lineage], world, session.checks(branch)),
+            "status": self.streams[branch.id].status.at(position),
             **lamps_field(world, session.checks(branch)),
         }
         text = orjson.dumps(frame).decode()

@@ -354,7 +354,8 @@ def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
     """Explain a step in the viewer's language."""
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, frame.position)
-    return explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words)
+    wrong_answers = room.broadcast.stream(branch.id).status.at(frame.position).wrong_answers
+    return explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words, wrong_answers)
 
 
 async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:

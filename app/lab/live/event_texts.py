@@ -5,6 +5,7 @@ All viewers share a step, so a sentence is sent as the key of its text, and each
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import cache
 from typing import Final
 
@@ -15,13 +16,14 @@ from raft_core.event import Event
 from raft_core.phrase import Text, value_document
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
+from raft_core.status.model import WrongAnswer
 from raft_core.trace.events import step_document
 from raft_core.trace.parts import Document
 
 LINK_EVENTS: Final = frozenset(kind for kind, *_ in LINKS)
 
 
-def described_step(step: Step, world: World) -> Document:
+def described_step(step: Step, world: World, wrong_answers: Sequence[WrongAnswer]) -> Document:
     """Serialize a step, with the `sentence` and `detail` of its events. `world` is the world that the step produced.
 
     To keep frames small, a sentence leaves out the values that are fields of its event. The first event about a link
@@ -38,7 +40,7 @@ def described_step(step: Step, world: World) -> Document:
                 described["sentence"], has_links = links.document(), True
         elif text := event_text(step, event):
             described["sentence"] = _sentence(text, event)
-            if kind in DETAILED and (detail := event_detail(world, event)):
+            if kind in DETAILED and (detail := event_detail(world, event, wrong_answers)):
                 described["detail"] = detail.document()
     return document
 

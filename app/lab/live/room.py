@@ -56,6 +56,7 @@ from raft_core.session import Session
 from raft_core.sim.settings import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
+from raft_core.status.model import is_reported_stale
 from raft_core.trace.record import Header
 
 SLICE_S: Final = 0.004
@@ -389,13 +390,12 @@ class Room:
         return bool(fresh)
 
     def _returns_stale_local_read(self, step: Step) -> bool:
-        # This runs for every step, and a loop costs much less than comprehensions.
-        for event in step.events:
-            if type(event) is ClientCompleted:
-                operation = self.session.world(self.branch).clients[event.client].recent[0]
-                if operation.is_stale and operation.read == "local":
-                    return True
-        return False
+        wrong_answers = self.broadcast.active.status.latest.wrong_answers
+        if not wrong_answers:
+            return False
+        clients = self.session.world(self.branch).clients
+        completed = [clients[event.client].recent[0] for event in step.events if type(event) is ClientCompleted]
+        return any(each.read == "local" and is_reported_stale(wrong_answers, each.command) for each in completed)
 
     def expect_violation(self, name: str) -> None:
         """Prevent playback from pausing when the named property is violated."""

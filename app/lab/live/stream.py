@@ -22,6 +22,7 @@ from raft_core.role import NEVER
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
+from raft_core.status.history import StatusHistory
 from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.parts import Document
 
@@ -107,8 +108,9 @@ class Frame:
 class Stream:
     """The frames of one branch, starting at its fork. Each viewer keeps an index into `frames`."""
 
-    def __init__(self, session: Session, branch: Branch) -> None:
+    def __init__(self, session: Session, branch: Branch, status: StatusHistory) -> None:
         self.branch = branch
+        self.status = status
         self.frames: list[Frame] = []
         self.reached_us = branch.now_us
         self.commits = Commits([(branch.last_position, session.checks(branch).committed_index)])
@@ -135,11 +137,11 @@ class Stream:
             else:
                 frames.append((frame.first, frame.last, frame.reached_us, None, 0))
         frames += [frame.saved for frame in self.frames[recent:]]
-        return self._session, self.branch.id, self.reached_us, self._verdicts, self.commits, frames
+        return self._session, self.branch.id, self.reached_us, self._verdicts, self.commits, self.status, frames
 
     def __setstate__(self, state: tuple[Any, ...]) -> None:
-        session, branch, reached_us, verdicts, commits, frames = state
-        self.__init__(session, session.timeline.branches[branch])  # type: ignore[misc]
+        session, branch, reached_us, verdicts, commits, status, frames = state
+        self.__init__(session, session.timeline.branches[branch], status)  # type: ignore[misc]
         self.reached_us, self._verdicts, self.commits = reached_us, verdicts, commits
         self.frames = [Frame.restored(frame, self) for frame in frames]
         self._packed = len(self.frames)
@@ -153,6 +155,7 @@ class Stream:
         """Queue the branch's newest step for the next `flush`."""
         checks = self._session.checks(self.branch)
         self.commits.add(step, checks)
+        self.status.add(self.branch.worlds[step.position], step, checks)
         verdict = checks.linearizable
         if verdict != self._verdicts[-1][1]:
             self._verdicts.append((step.position, verdict))
@@ -237,7 +240,10 @@ class Stream:
         steps: list[Document] = []
         for number, step in enumerate(taken, 1):
             world, position = worlds[number], step.position
-            document = described_step(step, world)
+            status = self.status.changes_at(position)
+            document = described_step(step, world, self.status.at(position).wrong_answers if status else ())
+            if status:
+                document["status"] = status
             delta = self._writer.delta(world, found.get(position, []), verdicts.get(position))
             document["delta"] = with_disk_changes(delta, worlds[number - 1], world)
             if committed := self.commits.change(position, checks):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import asdict, is_dataclass
 from typing import Any, Final
 
 from raft_core.ids import SIMULATED
@@ -21,6 +22,8 @@ class HiddenServerFilter:
         return self._filter(document) if self.hidden else document
 
     def _filter(self, value: Any) -> Any:  # noqa: ANN401
+        if is_dataclass(value) and not isinstance(value, type):
+            return self._filter(asdict(value))
         if isinstance(value, dict):
             return {key: self._filter(inner) for key, inner in value.items() if key not in self.hidden}
         if isinstance(value, list):

@@ -36,6 +36,7 @@ from raft_core.observe.services.cluster import ServiceLog
 from raft_core.observe.stuck import why_stuck
 from raft_core.sim.step import START
 from raft_core.sim.timeline import MAIN
+from raft_core.status.history import StatusHistory
 from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.document import state_document
 
@@ -157,6 +158,8 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     commits = Commits([(0, checks.committed_index)])
     keyframe = {"type": "keyframe", "branch": MAIN, "position": 0, "time_us": 0, "state": state}
     keyframe["committed"] = server_filter.apply(committed_document([commits], start, checks))
+    status = StatusHistory(start, checks, observed.findings)
+    keyframe["status"] = server_filter.apply(status.latest)
     frames = [_welcome(observed, title), orjson.dumps(keyframe).decode()]
     rows: list[Row] = [{"headline": "The log begins.", "text": "", "verdicts": [], "led": None}]
     writer, clients = DeltaWriter(start), LoggedClients()
@@ -164,7 +167,7 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     is_played = any(_played(line.note) for line in observed.lines[:1])
     pending: list[dict[str, Any]] = []
     for seen in observed.play():
-        document = described_step(seen.step, seen.world)
+        document = described_step(seen.step, seen.world, ())
         delta = writer.delta(seen.world, seen.found, None)
         if changed := clients.changes(seen.line.note):
             delta["clients"] = changed
@@ -173,6 +176,10 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
         commits.add(seen.step, checks)
         if committed := commits.change(seen.step.position, checks):
             document["committed"] = committed
+        unknown_logs = [server for server, parts in unknown.items() if "log" in parts]
+        status.add(clients.add_to(seen.world), seen.step, checks, unknown_logs)
+        if judged := status.changes_at(seen.step.position):
+            document["status"] = judged
         meter.fold(seen.world, seen.step)
         for reading in meter.between(seen.step.position, seen.step.position):
             document["metrics"] = reading_document(reading, with_baseline=False)

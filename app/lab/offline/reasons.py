@@ -5,7 +5,7 @@ To save space, each verdict is stored once and causal chains are stored as back 
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 import orjson
@@ -16,6 +16,7 @@ from app.learning.explain.why import Account, account, led_by, sole_actor
 from raft_core.explain import Verdict
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
+from raft_core.status.model import WrongAnswer
 
 Row = dict[str, Any]
 Listen = Callable[[], list[Verdict]]
@@ -34,7 +35,9 @@ class Reasons:
         self._verdicts: dict[bytes, int] = {}
         self._told = 0
 
-    def add(self, branch: str, world: World, step: Step | None, listen: Listen) -> None:
+    def add(
+        self, branch: str, world: World, step: Step | None, listen: Listen, wrong_answers: Sequence[WrongAnswer] = ()
+    ) -> None:
         """Add the explanation for the next position of a branch.
 
         Past the `EXPLAINED` limit, rows for uninteresting steps have no verdicts.
@@ -48,12 +51,15 @@ class Reasons:
             return
         self._told += 1
         decisions = listen() if step is not None else []
-        row = self._row(account(world, step, None, decisions, words))
+        row = self._row(account(world, step, None, decisions, words, wrong_answers))
         # Usually only one server acts. Its explanation equals the step's, so it need not be computed.
         alone = sole_actor(step, decisions) if step is not None else None
         others: dict[str, Row] = {}
         for server in world.members():
-            if server.id != alone and (said := self._row(account(world, step, server.id, decisions, words))) != row:
+            if (
+                server.id != alone
+                and (said := self._row(account(world, step, server.id, decisions, words, wrong_answers))) != row
+            ):
                 others[server.node.name] = said
         rows.append(_encoded({**row, "led": led_by(step) if step is not None else None, "of": others}))
 

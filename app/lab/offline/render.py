@@ -102,7 +102,8 @@ class _Renderer:
                 if len(stream.frames) > len(frames):
                     # Serialize the frame now, while its worlds are still cached.
                     frames.append(stream.frames[-1].text)
-                self.reasons.add(branch.id, self.session.world(branch), step, partial(listen, step.position))
+                world, wrong_answers = self.session.world(branch), stream.status.latest.wrong_answers
+                self.reasons.add(branch.id, world, step, partial(listen, step.position), wrong_answers)
                 self._count()
         except ReplayError as error:
             self.difference = self.difference or Difference(error.position, error.says)

@@ -84,6 +84,7 @@ class Evidence(Texts):
     refused = Text("“{directive}” was refused: {reason}")
     changed_rule = Text("{finding} The changed rule decided earlier: {headline}")
     quiet = Text("{headline} No other message is in flight.")
+    newer_value = Text("{key} had a newer value before the read began.")
     measured = Text("Decided by the metrics at {seconds} s.")
 
 
@@ -218,9 +219,10 @@ class _Run:
                 says = Reasons.then(first=event_sentence(step, cause), second=says)
                 why = why or reason_for(step, cause, decisions)
             world = self._timeline.world(self._branch, step.position)
-            if note := client_note(world, event):
+            request = world.clients[event.client].recent[0]
+            if note := Evidence.newer_value(request.command.key) if request.is_stale else client_note(world, event):
                 says = Reasons.then(first=says, second=note)
-            if world.clients[event.client].recent[0].is_stale and (decision := self._changed_decision(step.position)):
+            if request.is_stale and (decision := self._changed_decision(step.position)):
                 return says, decision[1]
         elif isinstance(event, happened.SteppedDown):
             # A server can step down and vote in the same step, and the question may be about the vote.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from raft_core import event as happened
@@ -12,9 +13,9 @@ from raft_core.event import Event
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.messages import AppendEntries, InstallSnapshot, Message
 from raft_core.phrase import Phrase, Text, Texts
-from raft_core.sim.client import Operation
 from raft_core.sim.step import BY_CLIENT, BY_INTERVENTION, BY_TIMER, BY_WRITE, START, Step
 from raft_core.sim.world import World
+from raft_core.status.model import WrongAnswer, is_reported_stale
 
 
 class Steps(Texts):
@@ -100,7 +101,7 @@ DETAILED: Final = frozenset(
 """The types of events that can have a detail."""
 
 
-def event_detail(world: World, event: Event) -> Phrase | None:
+def event_detail(world: World, event: Event, wrong_answers: Sequence[WrongAnswer] = ()) -> Phrase | None:
     """Return what can follow an event's sentence: the reason for a refusal, the votes, or a warning for a client."""
     if isinstance(event, happened.BecameLeader) and len(event.votes) > 1:
         return Details.voters(server_names(event.votes))
@@ -108,27 +109,17 @@ def event_detail(world: World, event: Event) -> Phrase | None:
         # One count would misstate a joint configuration, which needs two majorities.
         is_joint = world.server(event.server).node.configuration.outgoing_voters
         return None if is_joint else Details.count(votes=event.votes, needed=event.needed)
-    return getattr(event, "objection", None) or client_note(world, event)
+    return getattr(event, "objection", None) or client_note(world, event, wrong_answers)
 
 
-def client_note(world: World, event: Event) -> Phrase | None:
+def client_note(world: World, event: Event, wrong_answers: Sequence[WrongAnswer] = ()) -> Phrase | None:
     """Return a warning if an event completes a stale read, or a write whose outcome is unknown."""
     if not isinstance(event, happened.ClientCompleted) or event.client not in world.clients:
         return None
     operation = world.clients[event.client].recent[0]
-    if operation.is_stale:
-        return None if _may_be_late_write(world, operation) else Details.stale(operation.command.key)
+    if is_reported_stale(wrong_answers, operation.command):
+        return Details.stale(operation.command.key)
     return Details.may_still_happen() if event.outcome == "timeout" and operation.command.op != "get" else None
-
-
-def _may_be_late_write(world: World, read: Operation) -> bool:
-    """Return whether a read returned the value of a write that timed out, which may take effect at any time."""
-    return any(
-        each.outcome == "timeout" and (each.command.key, each.command.value) == (read.command.key, read.result)
-        for client in world.clients.values()
-        for each in client.recent
-        if each.command.op == "put"
-    )
 
 
 def _is_request(step: Step) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -28,6 +29,7 @@ from raft_core.sim.server import FULL, Server
 from raft_core.sim.step import BY_INTERVENTION, BY_WRITE, CAUSE_KINDS, Step
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
+from raft_core.status.model import WrongAnswer
 
 MAX_CHAIN_LENGTH: Final = 40
 
@@ -76,13 +78,19 @@ class Account:
 
 
 def explain(
-    session: Session, branch: Branch, position: int, server: str | None, request: int, t: Words = ENGLISH
+    session: Session,
+    branch: Branch,
+    position: int,
+    server: str | None,
+    request: int,
+    t: Words = ENGLISH,
+    wrong_answers: Sequence[WrongAnswer] = (),
 ) -> Why:
     """Build the Why frame for a position, optionally for a single server."""
     world = session.timeline.world(branch, position)
     step = session.timeline.step(branch, position)
     number = _number(world, server) if server is not None else None
-    told = account(world, step, number, session.timeline.explain(branch, position), t)
+    told = account(world, step, number, session.timeline.explain(branch, position), t, wrong_answers)
     checks = check_requests(world, number) if number is not None else {}
     return Why(
         request=request,
@@ -124,7 +132,12 @@ def _played(session: Session, branch: Branch, step: Step | None, number: ServerI
 
 
 def account(
-    world: World, step: Step | None, number: ServerId | None, decisions: list[RuleVerdict], t: Words = ENGLISH
+    world: World,
+    step: Step | None,
+    number: ServerId | None,
+    decisions: list[RuleVerdict],
+    t: Words = ENGLISH,
+    wrong_answers: Sequence[WrongAnswer] = (),
 ) -> Account:
     """Explain the step that produced `world`, or one server's part in it, given all of the step's decisions."""
     server = server_name(number) if number is not None else None
@@ -136,7 +149,7 @@ def account(
     verdicts = _unique([verdict for verdict in decisions if server is None or verdict.server in ("", server)])
     why = reason(step, number, decisions)
     head = t(headline(step, number))
-    notes = "".join(f" {t(note)}" for event in step.events if (note := client_note(world, event)))
+    notes = "".join(f" {t(note)}" for event in step.events if (note := client_note(world, event, wrong_answers)))
     restarted = [world.server(event.server) for event in step.events if isinstance(event, ServerRestarted)]
     notes += "".join(f" {t(note)}" for each in restarted for note in _describe_restart(each))
     notes += "".join(f" {t(note)}" for note in explain_blocking(step, world, with_messages=True))

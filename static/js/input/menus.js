@@ -6,8 +6,9 @@
 /** @import { Pair } from "../raft/links.js" */
 
 import { groupsOf, pairsOf } from "../raft/links.js";
-import { configurationFor, freeNames, isRemoved, leaderToAsk, membershipStatus } from "../raft/members.js";
+import { configurationFor, freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
 import { moveScript } from "../raft/partitions.js";
+import { isRemoved } from "../raft/status.js";
 import { roleName } from "../raft/roles.js";
 import { t } from "../words/translate.js";
 import { formatDuration } from "../words/numbers.js";

@@ -1,15 +1,13 @@
 // The steady line under the headline, which says whether writes can commit, and why not.
 
-/** @import { Quorum, State } from "../types/state.js" */
-/** @import { Availability } from "./availability.js" */
+/** @import { Availability, Quorum, State } from "../types/state.js" */
 
 import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
-import { availabilityOf, isWorking } from "./availability.js";
-import { isRemoved, leadersOf, MANUAL_FAILOVER, rivalConfigurations } from "./members.js";
-import { isEnough, reachOf, shortReach } from "./partitions.js";
+import { isWorking, leadersOf, MANUAL_FAILOVER, rivalConfigurations } from "./members.js";
 import { quorumsOf } from "./quorum.js";
 import { describeQuorums } from "./quorum_sentences.js";
+import { shortReach, statusOf } from "./status.js";
 import { isUnknown } from "./unknown.js";
 
 /**
@@ -30,43 +28,26 @@ function needed([first, second]) {
 }
 
 /**
- * Return whether a candidate has a vote, counted or on its way, from a server that it no longer reaches.
  * @param {State} state
+ * @param {Availability} availability
  */
-function hasLostVoter(state) {
-  const isGone = (/** @type {string} */ candidate, /** @type {string} */ voter) =>
-    !reachOf(state, candidate).includes(voter) || !isWorking(state.servers[voter]);
-  return state.messages.some(({ type, vote_granted, from, to }) =>
-    type === "RequestVoteReply" && vote_granted && isGone(to, from)
-  ) || Object.entries(state.servers).some(([id, { up, role, votes }]) =>
-    up && role === "candidate" && votes.granted.some((voter) =>
-      isGone(id, voter)
-    )
-  );
-}
-
-/**
- * @param {State} state
- * @param {Quorum[]} quorums
- */
-function describeStuck(state, quorums) {
-  const ids = Object.keys(state.servers);
-  const [up, working] = [ids.filter((id) => state.servers[id].up), ids.filter((id) => isWorking(state.servers[id]))];
+function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
+  const [ids, { quorums }] = [Object.keys(servers), servers[informed]];
+  const [up, working] = [ids.filter((id) => servers[id].up), ids.filter((id) => isWorking(servers[id]))];
   if (up.length === 0) return t("Every server is down.");
-  const values = { needed: needed(quorums) };
   const isOne = !quorums[1] && quorums[0].voters.filter((id) => up.includes(id)).length === 1;
-  const few = { ...values, share: share(quorums, up) };
-  const reason = !isEnough(quorums, up)
-    ? isOne
+  const few = { needed: needed(quorums), share: share(quorums, obstacle === "down" ? up : working) };
+  const reason = {
+    down: isOne
       ? t("Only {share} is up, and a majority is {needed}.", few)
-      : t("Only {share} are up, and a majority is {needed}.", few)
-    : !isEnough(quorums, working)
-    ? t("Only {share} can store entries, and a majority is {needed}.", { ...values, share: share(quorums, working) })
-    : t("No server reaches a majority, which is {share}.", {
+      : t("Only {share} are up, and a majority is {needed}.", few),
+    disks: t("Only {share} can store entries, and a majority is {needed}.", few),
+    links: t("No server reaches a majority, which is {share}.", {
       share: share(quorums, quorums.flatMap(({ voters, needed }) => voters.slice(0, needed))),
-    });
-  const canHaveLeader = leadersOf(state).length > 0 || hasLostVoter(state);
-  return `${reason} ${canHaveLeader ? t("No write can commit.") : t("No leader can be elected.")}`;
+    }),
+    logs: t("No server that reaches a majority can get its votes."),
+  }[obstacle ?? "links"];
+  return `${reason} ${may_have_leader ? t("No write can commit.") : t("No leader can be elected.")}`;
 }
 
 /**
@@ -93,9 +74,7 @@ function describeFacts(state, { informed: id, group, rivals }) {
     return t("{id} leads, but it takes no writes while it hands over to {to}.", { id, to: transfer.target });
   }
   const sentence = t("{id} leads. It reaches {share}, and needs {needed}.", values);
-  // An earlier leader has no election timer, and is named in a sentence of its own. A removed server may stay silent.
-  const ids = rivals.filter((rival) => state.servers[rival].role !== "leader" && !isRemoved(state, rival)).toSorted();
-  return ids.length > 0 ? `${sentence} ${t("{ids} may depose it.", { ids: list(ids) })}` : sentence;
+  return rivals.length > 0 ? `${sentence} ${t("{ids} may depose it.", { ids: list(rivals) })}` : sentence;
 }
 
 /**
@@ -110,7 +89,7 @@ function describeVerdict(state, availability) {
   if (verdict === "elects") {
     return t("Writes wait for an election: {share} can vote, and a leader needs {needed}.", values);
   }
-  return verdict === "stuck" ? describeStuck(state, quorums) : describeFacts(state, availability);
+  return verdict === "stuck" ? describeStuck(state, availability) : describeFacts(state, availability);
 }
 
 /**
@@ -140,12 +119,13 @@ export function describeImported(state) {
 /**
  * Describe whether the cluster can commit writes.
  * @param {State} state
- * @param {boolean} [isProgram] whether a student's program runs the servers
  * @returns {{says: string, brief: string, verdict: Availability["verdict"]}} `brief` is for little space
  */
-export function describeAvailability(state, isProgram = false) {
-  const availability = availabilityOf(state, isProgram);
-  if (state.servers[availability.informed].quorums.length === 0) return { says: "", brief: "", verdict: "unknown" };
+export function describeAvailability(state) {
+  const { availability } = statusOf(state);
+  if (!availability || state.servers[availability.informed].quorums.length === 0) {
+    return { says: "", brief: "", verdict: "unknown" };
+  }
   const disagreement = rivalConfigurations(state).length > 0 ? t("The servers disagree about the membership.") : "";
   const parts = [describeVerdict(state, availability), disagreement || describeOtherLeaders(state, availability)];
   const brief = {

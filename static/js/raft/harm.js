@@ -6,8 +6,8 @@
 import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { leadersOf } from "./members.js";
-import { describeWrite, isHarmed, outcomesOf, placesOf, secondRun } from "./outcomes.js";
-import { conflictingReads } from "./read_conflicts.js";
+import { describeOperation, describeWrite, isHarmed, outcomesOf } from "./outcomes.js";
+import { statusOf } from "./status.js";
 
 /**
  * @typedef {object} Harm
@@ -28,7 +28,7 @@ import { conflictingReads } from "./read_conflicts.js";
 const blame = (ids, ...wordings) => Object.fromEntries(ids.map((id) => [id, wordings]));
 
 /**
- * @param {Outcome|undefined} write
+ * @param {Pick<Outcome, "index"|"what">|null} write
  * @param {string} label
  * @param {boolean} [isLost]
  */
@@ -41,11 +41,9 @@ const traceOf = (write, label, isLost = false) =>
  * @returns {Harm}
  */
 function lostWrite(outcome, state) {
-  const { client, operation, index, kind, what } = outcome;
+  const { operation, kind, what } = outcome;
   const write = describeWrite(operation);
-  const places = placesOf(client, operation, index ?? 0, state);
-  const ids = places.filter(({ isLost }) => isLost).map(({ id }) => id);
-  const holders = places.filter(({ has }) => has).map(({ id }) => id);
+  const { servers: ids = [], holders = [], replaced_on = [] } = outcome.wrong ?? {};
   // A follower that copies its leader's log does nothing wrong.
   const leaders = kind === "gone"
     ? leadersOf(state).map(([id]) => id).filter((id) => !holders.includes(id) && (ids.length === 0 || ids.includes(id)))
@@ -54,7 +52,7 @@ function lostWrite(outcome, state) {
   const named = leaders.length > 0 ? leaders : ids;
   const fate = holders.length === 0
     ? t("It is gone.")
-    : places.every(({ id, isTaken }) => isTaken || !named.includes(id))
+    : named.every((id) => replaced_on.includes(id))
     ? t("Another entry has its place on {ids}.", { ids: list(named) })
     : t("It is missing on {ids}.", { ids: list(named) });
   // If no log has it and nobody leads, the servers that had committed it and let it go are to blame.
@@ -67,7 +65,7 @@ function lostWrite(outcome, state) {
     says: `${t("The client was told that {write} was stored.", { write })} ${fate}`,
     wrong: leaders.length > 0
       ? blame(leaders, t("leads without {write}", { write }), ...lacks)
-      : ids.length < places.length
+      : ids.length < Object.keys(state.servers).length
       ? blame(ids, ...lacks)
       : blame(deleters, t("deleted {write}", { write }), ...lacks),
     trace: trace && id ? { ...trace, longLabel: t("Lost on {id}", { id }) } : trace,
@@ -75,60 +73,53 @@ function lostWrite(outcome, state) {
 }
 
 /**
- * Return the last write to a read's key that was confirmed before the read began.
+ * Return the write that a stale read has missed, if it is among some outcomes.
  * @param {Outcome} read
- * @param {Outcome[]} outcomes the newest first
+ * @param {Outcome[]} outcomes
  */
-export const missedWrite = ({ operation: read }, outcomes) =>
-  outcomes.find(({ operation: { op, key, outcome, result, completed_at_us } }) =>
-    op !== "get" && key === read.key && outcome === "ok" && result !== false &&
-    (completed_at_us ?? Infinity) <= read.invoked_at_us
+export const missedWrite = ({ wrong }, outcomes) =>
+  outcomes.find(({ client, operation }) =>
+    client === wrong?.missed?.client && operation.serial === wrong.missed.serial
   );
 
 /**
  * @param {Outcome} outcome
- * @param {Outcome[]} outcomes
  * @returns {Harm}
  */
-function staleRead(outcome, outcomes) {
+function staleRead(outcome) {
   const { key, result, server } = outcome.operation;
   const read = `${key} = ${result ?? t("none")}`;
-  const last = missedWrite(outcome, outcomes);
-  const missed = last?.operation.value === result ? undefined : last;
+  const last = outcome.wrong?.missed;
+  const missed = last && last.value !== result ? last : null;
   return {
     outcome,
     says: missed
-      ? t("A client read {read} after {write} was confirmed.", { read, write: describeWrite(missed.operation) })
+      ? t("A client read {read} after {write} was confirmed.", { read, write: describeWrite(missed) })
       : t("A client read {read}, which was out of date.", { read }),
     wrong: blame(server ? [server] : [], ...staleWordings(outcome.operation.read)),
-    trace: traceOf(missed, t("Missed")),
+    trace: traceOf(missed && { index: missed.index, what: describeOperation(missed) }, t("Missed")),
   };
 }
 
 /**
  * @param {Outcome} outcome
- * @param {State} state
  * @returns {Harm}
  */
-function contradiction(outcome, state) {
+function contradiction(outcome) {
   const { key } = outcome.operation;
-  const [first, second] = conflictingReads(outcome.operation, state).slice(-2).map(({ result }) =>
-    `${key} = ${result ?? t("none")}`
-  );
-  const says = t("Clients read {first}, and then {second}. Each answer is possible, but not in this order.", {
-    first,
-    second,
-  });
+  const [first, second] = (outcome.wrong?.results ?? []).slice(-2).map((result) => `${key} = ${result ?? t("none")}`);
+  const says = first === second
+    ? t("Clients read {first} before and after it was overwritten.", { first })
+    : t("Clients read {first}, and then {second}. Each answer is possible, but not in this order.", { first, second });
   return { outcome, says, wrong: {}, trace: null };
 }
 
 /**
  * @param {Outcome} outcome
- * @param {State} state
  * @returns {Harm}
  */
-function repeatedWrite(outcome, state) {
-  const { ids = [], indices = [] } = secondRun(outcome.client, outcome.operation, state) ?? {};
+function repeatedWrite(outcome) {
+  const { servers: ids = [], indices = [] } = outcome.wrong ?? {};
   return {
     outcome,
     says: t("The client asked for {write} once. It ran twice.", { write: describeWrite(outcome.operation) }),
@@ -153,17 +144,16 @@ const falseRefusal = (outcome) => ({
  * @returns {Harm[]}
  */
 function findHarms(state) {
-  const hasStaleRead = Object.values(state.clients).some(({ recent }) => recent.some(({ stale }) => stale));
-  if (state.violations.length === 0 && !hasStaleRead) return [];
+  if (statusOf(state).wrong_answers.length === 0) return [];
   const outcomes = outcomesOf(state, Infinity);
   return outcomes.filter(isHarmed).map((outcome) => {
-    if (outcome.kind === "twice") return repeatedWrite(outcome, state);
+    if (outcome.kind === "twice") return repeatedWrite(outcome);
     if (outcome.kind === "denied") return falseRefusal(outcome);
-    if (outcome.kind === "contradicted") return contradiction(outcome, state);
+    if (outcome.kind === "contradicted") return contradiction(outcome);
     if (outcome.kind !== "stale") return lostWrite(outcome, state);
     // A read that misses a lost write only shows that loss.
     const missed = missedWrite(outcome, outcomes);
-    return missed?.kind === "gone" ? { ...lostWrite(missed, state), outcome } : staleRead(outcome, outcomes);
+    return missed?.kind === "gone" ? { ...lostWrite(missed, state), outcome } : staleRead(outcome);
   });
 }
 

@@ -2,10 +2,19 @@
 
 /** @import { Configuration, Entry, Server, State } from "../types/state.js" */
 
-import { committedEntry, committedIn } from "./committed.js";
 import { groupsOf } from "./links.js";
+import { isRemoved } from "./status.js";
 
 /** @typedef {"voter"|"joining"|"leaving"|"learner"|"outside"} Membership */
+
+/** @param {Server} server */
+export const isRunning = ({ up, paused }) => up && !paused;
+
+/**
+ * Return whether a server can store and acknowledge an entry.
+ * @param {Server} server
+ */
+export const isWorking = (server) => isRunning(server) && (server.disk ?? "works") === "works";
 
 /**
  * Return the leaders that are up, highest term first.
@@ -47,7 +56,7 @@ function byLog(one, two) {
  * @param {State} state
  * @param {string[]} ids
  */
-export function mostUpToDate({ servers }, ids) {
+function mostUpToDate({ servers }, ids) {
   const rank = (/** @type {string} */ id) =>
     2 * Number(servers[id].configuration.voters.length > 0) + Number(servers[id].up);
   return ids.toSorted((one, two) => rank(two) - rank(one) || byLog(servers[one], servers[two]))[0];
@@ -124,36 +133,6 @@ export function membershipStatus(state, id) {
   if (voters.includes(id)) return outgoing_voters.length > 0 && !outgoing_voters.includes(id) ? "joining" : "voter";
   if (outgoing_voters.includes(id)) return "leaving";
   return learners.includes(id) ? "learner" : "outside";
-}
-
-/**
- * Return whether an entry is committed, which a new leader may not know yet.
- * @param {State} state
- * @param {Entry} [entry]
- */
-function isCommittedInFact(state, entry) {
-  const committed = committedIn(state);
-  return Boolean(entry && committed && committedEntry(committed, entry.index)?.term === entry.term);
-}
-
-/**
- * Return whether a server was a member and is none now. It may not know this itself, so without a leader the answer
- * comes from the server that has committed most.
- * @param {State} state
- * @param {string} id
- */
-export function isRemoved(state, id) {
-  const informed = leaderOf(state)?.[1] ??
-    Object.values(state.servers).reduce((best, one) => one.commit_index > best.commit_index ? one : best);
-  const { voters, outgoing_voters, learners } = informed.configuration;
-  const change = informed.log.entries.findLast(({ kind }) => kind === "configuration");
-  const isCommitted = ((change?.index ?? informed.log.snapshot.index) <= informed.commit_index &&
-    informed.commit_index > 0) || isCommittedInFact(state, change);
-  // Another leader, on the other side of a partition, may be adding it.
-  const own = state.servers[state.servers[id].leader_id ?? ""];
-  if (own?.up && own.role === "leader" && own.configuration.voters.includes(id)) return false;
-  const wasMember = state.servers[id].configuration.voters.length > 0;
-  return isCommitted && wasMember && voters.length > 0 && ![...voters, ...outgoing_voters, ...learners].includes(id);
 }
 
 /**

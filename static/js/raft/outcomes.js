@@ -1,11 +1,10 @@
 // The outcomes of client requests, newest first.
 
-/** @import { Client, Command, Entry, Operation, State, Step } from "../types/state.js" */
+/** @import { Client, Entry, Operation, State, Step, WrongAnswer } from "../types/state.js" */
 
-import { leadersOf } from "./members.js";
 import { holding } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
-import { conflictingReads, isPossibleAlone } from "./read_conflicts.js";
+import { wrongAnswerTo } from "./status.js";
 import { committedIn } from "./committed.js";
 import { formatDuration, seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
@@ -14,9 +13,8 @@ import { t } from "../words/translate.js";
  * @typedef {object} Outcome
  * @property {string} key
  * @property {string} client
- * @property {"okk"|"gone"|"disputed"|"pend"|"unk"|"redirected"|"differs"|"read"|"stale"|"contradicted"|"refusal"|
- *   "twice"|"denied"} kind a write is "denied" if it was refused and yet took effect. A read is "contradicted" if it is
- *   impossible only together with other reads
+ * @property {"ok"|"pend"|"unk"|"redirected"|"differs"|"read"|"refusal"|WrongAnswer["kind"]} kind
+ * @property {WrongAnswer} [wrong] the engine's verdict, if the answer was not true
  * @property {number|null} [index] the index at which a write took effect
  * @property {string} what such as "x=1", or "x is 1" for a read
  * @property {string} note
@@ -37,9 +35,9 @@ export const foregroundClients = ({ clients }) => Object.entries(clients).filter
 
 /**
  * Return whether a client was told something that is not true.
- * @param {Pick<Outcome, "kind">} outcome
+ * @param {Outcome} outcome
  */
-export const isHarmed = ({ kind }) => ["gone", "disputed", "stale", "contradicted", "twice", "denied"].includes(kind);
+export const isHarmed = ({ wrong }) => wrong !== undefined;
 
 /**
  * Shorten a key or a value that is too long for a label.
@@ -50,14 +48,14 @@ export const abridged = (text) =>
 
 /**
  * Describe a write for use in a sentence, such as "x = 1".
- * @param {Operation} operation
+ * @param {Pick<Operation, "key"|"value"> & {op: string}} operation
  */
 export const describeWrite = ({ op, key, value }) =>
   op === "delete"
     ? t("delete {key}", { key })
     : `${abridged(key)} ${op === "append" ? "+=" : "="} ${abridged(value ?? "")}`;
 
-/** @param {Operation} operation */
+/** @param {Pick<Operation, "key"|"value"> & Partial<Pick<Operation, "result"|"outcome">> & {op: string}} operation */
 export function describeOperation({ op, key, value, result, outcome }) {
   if (op === "get") {
     return outcome === "ok"
@@ -134,94 +132,6 @@ const holds = ({ data }, client, { serial }) =>
   Boolean(data && "serial" in data && data.serial === serial && data.client === client);
 
 /**
- * Return whether an entry may be that of a client's request. In the log of a student's program, a command is a text
- * such as "c1/2 put x 1", or is left out.
- * @param {Entry} entry
- * @param {string} client
- * @param {Operation} operation
- */
-function mayHold({ kind, data }, client, { serial }) {
-  const command = /** @type {Command|null} */ (data);
-  if (kind !== "command") return false;
-  if (command?.serial) return command.serial === serial && command.client === client;
-  const [name] = command?.text?.match(/^c\d+\/\d+(?= )/) ?? [];
-  return name === undefined || name === `${client}/${serial}`;
-}
-
-/**
- * Return what each server has at the index of a client's request: that request, or another entry that has taken its place.
- * @param {string} client
- * @param {Operation} operation
- * @param {number} index
- * @param {State} state
- */
-export const placesOf = (client, operation, index, state) =>
-  Object.entries(state.servers).map(([id, { commit_index, log, unknown }]) => {
-    const entry = log.entries.findLast((one) => one.index === index);
-    const has = index <= log.snapshot.index ||
-      (entry ? mayHold(entry, client, operation) : Boolean(unknown?.includes("log"))) ||
-      // A server that has skipped an entry has all later ones at other indices. Only the skipped one is lost.
-      (state.violations?.length > 0 && log.entries.some((one) => holds(one, client, operation)));
-    const [isCommitted, isTaken] = [commit_index >= index, entry !== undefined && !has];
-    return { id, has, isCommitted, isTaken, isLost: isTaken || (isCommitted && !has) };
-  });
-
-/**
- * @param {State} state
- * @param {string} [id]
- */
-const isInLatestTerm = ({ servers }, id = "") => Object.values(servers).every(({ term }) => term <= servers[id].term);
-
-/**
- * Return what went wrong with an acknowledged write, or null if nothing did. It is "gone" if another entry is committed
- * at its index, if no server has it any more, or if the newest leader has answered a read without it. It is only
- * "disputed" if some servers still have it as committed, and no leader of the latest term lacks it.
- * @param {string} client
- * @param {Operation} operation
- * @param {State} state
- * @returns {"gone"|"disputed"|null}
- */
-function lossOf(client, operation, state) {
-  const { index } = operation;
-  if (index === null) return null;
-  const places = placesOf(client, operation, index, state);
-  if (places.some(({ has, isCommitted }) => isCommitted && !has)) {
-    const latest = leadersOf(state).filter(([, { term }], _, [[, first]]) => term === first.term).map(([id]) => id);
-    const isKept = places.some(({ has, isCommitted }) => isCommitted && has);
-    return isKept && places.every(({ id, has }) => has || !latest.includes(id)) ? "disputed" : "gone";
-  }
-  const [[leader] = []] = leadersOf(state);
-  const isMissed = (/** @type {Operation} */ read) =>
-    read.stale && read.server === leader && read.key === operation.key &&
-    read.invoked_at_us >= (operation.completed_at_us ?? 0);
-  const isLacking = places.some(({ id, has }) => id === leader && !has);
-  if (isLacking && isInLatestTerm(state, leader) && recentOperations(state).some(isMissed)) return "gone";
-  if (places.some(({ has }) => has)) return null;
-  return places.some(({ isTaken }) => isTaken) || state.violations.length > 0 ? "gone" : null;
-}
-
-/**
- * Return the servers that have executed a request twice and the indices of its entries, or null if none has.
- * @param {string} client
- * @param {Operation} operation
- * @param {State} state
- */
-export function secondRun(client, { serial, op, key, value, index }, { violations = [], servers }) {
-  const found = violations.find(({ property, said }) =>
-    property === "exactly_once" && said?.values.client === client && Number(said.values.serial) === serial
-  );
-  if (found) return { ids: found.servers, indices: [found.said?.values.earlier, found.said?.values.index].map(Number) };
-  if (op !== "append" || !value || !violations.some(({ property }) => property === "snapshot")) return null;
-  // A faulty snapshot can contain a command that the log then repeats. Only the values show that.
-  const ids = Object.keys(servers).filter((id) =>
-    Object.values(servers).some(({ kv, last_applied }) =>
-      last_applied >= servers[id].last_applied && kv[key]?.endsWith(value) && servers[id].kv[key] === kv[key] + value
-    )
-  );
-  return ids.length > 0 ? { ids, indices: [index ?? 0] } : null;
-}
-
-/**
  * Return the index at which a write took effect. The answer to a retry comes from a repeated entry, or from none.
  * @param {string} client
  * @param {Operation} operation
@@ -234,65 +144,40 @@ function appliedAt(client, operation, state) {
   return last ? committed?.repeats[last] || last : null;
 }
 
-/** @param {State} state */
-const recentOperations = (state) => Object.values(state.clients).flatMap(({ recent }) => recent);
-
-/**
- * Return whether a read may only look stale. A student's program does not say at which index it has read, so the value
- * of a concurrent write cannot be told from an old one.
- * @param {Operation} read
- * @param {State} state
- */
-const mayBeConcurrent = (read, state) =>
-  read.index === null && read.result !== null && state.linearizable !== "no" &&
-  Object.values(state.clients).flatMap(({ operation, recent }) => [operation, ...recent]).some((one) =>
-    one && one.op !== "get" && one.key === read.key && one.invoked_at_us <= (read.completed_at_us ?? 0) &&
-    (one.outcome !== "ok" || (one.completed_at_us ?? 0) > read.invoked_at_us)
-  );
+/** @param {WrongAnswer} wrong */
+const describeWrong = ({ kind }) =>
+  ({
+    gone: t("was done, and is lost"),
+    disputed: t("was done, but logs disagree"),
+    twice: t("ran twice"),
+    denied: t("refused"),
+    stale: t("stale"),
+    contradicted: t("contradicts another read"),
+  })[kind];
 
 /**
  * @param {string} client
  * @param {Operation} operation
  * @param {State} state
- * @returns {Pick<Outcome, "kind"|"note"|"index">}
+ * @returns {Pick<Outcome, "kind"|"note"|"index"|"wrong">}
  */
 function classify(client, operation, state) {
   const { outcome, op, result, expected } = operation;
-  if (op !== "get" && secondRun(client, operation, state)) return { kind: "twice", note: t("ran twice") };
+  const wrong = wrongAnswerTo(state, client, operation);
+  if (wrong) return { kind: wrong.kind, wrong, index: wrong.indices[0], note: describeWrong(wrong) };
   if (outcome === "pending") {
     return { kind: isRedirected(operation, state) ? "redirected" : "pend", note: pendingNote(operation, state) };
   }
   // A read has no effect, so a timeout leaves nothing uncertain.
   if (outcome === "timeout") return { kind: "unk", note: op === "get" ? t("no answer") : t("outcome unknown") };
-  if (outcome === "refused") {
-    const index = op !== "get" && state.linearizable === "no"
-      ? appliedAt(client, { ...operation, index: null }, state)
-      : null;
-    return { kind: index ? "denied" : "refusal", note: t("refused"), index };
-  }
+  if (outcome === "refused") return { kind: "refusal", note: t("refused") };
   if (op === "cas" && result === false) {
     return { kind: "differs", note: t("was not {value}", { value: expected ?? t("none") }) };
   }
-  if (op === "get") {
-    if (conflictingReads(operation, state).length > 0) {
-      return { kind: "contradicted", note: t("contradicts another read") };
-    }
-    if (operation.stale && !isPossibleAlone(operation, state) && !mayBeConcurrent(operation, state)) {
-      return { kind: "stale", note: t("stale") };
-    }
-    return { kind: "read", note: took(operation) };
-  }
+  if (op === "get") return { kind: "read", note: took(operation) };
   const applied = appliedAt(client, operation, state);
-  const loss = lossOf(client, { ...operation, index: applied }, state);
-  if (loss) {
-    return {
-      kind: loss,
-      index: applied,
-      note: loss === "gone" ? t("was done, and is lost") : t("was done, but logs disagree"),
-    };
-  }
   return {
-    kind: "okk",
+    kind: "ok",
     index: applied,
     note: [applied === null ? "" : t("index {index}", { index: applied }), took(operation)].filter(Boolean).join(", "),
   };

@@ -1,6 +1,6 @@
 // The sides of a partition: whether one has a majority, the script that moves a server to another, and the links that a script leaves.
 
-/** @import { Quorum, State } from "../types/state.js" */
+/** @import { State } from "../types/state.js" */
 
 import { groupsOf, pairsOf } from "./links.js";
 import { informedOf, leaderToAsk } from "./members.js";
@@ -43,37 +43,6 @@ export const reachOf = (state, id) => [
     !there.up || !back.up ? [] : a === id ? [b] : b === id ? [a] : []
   ),
 ];
-
-/**
- * Return a server and those that its messages reach.
- * @param {State} state
- * @param {string} id
- */
-export const hearersOf = (state, id) => [id, ...state.links.flatMap(({ from, to, up }) => up && from === id ? to : [])];
-
-/**
- * Return whether some servers make up each of the quorums.
- * @param {Quorum[]} quorums
- * @param {string[]} ids
- */
-export const isEnough = (quorums, ids) =>
-  quorums.length > 0 && quorums.every(({ voters, needed }) => voters.filter((id) => ids.includes(id)).length >= needed);
-
-/**
- * Return what keeps a leader from a quorum, with the servers that it does have, or null if it has one. It `lacks`
- * listeners if its messages reach too few, and replies if they reach enough but too few can answer.
- * @param {State} state
- * @param {string} id
- * @returns {{lacks: "listeners"|"replies", ids: string[]}|null}
- */
-export function shortReach(state, id) {
-  const { quorums } = state.servers[id];
-  const [listeners, repliers] = [hearersOf, reachOf].map((find) =>
-    find(state, id).filter((one) => state.servers[one].up)
-  );
-  if (!isEnough(quorums, listeners)) return { lacks: "listeners", ids: listeners };
-  return isEnough(quorums, repliers) ? null : { lacks: "replies", ids: repliers };
-}
 
 /**
  * Return the script that moves a server to another side, or that cuts it off if `side` is null. Links between other

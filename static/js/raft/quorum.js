@@ -5,6 +5,7 @@
 
 import { pairId, pairsOf } from "./links.js";
 import { informedOf } from "./members.js";
+import { statusOf } from "./status.js";
 
 /**
  * @typedef {"yes"|"no"|"wait"|"cut"} Stand
@@ -82,24 +83,6 @@ export function votersWho(all, ...answers) {
   ].sort();
 }
 
-/** @param {number} voters */
-const majorityOf = (voters) => Math.floor(voters / 2) + 1;
-
-/**
- * The votes that elect a leader, for the variants in which its quorum is then a different one.
- * @type {Record<string, (voters: number) => number>}
- */
-const VOTES_NEEDED = {
-  elects_with_half: (voters) => Math.ceil(voters / 2),
-  elects_with_all: (voters) => voters,
-  elects_with_three: () => 3,
-  commits_with_two: majorityOf,
-  commits_alone: majorityOf,
-  waits_for_all: majorityOf,
-  own_entries_need_all: majorityOf,
-  older_entries_need_all: majorityOf,
-};
-
 /**
  * Tally the votes of a candidate, or those that elected a leader.
  * @param {State} state
@@ -113,10 +96,9 @@ export function election(state, id) {
   // A candidate has voted for itself, even while the vote is on its way to the disk.
   const isUncounted = role === "candidate" && voted_for === id && !votes.granted.includes(id);
   const all = circles(state, id, isUncounted ? [id, ...votes.granted] : votes.granted, votes.refused);
-  const variant = role === "leader" && state.settings.variant.find((name) => name in VOTES_NEEDED);
-  if (variant) {
-    for (const circle of all) circle.needed = VOTES_NEEDED[variant](circle.stands.size);
-  }
+  // Under some variants, a leader's quorum is not the one that elected it.
+  const needed = statusOf(state).leaders[id]?.votes_needed;
+  for (const [at, circle] of all.entries()) circle.needed = needed?.[at] ?? circle.needed;
   return {
     kind: asks ? "prevote" : "vote",
     asker: id,

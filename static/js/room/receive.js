@@ -81,7 +81,13 @@ function translateViolations(violations) {
 function keyframe(lab, frame) {
   const { playhead, store } = lab;
   translateViolations(frame.state.violations);
-  store.addKeyframe(frame.branch, frame.state, frame.time_us, frame.committed, frame.lamps);
+  store.addKeyframe(
+    frame.branch,
+    { ...frame.state, status: frame.status },
+    frame.time_us,
+    frame.committed,
+    frame.lamps,
+  );
   if (lab.requestedPosition === frame.position) {
     lab.requestedPosition = null;
     // On joining, the keyframe may arrive before the steps that follow it.

@@ -3,12 +3,14 @@
 /** @import { State } from "../types/state.js" */
 /** @import { ViewModel } from "../types/view.js" */
 
-import { availabilityOf, isRunning, isWorking } from "../raft/availability.js";
-import { isEnough } from "../raft/partitions.js";
+import { isRunning } from "../raft/members.js";
+import { statusOf } from "../raft/status.js";
 import { hidesCounts, isInventing, usesPlainWords } from "./view_model.js";
 
 /** The number of committed entries that a follower lacks before the lab offers to explain it. */
 const FAR_BEHIND = 10;
+/** The kinds of trouble in which no leader lasts. */
+const DISRUPTIONS = ["will_disrupt", "disrupts", "late_heartbeats"];
 
 /**
  * Return whether the user may ask. The answer needs a live room, and must not give away that of a question.
@@ -26,10 +28,11 @@ export const mayDiagnose = (vm) =>
  * @param {boolean} isPlaying during playback, entries are uncommitted too briefly to count
  */
 export function looksStalled(state, isPlaying) {
-  const { verdict, informed, group } = availabilityOf(state);
-  if (verdict !== "unknown") return verdict !== "commits";
+  const { availability, trouble } = statusOf(state);
+  if (!availability || availability.verdict === "commits") return false;
+  const { verdict, informed, has_quorum } = availability;
+  if (verdict !== "unknown" || !has_quorum || DISRUPTIONS.includes(trouble?.kind ?? "")) return true;
   const server = state.servers[informed];
-  if (server.role !== "leader" || !isWorking(server) || !isEnough(server.quorums, group)) return true;
   return !isPlaying && (Boolean(server.transfer) || (server.log.entries.at(-1)?.index ?? 0) > server.commit_index);
 }
 
@@ -38,7 +41,7 @@ export function looksStalled(state, isPlaying) {
  * @param {State} state
  */
 export function findLaggard(state) {
-  const { progress, commit_index } = state.servers[availabilityOf(state).informed];
+  const { progress = {}, commit_index } = state.servers[statusOf(state).availability?.informed ?? ""] ?? {};
   return Object.keys(progress).find((id) =>
     isRunning(state.servers[id]) && commit_index - state.servers[id].commit_index >= FAR_BEHIND
   );

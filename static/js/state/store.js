@@ -8,6 +8,7 @@
 
 import { carryCommitted, setCommitted } from "../raft/committed.js";
 import { setLamps } from "../raft/lamps.js";
+import { statusOf } from "../raft/status.js";
 import { withoutReplaced } from "./branches.js";
 import { carryChangeMarker } from "./unchanged.js";
 
@@ -122,6 +123,7 @@ export function applyDelta(state, position, time_us, delta) {
  */
 function applyStep(state, step) {
   const next = applyDelta(state, step.position, step.time_us, step.delta);
+  if (step.status) next.status = { ...statusOf(state), ...step.status };
   carryCommitted(state, next, step.committed);
   setLamps(next, step.lamps);
   return next;

@@ -1,6 +1,6 @@
 // Generated from app/common/wire/diagnosis.py and app/common/wire/server.py by `make frame-types`. Do not edit.
 
-/** @import { Committed, Lamps, Said, State, Step } from "./state.js" */
+/** @import { Committed, Lamps, Said, State, Status, Step } from "./state.js" */
 
 /**
  * The result of a request at some servers.
@@ -159,6 +159,7 @@
  * @property {number} time_us
  * @property {State} state
  * @property {Committed|null} committed
+ * @property {Status} [status]
  * @property {Lamps} [lamps]
  */
 

@@ -1,4 +1,4 @@
-// Generated from app/common/wire/state.py and app/common/wire/metrics.py and app/common/wire/step.py by `make frame-types`. Do not edit.
+// Generated from app/common/wire/state.py and app/common/wire/metrics.py and app/common/wire/step.py and raft_core/status/model.py by `make frame-types`. Do not edit.
 
 /** @typedef {"follower"|"pre_candidate"|"candidate"|"leader"} Role */
 
@@ -360,6 +360,7 @@
  * @property {{[key: string]: Client}} clients
  * @property {Violation[]} violations
  * @property {"yes"|"no"|"unknown"} linearizable
+ * @property {Status} [status] the engine's verdicts, which frames carry beside the state
  */
 
 /**
@@ -583,6 +584,16 @@
  */
 
 /**
+ * The parts of the status that a step has changed. Each replaces the earlier one.
+ * @typedef {object} StatusChange
+ * @property {Availability|null} [availability]
+ * @property {{[key: string]: Leadership}} [leaders]
+ * @property {string[]} [removed]
+ * @property {Trouble|null} [trouble]
+ * @property {WrongAnswer[]} [wrong_answers]
+ */
+
+/**
  * A rest in playback, as a short stretch of simulated time and the real time that it takes.
  * @typedef {object} Rest
  * @property {number} simulated_us
@@ -614,9 +625,93 @@
  * @property {Reading} [metrics]
  * @property {Sample} [sample]
  * @property {CommitChange} [committed]
+ * @property {StatusChange} [status]
  * @property {Lamps} [lamps]
  * @property {number} [max_speed]
  * @property {Rest} [rest]
+ */
+
+/**
+ * Whether a write commits now, after an election or never, if nobody intervenes.
+ *
+ * The verdict counts with the configuration of `informed`, which exchanges messages with `group`. `has_quorum` says
+ * that it leads and that these are enough, and `rivals` could then depose it. A stuck cluster has an `obstacle`, and
+ * `may_have_leader` if it has a leader or votes that could still elect one.
+ * @typedef {object} Availability
+ * @property {"commits"|"elects"|"stuck"|"unknown"} verdict
+ * @property {string} informed
+ * @property {string[]} group
+ * @property {boolean} has_quorum
+ * @property {string[]} rivals
+ * @property {"down"|"disks"|"links"|"logs"|null} obstacle
+ * @property {boolean} may_have_leader
+ */
+
+/**
+ * The votes that a leader needed from each set of voters, and what keeps it from a quorum now.
+ *
+ * It `lacks` listeners if its messages reach too few servers, and replies if too few can answer. `reached` has those.
+ * @typedef {object} Leadership
+ * @property {number[]} votes_needed
+ * @property {"listeners"|"replies"|null} lacks
+ * @property {string[]} reached
+ */
+
+/**
+ * The cause of elections or refusals that repeat, with the `servers` that it concerns.
+ *
+ * The first three kinds are about removed servers that do not know it. `reason` is a voter's objection, as a text's
+ * key and values.
+ * @typedef {object} Trouble
+ * @property {"unaware"|"will_disrupt"|"disrupts"|"no_majority"|"cannot_hear"|"late_heartbeats"|"split_vote"|"refused"|"late_votes"|"log_repair"} kind
+ * @property {string[]} servers
+ * @property {string} leader
+ * @property {number} term
+ * @property {{[key: string]: unknown}|null} reason
+ */
+
+/**
+ * The last write that was confirmed before a stale read began.
+ * @typedef {object} MissedWrite
+ * @property {string} client
+ * @property {number} serial
+ * @property {string} op
+ * @property {string} key
+ * @property {string|null} value
+ * @property {number} index
+ */
+
+/**
+ * A request whose client was told something that is not true.
+ *
+ * A confirmed write is "gone", or only "disputed" while it is still committed on some servers and no newest leader
+ * lacks it. `servers` have lost it, `holders` have it, and on `replaced_on` another entry has its index. A write that
+ * ran "twice" did so on `servers`. A "denied" write was refused, and yet took effect.
+ *
+ * A read is "stale" if no order of the writes explains it. It is "contradicted" if it is impossible only together
+ * with other reads, whose `results` are in order.
+ * @typedef {object} WrongAnswer
+ * @property {string} client
+ * @property {number} serial
+ * @property {"gone"|"disputed"|"twice"|"denied"|"stale"|"contradicted"} kind
+ * @property {number[]} indices
+ * @property {string[]} servers
+ * @property {string[]} holders
+ * @property {string[]} replaced_on
+ * @property {MissedWrite|null} missed
+ * @property {(string|boolean|null)[]} results
+ */
+
+/**
+ * The verdicts on one position. `wrong_answers` covers the clients' recent requests.
+ *
+ * An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
+ * @typedef {object} Status
+ * @property {Availability|null} availability
+ * @property {{[key: string]: Leadership}} leaders
+ * @property {string[]} removed
+ * @property {Trouble|null} trouble
+ * @property {WrongAnswer[]} wrong_answers
  */
 
 export {};

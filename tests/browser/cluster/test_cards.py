@@ -69,7 +69,7 @@ def test_the_request_form_keeps_the_focus_and_its_text_while_the_run_plays(page,
     lab.client.get_by_role("button", name="Other requests").click()
     page.keyboard.type("<b>k")
     lab.play.dispatch_event("click")
-    expect(lab.outcome("x = 2")).to_have_class("okk")
+    expect(lab.outcome("x = 2")).to_have_class("ok")
     page.keyboard.type("ey")
     expect(lab.client.get_by_role("textbox", name="Key")).to_have_value("<b>key")
     expect(lab.client.get_by_role("button", name="Write <b>key = 1")).to_be_visible()

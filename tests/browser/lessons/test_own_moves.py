@@ -50,7 +50,7 @@ def test_an_attack_of_ones_own_reaches_the_goal_and_the_lesson_goes_on(new_conte
     stage.drag_away("S2")
     stage.write()
     lab.page.keyboard.press("Space")
-    expect(lab.client.locator(".okk").last).to_have_attribute("title", re.compile("^index 3"))
+    expect(lab.client.locator(".ok").last).to_have_attribute("title", re.compile("^index 3"))
     lab.page.keyboard.press("Space")
     lab.expect_paused()
     stage.drag("S3", "S2")

@@ -5,7 +5,7 @@
 
 import { classes, html, icon, repeat } from "../../page/html.js";
 import { missedWrite } from "../../raft/harm.js";
-import { abridged, describeWait, describeWrite, isHarmed, outcomesOf, placesOf } from "../../raft/outcomes.js";
+import { abridged, describeWait, describeWrite, isHarmed, outcomesOf } from "../../raft/outcomes.js";
 import { t, tc } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
 
@@ -33,17 +33,17 @@ export function describeRequest(operation) {
  * @param {Outcome} outcome
  * @param {State} state
  */
-export function describeAnswer({ kind, note, client, operation, index }, state) {
+export function describeAnswer({ kind, note, operation, wrong }, state) {
   if (kind === "pend" || kind === "redirected") {
     return operation.server ? describeWait(operation, state) : tc("client", "waits");
   }
   if (kind === "disputed") {
-    const [place, other] = placesOf(client, operation, index ?? 0, state).filter(({ isLost }) => isLost);
-    return place && !other ? t("OK, but lost on {id}", { id: place.id }) : t("OK, but disputed");
+    const [id, other] = wrong?.servers ?? [];
+    return id && !other ? t("OK, but lost on {id}", { id }) : t("OK, but disputed");
   }
   const value = abridged(String(operation.result ?? t("none")));
   return {
-    okk: t("OK"),
+    ok: t("OK"),
     unk: t("no answer"),
     refusal: t("refused"),
     denied: t("refused, but done"),
@@ -87,7 +87,7 @@ function mostImportant(outcomes, wrong) {
 /** @param {Outcome} outcome */
 function mark(outcome) {
   if (isHarmed(outcome)) return icon("alert");
-  return outcome.kind === "pend" ? html`<i class="spin"></i>` : outcome.kind === "okk" && icon("check");
+  return outcome.kind === "pend" ? html`<i class="spin"></i>` : outcome.kind === "ok" && icon("check");
 }
 
 /**

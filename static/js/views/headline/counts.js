@@ -55,14 +55,14 @@ function countVotes(state, asker) {
 }
 
 /**
- * Describe the copies of the request that a leader can commit next. Return null while the first reply can still come.
+ * Describe the copies of a leader's newest request, as its meter does. Return null while the first reply can still come.
  * @param {State} state
  * @param {string} id
  */
 function countCopies(state, id) {
   const { log, commit_index, blocked_entries, progress } = state.servers[id];
   const open = log.entries.filter(({ index, kind }) => index > commit_index && kind !== "noop");
-  const entry = open.find(({ index }) => index > commit_index + blocked_entries) ??
+  const entry = open.findLast(({ index }) => index > commit_index + blocked_entries) ??
     open.find(({ index }) => index > committedIndex(state)) ?? open[0];
   // An imported log does not say what its leader knows.
   if (!entry || Object.keys(progress).length === 0) return null;

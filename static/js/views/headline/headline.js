@@ -5,11 +5,10 @@
 /** @import { News } from "./news.js" */
 /** @import { Situation } from "./situation.js" */
 
-import { button } from "../../page/buttons.js";
 import { html, render } from "../../page/html.js";
 import { findLaggard, looksStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { changeMarker } from "../../state/unchanged.js";
-import { hidesCounts, isFreePlay } from "../../state/view_model.js";
+import { hidesCounts } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { describeAlarm, harmNews } from "./alarm.js";
 import { createNewsFinder } from "./news.js";
@@ -33,11 +32,8 @@ const PROJECTOR_STAY_MS = 2000;
  * @param {Send} send
  * @param {() => void} explain
  */
-function headline({ says, hasWhy, viewpoint, verdict, remedies, question }, second, send, explain) {
+function headline({ says, hasWhy, viewpoint, verdict, question }, second, send, explain) {
   const showAll = () => send({ type: "viewpoint", server: null });
-  const offers = remedies.map(({ label, script }) =>
-    button(label, () => send({ type: "directive", text: script }), { look: "sm" })
-  );
   const diagnose = () => send({ type: "open_diagnosis" });
   return html`
     <p>${says}</p>
@@ -45,8 +41,7 @@ function headline({ says, hasWhy, viewpoint, verdict, remedies, question }, seco
     <button type="button" ?hidden="${!viewpoint}" @click="${showAll}">${t("Show everything")}</button>
     <div class="situation" data-verdict="${verdict}" ?hidden="${second === null}">
       ${second}${question !== "" &&
-        html`${" "}<button type="button" @click="${diagnose}">${question}</button>`}${offers.length > 0 &&
-        html`<span class="remedies">${offers}</span>`}
+        html`${" "}<button type="button" @click="${diagnose}">${question}</button>`}
     </div>
   `;
 }
@@ -101,10 +96,8 @@ export function createHeadline(root, send, announce) {
     if (drawn.viewpoint) document.body.dataset.viewpoint = drawn.viewpoint;
     else delete document.body.dataset.viewpoint;
     const focused = root.querySelector(":focus");
-    const { wordings, remedies } = drawn;
-    // If the remedies do not fit, the wordings are tried again without them.
-    for (const [at, second] of [...wordings, ...(remedies.length > 0 ? wordings : []), null].entries()) {
-      render(headline(at < wordings.length ? drawn : { ...drawn, remedies: [] }, second, send, explain), root);
+    for (const second of [...drawn.wordings, null]) {
+      render(headline(drawn, second, send, explain), root);
       if (shrinkToFit(root, second === null ? [...SCALES, ...LAST_SCALES] : SCALES)) break;
     }
     if (focused?.getClientRects().length === 0) root.parentElement?.focus();
@@ -151,12 +144,11 @@ export function createHeadline(root, send, announce) {
    * @param {State} state
    */
   function nextSituation(vm, state) {
-    const { servers, links, settings, messages } = state;
+    const { servers, status, settings } = state;
     const now = [
       changeMarker(servers),
-      links,
+      status,
       settings,
-      messages.length === 0,
       vm.viewpoint,
       vm.shown,
       hidesCounts(vm),
@@ -169,7 +161,7 @@ export function createHeadline(root, send, announce) {
     const isTrouble = (/** @type {Situation} */ { verdict }) => verdict === "stuck" || verdict === "disrupted";
     if (situation && isTrouble(situation) !== isTrouble(next) && next.verdict !== "unknown") announce(next.wordings[0]);
     // A frame has no room for the answer.
-    const mayAsk = vm.position > 0 && mayDiagnose(vm) && !next.remedies && document.body.matches(".lab:not(#compact)");
+    const mayAsk = vm.position > 0 && mayDiagnose(vm) && document.body.matches(".lab:not(#compact)");
     if (mayAsk && looksStalled(state, vm.playing)) return { ...next, question: t("Why no progress?") };
     const id = mayAsk && !vm.playing && findLaggard(state);
     return id ? { ...next, question: t("Why is {id} behind?", { id }) } : next;
@@ -186,7 +178,6 @@ export function createHeadline(root, send, announce) {
       const lines = {
         question: "",
         ...second,
-        remedies: (isFreePlay(vm) && second.remedies) || [],
         says: shown.isHarm ? shown.says.replaceAll(" = ", "\u00a0=\u00a0") : shown.says,
         alarming: shown.alarming,
         hasWhy: shown.position > 0 && (vm.shown?.has("inspector") ?? true),

@@ -1,10 +1,10 @@
 // Describes the last event that mattered in one sentence, or the current step while the user steps through the run by hand.
 
-/** @import { Command, Entry, Event, Server, State } from "../../types/state.js" */
+/** @import { Entry, Event, Server, State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Item } from "./news_index.js" */
 
-import { committedIndex } from "../../raft/committed.js";
+import { committedEntry, committedIn, committedIndex } from "../../raft/committed.js";
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { describeEvent, describeTraffic, narrate, sentenceOf } from "../../raft/narrate.js";
 import { list } from "../../words/punctuation.js";
@@ -67,17 +67,6 @@ function logEnd(state, id) {
 function hasOpenRequest(leader) {
   const last = leader?.log.entries.at(-1);
   return leader && last && last.kind !== "noop" && last.term === leader.term && last.index > leader.commit_index;
-}
-
-/**
- * Return whether the next command that a server applies is a compare-and-set that fails.
- * @param {Entry} entry
- * @param {Server} [server]
- */
-function hasNoEffect({ data }, server) {
-  const { op, key, expected } = /** @type {Command} */ (data);
-  if (op !== "cas" || !server || server.unknown || server.last_applied < server.commit_index) return false;
-  return (server.kv[key] ?? null) !== (expected ?? null);
 }
 
 /**
@@ -195,7 +184,8 @@ function describe({ step, drag, followsFailure }, event, run) {
       if (entries.length > 1) return sentenceOf(event, { indices: t("{n:command|commands}", { n: entries.length }) });
       if (entries.length > 0) {
         const says = sentenceOf(event, { indices: fullText(entries[0]) });
-        const isVoid = hasNoEffect(entries[0], previous?.servers[id]);
+        const committed = state && committedIn(state);
+        const isVoid = committed && committedEntry(committed, entries[0].index)?.failed;
         return isVoid ? `${says} ${t("The condition is false, so nothing changes.")}` : says;
       }
       return null;

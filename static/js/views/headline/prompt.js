@@ -2,8 +2,7 @@
 
 /** @import { State } from "../../types/state.js" */
 
-import { isRunning, isWorking } from "../../raft/availability.js";
-import { leaderToAsk } from "../../raft/members.js";
+import { isRunning, isWorking, leaderToAsk } from "../../raft/members.js";
 import { t } from "../../words/translate.js";
 
 /**

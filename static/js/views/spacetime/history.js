@@ -269,10 +269,12 @@ function takeEvent(history, event, at) {
  * @param {Step} step
  * @param {Mark} at
  */
-function markStaleReads(history, { events, delta }, at) {
+function markStaleReads(history, { events, delta, status }, at) {
   for (const event of events) {
     if (event.kind !== "ClientCompleted" || !event.server) continue;
-    if (delta.clients?.[event.client]?.recent[0]?.stale) history.lives.get(event.server)?.staleReads.push(at);
+    const serial = delta.clients?.[event.client]?.recent[0]?.serial;
+    const wrong = status?.wrong_answers?.find((one) => one.client === event.client && one.serial === serial);
+    if (wrong?.kind === "stale") history.lives.get(event.server)?.staleReads.push(at);
   }
 }
 

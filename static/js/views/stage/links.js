@@ -10,7 +10,7 @@
 import { linkNote } from "../../input/menus.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { groupsOf, pairId, pairsOf } from "../../raft/links.js";
-import { isRemoved } from "../../raft/members.js";
+import { isRemoved } from "../../raft/status.js";
 import { t } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
 import { createJoin } from "../keyed.js";

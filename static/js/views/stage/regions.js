@@ -7,8 +7,9 @@
 
 import { setAttribute, svg } from "../../page/elements.js";
 import { groupsOf } from "../../raft/links.js";
-import { informedOf, isRemoved, MANUAL_FAILOVER, rivalConfigurations } from "../../raft/members.js";
+import { informedOf, MANUAL_FAILOVER, rivalConfigurations } from "../../raft/members.js";
 import { countVoters, reachOf } from "../../raft/partitions.js";
+import { isRemoved } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesCounts } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";

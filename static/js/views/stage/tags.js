@@ -8,14 +8,8 @@
 /** @import { Meter } from "./meter.js" */
 /** @import { Audience, Size } from "./sizes.js" */
 
-import {
-  changeInProgress,
-  isRemoved,
-  MANUAL_FAILOVER,
-  membershipStatus,
-  rivalConfigurations,
-} from "../../raft/members.js";
-import { shortReach } from "../../raft/partitions.js";
+import { changeInProgress, MANUAL_FAILOVER, membershipStatus, rivalConfigurations } from "../../raft/members.js";
+import { isRemoved, shortReach } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
 import { hidesCounts, isAsking, isInventing, usesPlainWords } from "../../state/view_model.js";

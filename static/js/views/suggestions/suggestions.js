@@ -6,7 +6,7 @@
 import { classes, html, icon, mount, render } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";
 import { loadPreference, save } from "../../page/shell.js";
-import { availabilityOf } from "../../raft/availability.js";
+import { statusOf } from "../../raft/status.js";
 import { groupsOf } from "../../raft/links.js";
 import { leaderOf, leadersOf } from "../../raft/members.js";
 import { changeMarker } from "../../state/unchanged.js";
@@ -48,7 +48,7 @@ export function prerequisiteOf(id, state, isBegun) {
     const isLeaderAway = leadersOf(state).some(([leader]) => !groupsOf(state)[0].includes(leader));
     return isLeaderAway ? null : t("Try: drag the servers back together.");
   }
-  if (availabilityOf(state).verdict === "stuck") {
+  if (statusOf(state).availability?.verdict === "stuck") {
     const isAnyDown = Object.values(state.servers).some(({ up }) => !up);
     return isAnyDown
       ? t("Try: click a server that is down, and restart it.")

@@ -4,8 +4,8 @@
 /** @import { ViewModel } from "../../types/view.js" */
 
 import { groupsOf } from "../../raft/links.js";
-import { isRemoved, leaderOf, leadersOf } from "../../raft/members.js";
-import { shortReach } from "../../raft/partitions.js";
+import { leaderOf, leadersOf } from "../../raft/members.js";
+import { isRemoved, shortReach } from "../../raft/status.js";
 import { readFromTab } from "../../page/tab_storage.js";
 import { createFold } from "../fold.js";
 

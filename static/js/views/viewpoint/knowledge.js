@@ -91,6 +91,7 @@ export function stateSeenBy(state, id, heard) {
     messages: [],
     clients: {},
     violations: [],
+    status: undefined,
     linearizable: "unknown",
   };
 }

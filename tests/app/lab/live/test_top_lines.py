@@ -1,11 +1,13 @@
 """The two lines above the cluster, for the frames of real runs."""
 
 from itertools import groupby
+from pathlib import Path
 
 import pytest
 
 from tests.app.telling import broadcast_of, told
 
+CASES = Path(__file__).parents[3] / "cases"
 FIVE = "cluster S1 S2 S3 S4 S5 seed=1"
 LED = f"{FIVE}\ntimeout S1; run 100ms\n"
 TYPED = """cluster S1 S2 S3 timers=manual
@@ -119,3 +121,49 @@ def test_only_a_wiped_disk_is_called_empty():
 def test_the_first_line_says_what_to_do_only_if_nothing_else_can_happen():
     said = lines(TYPED + "timeout S3; settle", role="control", live=True)
     assert [text.endswith("click a server and time it out.") for text in said] == [False, False, True]
+
+
+def end_of(case, **view):
+    """Return all that the lab says at the end of a script in `tests/cases`."""
+    [[*_, end]] = told([broadcast_of((CASES / case).read_text())[1]], **view)
+    return end
+
+
+def test_a_stale_read_is_marked_however_many_requests_follow_the_write():
+    end = end_of("status/stale-read-after-many-writes.raft")
+    assert end["first"] == "A client read x = none after x = 1 was confirmed."
+    assert end["answers"][0] == "Read x locally: none, stale"
+
+
+def test_a_server_that_committed_its_removal_stays_removed_and_deposes_nobody():
+    end = end_of("status/removed-server-may-depose.raft", names={})
+    assert "S1" not in end["second"]
+    # Only a removed server has this note.
+    assert "still running" in end["tags"]["S1"]
+
+
+def test_the_count_names_a_leaders_newest_write():
+    assert "x=3" in end_of("status/headline-wrong-write.raft")["first"]
+
+
+def test_a_missing_majority_comes_before_a_removed_server():
+    script = """cluster S1 S2 S3
+    timeout S1; run 500ms; client c1 put x 1; run 100ms; crash S2; remove S2; run 500ms
+    crash S1; restart S2; client c1 put x 2; run 5s"""
+    said = lines(script, "second")
+    assert said[-1] == "Only 1 of 2 is up, and a majority is 2. No leader can be elected."
+    assert "depose" not in " ".join(said)
+
+
+def test_a_read_of_a_write_that_is_pending_is_stale_neither_in_the_headline_nor_on_the_card():
+    script = f"""{FIVE} timers=manual
+    timeout S1; settle; client c1 put x 1; settle; heartbeat S1; settle; isolate S5
+    client c1 put x 2; settle; partition S1 | S2 S3 S4 S5; client c2 put x 1 to=S1; client c3 get x to=S5 read=local"""
+    [[*_, end]] = told([broadcast_of(script)[1]])
+    assert end["answers"][0] == "Read x locally: 1"
+    assert "stale" not in " ".join([end["first"], *end["narration"]])
+
+
+def test_the_commit_of_a_compare_and_set_says_if_it_changes_nothing():
+    said = lines(LED + "client c1 put x 1; run 100ms; client c1 cas x 1 2; run 100ms; client c1 cas x 1 3; run 100ms")
+    assert ["nothing changes" in text for text in said if "committed" in text] == [False, False, True]

@@ -8,52 +8,34 @@ import re
 import subprocess
 import sys
 from collections import Counter
-from dataclasses import astuple
+from dataclasses import asdict
 from pathlib import Path
 from random import Random
 
 import pytest
 
-from raft_core.diagnosis.reach import reach_of, working_servers
-from raft_core.diagnosis.timing import timing_of
 from raft_core.event import BecameLeader, ClientCompleted, MessageDelivered
 from raft_core.ids import SERVER_NAMES, server_number
 from raft_core.script import parse, parse_directive
 from raft_core.session import Session
+from raft_core.status.history import StatusHistory
 from raft_core.trace.document import state_document
+from tests.status.random_runs import SERVERS, random_fault
 
 SCRIPT = Path(__file__).parents[1] / "js" / "fixtures" / "availability.js"
-SERVERS = ("S1", "S2", "S3", "S4", "S5")
-OPTIONS = ("", "", "pre_vote=on", "check_quorum=on", "pre_vote=on check_quorum=on", "snapshot_every=3")
+OPTIONS = (
+    "",
+    "",
+    "pre_vote=on",
+    "check_quorum=on",
+    "pre_vote=on check_quorum=on",
+    "snapshot_every=3",
+    "leader_stickiness=on",
+)
 OWN_TIMES = ("link S1-S2 latency=600ms", "disk S3 fsync=150ms", "timer S4 election_timeout=3s..5s", "clock S5 rate=1.1")
-SEEDS = 18
+SEEDS = 21
 FAULTS_PER_RUN = 12
 TRIAL_US = 60_000_000
-
-
-def random_directive(random):
-    one, other = random.sample(SERVERS, 2)
-    order = random.sample(SERVERS, 5)
-    split = random.randint(1, 2)
-    return random.choice(
-        (
-            *[f"crash {one}", f"restart {one}", f"cut {one}>{other}"] * 3,
-            *["heal", "client c1 put x 1", f"partition {' '.join(order[:split])} | {' '.join(order[split:])}"] * 2,
-            f"cut {one}-{other}",
-            f"isolate {one}",
-            "; ".join(f"cut {source}>{one}" for source in SERVERS if source != one),
-            f"pause {one}",
-            f"resume {one}",
-            f"disk {one} {random.choice(('hang', 'full'))}",
-            f"link {one}-{other} loss=50%",
-            f"timeout {one}",
-            f"remove {one}",
-            "add S6",
-            "add S6 as=learner",
-            f"reconfigure {' '.join(order[:3])}",
-            f"reconfigure {' '.join(order[:2])} S6",
-        )
-    )
 
 
 def moments(seed):
@@ -69,7 +51,7 @@ def moments(seed):
         while session.advance(branch, until_us):
             pass
         yield session, branch.last_position
-        for line in random_directive(random).split("; "):
+        for line in random_fault(random).split("; "):
             session.intervene(branch, parse_directive(line))
 
 
@@ -106,15 +88,6 @@ def check_line(said, events, world):
         assert (int(count[1]), int(count[2])) in [(len(some & up), len(some)) for some in voters]
 
 
-def check_model(said, world):
-    """Compare the browser's reach and timing with those of the diagnosis."""
-    working = working_servers(world)
-    assert said["reach"] == {
-        SERVER_NAMES[one]: [SERVER_NAMES[other] for other in reach_of(world, one)] for one in working
-    }
-    assert not working or tuple(said["timing"]) == astuple(timing_of(world))
-
-
 def check_labels(said, events, world):
     for name, short in said["leaders"].items():
         if short is None:
@@ -143,13 +116,20 @@ def test_the_lab_says_truly_whether_writes_can_commit():
     cases = [case for seed in range(SEEDS) for case in list(moments(seed))]
     worlds = [session.timeline.world(session.main, position) for session, position in cases]
     command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", SCRIPT]
-    states = json.dumps([state_document(world, [], "yes") for world in worlds])
+    statuses = [
+        StatusHistory(world, each.checks(each.main)).latest for (each, _), world in zip(cases, worlds, strict=True)
+    ]
+    states = json.dumps(
+        [
+            state_document(world, [], "yes") | {"status": asdict(status)}
+            for world, status in zip(worlds, statuses, strict=True)
+        ]
+    )
     output = subprocess.run(command, input=states, capture_output=True, text=True, check=True).stdout
     seen = Counter()
     for (session, position), world, said in zip(cases, worlds, json.loads(output), strict=True):
         events = try_writes(session, position)
         try:
-            check_model(said, world)
             check_line(said, events, world)
             check_labels(said, events, world)
         except AssertionError as error:

@@ -1,0 +1,147 @@
+"""The status of a branch at each position. Each part is judged again only after a step that can change it."""
+
+from bisect import bisect_right
+from collections.abc import Collection, Sequence
+from copy import copy
+from dataclasses import fields, replace
+from typing import Final
+
+from raft_core import event as happened
+from raft_core.check import Checks, Finding
+from raft_core.diagnosis.reach import leaders_of
+from raft_core.diagnosis.removal import removed_servers
+from raft_core.ids import ServerId
+from raft_core.sim.step import Step
+from raft_core.sim.world import World
+from raft_core.status.answers import Answers
+from raft_core.status.availability import AvailabilityJudge, find_late_senders, judge_leadership
+from raft_core.status.connections import Connections
+from raft_core.status.model import Status, WrongAnswer, names_of
+from raft_core.status.trouble import ATTEMPTS, Attempts, find_unaware
+
+ROLES: Final = frozenset(
+    {
+        happened.RoleChanged,
+        happened.ConfigurationAppended,
+        happened.ConfigurationRestored,
+        happened.SnapshotInstalled,
+        happened.TransferEnded,
+        happened.DiskWiped,
+        happened.ServerCrashed,
+        happened.ServerRestarted,
+    }
+)
+"""The events that can change the status of any cluster."""
+TERMS: Final = frozenset({happened.TermChanged, happened.VoteGranted})
+LOGS: Final = frozenset(
+    {happened.EntriesAppended, happened.EntriesTruncated, happened.CommitAdvanced, happened.EntriesApplied}
+)
+RELEVANT: Final = ROLES | TERMS | LOGS | ATTEMPTS
+FIELDS: Final = tuple(field.name for field in fields(Status))
+ROUTINE_VERBS: Final = frozenset({"client", "timeout", "deliver", "heartbeat"})
+"""The directives that are neither a fault nor a repair."""
+
+
+class StatusHistory:
+    """The statuses of a branch, starting with the world at position 0.
+
+    For an imported log, `shown_findings` is the growing list of the findings that the log gives evidence for.
+    """
+
+    def __init__(self, start: World, checks: Checks, shown_findings: Sequence[Finding] | None = None) -> None:
+        self._shown_findings = shown_findings
+        self._answers = Answers(checks.committed_machine.values.copy())
+        self._attempts = Attempts()
+        self._connections = Connections(start)
+        self._depends_on_logs = self._depends_on_messages = True
+        self.latest = self._judge_cluster(start, checks, [])
+        self._positions = [0]
+        self._statuses = {0: self.latest}
+
+    def fork(self, world: World) -> "StatusHistory":
+        """Return the history of a new branch that starts at one of this branch's worlds."""
+        twin = copy(self)
+        twin._answers = self._answers.fork(world)
+        twin._attempts = self._attempts.fork(world.position)
+        twin._connections = Connections(world)
+        twin._depends_on_messages = True
+        twin.latest = self.at(world.position)
+        twin._positions = self._positions[: bisect_right(self._positions, world.position)]
+        twin._statuses = {position: self._statuses[position] for position in twin._positions}
+        return twin
+
+    def at(self, position: int) -> Status:
+        """Return the status at a position."""
+        return self._statuses[self._positions[bisect_right(self._positions, position) - 1]]
+
+    def changes_at(self, position: int) -> dict[str, object] | None:
+        """Return the fields of the status that the step at a position has changed, or None if there are none."""
+        status = self._statuses.get(position)
+        if status is None:
+            return None
+        before = self.at(position - 1)
+        return {name: getattr(status, name) for name in FIELDS if getattr(status, name) != getattr(before, name)}
+
+    def add(self, world: World, step: Step, checks: Checks, unknown_logs: Collection[ServerId] = ()) -> None:
+        """Judge the branch's newest step, which `checks` has seen."""
+        kinds = RELEVANT.intersection(map(type, step.events))
+        has_requests = world.clients != self._answers.clients
+        is_imported = self._shown_findings is not None
+        if not (kinds or has_requests or step.cause.intervention or self._depends_on_messages or is_imported):
+            return
+        if has_requests:
+            self._answers.add(world, is_linearizable=not (checks.findings or is_imported))
+        wrong = self._list_wrong_answers(world, checks, unknown_logs, is_wipe=happened.DiskWiped in kinds)
+        if self._note_change(world, step, kinds):
+            status = self._judge_cluster(world, checks, wrong)
+        elif wrong != self.latest.wrong_answers:
+            status = replace(self.latest, wrong_answers=wrong)
+        else:
+            return
+        if status != self.latest:
+            self.latest = self._statuses[step.position] = status
+            self._positions.append(step.position)
+
+    def _note_change(self, world: World, step: Step, kinds: frozenset[type]) -> bool:
+        """Record a step's faults and elections, and return whether the cluster must be judged again."""
+        verb = step.cause.directive.partition(" ")[0]
+        is_changed = (verb and verb not in ROUTINE_VERBS) or world.network is not self._connections.network
+        if is_changed or happened.ServerCrashed in kinds:
+            self._connections = Connections(world)
+            self._attempts.changes.append(step.position)
+        elif verb == "timeout":
+            self._attempts.timeouts.append(step.position)
+        if kinds & ATTEMPTS:
+            self._attempts.add(step)
+        return bool(is_changed or self._depends_on_messages or (kinds if self._depends_on_logs else kinds - LOGS))
+
+    def _judge_cluster(self, world: World, checks: Checks, wrong: list[WrongAnswer]) -> Status:
+        removed = removed_servers(world)
+        leaders = {server.node.name: judge_leadership(world, server.node) for server in leaders_of(world)}
+        nodes = [server.node for server in world.members() if server.up]
+        self._depends_on_logs = any(node.configuration_index > node.commit_index for node in nodes)
+        self._depends_on_messages = False
+        if self._shown_findings is not None:
+            return Status(None, leaders, names_of(removed), None, wrong)
+        availability = AvailabilityJudge(world, self._connections, removed).judge()
+        trouble = None
+        # A stuck cluster has its obstacle. A student's program may have causes of its own.
+        if availability.verdict != "stuck" and world.external is None:
+            trouble = find_unaware(world, removed, availability) if removed else None
+            trouble = trouble or self._attempts.find_trouble(world, checks)
+        if trouble or not availability.has_quorum or world.settings.variant:
+            self._depends_on_logs = True
+            self._depends_on_messages = availability.verdict == "unknown" and bool(find_late_senders(world))
+        return Status(availability, leaders, names_of(removed), trouble, wrong)
+
+    def _list_wrong_answers(
+        self, world: World, checks: Checks, unknown_logs: Collection[ServerId], *, is_wipe: bool
+    ) -> list[WrongAnswer]:
+        reads, before = self._answers.list_wrong_reads(), self.latest.wrong_answers
+        shown = checks.findings if self._shown_findings is None else self._shown_findings
+        findings = [each for each in shown if each.property != "liveness"] if shown else []
+        is_raft = not world.settings.variant and world.external is None and self._shown_findings is None
+        # Raft loses no write without a violation, unless disks are wiped.
+        if is_raft and not (findings or before or is_wipe):
+            return reads
+        return [*reads, *self._answers.list_wrong_writes(world, checks, findings, before, unknown_logs)]

@@ -1,0 +1,127 @@
+"""The parts of a run's status. They are sent to browsers as they are, so they refer to servers by name."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import Any, Literal, TypeAlias
+
+from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.machine import Command
+
+Verdict: TypeAlias = Literal["commits", "elects", "stuck", "unknown"]
+Obstacle: TypeAlias = Literal["down", "disks", "links", "logs"]
+
+
+@dataclass(slots=True, frozen=True)
+class Availability:
+    """Whether a write commits now, after an election or never, if nobody intervenes.
+
+    The verdict counts with the configuration of `informed`, which exchanges messages with `group`. `has_quorum` says
+    that it leads and that these are enough, and `rivals` could then depose it. A stuck cluster has an `obstacle`, and
+    `may_have_leader` if it has a leader or votes that could still elect one.
+    """
+
+    verdict: Verdict
+    informed: str
+    group: list[str]
+    has_quorum: bool = False
+    rivals: list[str] = field(default_factory=list)
+    obstacle: Obstacle | None = None
+    may_have_leader: bool = True
+
+
+@dataclass(slots=True, frozen=True)
+class Leadership:
+    """The votes that a leader needed from each set of voters, and what keeps it from a quorum now.
+
+    It `lacks` listeners if its messages reach too few servers, and replies if too few can answer. `reached` has those.
+    """
+
+    votes_needed: list[int]
+    lacks: Literal["listeners", "replies"] | None
+    reached: list[str]
+
+
+@dataclass(slots=True, frozen=True)
+class Trouble:
+    """The cause of elections or refusals that repeat, with the `servers` that it concerns.
+
+    The first three kinds are about removed servers that do not know it. `reason` is a voter's objection, as a text's
+    key and values.
+    """
+
+    kind: Literal[
+        "unaware",
+        "will_disrupt",
+        "disrupts",
+        "no_majority",
+        "cannot_hear",
+        "late_heartbeats",
+        "split_vote",
+        "refused",
+        "late_votes",
+        "log_repair",
+    ]
+    servers: list[str]
+    leader: str = ""
+    term: int = 0
+    reason: dict[str, Any] | None = None
+
+
+@dataclass(slots=True, frozen=True)
+class MissedWrite:
+    """The last write that was confirmed before a stale read began."""
+
+    client: str
+    serial: int
+    op: str
+    key: str
+    value: str | None
+    index: int
+
+
+@dataclass(slots=True, frozen=True)
+class WrongAnswer:
+    """A request whose client was told something that is not true.
+
+    A confirmed write is "gone", or only "disputed" while it is still committed on some servers and no newest leader
+    lacks it. `servers` have lost it, `holders` have it, and on `replaced_on` another entry has its index. A write that
+    ran "twice" did so on `servers`. A "denied" write was refused, and yet took effect.
+
+    A read is "stale" if no order of the writes explains it. It is "contradicted" if it is impossible only together
+    with other reads, whose `results` are in order.
+    """
+
+    client: str
+    serial: int
+    kind: Literal["gone", "disputed", "twice", "denied", "stale", "contradicted"]
+    indices: list[int] = field(default_factory=list)
+    servers: list[str] = field(default_factory=list)
+    holders: list[str] = field(default_factory=list)
+    replaced_on: list[str] = field(default_factory=list)
+    missed: MissedWrite | None = None
+    results: list[str | bool | None] = field(default_factory=list)
+
+
+@dataclass(slots=True, frozen=True)
+class Status:
+    """The verdicts on one position. `wrong_answers` covers the clients' recent requests.
+
+    An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
+    """
+
+    availability: Availability | None
+    leaders: dict[str, Leadership]
+    removed: list[str]
+    trouble: Trouble | None
+    wrong_answers: list[WrongAnswer]
+
+
+def names_of(servers: Iterable[ServerId]) -> list[str]:
+    """Return the names of some servers, in order."""
+    return [SERVER_NAMES[server] for server in sorted(servers)]
+
+
+def is_reported_stale(wrong_answers: Iterable[WrongAnswer], read: Command) -> bool:
+    """Return whether a request is among the wrong answers as a stale read."""
+    wanted = "stale", read.client_id, read.serial_number
+    return any((each.kind, each.client, each.serial) == wanted for each in wrong_answers)

@@ -267,6 +267,10 @@ questions:
     - should a heartbeat or an empty AppendEntries truncate the log
     - an old, duplicated or out-of-order AppendEntries deleted entries
     - the last index of a follower is greater than the leader's
+  late-reply:
+    - a stale or outdated AppendEntries response arrives at the leader
+    - acknowledgements arrive out of order, and matchIndex goes backwards
+    - how to update matchIndex and nextIndex when an old RPC returns
   follower-returns:
     - what happens when a follower crashes and later rejoins
     - how does a lagging node get the entries that it missed while it was offline

@@ -1,7 +1,7 @@
 # Other ways to ask in Simplified Chinese, which are indexed together with the English ones. They are model-made.
 ideas:
   majorities: [法定人数怎么计算, 为什么两个多数派一定有交集, 网络分区后少数派还能写入吗]
-  terms: [任期号有什么作用, 任期什么时候增加, 怎么发现过期的领导者和消息]
+  terms: [任期号有什么作用, 任期什么时候增加, 任期号有最大值吗, 怎么发现过期的领导者和消息]
   elections: [选主的流程是怎样的, 三种角色之间如何转换, 同一任期会选出两个领导者吗]
   timeouts: [选举超时为什么要随机化, 广播时间和平均故障间隔的关系, 所有节点超时相同会怎样]
   log-matching: [日志复制如何保证一致性, 索引和任期相同为什么内容就相同, 日志可以有空洞吗]
@@ -37,6 +37,7 @@ questions:
   failover-time: [心跳间隔和选举超时怎么配置, 主节点宕机后多久恢复服务, 重新选主太慢]
   conflicting-entries: [日志不一致如何修复, 同一位置的日志不同, 跟随者什么时候截断日志]
   follower-has-more: [跟随者的日志比领导者多, 心跳会截断多余日志吗, 乱序的请求删掉了日志]
+  late-reply: [领导者收到过期的追加日志响应, 旧的 AppendEntries 回复延迟到达, 响应乱序导致 matchIndex 回退, 旧的 RPC 返回后怎么更新 matchIndex]
   follower-returns: [从节点宕机恢复后如何同步数据, 落后的节点怎么补日志, 跟随者挂了再启动怎么追日志, 跟随者不响应会一直重试吗]
   committed-and-applied: [commitIndex 和 lastApplied 的区别, 什么时候给客户端返回成功, 应用进度落后于提交]
   crash-after-commit: [领导者提交后还没通知就宕机, 已返回成功的数据会丢吗, 新领导者怎么知道哪些已提交]

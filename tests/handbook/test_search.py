@@ -90,6 +90,22 @@ def test_contractions_product_names_and_word_order_do_not_mislead():
     assert {query: re.split("[/=]", hits[0]["path"])[-1] for query, hits in results.items()} == expected
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("tag", "query", "page", "answer"),
+    [
+        ("en", "is there a maximum term number, what happens when it overflows", "terms", "no maximum term"),
+        ("en", "leader gets a delayed reply to an old AppendEntries, what should it do", "late-reply", "ignores"),
+        ("zh-CN", "任期号会溢出吗", "terms", "没有上限"),
+        ("zh-CN", "领导者收到旧的 AppendEntries 的延迟回复怎么办", "late-reply", "忽略"),
+    ],
+)
+def test_the_first_result_quotes_the_answer(tag, query, page, answer):
+    first = search([query], tag)[query][0]
+    assert first["path"].endswith(f"/{page}")
+    assert answer in first["excerpt"]
+
+
 @pytest.mark.parametrize("name", ["wordings.yaml", "wordings.zh-CN.yaml"])
 def test_wordings_belong_to_existing_items_and_only_a_scenario_may_have_none(name):
     book, wordings = handbook(), yaml.safe_load((FOLDER / name).read_text(encoding="utf-8"))

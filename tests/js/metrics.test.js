@@ -42,6 +42,11 @@ Deno.test("a line has a gap without a value, which a sparse line bridges while i
   assert.deepEqual(periodsOf(samples, "S1").map(Object.values), [[0, 2, "leader"], [2, 3, "silent"], [3, 4, "leader"]]);
 });
 
+Deno.test("a leader has a period for each of its terms", () => {
+  const periods = periodsOf(samplesOf([0, 0, 0, "silent"]), "S1", (_, index) => [1, 1, 2, 2][index]);
+  assert.deepEqual(periods.map(Object.values), [[0, 1, "leader", 1], [1, 2, "leader", 2], [2, 3, "silent"]]);
+});
+
 Deno.test("a scale is round, hides noise, and is not flattened by a follower that catches up", () => {
   const top = (/** @type {string} */ name, /** @type {number[]} */ values) =>
     topOf(chart[name], [lineOf(chart[name], samplesOf(values), "S1")]);

@@ -12,7 +12,7 @@ import { lookOf, namesOf, plotOf } from "./plot.js";
 /**
  * @import { Sample } from "../../types/state.js"
  * @import { Chart } from "./charts.js"
- * @import { Span } from "./geometry.js"
+ * @import { Span, TermAt } from "./geometry.js"
  * @import { Clock } from "./numbers.js"
  * @import { Data, Note, Plot } from "./plot.js"
  * @typedef {{time_us: number, says: string}} Marker a change to the cluster
@@ -23,6 +23,7 @@ import { lookOf, namesOf, plotOf } from "./plot.js";
  * @property {Sample[]} samples oldest first, at least one
  * @property {Span} [span] the times on the axis, if they should not follow the samples
  * @property {Clock} [clock]
+ * @property {TermAt} [termAt] if terms are known, leaders have their colours, as on the timeline
  * @property {Chart[]} [charts] the charts that exist
  * @property {string[]} [chosen] the charts to show until the user asks for all
  * @property {string[]} [focus] the charts that do not fade. By default, none fades.
@@ -63,7 +64,7 @@ export class Dashboard {
   show(shown) {
     const { samples, span = { from_us: samples[0].time_us, to_us: samples[samples.length - 1].time_us } } = shown;
     if (samples !== this.#data.samples) {
-      this.#data = { samples, span, servers: serversOf(samples) };
+      this.#data = { samples, span, servers: serversOf(samples), termAt: shown.termAt };
       this.#plots.clear();
     }
     // A new choice of charts belongs to a new text, which is about those.

@@ -128,18 +128,23 @@ export function ticksOf({ from_us, to_us }, origin_us, maximum = MAX_TICKS) {
   return Array.from({ length: last - first + 1 }, (_, i) => origin_us + (first + i) * step_us);
 }
 
+/** @typedef {(server: string, index: number) => number|undefined} TermAt a server's term at a sample */
+
 /**
- * Return the periods in which a server had the same state. Each begins at the sample before its first.
+ * Return the periods in which a server had one state, or led one term. Each begins at the sample before its first.
  * @param {Sample[]} samples
  * @param {string} server
+ * @param {TermAt} [termAt]
  */
-export function periodsOf(samples, server) {
-  /** @type {(Span & {state: Report["state"]})[]} */
+export function periodsOf(samples, server, termAt) {
+  /** @type {(Span & {state: Report["state"], term?: number})[]} */
   const periods = [];
   for (const [i, { time_us, servers }] of samples.entries()) {
     const [state, last] = [servers[server]?.state, periods.at(-1)];
-    if (last && last.state === state) last.to_us = time_us;
-    else if (state) periods.push({ from_us: samples[Math.max(0, i - 1)].time_us, to_us: time_us, state });
+    const term = state === "leader" ? termAt?.(server, i) : undefined;
+    const from_us = samples[Math.max(0, i - 1)].time_us;
+    if (last && last.state === state && last.term === term) last.to_us = time_us;
+    else if (state) periods.push({ from_us, to_us: time_us, state, ...(term && { term }) });
   }
   return periods;
 }

@@ -1,6 +1,7 @@
 // The drawing of one chart: its scale, its lines or lanes, their labels, and the places that notes point at.
 
 import { classes, html, svg } from "../../page/html.js";
+import { termClass } from "../../page/term_hues.js";
 import { t } from "../../words/translate.js";
 import { formatValue, STATE_NAMES, STATES } from "./charts.js";
 import { groupEnds, lineOf, pathOf, periodsOf, topOf, xOf, yOf } from "./geometry.js";
@@ -8,8 +9,8 @@ import { groupEnds, lineOf, pathOf, periodsOf, topOf, xOf, yOf } from "./geometr
 /**
  * @import { Sample } from "../../types/state.js"
  * @import { Chart } from "./charts.js"
- * @import { Point, Span } from "./geometry.js"
- * @typedef {{samples: Sample[], span: Span, servers: string[]}} Data
+ * @import { Point, Span, TermAt } from "./geometry.js"
+ * @typedef {{samples: Sample[], span: Span, servers: string[], termAt?: TermAt}} Data
  * @typedef {{chart: string, server?: string|null, time_us?: number|null, says?: string}} Note a remark on a server's
  *   line, or on the highest one. It points at the last value up to `time_us`, which is the end by default.
  * @typedef {object} Plot
@@ -110,12 +111,13 @@ function plotValues(chart, { samples, span, servers }) {
  * @param {Data} data
  * @returns {Plot}
  */
-function plotStates({ samples, span, servers }) {
+function plotStates({ samples, span, servers, termAt }) {
   const lanes = servers.map((server) => {
-    const periods = periodsOf(samples, server).map(({ from_us, to_us, state }) => {
+    const periods = periodsOf(samples, server, termAt).map(({ from_us, to_us, state, term }) => {
       const [left, right] = [xOf(span, from_us), xOf(span, to_us)];
       const label = state !== "follower" && html`<span>${STATE_NAMES[state]}</span>`;
-      return html`<i class="is-${state}" .style="left: ${left}%; width: ${right - left}%">${label}</i>`;
+      const look = term ? `is-${state} of-term ${termClass(term)}` : `is-${state}`;
+      return html`<i class="${look}" .style="left: ${left}%; width: ${right - left}%">${label}</i>`;
     });
     return html`<div class="dash-lane ${lookOf(servers, server)}">${periods}</div>`;
   });

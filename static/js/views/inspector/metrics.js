@@ -135,6 +135,7 @@ export class MetricsTab {
     const describe = setup ? describeAction : vm.lesson ? () => t("change") : String;
     this.#dashboard.show({
       samples: this.#samples,
+      termAt: (server, index) => taken[first + index].reading.servers[server]?.term,
       span: spanOf(this.#samples, window_us),
       playhead: current < end - 1 ? current - first : undefined,
       chosen: setup?.charts,

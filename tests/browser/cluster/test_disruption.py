@@ -1,0 +1,16 @@
+"""The lab offers cures for leaders that keep changing, and gives each leader one colour."""
+
+from playwright.sync_api import expect
+
+from tests.browser.lab import Lab
+from tests.diagnosis.clusters import THREE
+
+COLOURS = "(bars) => bars.map((bar) => getComputedStyle(bar).backgroundColor)"
+
+
+def test_a_leader_has_the_colour_of_its_term_in_the_metrics_and_on_the_timeline(page, server):
+    lab = Lab(page).enter(server.url, f"{THREE}; timeout S2; run 2s; transfer S3; run 2s")
+    bars, bands = lab.inspect("Metrics").locator(".dash-lane .is-leader"), page.locator(".lanes .band")
+    expect(bars).to_have_count(2)
+    expect(bands).to_have_count(2)
+    assert bars.evaluate_all(COLOURS) == bands.evaluate_all(COLOURS)

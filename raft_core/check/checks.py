@@ -190,6 +190,11 @@ class Checks:
         return self._history.committed.last_index
 
     @property
+    def committed_at_wipe(self) -> dict[int, int]:
+        """The committed index at the latest wipe of each server that has lost its disk."""
+        return dict(self._history.committed_at_wipe)
+
+    @property
     def committed_log(self) -> Log:
         """Every entry that any server has committed, the first one at each index. It must not be modified."""
         return self._history.committed

@@ -28,6 +28,7 @@ class SharedHistory:
     committed, and `commit_terms` divides it into ranges (last index, term in which it was first committed). `places` is
     the sorted list of indices at which any log has held a configuration. `first_configuration` is the initial one.
     `oldest` is the number of the oldest held message, and `passed_over` counts the steps since it became that.
+    `committed_at_wipe` has the committed index at each server's latest wipe, and is replaced on a change.
     """
 
     __slots__ = (
@@ -36,6 +37,7 @@ class SharedHistory:
         "_machine_index",
         "commit_terms",
         "committed",
+        "committed_at_wipe",
         "elections",
         "first_configuration",
         "leaders_elected",
@@ -51,6 +53,7 @@ class SharedHistory:
         self.leading = [0] * slots
         self.committed = Log()
         self.commit_terms: list[tuple[int, int]] = []
+        self.committed_at_wipe: Mapping[int, int] = {}
         self.elections = 0
         self.leaders_elected = 0
         self.max_term = 0
@@ -81,6 +84,7 @@ class SharedHistory:
         twin.leading = self.leading[:]
         twin.committed = self.committed.copy()
         twin.commit_terms = self.commit_terms[:]
+        twin.committed_at_wipe = self.committed_at_wipe
         twin.elections = self.elections
         twin.leaders_elected = self.leaders_elected
         twin.max_term = self.max_term
@@ -176,6 +180,8 @@ class SharedHistory:
 
     def _on_stopped(self, world: World, event: ServerCrashed | DiskWiped) -> None:
         self.leading[event.server] = 0
+        if isinstance(event, DiskWiped):
+            self.committed_at_wipe = {**self.committed_at_wipe, event.server: self.committed.last_index}
 
     def _on_configuration(self, world: World, event: ConfigurationAppended) -> None:
         place = bisect_left(self.places, event.index)

@@ -17,7 +17,6 @@ from raft_core.diagnosis.trial import AUTOMATIC
 from raft_core.ids import ServerId, server_name
 from raft_core.phrase import Phrase
 from raft_core.session import Session
-from raft_core.sim.intervention import Wipe
 from raft_core.sim.timeline import Branch
 
 
@@ -25,6 +24,7 @@ from raft_core.sim.timeline import Branch
 class Diagnosis:
     """The reason why no write commits, or why the followers in `behind` never catch up although writes commit.
 
+    With `is_disrupted`, it also explains why leaders do not last, whether or not the present one commits.
     A healthy cluster has only a `summary`. `caveats` say what does not help.
     """
 
@@ -35,6 +35,7 @@ class Diagnosis:
     caveats: Sequence[Phrase] = ()
     cures: Sequence[Cure] = ()
     behind: Sequence[ServerId] = ()
+    is_disrupted: bool = False
 
 
 def diagnose(session: Session, branch: Branch, position: int) -> Diagnosis:
@@ -48,28 +49,29 @@ def collect_evidence(session: Session, branch: Branch, position: int) -> tuple[C
     checks.meter = None
     world = timeline.world(branch, position).copy()
     now_us = branch.now_us if position == branch.last_position else world.time_us
-    done = [record.intervention for record in timeline.recorded(branch) if record.position <= position]
-    nodes = [world.server(server).node for server in sorted({one.server for one in done if isinstance(one, Wipe)})]
-    # A server that has received the committed entries again is as good as any other.
-    wiped = [
-        node.id for node in nodes if not node.configuration.members or node.log.last_index < checks.committed_index
-    ]
+    # A server that has received again what was committed before its wipe is as good as any other.
+    lost = sorted(checks.committed_at_wipe.items())
+    wiped = [server for server, index in lost if world.server(server).node.log.last_index < max(index, 1)]
     return Case(world, now_us, checks, wiped), Elections(timeline, branch, position).latest_attempts()
 
 
 def diagnose_case(case: Case, elections: Sequence[Attempt]) -> Diagnosis:
     """Run the trials of a diagnosis. They need no timeline, so another process can run them."""
-    world, waiting = case.world, case.try_out([AUTOMATIC])
-    if (commit := waiting.commit) and case.is_by_present_leader(commit):
+    world, waiting = case.world, case.try_draws([AUTOMATIC])
+    commit, is_disrupted = waiting.commit, bool(waiting.disruption)
+    is_stalled = commit is None or not case.is_by_present_leader(commit)
+    if commit and not is_stalled and not is_disrupted:
         says = Stalls.commits(server=server_name(commit.leader), time=format_time(commit.after_us))
         return _diagnose_followers(case, commit.leader, says)
-    chances = [find_chance(world, server, recovers=commit is not None) for server in world.members()]
-    attempts = [try_write(case, leader.id) for leader in leaders_of(world) if leader.runs]
-    attempts += _select(elections, chances)
+    chances, attempts = [], []
+    if is_stalled:
+        chances = [find_chance(world, server, recovers=commit is not None) for server in world.members()]
+        attempts = [try_write(case, leader.id) for leader in leaders_of(world) if leader.runs]
+        attempts += _select(elections, chances)
     cures = find_cures(case, waiting)
-    summary = list(summarize(case, chances, blames_timing=any(cure.changes_timeouts for cure in cures)))
-    summary += [] if attempts else [Stalls.no_attempt()]
-    return Diagnosis(True, summary, attempts, chances, _list_caveats(waiting, cures), cures)
+    summary = list(summarize(case, chances, waiting, blames_timing=any(cure.changes_timeouts for cure in cures)))
+    summary += [] if attempts or is_disrupted else [Stalls.no_attempt()]
+    return Diagnosis(is_stalled, summary, attempts, chances, _list_caveats(waiting, cures), cures, (), is_disrupted)
 
 
 def _diagnose_followers(case: Case, leader: ServerId, commits: Phrase) -> Diagnosis:
@@ -88,6 +90,10 @@ def _diagnose_followers(case: Case, leader: ServerId, commits: Phrase) -> Diagno
 
 def _list_caveats(waiting: Outcome, cures: Sequence[Cure]) -> list[Phrase]:
     caveats = [] if waiting.commit else [Cures.waiting_fails(format_time(waiting.waited_us))]
+    if waiting.needs_luck:
+        caveats.append(Cures.waiting_needs_luck())
+    elif waiting.commit and waiting.disruption:
+        caveats.append(Cures.waiting_disrupted())
     if waiting.harm and cures and all(cure.script for cure in cures) and not any(cure.harm for cure in cures):
         caveats.append(Cures.waiting_harms(waiting.harm))
     return caveats if cures else [*caveats, Cures.none_found()]

@@ -3,38 +3,43 @@
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from itertools import islice
 from typing import Final
 
 from raft_core.check import Checks
 from raft_core.diagnosis.harm import describe_harm, describe_risk
 from raft_core.diagnosis.reach import leaders_of, reach_of, reaches_quorum
-from raft_core.diagnosis.trial import MAX_TRIAL_STEPS, TRIAL_TIMEOUTS, Commit, Trial
+from raft_core.diagnosis.texts import Stalls
+from raft_core.diagnosis.timing import format_time
+from raft_core.diagnosis.trial import MAX_LEADERS, MAX_TRIAL_STEPS, TRIAL_TIMEOUTS, Commit, Trial
 from raft_core.event import SnapshotInstalled
 from raft_core.ids import ServerId
 from raft_core.phrase import Phrase
-from raft_core.sim.intervention import Intervention
+from raft_core.sim.intervention import Intervention, SetSetting
 from raft_core.sim.world import World
 
-AFTERMATH_TIMEOUTS: Final = 2
-AFTERMATH_STEPS: Final = 300
-"""The limits for the part of a trial after its commit, in which the other servers can still break a property."""
+DRAWS: Final = 3
+"""The number of seeds with which a cure must work, since any change shifts the random draws."""
 
 
 @dataclass(slots=True)
 class Outcome:
-    """The end of a trial after `waited_us`. `behind` has the followers that never caught up, with their snapshots."""
+    """The end of a trial after `waited_us`. `behind` has the followers that never caught up, with their snapshots.
+
+    `disruption` explains why no leader lasted. With `needs_luck`, the trial succeeded, but failed with another seed.
+    """
 
     commit: Commit | None
     waited_us: int
     steps: int = 0
     harm: Phrase | None = None
     behind: dict[ServerId, int] = field(default_factory=dict)
+    disruption: Sequence[Phrase] = ()
+    needs_luck: bool = False
 
     @property
     def is_cured(self) -> bool:
-        """Whether a write was confirmed, and the followers in question caught up."""
-        return self.commit is not None and not self.behind
+        """Whether a write was confirmed, a leader lasted, and the followers in question caught up."""
+        return self.commit is not None and not (self.behind or self.disruption or self.needs_luck)
 
 
 @dataclass(slots=True, frozen=True)
@@ -63,15 +68,28 @@ class Case:
         """Run a trial that waits some election timeouts for a commit, and judge it like any run."""
         trial = Trial(self.world, self.now_us, actions, self.checks)
         list(trial.run_until_commit(timeouts))
-        if trial.commit is None or trial.checks is None:
-            return Outcome(None, trial.waited_us, trial.steps_taken)
+        if (commit := trial.commit) is None or trial.checks is None:
+            disruption = _describe_disruption(trial) if len(trial.step_downs) >= MAX_LEADERS else []
+            return Outcome(None, trial.waited_us, trial.steps_taken, disruption=disruption)
         behind, waited_us = self._catch_up(trial, trial.checks), trial.waited_us
-        list(islice(trial.run_for(AFTERMATH_TIMEOUTS), AFTERMATH_STEPS))
-        leader = next(iter(leaders_of(trial.world)), trial.world.server(trial.commit.leader))
+        disruption = [] if behind or trial.run_until_leader_lasts() else _describe_disruption(trial)
+        leader = next(iter(leaders_of(trial.world)), trial.world.server(commit.leader))
         harm = describe_harm(self.world, self.checks, trial.checks, leader.node)
-        if harm is None and not self.is_by_present_leader(trial.commit):
+        if harm is None and not self.is_by_present_leader(commit):
             harm = describe_risk(self.world_after(actions), self.checks)
-        return Outcome(trial.commit, waited_us, trial.steps_taken, harm, behind)
+        return Outcome(commit, waited_us, trial.steps_taken, harm, behind, disruption)
+
+    def try_draws(self, actions: Sequence[Intervention], timeouts: int = TRIAL_TIMEOUTS) -> Outcome:
+        """Return the outcome with the run's own seed, and add what goes wrong with other seeds."""
+        outcome = self.try_out(actions, timeouts)
+        for draw in range(1, DRAWS):
+            if not outcome.is_cured:
+                break
+            other = self.try_out([SetSetting((("seed", str(self.world.settings.seed ^ draw)),)), *actions], timeouts)
+            outcome.steps += other.steps
+            outcome.harm = outcome.harm or other.harm
+            outcome.disruption, outcome.needs_luck = other.disruption, not other.is_cured
+        return outcome
 
     def is_by_present_leader(self, commit: Commit) -> bool:
         """Return whether a commit needed no election."""
@@ -89,3 +107,9 @@ class Case:
             members = [server for server in behind if server in checks.committed_configuration.members]
             behind = [server for server in members if trial.world.server(server).node.last_applied < committed]
         return {server: snapshots[server] for server in behind}
+
+
+def _describe_disruption(trial: Trial) -> list[Phrase]:
+    """Say how often the leaders of a trial stepped down, and the most frequent causes."""
+    causes = [cause for cause, _ in Counter(trial.step_downs).most_common(MAX_LEADERS)]
+    return [Stalls.step_downs(count=len(trial.step_downs), time=format_time(trial.waited_us)), *causes]

@@ -41,9 +41,11 @@ def find_chance(world: World, server: Server, *, recovers: bool) -> Chance:
     refusing = {voter: why for voter in asked if (why := _objection(world, node, voter))}
     if refusing and count(world, node, reach).is_reached:
         says = Stalls.is_refused(server=node.name, servers=server_names(list(refusing)), reason=refusing[min(refusing)])
-    elif others := [other for other in reach if other != node.id]:
+    elif others := [other for other in reach if other != node.id and node.configuration.is_voter(other)]:
         votes = describe_count(count(world, node, now))
         says = Stalls.reaches_too_few(server=node.name, servers=server_names(others), count=votes)
+    elif others := [other for other in reach if other != node.id]:
+        says = Stalls.reaches_no_voter(server=node.name, servers=server_names(others))
     else:
         says = Stalls.alone(node.name)
     return Chance(node.id, voters, now, False, says)

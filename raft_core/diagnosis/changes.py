@@ -5,10 +5,11 @@ from math import ceil
 from typing import Final
 
 from raft_core.diagnosis.case import Case
-from raft_core.diagnosis.reach import leaders_of
+from raft_core.diagnosis.reach import leaders_of, most_up_to_date
+from raft_core.diagnosis.removal import removed_servers
 from raft_core.diagnosis.texts import Cures
 from raft_core.diagnosis.timing import fsync_us, timing_of
-from raft_core.ids import server_name
+from raft_core.ids import ServerId, server_name
 from raft_core.phrase import Phrase
 from raft_core.sim.intervention import (
     ChangeClock,
@@ -97,12 +98,27 @@ def list_settings(case: Case) -> Iterator[Change]:
         yield change_setting(Cures.check_quorum(), "check_quorum", "on")
     if not settings.pre_vote and not any(list_timeouts(case.world)):
         yield change_setting(Cures.pre_vote(), "pre_vote", "on")
+    if not settings.leader_stickiness:
+        yield change_setting(Cures.stickiness(), "leader_stickiness", "on")
 
 
 def list_reboots(world: World) -> Iterator[Change]:
     """Yield a restart of each leader, which makes it forget what a wiped follower once acknowledged."""
     for leader in leaders_of(world):
         yield Change(Cures.reboot(leader.node.name), Crash(leader.id), Restart(leader.id))
+
+
+def list_outsiders(world: World) -> list[ServerId]:
+    """Return the servers that were removed, or are no members once the latest change commits."""
+    latest, removed = most_up_to_date(world.members()).configuration.left().members, removed_servers(world)
+    return [server.id for server in world.members() if server.id in removed or (latest and server.id not in latest)]
+
+
+def list_shutdowns(world: World) -> Iterator[Change]:
+    """Yield a stop of each running outsider, which may depose leaders, or be elected by wiped servers."""
+    for server in map(world.server, list_outsiders(world)):
+        if server.up:
+            yield Change(Cures.shut_down(server.node.name), Crash(server.id))
 
 
 def list_stops(case: Case) -> Iterator[Change]:
@@ -115,8 +131,10 @@ def list_stops(case: Case) -> Iterator[Change]:
 def list_last_resorts(case: Case) -> Iterator[Change]:
     """Yield a new cluster from the newest log, but only if no write commits, and disks or members are gone."""
     nodes = [server.node for server in case.world.members()]
-    if not case.followers and (case.wiped or any(node.configuration_index for node in nodes)):
-        newest = max(nodes, key=lambda node: (node.log.last_term, node.log.last_index))
+    # The first configuration is in no entry, so a wiped server can get the whole log back and still lack it.
+    has_changed = any(node.configuration_index or not node.configuration.members for node in nodes)
+    if not case.followers and (case.wiped or has_changed):
+        newest = most_up_to_date(case.world.members())
         yield Change(Cures.force(newest.name), ForceNewCluster(newest.id))
 
 

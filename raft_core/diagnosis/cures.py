@@ -12,16 +12,16 @@ from raft_core.diagnosis.changes import Change, change_setting
 from raft_core.diagnosis.texts import Cures
 from raft_core.diagnosis.timing import format_time, timing_of
 from raft_core.diagnosis.trial import AUTOMATIC
-from raft_core.ids import server_name, server_names
+from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
-from raft_core.sim.intervention import Intervention, Restart, SetSetting
+from raft_core.sim.intervention import Intervention, Restart
 
 Plan: TypeAlias = tuple[Change, ...]
 
 MAX_CURES: Final = 3
 MAX_SMALL_PLANS: Final = 200
 """The number of single changes, and of pairs, that are tried in place of a longer list."""
-MAX_SEARCH_STEPS: Final = 80_000
+MAX_SEARCH_STEPS: Final = 160_000
 CURE_TIMEOUTS: Final = 10
 """The number of election timeouts within which a change must lead to a commit."""
 SHORT_WAIT_TIMEOUTS: Final = 3
@@ -60,50 +60,59 @@ class _Search:
         self._case, self._waiting = case, waiting
         self.may_wait = waiting.is_cured and waiting.harm is None
         self._steps_left = MAX_SEARCH_STEPS
-        self._outcomes: dict[Plan, list[Outcome]] = {}
+        self._outcomes: dict[Plan, Outcome] = {}
         self._repairs = tuple(changes.list_repairs(case.world))
+        self._shutdowns = tuple(changes.list_shutdowns(case.world))
         self._timeouts = tuple(changes.list_timeouts(case.world))
         self._settings = tuple(changes.list_settings(case))
         # Servers that come back can need longer timeouts than those that work now.
         self._all_settings = (*changes.list_timeouts(case.world_after(_actions(self._repairs))), *self._settings)
 
     def helps(self, plan: Plan) -> bool:
-        """Return whether a plan restores progress. Any change shifts the random draws, so two seeds are tried."""
+        """Return whether a plan restores lasting progress, and does so sooner than waiting would."""
         if plan not in self._outcomes:
-            outcomes = self._outcomes[plan] = []
-            actions, seed = [*_actions(plan), AUTOMATIC], str(self._case.world.settings.seed ^ 1)
-            if self._steps_left > 0 and self._case.is_promising(actions):
-                outcomes.append(self._case.try_out(actions, CURE_TIMEOUTS))
-                # Longer timeouts are slower than a lucky election, but they last.
-                is_sooner = outcomes[0].waited_us < self._waiting.waited_us or plan == self._timeouts
-                if outcomes[0].is_cured and (is_sooner or not self.may_wait):
-                    outcomes.append(self._case.try_out([SetSetting((("seed", seed),)), *actions], CURE_TIMEOUTS))
-            self._steps_left -= sum(outcome.steps for outcome in outcomes)
-        return sum(outcome.is_cured for outcome in self._outcomes[plan]) == 2
+            actions = [*_actions(plan), AUTOMATIC]
+            if self._steps_left <= 0 or not self._case.is_promising(actions):
+                return False
+            self._outcomes[plan] = self._case.try_draws(actions, CURE_TIMEOUTS)
+            self._steps_left -= self._outcomes[plan].steps
+        outcome = self._outcomes[plan]
+        # Longer timeouts are slower than a lucky election, but they last.
+        is_sooner = outcome.waited_us < self._waiting.waited_us or plan == self._timeouts
+        return outcome.is_cured and (is_sooner or not self.may_wait)
 
     def is_safe(self, plan: Plan) -> bool:
         """Return whether a plan restores progress, and does no harm."""
-        return self.helps(plan) and not any(outcome.harm for outcome in self._outcomes[plan])
+        return self.helps(plan) and self._outcomes[plan].harm is None
 
     def list_plans(self, accepts: Callable[[Plan], bool]) -> Iterator[Plan]:
-        """Yield the fewest repairs, then each setting that helps by itself, or else the fewest changes of any kind."""
-        case, repairs = self._case, self._repairs
+        """Yield the fewest repairs, then the settings that help without any, or else the fewest changes of any kind."""
+        case, repairs = self._case, (*self._shutdowns, *self._repairs)
         settings = [(setting,) for setting in (*self._timeouts, *self._settings) if accepts((setting,))]
-        repaired = list(_shrink(repairs, [repairs], accepts)) if repairs and self.helps(repairs) else []
+        if not settings and not self.may_wait:
+            settings = list(_shrink((), [self._settings], accepts))
+        of_members = _without_restarts(repairs, changes.list_outsiders(case.world))
+        wholes = [plan for plan in (of_members, self._repairs) if plan and self.helps(plan)]
+        repaired = list(_shrink(repairs, wholes, accepts)) if wholes else []
         yield from repaired + settings
         if repaired or settings or self.may_wait:
             return
         reboots, stops = tuple(changes.list_reboots(case.world)), tuple(changes.list_stops(case))
-        everything = (*repairs, *self._all_settings)
-        wiped = [(Restart(server),) for server in case.wiped]
-        without_wiped = (*(change for change in everything if change.actions not in wiped), *stops)
-        wholes = dict.fromkeys(plan + extra for plan in (everything, without_wiped) for extra in ((), reboots))
-        yield from _shrink((*repairs, *stops, *reboots, *self._timeouts, *self._settings), list(wholes), accepts)
+        everything = (*self._repairs, *self._all_settings)
+        for_members = (*of_members, *self._all_settings)
+        without_wiped = (*_without_restarts(for_members, case.wiped), *stops)
+        wholes = [plan + extra for plan in (for_members, everything, without_wiped) for extra in ((), reboots)]
+        yield from _shrink((*repairs, *stops, *reboots, *self._timeouts, *self._settings), wholes, accepts)
 
     def list_last_resorts(self) -> Iterator[Plan]:
         """Yield the fewest changes that let a forced new cluster commit."""
         for last in changes.list_last_resorts(self._case):
             yield from _shrink((), [(*self._repairs, *self._all_settings, last)], self.helps)
+
+
+def _without_restarts(plan: Plan, servers: Sequence[ServerId]) -> Plan:
+    restarts = [(Restart(server),) for server in servers]
+    return tuple(change for change in plan if change.actions not in restarts)
 
 
 def _shrink(parts: Plan, wholes: Sequence[Plan], accepts: Callable[[Plan], bool]) -> Iterator[Plan]:
@@ -132,14 +141,14 @@ def _complete(case: Case, plan: Plan) -> Cure | None:
         plans += [(*plan, timer) for timer in (*timers, change_setting(Cures.timers(), "timers", "auto"))]
     harmful = None
     for each in plans:
-        if (cure := _describe(case, each, case.try_out(_actions(each)))) and cure.harm is None:
+        if (cure := _describe(case, each, case.try_draws(_actions(each)))) and cure.harm is None:
             return cure
         harmful = harmful or cure
     return harmful
 
 
 def _describe(case: Case, plan: Plan, outcome: Outcome) -> Cure | None:
-    if outcome.commit is None or outcome.behind:
+    if outcome.commit is None or not outcome.is_cured:
         return None
     time, leader = format_time(outcome.waited_us), server_name(outcome.commit.leader)
     result = Cures.commits(server=leader, time=time)

@@ -53,12 +53,15 @@ def has_connected_majority(world: World) -> bool:
     for size in range(len(reach), 0, -1):
         for group in combinations(reach, size):
             if all(reach[server].issuperset(group) for server in group):
-                nodes = [world.server(server).node for server in group]
-                newest = max(nodes, key=lambda node: (node.log.last_term, node.log.last_index))
-                groups = newest.configuration.majorities
+                groups = most_up_to_date(map(world.server, group)).configuration.majorities
                 if all(len(set(group) & set(voters)) >= majority(len(voters)) for voters in groups):
                     return True
     return False
+
+
+def most_up_to_date(servers: Iterable[Server]) -> Node:
+    """Return the state of the server with the most up-to-date log (5.4.1)."""
+    return max((server.node for server in servers), key=lambda node: (node.log.last_term, node.log.last_index))
 
 
 def leaders_of(world: World) -> list[Server]:

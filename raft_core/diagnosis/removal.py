@@ -1,5 +1,6 @@
 """The servers that were removed from the cluster, which they may never learn (dissertation 4.2.3)."""
 
+from raft_core.diagnosis.reach import most_up_to_date
 from raft_core.ids import ServerId
 from raft_core.sim.world import World
 
@@ -13,7 +14,7 @@ def removed_servers(world: World) -> list[ServerId]:
             known = known.updated_from(node)
     if not known.former:
         return []
-    newest = max(nodes, key=lambda node: (node.log.last_term, node.log.last_index))
+    newest = most_up_to_date(world.members())
     index, latest = newest.configurations[-1]
     joining = latest.members if (newest.log.term_at(index), index) > known.entry else ()
     return [node.id for node in nodes if node.id in known.former and node.id not in joining]

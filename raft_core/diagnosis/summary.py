@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from raft_core.diagnosis.case import Case, Outcome
 from raft_core.diagnosis.chances import Chance, describe_fault
-from raft_core.diagnosis.reach import count, leaders_of, reach_of, reaches_quorum, working_servers
+from raft_core.diagnosis.reach import count, leaders_of, most_up_to_date, reach_of, reaches_quorum, working_servers
+from raft_core.diagnosis.removal import removed_servers
 from raft_core.diagnosis.texts import Stalls
 from raft_core.diagnosis.timing import format_time, fsync_us, latency_us, timing_of
 from raft_core.ids import ServerId, server_name, server_names
@@ -15,16 +16,21 @@ from raft_core.units import format_range
 from raft_core.variant import find
 
 
-def summarize(case: Case, chances: Sequence[Chance], *, blames_timing: bool) -> Iterator[Phrase]:
-    """Describe a stalled cluster. Timing is to blame only if other timeouts were found to help."""
+def summarize(case: Case, chances: Sequence[Chance], waiting: Outcome, *, blames_timing: bool) -> Iterator[Phrase]:
+    """Describe a stalled cluster or, without `chances`, one whose leader commits but will be deposed.
+
+    Timing is to blame only if other timeouts were found to help.
+    """
     world, leaders = case.world, leaders_of(case.world)
-    if leaders:
-        yield Stalls.cannot_commit(server=leaders[0].node.name, term=leaders[0].node.current_term)
-    else:
-        yield Stalls.no_leader()
-    yield from _quorum_faults(world, chances)
-    yield from _raised_majority(case)
-    yield from (Stalls.wiped(server_name(server)) for server in case.wiped)
+    if waiting.disruption:
+        yield Stalls.disrupted()
+    if chances:
+        node = leaders[0].node if leaders else None
+        yield Stalls.cannot_commit(server=node.name, term=node.current_term) if node else Stalls.no_leader()
+        yield from _quorum_faults(world, chances)
+        yield from _raised_majority(case)
+    yield from _describe_voters(case)
+    yield from waiting.disruption
     if blames_timing:
         yield from _timing_faults(world)
     if world.settings.timers == "manual" and any(chance.can_win for chance in chances):
@@ -59,10 +65,20 @@ def _variants(world: World) -> Iterator[Phrase]:
         yield Stalls.variant(Phrase(title, english=title))
 
 
+def _describe_voters(case: Case) -> Iterator[Phrase]:
+    """Name the servers that were removed, the voters that remain, and those of them that have lost their disks."""
+    newest, checks = most_up_to_date(case.world.members()), case.checks
+    is_changing = newest.configuration_index > checks.committed_index
+    voters = (newest.configuration if is_changing else checks.committed_configuration).electors
+    if removed := removed_servers(case.world):
+        yield from (Stalls.removed(server_name(server)) for server in removed)
+        yield Stalls.voters(server_names(voters))
+    yield from (Stalls.wiped(server_name(server)) for server in case.wiped if server in voters)
+
+
 def _raised_majority(case: Case) -> Iterator[Phrase]:
     """Name an uncommitted change of members that needs more voters than the committed configuration did."""
-    nodes = [server.node for server in leaders_of(case.world) or case.world.members()]
-    node = max(nodes, key=lambda node: (node.log.last_term, node.log.last_index))
+    node = most_up_to_date(leaders_of(case.world) or case.world.members())
     old, new = case.checks.committed_configuration.voters, node.configuration.voters
     if node.configuration_index > case.checks.committed_index and majority(len(new)) > majority(len(old)):
         added = server_names([voter for voter in new if voter not in old])
@@ -72,11 +88,14 @@ def _raised_majority(case: Case) -> Iterator[Phrase]:
 def _quorum_faults(world: World, chances: Sequence[Chance]) -> Iterator[Phrase]:
     """Say why the leader, or every candidate, lacks a quorum."""
     working, leaders = working_servers(world), leaders_of(world)
-    nodes = [world.server(server).node for server in working]
-    connected = [server.id for server in world.members() if reaches_quorum(world, server)]
+    # A removed server counts by an outdated configuration, which matters only if that lets it win.
+    ignored = {*removed_servers(world)} - {chance.server for chance in chances if chance.can_win}
+    servers = [server for server in world.members() if server.id not in ignored]
+    nodes = [server.node for server in servers if server.id in working]
+    connected = [server.id for server in servers if reaches_quorum(world, server)]
     if not any(count(world, node, working).is_reached for node in nodes):
         yield Stalls.too_few_joint() if any(node.configuration.is_joint for node in nodes) else Stalls.too_few()
-        yield from filter(None, map(describe_fault, world.members()))
+        yield from filter(None, map(describe_fault, servers))
     elif not connected:
         yield Stalls.disconnected()
     elif leaders and leaders[0].id not in connected:

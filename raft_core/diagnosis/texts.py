@@ -31,6 +31,16 @@ class Stalls(Texts):
         "An uncommitted change of members adds {servers}, and has raised the majority from {old} to {new}. "
         "No other change can start until it commits."
     )
+    removed = Text("{server} was removed from the cluster.")
+    voters = Text("Only the votes of {servers} count.")
+
+    disrupted = Text("Leaders do not last.")
+    step_downs = Text("On a copy of the cluster, a leader stepped down {count:time|times} in {time}.")
+    outsider_deposes = Text(
+        "{server} was not in the leader's configuration, so it got no heartbeats, and its elections deposed the leader."
+    )
+    cut_off_deposes = Text("{server} could not hear {leader}, and deposed it by starting an election.")
+    timer_deposes = Text("{server}'s election timer ran out before a heartbeat arrived.")
 
     behind = Text("{servers} would not catch up in the next {time}.")
     follower_cut_off = Text("{server} cannot exchange messages with {leader} in both directions.")
@@ -45,6 +55,7 @@ class Stalls(Texts):
     disk_stopped = Text("{server} cannot write to its disk.")
     may_not_stand = Text("{server} may not start an election: {reason} ({citation}).")
     reaches_too_few = Text("{server} can exchange messages with {servers}, so it would get only {count}.")
+    reaches_no_voter = Text("{server} reaches no other voter: its configuration gives {servers} no vote.")
     is_refused = Text("{server} cannot win: {servers} would refuse. {reason}")
     leads = Text("{server} leads already.")
     alone = Text("{server} can exchange messages with no other working server.")
@@ -105,6 +116,8 @@ class Cures(Texts):
     waiting_harms = Text("Waiting lets a write commit, but is not safe. {warning}")
     both = Text("{first} {second}")
     waiting_fails = Text("Waiting does not help: with all timers running, no write is confirmed in the next {time}.")
+    waiting_disrupted = Text("Waiting is no cure: a write can commit, but its leader does not last.")
+    waiting_needs_luck = Text("Waiting is no cure: it helped with some draws of the timers, but not with all.")
     none_found = Text("None of the repairs that were tried helps.")
 
     wait = Text("Wait.")
@@ -120,8 +133,10 @@ class Cures(Texts):
     trailing = Text("Keep {count} entries of the log behind each snapshot.")
     send_more = Text("Send more at once: raise {key} to {value}.")
     stop = Text("Stop {server}, so that it cannot vote.")
+    shut_down = Text("Shut down {server}, which the latest configuration leaves out.")
     check_quorum = Text("Turn on CheckQuorum, so that a leader without a majority steps down.")
     pre_vote = Text("Turn on PreVote, so that a server that cannot win raises no term.")
+    stickiness = Text("Turn on leader stickiness, so that servers ignore candidates while they hear a leader.")
     variant = Text("Restore Raft's own rules.")
     timeout = Text("Let {server}'s election timer run out.")
     heartbeat = Text("Let {server} send a heartbeat.")

@@ -5,10 +5,12 @@ from dataclasses import dataclass
 from typing import Final
 
 from raft_core.check import Checks
+from raft_core.diagnosis.disruption import explain_step_down
 from raft_core.diagnosis.reach import has_connected_majority, leaders_of
 from raft_core.diagnosis.timing import timing_of
-from raft_core.event import BecameLeader, ClientCompleted, TransferEnded
+from raft_core.event import BecameLeader, ClientCompleted, SteppedDown, TransferEnded
 from raft_core.ids import ServerId
+from raft_core.phrase import Phrase
 from raft_core.role import NEVER
 from raft_core.sim.intervention import Intervention, InvokeClient, SetSetting, carry_out
 from raft_core.sim.intervention.clients import add_client
@@ -20,6 +22,10 @@ TRIAL_TIMEOUTS: Final = 30
 """The length of a trial in election timeouts, as in the check for liveness."""
 MAX_TRIAL_STEPS: Final = 6_000
 """A second limit, since settings can fit any number of steps into a timeout."""
+LASTING_TIMEOUTS: Final = 6
+"""The number of election timeouts for which a leader must stay after its commit."""
+MAX_LEADERS: Final = 3
+"""The number of leaders of which one must last. A server that returns with a later term deposes the first."""
 _FIRST_TEST_CLIENT: Final = 1_000_000
 
 
@@ -36,6 +42,7 @@ class Trial:
     """A run on a copy of a world, after the possible ones of some actions. A copy of `checks` sees each of its steps.
 
     Every present and future leader gets a write until one is confirmed, so no time goes into a client's search.
+    `step_downs` has the cause of each leader's end.
     """
 
     def __init__(
@@ -52,12 +59,15 @@ class Trial:
         self.commit: Commit | None = None
         self.waited_us = self.steps_taken = 0
         self.timeout_us = timing_of(self.world).longest_timeout_us
-        self._unasked = [leader.id for leader in leaders_of(self.world)]
+        self.step_downs: list[Phrase] = []
+        self._max_steps = MAX_TRIAL_STEPS
+        self._terms_led = {leader.id: leader.node.current_term for leader in leaders_of(self.world)}
+        self._unasked = list(self._terms_led)
 
     def run_for(self, timeouts: int) -> Iterator[Step]:
         """Take and yield the steps of some more election timeouts."""
         world, until_us = self.world, self._began_us + self.waited_us + timeouts * self.timeout_us
-        while self.steps_taken < MAX_TRIAL_STEPS:
+        while self.steps_taken < self._max_steps:
             if self._unasked and self.commit is None:
                 step = self.send_write(self._unasked.pop())
             elif NEVER < world.next_us() <= until_us:
@@ -67,6 +77,7 @@ class Trial:
                 return
             self.waited_us, self.steps_taken = step.time_us - self._began_us, self.steps_taken + 1
             self._check(step)
+            self._track_leaders(step)
             if self.commit is None:
                 self._look_for_commit(step)
             yield step
@@ -78,6 +89,19 @@ class Trial:
             if self.commit is not None:
                 return
 
+    def run_until_leader_lasts(self) -> bool:
+        """Go on after a commit, and return whether its leader stays, or else one of the next leaders that commit."""
+        self._max_steps = self.steps_taken + MAX_TRIAL_STEPS
+        for _ in range(MAX_LEADERS):
+            if self.commit is None:
+                list(self.run_until_commit())
+            if (commit := self.commit) is None:
+                break
+            if self._still_leads(commit) and all(self._still_leads(commit) for _ in self.run_for(LASTING_TIMEOUTS)):
+                return True
+            self.commit, self._unasked = None, list(self._terms_led)
+        return False
+
     def send_write(self, leader: ServerId) -> Step:
         """Send a write straight to a leader, from a new client that waits for a whole trial."""
         name = f"c{_FIRST_TEST_CLIENT + len(self.world.clients)}"
@@ -87,6 +111,16 @@ class Trial:
     def _check(self, step: Step) -> None:
         if self.checks is not None:
             self.checks.fold(self.world, step)
+
+    def _still_leads(self, commit: Commit) -> bool:
+        return self._terms_led.get(commit.leader) == commit.term
+
+    def _track_leaders(self, step: Step) -> None:
+        for event in step.events:
+            if isinstance(event, BecameLeader):
+                self._terms_led[event.server] = event.term
+            elif isinstance(event, SteppedDown) and event.server in self._terms_led:
+                self.step_downs.append(explain_step_down(self.world, event, self._terms_led.pop(event.server)))
 
     def _look_for_commit(self, step: Step) -> None:
         for event in step.events:

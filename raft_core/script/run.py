@@ -285,6 +285,8 @@ class _Run:
             self._say_indented(self._stalls.after_failure())
             self._say(f"FAILED {failure.place}: '{failure.directive}' {failure.says}.")
             self._say_indented(notes_on_state(self.session.world(self.branch)))
+        elif self._describes_steps:
+            self._say_indented(self._stalls.after_success())
         for finding in findings:
             when = f"position {finding.position}, {clock(finding.time_us)}"
             self._say(f"violation of {finding.property} at {when}: {finding.says}")

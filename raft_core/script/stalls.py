@@ -1,12 +1,15 @@
-"""The lines of a transcript that explain a stall, once for each."""
+"""The lines of a transcript that explain a stall or leaders that keep changing, once for each."""
 
 from collections.abc import Iterator
+from typing import Final
 
-from raft_core.diagnosis.answer import Diagnosis, diagnose
+from raft_core.diagnosis.answer import Diagnosis, collect_evidence, diagnose, diagnose_case
 from raft_core.diagnosis.cures import SHORT_WAIT_TIMEOUTS
 from raft_core.diagnosis.reach import leaders_of, reaches_quorum
+from raft_core.diagnosis.removal import removed_servers
 from raft_core.diagnosis.timing import timing_of
-from raft_core.event import CommitAdvanced
+from raft_core.diagnosis.trial import AUTOMATIC, LASTING_TIMEOUTS, MAX_LEADERS
+from raft_core.event import BecameLeader, CommitAdvanced
 from raft_core.ids import NOBODY
 from raft_core.role import FOLLOWER, LEADER, Leader
 from raft_core.script.predicate.outlook import is_idle
@@ -14,6 +17,9 @@ from raft_core.session import Session
 from raft_core.sim.step import BY_INTERVENTION, Step
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
+
+DISRUPTION_TIMEOUTS: Final = 2 * LASTING_TIMEOUTS
+"""The number of election timeouts without a new leader after which a disruption is over."""
 
 
 class StallReporter:
@@ -26,6 +32,9 @@ class StallReporter:
         self._check_at_us = 0
         self._is_reported = False
         self._has_changed = False
+        self._elected_at_us = 0
+        self._recent_leaders = 0
+        self._is_disruption_reported = False
 
     def after_step(self, step: Step) -> list[str]:
         """Return the explanation of a stall that has now lasted longer than an ordinary election."""
@@ -34,6 +43,10 @@ class StallReporter:
         for event in step.events:
             if isinstance(event, CommitAdvanced) and world.server(event.server).node.role.kind == LEADER:
                 self._end_stall()
+            elif isinstance(event, BecameLeader):
+                self._count_leader(world)
+        if self._recent_leaders >= MAX_LEADERS:
+            return self._check_disruption(world)
         if step.time_us < self._check_at_us or step.cause.kind == BY_INTERVENTION:
             return []
         self._check_at_us = step.time_us + world.settings.heartbeat
@@ -45,29 +58,53 @@ class StallReporter:
         has_tried = any(server.up and server.node.role.kind != FOLLOWER for server in world.members())
         return self._check(world, is_final=has_tried and not world.held and is_idle(world))
 
+    def after_success(self) -> list[str]:
+        """Return the explanation of a removed server that the script leaves running, if it will depose leaders."""
+        world = self._session.world(self._branch)
+        return self._check_disruption(world) if any(world.server(one).runs for one in removed_servers(world)) else []
+
     def after_failure(self) -> list[str]:
-        """Return why an expectation may have failed: a new stall, or a running follower that never catches up."""
+        """Return why an expectation may have failed: a new stall or disruption, or a follower that never catches up."""
         world = self._session.world(self._branch)
         if world.external is None and _has_lagging_follower(world):
             diagnosis = diagnose(self._session, self._branch, world.position)
-            if any(world.server(server).runs for server in diagnosis.behind):
-                return list(format_diagnosis(diagnosis))
+            if diagnosis.is_disrupted or any(world.server(server).runs for server in diagnosis.behind):
+                return self._report(diagnosis)
         self._is_reported = self._is_reported and not self._has_changed
-        return self._check(world, is_final=self._branch.now_us > 0)
+        return self._check(world, is_final=self._branch.now_us > 0) or self._check_disruption(world)
+
+    def _count_leader(self, world: World) -> None:
+        """Count the elections that follow each other closely."""
+        if world.time_us - self._elected_at_us > DISRUPTION_TIMEOUTS * timing_of(world).longest_timeout_us:
+            self._recent_leaders, self._is_disruption_reported = 0, False
+        self._recent_leaders, self._elected_at_us = self._recent_leaders + 1, world.time_us
+
+    def _check_disruption(self, world: World) -> list[str]:
+        self._recent_leaders = 0
+        if self._is_disruption_reported or world.external is not None or world.settings.timers == "manual":
+            return []
+        case, elections = collect_evidence(self._session, self._branch, world.position)
+        return self._report(diagnose_case(case, elections)) if case.try_draws([AUTOMATIC]).disruption else []
+
+    def _report(self, diagnosis: Diagnosis) -> list[str]:
+        is_repeated = diagnosis.is_disrupted and self._is_disruption_reported
+        self._is_disruption_reported, self._elected_at_us = diagnosis.is_disrupted, self._branch.now_us
+        return [] if is_repeated else list(format_diagnosis(diagnosis))
 
     def _check(self, world: World, *, is_final: bool) -> list[str]:
         if world.external is not None or _looks_healthy(world):
             self._end_stall()
             return []
         is_long = self._branch.now_us - self._healthy_at_us > SHORT_WAIT_TIMEOUTS * timing_of(world).longest_timeout_us
-        if self._is_reported or not (is_final or is_long):
+        is_known = self._is_reported or (self._is_disruption_reported and not self._has_changed)
+        if is_known or not (is_final or is_long):
             return []
         diagnosis = diagnose(self._session, self._branch, world.position)
-        if not diagnosis.is_stalled:
+        if not diagnosis.is_stalled and not diagnosis.is_disrupted:
             self._end_stall()
             return []
         self._is_reported, self._has_changed = True, False
-        return list(format_diagnosis(diagnosis))
+        return self._report(diagnosis)
 
     def _end_stall(self) -> None:
         self._healthy_at_us, self._is_reported = self._branch.now_us, False

@@ -12,10 +12,12 @@ from raft_core import parse, run
 from raft_core.diagnosis.answer import diagnose
 from raft_core.diagnosis.harm import find_lost_writes
 from raft_core.diagnosis.reach import leaders_of
+from raft_core.diagnosis.removal import removed_servers
 from raft_core.diagnosis.timing import timing_of
+from raft_core.event import BecameLeader
 from raft_core.script import parse_directive
 from raft_core.script.stalls import format_diagnosis
-from raft_core.sim.intervention import InvokeClient
+from raft_core.sim.intervention import InvokeClient, SetSetting
 from tests.diagnosis.clusters import LED, THREE
 
 CASES = Path(__file__).parents[1] / "cases" / "stalls"
@@ -123,7 +125,7 @@ def test_long_timeouts_of_their_own_do_not_stall_a_cluster():
 
 
 def random_stall(seed):
-    """Return a script with confirmed writes that some servers miss, and then several faults."""
+    """Return a script with confirmed writes that some servers miss, often a removal, and then several faults."""
     random = Random(seed)  # noqa: S311
     names = [f"S{n}" for n in range(1, random.choice((3, 3, 4, 5)) + 1)]
     options = random.choice(
@@ -136,6 +138,9 @@ def random_stall(seed):
             f"server {name} election_timeout={own}" for name in random.sample(names, random.randint(1, len(names)))
         ]
     lines += ["run 600ms", f"crash {random.choice(names)}", "run 400ms", "client c1 put x 1", "run 300ms"]
+    if seed % 3 == 0:
+        removed = random.choice(names)
+        lines += [f"remove {removed}", "run 100ms", f"restart {removed}"]
     for _ in range(random.randint(2, 5)):
         one, other = random.sample(names, 2)
         faults = (
@@ -148,24 +153,30 @@ def random_stall(seed):
     return "; ".join(lines)
 
 
-def follow(session, script, timeouts=8):
-    """Carry out a script on a branch and write to each leader. Return whether one confirms, and nothing is harmed."""
+def follow(session, script, timeouts=8, seed=None):
+    """Carry out a script on a branch and write to each leader.
+
+    Return whether one confirms, whether nothing is harmed, and the number of leaders that were elected.
+    """
     fork = session.fork(session.main, session.main.last_position)
     fork.now_us = session.main.now_us
     known = len(session.checks(fork).findings)
+    if seed is not None:
+        session.intervene(fork, SetSetting((("seed", str(seed)),)))
     for line in filter(None, script.split("; ")):
         session.intervene(fork, parse_directive(line))
     period_us, clients = timing_of(session.world(fork)).longest_timeout_us, []
+    elected = 0
     for _ in range(timeouts):
         for leader in leaders_of(session.world(fork)):
             clients.append(f"c{100 + len(clients)}")
             session.intervene(fork, InvokeClient(clients[-1], "put", "new", "1", to=leader.id))
         until_us = fork.now_us + period_us
-        while session.advance(fork, until_us):
-            pass
+        while step := session.advance(fork, until_us):
+            elected += sum(isinstance(event, BecameLeader) for event in step.events)
     world, checks = session.world(fork), session.checks(fork)
     is_harmed = any(each.property != "liveness" for each in checks.findings[known:]) or find_lost_writes(world, checks)
-    return checks.committed_machine.read("new") is not None, not is_harmed
+    return checks.committed_machine.read("new") is not None, not is_harmed, elected
 
 
 def list_actions(world):
@@ -187,14 +198,24 @@ def check_stall(seed):
     assert safe == list(diagnosis.cures) or not safe, script
     for cure in safe:
         assert follow(session, cure.script)[1], (script, cure.says)
+        # The diagnosis has not tried this seed.
+        _, is_safe, elected = follow(session, cure.script, 20, seed + 1_000)
+        assert is_safe, (script, cure.says)
+        assert elected <= 5, (script, cure.says)
+    removed = removed_servers(session.world(session.main)) if diagnosis.is_stalled or diagnosis.is_disrupted else []
+    for server in removed:
+        assert f"S{server} was removed from the cluster." in diagnosis.summary, script
+        assert f"S{server} has lost its disk" not in " ".join(diagnosis.summary), script
     if "an election timer can run out" in " ".join(diagnosis.summary):
         assert any("election_timeout" in cure.script for cure in diagnosis.cures), script
     is_forced = any("force" in cure.script for cure in diagnosis.cures)
     if is_forced:
         for pair in permutations(list_actions(session.world(session.main)), 2):
-            assert follow(session, "; ".join(pair), 6) != (True, True), (script, pair)
+            assert follow(session, "; ".join(pair), 6)[:2] != (True, True), (script, pair)
     return Counter(
         stalls=diagnosis.is_stalled,
+        disrupted=diagnosis.is_disrupted,
+        removed=bool(removed),
         behind=bool(diagnosis.behind),
         warned=bool(diagnosis.cures) and not safe,
         forced=is_forced,

@@ -26,7 +26,7 @@ async def diagnosis_frame(room: Room, branch: Branch, position: int, request: in
         raise RequestError("has_own_rules", Diagnoses.own_program())
     found = await room.job_workers.submit(diagnose_case, *collect_evidence(room.session, branch, position))
     # A goal often is to get the cluster going again.
-    is_graded = room.owner is not None and room.guide is not None and (found.is_stalled or bool(found.behind))
+    is_graded = room.owner is not None and room.guide is not None and bool(found.cures or found.caveats)
     return Diagnosis(
         request=request,
         branch=branch.id,

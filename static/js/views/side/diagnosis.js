@@ -109,7 +109,7 @@ export function createDiagnosis(root, send) {
           <p role="status">${diagnosis
             ? html`<b>${diagnosis.summary[0]}</b> ${diagnosis.summary.slice(1).join(" ")}`
             : describeWait(vm)}</p>
-          ${diagnosis && (diagnosis.stalled || diagnosis.attempts.length > 0) && detailsTemplate(diagnosis, vm, send)}
+          ${diagnosis && diagnosis.cures.length + diagnosis.caveats.length > 0 && detailsTemplate(diagnosis, vm, send)}
         </div>
       `;
       render(template, root);

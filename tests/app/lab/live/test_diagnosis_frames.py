@@ -32,6 +32,23 @@ def test_a_watcher_can_diagnose_any_position_without_changing_the_run(make_setti
     asyncio.run(story())
 
 
+@pytest.mark.slow
+def test_a_removed_server_that_will_disrupt_has_cures_except_in_graded_work(make_settings):
+    async def story():
+        room = room_of(make_settings(), "cluster S1 S2 S3")
+        viewer = room.enter("control")
+        for line in ("timeout S1", "run 100ms", "remove S3", "run 60ms"):
+            await ask(room, viewer, type="intervene", directive=line, position=None, request=1, branch="main")
+        asked = (room, room.branch, room.branch.last_position, 1, viewer.words)
+        answer = await diagnosis_frame(*asked)
+        assert (answer.stalled, answer.cures[0].script) == (False, "crash S3")
+        room.owner, room.guide = Mock(), Mock()
+        assert (await diagnosis_frame(*asked)).cures == []
+        room.workers.close(wait=True)
+
+    asyncio.run(story())
+
+
 def test_a_diagnosis_is_refused_while_a_question_is_open(make_settings):
     async def story():
         room, viewer = await room_at_the_choice(make_settings())

@@ -116,8 +116,8 @@ function plotStates({ samples, span, servers, termAt }) {
     const periods = periodsOf(samples, server, termAt).map(({ from_us, to_us, state, term }) => {
       const [left, right] = [xOf(span, from_us), xOf(span, to_us)];
       const label = state !== "follower" && html`<span>${STATE_NAMES[state]}</span>`;
-      const look = term ? `is-${state} of-term ${termClass(term)}` : `is-${state}`;
-      return html`<i class="${look}" .style="left: ${left}%; width: ${right - left}%">${label}</i>`;
+      const look = term ? termClass(term) : "";
+      return html`<i class="is-${state} ${look}" .style="left: ${left}%; width: ${right - left}%">${label}</i>`;
     });
     return html`<div class="dash-lane ${lookOf(servers, server)}">${periods}</div>`;
   });

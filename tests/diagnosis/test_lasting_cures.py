@@ -26,7 +26,7 @@ def assert_lasts(session, script, seeds=range(100, 103)):
     for seed in seeds:
         commits, is_safe, elected = follow(session, script, 17, seed)
         assert (commits, is_safe) == (True, True), (script, seed)
-        assert elected <= 2, (script, seed)
+        assert sum(elected) <= 2, (script, seed)
 
 
 @pytest.mark.slow

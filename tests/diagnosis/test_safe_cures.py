@@ -156,7 +156,7 @@ def random_stall(seed):
 def follow(session, script, timeouts=8, seed=None):
     """Carry out a script on a branch and write to each leader.
 
-    Return whether one confirms, whether nothing is harmed, and the number of leaders that were elected.
+    Return whether one confirms, whether nothing is harmed, and the number of leaders elected in each timeout.
     """
     fork = session.fork(session.main, session.main.last_position)
     fork.now_us = session.main.now_us
@@ -166,14 +166,15 @@ def follow(session, script, timeouts=8, seed=None):
     for line in filter(None, script.split("; ")):
         session.intervene(fork, parse_directive(line))
     period_us, clients = timing_of(session.world(fork)).longest_timeout_us, []
-    elected = 0
+    elected = []
     for _ in range(timeouts):
         for leader in leaders_of(session.world(fork)):
             clients.append(f"c{100 + len(clients)}")
             session.intervene(fork, InvokeClient(clients[-1], "put", "new", "1", to=leader.id))
         until_us = fork.now_us + period_us
+        elected.append(0)
         while step := session.advance(fork, until_us):
-            elected += sum(isinstance(event, BecameLeader) for event in step.events)
+            elected[-1] += sum(isinstance(event, BecameLeader) for event in step.events)
     world, checks = session.world(fork), session.checks(fork)
     is_harmed = any(each.property != "liveness" for each in checks.findings[known:]) or find_lost_writes(world, checks)
     return checks.committed_machine.read("new") is not None, not is_harmed, elected
@@ -199,9 +200,9 @@ def check_stall(seed):
     for cure in safe:
         assert follow(session, cure.script)[1], (script, cure.says)
         # The diagnosis has not tried this seed.
-        _, is_safe, elected = follow(session, cure.script, 20, seed + 1_000)
+        _, is_safe, elected = follow(session, cure.script, 30, seed + 1_000)
         assert is_safe, (script, cure.says)
-        assert elected <= 5, (script, cure.says)
+        assert any(not any(elected[start : start + 10]) for start in range(21)), (script, cure.says)
     removed = removed_servers(session.world(session.main)) if diagnosis.is_stalled or diagnosis.is_disrupted else []
     for server in removed:
         assert f"S{server} was removed from the cluster." in diagnosis.summary, script

@@ -118,16 +118,21 @@ export function scrollTowards(text, end, calm) {
 }
 
 /**
- * Return the rectangles of a text's lines and buttons, from top to bottom.
+ * Return the rectangles of a text's lines and buttons, from top to bottom. Collapsed parts are left out: they are
+ * invisible, but their lines still have rectangles.
  * @param {Element} text
  */
 function linesOf(text) {
-  const all = document.createRange();
-  all.selectNodeContents(text);
-  const buttons = [...text.querySelectorAll("li, .opt")].map((one) => one.getBoundingClientRect());
-  return [...all.getClientRects(), ...buttons].filter(({ height }) => height > 0 && height < LINE).sort((a, b) =>
-    a.top - b.top
-  );
+  const isVisible = (/** @type {Element|null} */ part) => part && getComputedStyle(part).visibility === "visible";
+  const blocks = [...text.querySelectorAll(":scope > *, li, .opt")].filter(isVisible);
+  const boxes = blocks.map((block) => block.getBoundingClientRect());
+  const walker = document.createTreeWalker(text, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  while (walker.nextNode()) {
+    range.selectNode(walker.currentNode);
+    if (isVisible(walker.currentNode.parentElement)) boxes.push(...range.getClientRects());
+  }
+  return boxes.filter(({ height }) => height > 0 && height < LINE).sort((a, b) => a.top - b.top);
 }
 
 /** The time without changes after which scrolling counts as finished. */

@@ -67,9 +67,7 @@
 
   function paintOf(element, style) {
     if (element instanceof SVGGeometryElement) {
-      return element.matches("line")
-        ? 0
-        : alpha(style.fill) * style.fillOpacity;
+      return element.matches("line") ? 0 : alpha(style.fill) * style.fillOpacity;
     }
     if (element.matches("img, canvas, iframe") || style.backgroundImage.includes("rgb(")) return 1;
     return alpha(style.backgroundColor);
@@ -78,6 +76,7 @@
   const faults = new Set();
   const lines = [];
   const covers = [];
+  const withPointerRule = [];
   const range = document.createRange();
 
   function describe(element) {
@@ -110,6 +109,7 @@
     if (style.display === "none" || opacity < FAINT || element.matches("defs, clipPath, symbol, [inert]")) return;
     const hasBox = style.display !== "contents";
     if (hasBox && !element.checkVisibility()) return;
+    if (style.pointerEvents !== "auto") withPointerRule.push(element);
     const { position, clipPath } = style;
     // A positioned element is clipped by its containing block, which need not be its parent.
     let clip = element.matches(":modal, :popover-open") ? page.fixed : outer[position] ?? outer.clip;
@@ -157,6 +157,16 @@
     );
   }
 
+  /** Let an element take part in hit testing, and return a function that undoes that. */
+  function acceptPointer(element) {
+    const [hadStyle, before] = [element.hasAttribute("style"), element.style.pointerEvents];
+    element.style.setProperty("pointer-events", "auto", "important");
+    return () => {
+      element.style.pointerEvents = before;
+      if (!hadStyle && element.getAttribute("style") === "") element.removeAttribute("style");
+    };
+  }
+
   function compare() {
     const painted = new Set(covers.map(({ element }) => element));
     const isHidden = (line, point) => above(line, point).some((element) => painted.has(element));
@@ -182,13 +192,12 @@
   visit(document.querySelector("dialog:modal") ?? document.body, page);
 
   // Hit testing gives the order of painting, but would skip the elements that ignore the pointer.
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync("@layer { * { pointer-events: auto !important; } }");
-  document.adoptedStyleSheets.push(sheet);
+  // A style sheet would be simpler, but adding and removing one restyles the whole page twice.
+  const undos = withPointerRule.map(acceptPointer);
   try {
     compare();
   } finally {
-    document.adoptedStyleSheets.pop();
+    for (const undo of undos) undo();
   }
   return [...faults];
 });

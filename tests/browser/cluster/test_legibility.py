@@ -8,6 +8,7 @@ COVER = f"{AT} width: 30px; height: 20px; background: red;"
 LABEL = '<text x="20" y="30">Candidate</text>'
 DISC = '<circle cx="30" cy="25" r="12" pointer-events="none"/>'
 NARROW = "width: 40px; overflow: hidden;"
+STYLES = "[...document.querySelectorAll('[style]')].map(({ style }) => style.cssText)"
 PAGES = {
     "overprinted": [
         f'{TEXT}<div style="{AT} translate: 30px 4px">Leader</div>',
@@ -18,6 +19,7 @@ PAGES = {
         f'{TEXT}<div style="{COVER} pointer-events: none"></div>',
         f'<div style="{COVER} z-index: 1">S1</div>{TEXT}',
         f"<svg>{LABEL}{DISC}</svg>",
+        f'<div style="pointer-events: none">{TEXT}<div style="{COVER}"></div></div>',
     ],
     "cut off": [
         f'<div style="{NARROW}"><b>Candidate</b></div>',
@@ -54,4 +56,6 @@ def test_exactly_the_planted_faults_are_found(page):
     for kind, pages in PAGES.items():
         for html in pages:
             page.set_content(f"<!doctype html>{html}")
+            styles = page.evaluate(STYLES)
             assert [fault.partition(":")[0] for fault in illegible(page)] == ([kind] if kind else []), html
+            assert page.evaluate(STYLES) == styles

@@ -17,6 +17,7 @@ PROGRAMS: Final[Mapping[str, str]] = {
     "pg_ctl": "postgresql",
     "nginx": "nginx-light",
     "etcd": "etcd-server",
+    "go": "golang-go",
     "firefox-esr": "firefox-esr",
     "WebKitWebDriver": "webkit2gtk-driver",
     "Xvfb": "xvfb",
@@ -26,6 +27,8 @@ PROGRAMS: Final[Mapping[str, str]] = {
 """The Debian package of each program that only `make test-all` needs."""
 CHINESE_FONT: Final = Path("/usr/share/fonts/truetype/wqy/wqy-microhei.ttc")
 """Without such a font, browser tests would measure Chinese text as narrow boxes."""
+ETCD_LIBRARY: Final = Path("/usr/share/gocode/src/go.etcd.io/etcd/raft")
+FILES: Final[Mapping[Path, str]] = {CHINESE_FONT: "fonts-wqy-microhei", ETCD_LIBRARY: "golang-etcd-server-dev"}
 
 
 def find_program(name: str) -> Path | None:
@@ -36,9 +39,9 @@ def find_program(name: str) -> Path | None:
 
 
 def missing() -> list[str]:
-    """Return the packages of the programs and fonts that are not installed."""
-    fonts = ["fonts-wqy-microhei"] if may_install() and not CHINESE_FONT.exists() else []
-    return [package for program, package in PROGRAMS.items() if find_program(program) is None] + fonts
+    """Return the packages of the programs and files that are not installed."""
+    others = [package for path, package in FILES.items() if may_install() and not path.exists()]
+    return [package for program, package in PROGRAMS.items() if find_program(program) is None] + others
 
 
 def may_install() -> bool:

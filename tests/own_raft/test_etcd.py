@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shutil
 import subprocess
-from pathlib import Path
 from typing import Final
 
 import pytest
@@ -14,17 +13,17 @@ from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import scene_breaks, schedules_break
 from tools.environment import ROOT
+from tools.packages import ETCD_LIBRARY
 
 pytestmark = pytest.mark.slow
 
-LIBRARY: Final = Path("/usr/share/gocode/src/go.etcd.io/etcd/raft")
 MISSING: Final = "ETCD'S LIBRARY IS NOT TESTED: it needs golang-go and golang-etcd-server-dev (docs/students/etcd.md)"
 
 
 @pytest.fixture(scope="module")
 def etcd(tmp_path_factory: pytest.TempPathFactory) -> str:
     """Build the adapter for etcd's library and return its path."""
-    if shutil.which("go") is None or not LIBRARY.is_dir():
+    if shutil.which("go") is None or not ETCD_LIBRARY.is_dir():
         pytest.skip(MISSING)
     folder = tmp_path_factory.mktemp("own_raft")
     shutil.copytree(ROOT / "own_raft/etcd", folder / "etcd", ignore=shutil.ignore_patterns("etcd-raft"))

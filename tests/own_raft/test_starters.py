@@ -67,7 +67,6 @@ def test_every_language_is_covered() -> None:
     assert languages() == sorted(PROJECTS)
 
 
-# C++ and Java take long to build, and test_toolchains.py runs the same stage on every empty project.
 @pytest.mark.slow
 @pytest.mark.parametrize("language", PROJECTS)
 def test_empty_project_fails_only_the_election_timer_check(language: str, tmp_path: Path) -> None:

@@ -5,6 +5,7 @@ import re
 import shutil
 import subprocess
 import tomllib
+from functools import cache
 
 import pytest
 
@@ -74,10 +75,18 @@ def write_raft(language, folder, source):
         edit(folder / "raft.hpp", "private:", "private:" + "".join(f"{result}{rest};" for result, rest in helpers))
 
 
-def whole_raft(language, folder):
-    source = (PROGRAMS / RAFT[language].split("/")[-1]).read_text(encoding="utf-8")
-    write_raft(language, edit_all(new(language, folder), SNAPSHOTS[language]), source)
-    return folder
+@pytest.fixture(scope="module")
+def whole_raft(tmp_path_factory):
+    """Return a function that provides the folder and the command of a whole Raft, built once for each language."""
+
+    @cache
+    def build_once(language):
+        folder = tmp_path_factory.mktemp(language)
+        source = (PROGRAMS / RAFT[language].split("/")[-1]).read_text(encoding="utf-8")
+        write_raft(language, edit_all(new(language, folder), SNAPSHOTS[language]), source)
+        return folder, build(language, folder)
+
+    return build_once
 
 
 def line_at(language, folder, number):
@@ -101,18 +110,20 @@ def check_a_crash_names_its_line(language, folder, command):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_a_raft_elects_a_leader_keeps_any_text_and_names_the_line_of_a_crash(language, tmp_path):
-    # These checks share one test because the build takes longest.
-    command = build(language, whole_raft(language, tmp_path))
+def test_a_raft_elects_a_leader_keeps_any_text_and_names_the_line_of_a_crash(language, whole_raft):
+    folder, command = whole_raft(language)
     elects(command, replays=language != "java")
     check_any_text_survives_the_disk(command)
-    check_a_crash_names_its_line(language, tmp_path, command)
+    check_a_crash_names_its_line(language, folder, command)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_a_failure_names_the_line(language, tmp_path, capsys):
-    starter, path = TYPED_STARTERS[language], whole_raft(language, tmp_path) / RAFT[language]
+def test_a_failure_names_the_line(language, whole_raft, tmp_path, capsys):
+    folder, _ = whole_raft(language)
+    # The copy keeps its timestamps, so only the edited file is compiled again.
+    shutil.copytree(folder, tmp_path, dirs_exist_ok=True)
+    starter, path = TYPED_STARTERS[language], tmp_path / RAFT[language]
     unsaved = f"{starter.method('state', 'set_voted_for')}(from)"
     edit(path, re.search(r"\S*ote\(m\S*, from\)", path.read_text(encoding="utf-8"))[0], unsaved)
     assert (
@@ -128,8 +139,9 @@ def test_a_failure_names_the_line(language, tmp_path, capsys):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_a_whole_raft_passes_every_script(language, tmp_path):
-    assert broken_scripts(build(language, whole_raft(language, tmp_path))) == []
+def test_a_whole_raft_passes_every_script(language, whole_raft):
+    _, command = whole_raft(language)
+    assert broken_scripts(command) == []
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""`make test` and the rest of `.ci/run` divide the suite between them, and the smoke tests open the main pages."""
+"""`make test` and the rest of `.ci/run` divide the suite between them, and the smoke tests open every kind of page."""
 
 import json
 import os
@@ -14,9 +14,10 @@ MARKERS = ("slow", "browser", "smoke", "two_servers")
 CASES = ["_".join(("test", *marks)) for count in range(5) for marks in combinations(MARKERS, count)]
 PAGES = {
     *("home", "handbook", "reference", "lab", "practice", "puzzle", "challenge"),
-    *("class", "homework", "course", "editor"),
+    *("class", "homework", "graded problems", "course", "editor", "lti"),
+    *("recap", "embed", "offline", "report"),
 }
-MAX_SMOKE_TESTS = 10
+MAX_SMOKE_TESTS = 12
 MAX_EXHAUSTIVE_BROWSER_TESTS = 60
 SEEDS = {"seed", "first", "block"}
 SIZES = {"size", "width", "height", "n", "count", "depth", "attacks", "last_stage"}
@@ -145,7 +146,7 @@ def test_samples_name_existing_cases(suite):
 
 
 @pytest.mark.slow
-def test_smoke_tests_cover_the_main_pages(suite):
+def test_smoke_tests_cover_every_kind_of_page(suite):
     tests = [test["markers"]["smoke"] for test in marked(suite, "smoke")]
     assert PAGES - {page for pages in tests for page in pages} == set()
     assert len(tests) <= MAX_SMOKE_TESTS

@@ -123,14 +123,14 @@ def test_nine_logs_stay_in_view_above_the_inspector(new_context, server):
         expect(lab.logs.get_by_role("rowheader", name=f"S{number}, ")).to_be_in_viewport(ratio=1)
 
 
-def test_the_stage_of_a_sandbox_keeps_its_width_as_the_logs_grow(page, server):
+def test_the_stage_of_a_sandbox_changes_its_width_only_once_as_the_logs_grow(page, server):
     widths = []
-    for writes in (0, 5):
+    for writes in (0, 4, 5, 12):
         page.goto("about:blank")
         lab = Lab(page).enter(server.url, LEADING + "client c1 put x 2; run 2s\n" * writes)
         lab.settle(page.locator("#logs"))
         widths.append(lab.stage.bounding_box()["width"])
-    assert widths[0] == widths[1]
+    assert widths[0] == widths[1] >= widths[2] == widths[3]
 
 
 def test_the_timeline_labels_each_leadership_once(page, server):

@@ -56,6 +56,7 @@ def begin(page, served, code):
     page.keyboard.press("Enter")
 
 
+@pytest.mark.smoke("graded problems")
 def test_student_solves_problems_on_a_phone_and_sees_the_score(page, new_context, served, keys, watch):
     code = set_homework(page, served, "the-election-restriction")
     phone = new_context(390, 844, has_touch=True).new_page()

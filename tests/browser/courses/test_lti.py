@@ -120,6 +120,7 @@ def test_a_course_links_a_scenario_and_receives_scores(course: Open, school: Sch
     expect(page.get_by_role("region", name="Learning platform")).to_be_hidden()
 
 
+@pytest.mark.smoke("lti")
 def test_a_frame_without_cookies_or_storage_opens_a_window_with_the_unused_login(course: Open, school: School) -> None:
     school.storage_target = ""
     school.link("week-3", "Week 3", {"lesson": "every-kind", "scenario": "pick-a-server"})

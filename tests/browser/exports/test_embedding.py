@@ -40,6 +40,7 @@ def test_dialog_says_when_no_site_is_listed(server, page):
     expect(dialog.get_by_label("This step")).to_be_checked()
 
 
+@pytest.mark.smoke("embed")
 def test_listed_site_shows_a_live_figure_but_not_the_lab(browser, site, tmp_path):
     with ExitStack() as stack:
         server = Server(tmp_path, "--embed-origins", site)

@@ -89,7 +89,7 @@ def alone(page: Page) -> OfflinePage:
     return OfflinePage(page)
 
 
-@pytest.mark.parametrize("theme", ["light", "dark"])
+@pytest.mark.parametrize("theme", [pytest.param("light", marks=pytest.mark.smoke("offline")), "dark"])
 def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, theme: str) -> None:
     alone = OfflinePage(new_context(color_scheme=theme).new_page()).open(story)
     lab, keys = alone.lab, alone.page.keyboard

@@ -30,6 +30,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder / "reports"
 
 
+@pytest.mark.smoke("report")
 def test_a_report_shows_the_score_and_verification(page: Page, folder: Path) -> None:
     page.goto((folder / "Ada.html").as_uri())
     expect(page.get_by_role("heading", level=1)).to_have_text("Ada")

@@ -67,9 +67,27 @@ def test_a_step_can_be_restarted_after_a_manual_action(page: Page, server: Serve
     read_on(lab)
 
 
-def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(
-    page: Page, without_figures: Server
-) -> None:
+def test_the_lesson_continues_after_playing_in_the_past_and_switching_branch(page: Page, server: Server) -> None:
+    lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
+    read_on(lab, steps=6)
+    lab.lesson.get_by_role("button", name="Next").click()
+    lab.next_action.filter(has_text="Go back in time").click()
+    expect(lab.next_action).to_contain_text("Start S1 again instead")
+    lab.play.click()
+    lab.expect_time_to_pass(1.5)
+    read_on(lab, steps=1)
+    expect(lab.lesson.get_by_text("The lab keeps both versions")).to_be_visible()
+    lab.picker.click()
+    page.get_by_role("group", name="Branches").get_by_role("button", name=re.compile("^main")).click()
+    expect(lab.picker).to_contain_text("main")
+    expect(page.locator(".figure-note:visible")).to_have_count(0)
+    expect(lab.lesson.get_by_text("Next continues with the new one")).to_be_visible()
+    lab.lesson.get_by_role("button", name="Next").click()
+    expect(lab.lesson.get_by_role("heading", name="You know the basics")).to_be_visible()
+    expect(lab.picker).to_contain_text("A")
+
+
+def test_a_conclusion_without_a_figure_is_hidden_on_another_branch(page: Page, without_figures: Server) -> None:
     lab = Lab(page).open(f"{without_figures.url}/lab?lesson=first-steps&scenario=your-first-cluster")
     read_on(lab, steps=5)
     lab.lesson.get_by_role("button", name="Next").click()
@@ -204,7 +222,8 @@ def test_the_next_action_removes_the_notice_of_a_refusal(page: Page, server: Ser
     notice = lab.notices.get_by_role("listitem").filter(has_text="S4 is still catching up. Wait, then promote it.")
     # A notice under the pointer does not fade by itself.
     notice.dispatch_event("pointerenter")
-    lab.next_action.filter(has_text="Play on").click()
+    lab.lesson.get_by_role("button", name="Next", exact=True).click()
+    lab.next_action.filter(has_text="Let S4 catch up").click()
     expect(notice).to_have_count(0)
 
 
@@ -292,6 +311,24 @@ def _hidden_below(end: Locator) -> float:
         "end => end.getBoundingClientRect().bottom - end.closest('.lesson-body').getBoundingClientRect().bottom"
     )
     return found
+
+
+def test_on_a_phone_the_verdict_is_shown_before_the_conclusion(new_context: NewContext, server: Server) -> None:
+    # On this screen the conclusion does not fit below the verdict.
+    lab = Lab(new_context(390, 590).new_page()).open(server.url + WRITE_IT)
+    read_on(lab, steps=1)
+    lab.lesson.get_by_role("button", name="Next", exact=True).click()
+    lab.lesson.get_by_role("radio", name="S1 has to come back").check()
+    lab.lesson.get_by_role("button", name="Lock in answer").click()
+    read_on(lab, steps=1)
+    more = lab.lesson.get_by_role("button", name="Read on")
+    expect(more).to_be_visible()
+    lab.settle(lab.lesson)
+    expect(lab.lesson.get_by_text("It went differently")).to_be_in_viewport(ratio=1)
+    expect(lab.lesson.locator(".briefly")).to_contain_text("You said: “S1 has to come back”.")
+    lab.lesson.locator(".lesson-body").hover()
+    lab.page.mouse.wheel(0, 1000)
+    expect(more).to_be_hidden()
 
 
 def test_on_a_phone_the_verdict_is_shown_before_the_next_action(
@@ -387,7 +424,7 @@ def test_figure_8_branches_into_both_endings(page: Page, server: Server) -> None
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=only-your-own-term")
     read_on(lab, steps=4)
     expect(lab.lesson.locator(".feedback")).to_contain_text("Voters compare only the last entries")
-    expect(lab.lesson.locator(".predict.left .feedback")).to_be_in_viewport(ratio=1)
+    expect(lab.lesson.locator(".feedback")).to_be_in_viewport(ratio=1)
     expect(lab.lesson.locator(".reveal")).to_be_visible()
     read_on(lab)
     expect(lab.lesson.get_by_text("In both endings")).to_be_visible()
@@ -398,6 +435,25 @@ def test_log_rows_show_the_labels_of_figure_7(page: Page, server: Server) -> Non
     expect(page.locator(".mx-g[data-server] b")).to_have_text(
         ["S1", *(f"S{number} ({label})" for number, label in enumerate("abcdef", 2))]
     )
+
+
+def test_an_earlier_step_leads_back_to_the_moment_of_its_figure(page: Page, server: Server) -> None:
+    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
+    notes = page.locator(".figure-note:visible")
+    read_on(lab, steps=1)
+    lab.expect_paused()
+    expect(notes.first).to_be_visible()
+    moment, texts = lab.event(), notes.all_text_contents()
+
+    lab.lesson.get_by_role("button", name="Next", exact=True).click()
+    read_on(lab, steps=1)
+    lab.lesson.get_by_role("button", name="Back", exact=True).click()
+    expect(lab.lesson.locator(".reveal")).to_contain_text("The ring is the election timer")
+    expect(notes).to_have_count(0)
+
+    lab.lesson.get_by_role("button", name="Show the figure").click()
+    lab.expect_event(moment)
+    expect(notes).to_have_text(texts)
 
 
 def test_a_verdict_and_a_conclusion_are_shown_only_with_their_moments(page: Page, without_figures: Server) -> None:

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from tests.app.waiting import wait_until
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
+from tests.browser.reader import read_on
 from tests.lessons.samples import write_lesson
 
 DESIGN = """---
@@ -116,9 +117,20 @@ def test_the_space_time_view_marks_a_stale_read(page, server):
     expect(lab.outcome("stale")).to_be_visible()
 
 
-def test_the_log_repair_caption_and_the_controls_fit_a_small_laptop(new_context, server):
+def test_the_notes_on_the_consistency_check_and_the_controls_fit_a_small_laptop(new_context, server):
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
+    read_on(lab, steps=3)
+    expect(lab.lesson.locator(".reveal")).to_contain_text("This is the consistency check")
+    lab.unfold("Timeline")
+    for note in (page.locator(".figure-note").first, page.locator(".figure-note").last):
+        expect(note).to_be_in_viewport(ratio=1)
+    expect(lab.time.get_by_role("button", name="Latest")).to_be_in_viewport(ratio=1)
+
+
+def test_the_caption_of_a_message_and_the_controls_fit_a_small_laptop(new_context, without_figures):
+    page = new_context(1280, 720).new_page()
+    lab = Lab(page).open(f"{without_figures.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
     lab.lesson.get_by_role("button", name="Skip").click()
     for name in ("Let S1 ask for votes", "Deliver the first requests", "Deliver the rest"):
         expect(lab.next_action).to_contain_text(name)

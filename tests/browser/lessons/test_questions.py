@@ -249,6 +249,30 @@ def test_a_skipped_question_still_shows_the_outcome(page: Page, kinds: Server) -
 def test_trying_another_design_resets_the_step(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     button = partial(lab.lesson.get_by_role, "button")
+    failure = page.locator(".figure-note", has_text="so it keeps leading")
+    read_on(lab, steps=1)
+    button(name="Next").click()
+    lab.lesson.get_by_role("radio", name="PreVote").check()
+    button(name="Choose this design").click()
+    read_on(lab, steps=1)
+    expect(failure).to_be_visible()
+    button(name="Try another design").click()
+    lab.lesson.get_by_role("radio", name="CheckQuorum").check()
+    button(name="Choose this design").click()
+    expect(lab.next_action).to_have_text("Cut the leader off here")
+    expect(failure).to_be_hidden()
+    # Next must not return to the failed design.
+    expect(button(name="Next")).to_have_attribute("aria-disabled", "true")
+    read_on(lab, steps=1)
+    expect(lab.lesson.get_by_text("You were right")).to_be_visible()
+    lab.picker.click()
+    page.get_by_role("group", name="Branches").get_by_role("button", name=re.compile("^main")).click()
+    expect(lab.lesson.get_by_text("It went differently")).to_be_visible()
+
+
+def test_trying_another_design_resets_the_actions_after_the_verdict(page: Page, without_figures: Server) -> None:
+    lab = Lab(page).open(f"{without_figures.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
+    button = partial(lab.lesson.get_by_role, "button")
     read_on(lab, steps=1)
     button(name="Next").click()
     lab.lesson.get_by_role("radio", name="PreVote").check()

@@ -23,6 +23,7 @@ def test_a_sheet_has_the_text_and_a_screenshot_of_every_stop(chromium: Path, tmp
         "question",
         "verdict",
         "conclusion",
+        "figure",
     }
     for page in ("index.html", "index.md"):
         text = (folder / page).read_text(encoding="utf-8")

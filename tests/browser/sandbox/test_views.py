@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.classes import open_class, present, student
@@ -44,13 +45,14 @@ def test_followers_see_the_views_that_the_presenter_opens(new_context: NewContex
     expect(follower.lab.inspector.get_by_role("tabpanel")).to_be_hidden()
 
 
-def test_finished_actions_collapse_to_a_line_that_opens_again(new_context: NewContext, server: Server) -> None:
+@pytest.mark.parametrize(("lessons", "line"), [("server", "Show the whole step"), ("without_figures", "Done so far: ")])
+def test_finished_actions_collapse_to_a_line_that_opens_again(new_context, request, lessons, line):
     page = new_context(1280, 520).new_page()
-    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
+    lab = Lab(page).open(f"{request.getfixturevalue(lessons).url}/lab?lesson=the-raft-algorithm&scenario=an-election")
     read_on(lab, steps=1)
     done = lab.lesson.get_by_role("button", name=re.compile("^Done: "))
     expect(done).to_be_hidden()
-    lab.lesson.get_by_role("button", name=re.compile("^Done so far: ")).click()
+    lab.lesson.get_by_role("button", name=line).click()
     expect(done).to_be_visible()
     lab.lesson.get_by_role("button", name="Hide what is finished").click()
     expect(done).to_be_hidden()

@@ -126,6 +126,8 @@ class AvailabilityJudge:
 
     def _judge_without_quorum(self, informed: Node) -> Availability:
         """Return "stuck" if no server reaches enough others, in any configuration that it could come to have."""
+        if self._has_quorum(informed) and (informed in self._leaders or self._may_stand(informed)):
+            return self._result("unknown", informed)
         # Only a leader changes logs. One that has stopped or stepped down may still have entries on their way.
         contenders = [node for node in self._nodes.values() if node in self._leaders or self._may_win(node)]
         senders = [self._nodes[server] for server in find_late_senders(self._world)]

@@ -8,9 +8,10 @@ from typing import Final
 
 from raft_core import event as happened
 from raft_core.check import Checks, Finding
-from raft_core.diagnosis.reach import leaders_of
+from raft_core.diagnosis.reach import leaders_of, reaches_quorum
 from raft_core.diagnosis.removal import removed_servers
-from raft_core.ids import ServerId
+from raft_core.ids import ServerId, server_number
+from raft_core.rules.candidates import QUORUM
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 from raft_core.status.answers import Answers
@@ -19,9 +20,12 @@ from raft_core.status.connections import Connections
 from raft_core.status.model import Status, WrongAnswer, names_of
 from raft_core.status.trouble import ATTEMPTS, Attempts, find_unaware
 
-ROLES: Final = frozenset(
+ALWAYS: Final = frozenset(
     {
         happened.RoleChanged,
+        happened.ElectionStarted,
+        happened.PreVoteStarted,
+        happened.EntriesRejected,
         happened.ConfigurationAppended,
         happened.ConfigurationRestored,
         happened.SnapshotInstalled,
@@ -32,11 +36,10 @@ ROLES: Final = frozenset(
     }
 )
 """The events that can change the status of any cluster."""
-TERMS: Final = frozenset({happened.TermChanged, happened.VoteGranted})
 LOGS: Final = frozenset(
     {happened.EntriesAppended, happened.EntriesTruncated, happened.CommitAdvanced, happened.EntriesApplied}
 )
-RELEVANT: Final = ROLES | TERMS | LOGS | ATTEMPTS
+RELEVANT: Final = ALWAYS | LOGS | ATTEMPTS | {happened.TermChanged, happened.VoteGranted}
 FIELDS: Final = tuple(field.name for field in fields(Status))
 ROUTINE_VERBS: Final = frozenset({"client", "timeout", "deliver", "heartbeat"})
 """The directives that are neither a fault nor a repair."""
@@ -53,7 +56,8 @@ class StatusHistory:
         self._answers = Answers(checks.committed_machine.values.copy())
         self._attempts = Attempts()
         self._connections = Connections(start)
-        self._depends_on_logs = self._depends_on_messages = True
+        self._triggers: frozenset[type] = RELEVANT
+        self._depends_on_messages = True
         self.latest = self._judge_cluster(start, checks, [])
         self._positions = [0]
         self._statuses = {0: self.latest}
@@ -91,7 +95,7 @@ class StatusHistory:
             return
         if has_requests:
             self._answers.add(world, is_linearizable=not (checks.findings or is_imported))
-        wrong = self._list_wrong_answers(world, checks, unknown_logs, is_wipe=happened.DiskWiped in kinds)
+        wrong = self._list_wrong_answers(world, checks, unknown_logs, kinds)
         if self._note_change(world, step, kinds):
             status = self._judge_cluster(world, checks, wrong)
         elif wrong != self.latest.wrong_answers:
@@ -113,35 +117,47 @@ class StatusHistory:
             self._attempts.timeouts.append(step.position)
         if kinds & ATTEMPTS:
             self._attempts.add(step)
-        return bool(is_changed or self._depends_on_messages or (kinds if self._depends_on_logs else kinds - LOGS))
+        return bool(is_changed or self._depends_on_messages or kinds & self._triggers)
 
     def _judge_cluster(self, world: World, checks: Checks, wrong: list[WrongAnswer]) -> Status:
         removed = removed_servers(world)
         leaders = {server.node.name: judge_leadership(world, server.node) for server in leaders_of(world)}
-        nodes = [server.node for server in world.members() if server.up]
-        self._depends_on_logs = any(node.configuration_index > node.commit_index for node in nodes)
-        self._depends_on_messages = False
-        if self._shown_findings is not None:
-            return Status(None, leaders, names_of(removed), None, wrong)
-        availability = AvailabilityJudge(world, self._connections, removed).judge()
-        trouble = None
-        # A stuck cluster has its obstacle. A student's program may have causes of its own.
-        if availability.verdict != "stuck" and world.external is None:
-            trouble = find_unaware(world, removed, availability) if removed else None
-            trouble = trouble or self._attempts.find_trouble(world, checks)
-        if trouble or not availability.has_quorum or world.settings.variant:
-            self._depends_on_logs = True
-            self._depends_on_messages = availability.verdict == "unknown" and bool(find_late_senders(world))
-        return Status(availability, leaders, names_of(removed), trouble, wrong)
+        availability = trouble = None
+        if self._shown_findings is None:
+            availability = AvailabilityJudge(world, self._connections, removed).judge()
+            # A stuck cluster has its obstacle. A student's program may have causes of its own.
+            if availability.verdict != "stuck" and world.external is None:
+                trouble = find_unaware(world, removed, availability) if removed else None
+                trouble = trouble or self._attempts.find_trouble(world, checks)
+        status = Status(availability, leaders, names_of(removed), trouble, wrong)
+        self._choose_triggers(world, status)
+        return status
+
+    def _choose_triggers(self, world: World, status: Status) -> None:
+        """Choose the events that can change a status. The closer a cluster is to being stuck, the more there are."""
+        self._triggers, self._depends_on_messages = ALWAYS, False
+        if any(each.up and each.node.configuration_index > each.node.commit_index for each in world.members()):
+            self._triggers |= LOGS
+        if (availability := status.availability) is None:
+            return
+        if status.leaders:
+            self._triggers |= {happened.TermChanged}
+        # Under some variants, a leader's quorum depends on its log.
+        if status.trouble or not availability.has_quorum or world.rules.quorum is not QUORUM:
+            self._triggers |= LOGS
+        if availability.verdict != "elects" and not availability.has_quorum:
+            informed = world.server(server_number(availability.informed))
+            if availability.verdict == "stuck" or not reaches_quorum(world, informed):
+                self._triggers, self._depends_on_messages = RELEVANT, bool(find_late_senders(world))
 
     def _list_wrong_answers(
-        self, world: World, checks: Checks, unknown_logs: Collection[ServerId], *, is_wipe: bool
+        self, world: World, checks: Checks, unknown_logs: Collection[ServerId], kinds: frozenset[type]
     ) -> list[WrongAnswer]:
         reads, before = self._answers.list_wrong_reads(), self.latest.wrong_answers
         shown = checks.findings if self._shown_findings is None else self._shown_findings
         findings = [each for each in shown if each.property != "liveness"] if shown else []
-        is_raft = not world.settings.variant and world.external is None and self._shown_findings is None
-        # Raft loses no write without a violation, unless disks are wiped.
-        if is_raft and not (findings or before or is_wipe):
+        is_checked = world.external is None and self._shown_findings is None
+        # A write that goes wrong violates a property, unless it is lost with the disks.
+        if is_checked and not (findings or before or happened.DiskWiped in kinds):
             return reads
         return [*reads, *self._answers.list_wrong_writes(world, checks, findings, before, unknown_logs)]

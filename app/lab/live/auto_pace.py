@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
+from raft_core.diagnosis.reach import reaches_quorum
 from raft_core.event import BecameLeader, CommitAdvanced, EntriesTruncated, RoleChanged
 from raft_core.ids import ServerId
 from raft_core.log import NOOP
@@ -103,15 +104,15 @@ def _has_news(message: Message, world: World) -> bool:
     target = world.servers[message.target]
     if target is None or not target.runs or world.network.is_cut(message.source, message.target):
         return False
-    match message:
-        case AppendEntries():
-            return _brings_entries(message, target.node, world) or _awaits_round(message, message.source, world)
-        case AppendEntriesReply():
-            return _informs_leader(message, target.node, world) or _awaits_round(message, message.target, world)
-        case RequestVote() | PreVote():
-            return not _is_futile(message.source, world)
-        case RequestVoteReply() | PreVoteReply():
-            return not _is_futile(message.target, world)
+    # This runs for every message after every step, and `match` is several times slower.
+    if isinstance(message, AppendEntries):
+        return _brings_entries(message, target.node, world) or _awaits_round(message, message.source, world)
+    if isinstance(message, AppendEntriesReply):
+        return _informs_leader(message, target.node, world) or _awaits_round(message, message.target, world)
+    if isinstance(message, (RequestVote, PreVote)):
+        return not _is_futile(message.source, world)
+    if isinstance(message, (RequestVoteReply, PreVoteReply)):
+        return not _is_futile(message.target, world)
     return True
 
 
@@ -144,20 +145,11 @@ def _has_entry(node: Node, index: int, term: int) -> bool:
 
 def _is_futile(candidate: ServerId, world: World) -> bool:
     """Return whether a candidate keeps asking for votes although it cannot reach a majority."""
-    node, network = world.server(candidate).node, world.network
+    node = world.server(candidate).node
     # A pre-vote does not raise the term, so there is no count of the earlier attempts.
     if not world.settings.pre_vote and node.current_term - node.log.last_term <= SHOWN_ELECTIONS:
         return False
-    voters = node.configuration.voters
-    reached = [
-        server.id
-        for server in world.members()
-        if server.id in voters
-        and server.runs
-        and not network.is_cut(candidate, server.id)
-        and not network.is_cut(server.id, candidate)
-    ]
-    return 2 * len(reached) <= len(voters)
+    return not reaches_quorum(world, world.server(candidate))
 
 
 def _is_burst(world: World) -> bool:
@@ -176,11 +168,10 @@ def _is_burst(world: World) -> bool:
 def _is_decisive(step: Step, world: World) -> bool:
     """Return whether a leader is elected or steps down in a step, or an entry is committed or overwritten."""
     for event in step.events:
-        match event:
-            case BecameLeader() | EntriesTruncated() | RoleChanged(old="leader"):
-                return True
-            case CommitAdvanced() if _commits_request(event, world.server(event.server).node):
-                return not _is_burst(world)
+        if type(event) in (BecameLeader, EntriesTruncated) or (type(event) is RoleChanged and event.old == "leader"):
+            return True
+        if type(event) is CommitAdvanced and _commits_request(event, world.server(event.server).node):
+            return not _is_burst(world)
     return False
 
 

@@ -108,7 +108,7 @@ class StatusHistory:
 
     def _note_change(self, world: World, step: Step, kinds: frozenset[type]) -> bool:
         """Record a step's faults and elections, and return whether the cluster must be judged again."""
-        verb = step.cause.directive.partition(" ")[0]
+        verb = step.cause.intervention and step.cause.directive.partition(" ")[0]
         is_changed = (verb and verb not in ROUTINE_VERBS) or world.network is not self._connections.network
         if is_changed or happened.ServerCrashed in kinds:
             self._connections = Connections(world)

@@ -47,10 +47,10 @@ class Attempts:
         """Return the cause of what has repeated since the user last changed the cluster, or None."""
         since = max(self.changes[-1], world.position - RECENT_STEPS)
         events = [event for _, event in self._events[bisect_right(self._events, since, key=itemgetter(0)) :]]
-        if len(events) < 2:
+        if not _has_repeats(events):
             return None
-        nodes = [server.node for server in world.members() if server.runs]
-        candidates = [node for node in nodes if isinstance(node.role, (Candidate, PreCandidate))]
+        standing = [server for server in world.members() if isinstance(server.node.role, (Candidate, PreCandidate))]
+        candidates = [server.node for server in standing if server.runs and not server.disk]
         for node in sorted(candidates, key=lambda node: -node.current_term):
             if trouble := self._explain_election(world, checks, node, events, is_by_hand=self.timeouts[-1] > since):
                 return trouble
@@ -64,8 +64,6 @@ class Attempts:
         own = [place for place, event in enumerate(events) if type(event) is start and event.server == node.id]
         winners = [event.server for event in events if isinstance(event, happened.BecameLeader)]
         leader = next((each.id for each in leaders_of(world)), winners[-1] if winners else NOBODY)
-        if world.server(node.id).disk:
-            return None
         if len(own) > 1 and not reaches_quorum(world, world.server(node.id)):
             return Trouble("no_majority", [node.name])
         if len(own) > 1 and leader and world.network.is_cut(leader, node.id):
@@ -74,7 +72,7 @@ class Attempts:
         if checks.leader_of(node.current_term) or checks.leader_of(term):
             if len(winners) > 1 and not is_by_hand:
                 return Trouble("late_heartbeats", [node.name])
-            if winners or isinstance(node.role, Candidate):
+            if winners:
                 return None
         elif len(rivals := self._list_candidates(term)) > 1:
             return Trouble("split_vote", names_of(rivals), term=term)
@@ -83,6 +81,12 @@ class Attempts:
     def _list_candidates(self, term: int) -> set[ServerId]:
         events = [event for _, event in self._events[-RECENT_STEPS:]]
         return {each.server for each in events if isinstance(each, happened.ElectionStarted) and each.term == term}
+
+
+def _has_repeats(events: Sequence[Event]) -> bool:
+    """Return whether there is more to some events than the elections of one term."""
+    terms = {event.term for event in events if type(event) is happened.ElectionStarted}
+    return len(terms) > 1 or not {happened.PreVoteStarted, happened.EntriesRejected}.isdisjoint(map(type, events))
 
 
 def _explain_defeat(node: Node, events: Sequence[Event]) -> Trouble:

@@ -6,6 +6,7 @@ carries it, so a replay or an offline page has the pace of the live run. It neve
 
 from __future__ import annotations
 
+from math import inf
 from typing import Final, NamedTuple
 
 from raft_core.diagnosis.reach import reaches_quorum
@@ -76,17 +77,18 @@ def max_speed(world: World) -> float | None:
     """Return the speed at which every message with news can be followed, or None if nothing needs slow motion."""
     if world.settings.network == "manual":
         return None
-    flights_us = [
-        flight.deliver_at_us - flight.sent_at_us
-        for _, _, _, flight in world.queue
-        if isinstance(flight, Flight) and _has_news(flight.message, world)
-    ]
+    shortest_us = inf
+    for _, _, _, flight in world.queue:
+        if isinstance(flight, Flight):
+            flight_us = flight.deliver_at_us - flight.sent_at_us
+            if flight_us < shortest_us and _has_news(flight.message, world):
+                shortest_us = flight_us
     # Without this, the run would speed up for a moment while a vote or an acknowledgement waits for the disk.
-    if not flights_us and _has_news_waiting(world):
-        flights_us = [sum(world.settings.latency) // 2]
-    if not flights_us or min(flights_us) == 0:
+    if shortest_us == inf and _has_news_waiting(world):
+        shortest_us = sum(world.settings.latency) // 2
+    if shortest_us in (0, inf):
         return None
-    speed = max(MIN_SPEED, round(min(flights_us) / FLIGHT_S / 1_000_000, 4))
+    speed = max(MIN_SPEED, round(shortest_us / FLIGHT_S / 1_000_000, 4))
     return speed if speed < 1 else None
 
 
@@ -156,12 +158,10 @@ def _is_burst(world: World) -> bool:
     """Return whether clients send so many requests that a single one is routine."""
     if world.settings.load:
         return True
-    since_us = world.time_us - BURST_US
-    requests = sum(
-        operation is not None and operation.invoked_at_us >= since_us
-        for client in world.clients.values()
-        for operation in (client.pending, *client.recent)
-    )
+    since_us, requests = world.time_us - BURST_US, 0
+    for client in world.clients.values():
+        for operation in (client.pending, *client.recent):
+            requests += operation is not None and operation.invoked_at_us >= since_us
     return requests > BURST_REQUESTS
 
 

@@ -4,7 +4,7 @@ The checkers keep these entries, but only for the end of a branch. They are neve
 position is enough to describe any earlier moment.
 """
 
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from operator import itemgetter
@@ -49,9 +49,10 @@ class Commits:
 
     def change(self, position: int, checks: Checks) -> Document | None:
         """Serialize what the step at a position committed, or return None if it committed nothing."""
-        before, index = self.index_at(position - 1), self.index_at(position)
-        if index == before:
+        place = bisect_left(self.indices, (position, 0))
+        if not 0 < place < len(self.indices) or self.indices[place][0] != position:
             return None
+        before, index = self.indices[place - 1][1], self.indices[place][1]
         entries = _entries(checks, before, index)
         return {"index": index, "entries": entries, "repeats": self.repeats.get(position, {})}
 

@@ -77,6 +77,8 @@ class _Write:
         if any((each.server, each.follower) == (leader, voter) and each.match_index >= self.index for each in matches):
             return Response((voter,), "agreed", Attempts.stored(name))
         request = self._last(leader, voter, (AppendEntries, InstallSnapshot))
+        if (request is None or request.is_pending) and not self.world.server(voter).up:
+            return unheard((voter,), Attempts.down(name))
         if request is None:
             text = Attempts.disk if self.world.server(leader).node.waiting else Attempts.unsent
             return unheard((voter,), text(server_name(leader)))

@@ -71,7 +71,7 @@ def _describe_voters(case: Case) -> Iterator[Phrase]:
     is_changing = newest.configuration_index > checks.committed_index
     voters = (newest.configuration if is_changing else checks.committed_configuration).electors
     if removed := removed_servers(case.world):
-        yield from (Stalls.removed(server_name(server)) for server in removed)
+        yield Stalls.all_removed(server_names(removed)) if removed[1:] else Stalls.removed(server_name(removed[0]))
         yield Stalls.voters(server_names(voters))
     yield from (Stalls.wiped(server_name(server)) for server in case.wiped if server in voters)
 

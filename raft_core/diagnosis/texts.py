@@ -32,6 +32,7 @@ class Stalls(Texts):
         "No other change can start until it commits."
     )
     removed = Text("{server} was removed from the cluster.")
+    all_removed = Text("{servers} were removed from the cluster.")
     voters = Text("Only the votes of {servers} count.")
 
     disrupted = Text("Leaders do not last.")

@@ -88,9 +88,8 @@ class AvailabilityJudge:
     def _find_rivals(self, leader: Node) -> list[ServerId]:
         """Return the servers that could depose a leader."""
         settings, is_cut = self._world.settings, self._world.network.is_cut
-        group = self._links.component(leader.id)
         rivals = []
-        for server in group:
+        for server in self._links.component(leader.id):
             node = self._nodes[server]
             is_ahead = node.current_term > leader.current_term
             if server in leader.configuration.members and not is_cut(leader.id, server):
@@ -101,9 +100,14 @@ class AvailabilityJudge:
                 # With either defence, a server that hears no leader gets no further while the others hear one.
                 is_ignored = settings.leader_stickiness or (settings.pre_vote and not is_ahead)
                 threatens = not is_ignored and self._may_stand(node)
-            if threatens and any(other != server and not is_cut(server, other) for other in group):
+            if threatens and self._is_heard(node, leader):
                 rivals.append(server)
         return rivals
+
+    def _is_heard(self, node: Node, leader: Node) -> bool:
+        """Return whether a server's requests or replies arrive. It asks only the members that it knows."""
+        addressed = {leader.id, *node.configuration.members}.intersection(self._links.running) - {node.id}
+        return any(not self._world.network.is_cut(node.id, other) for other in addressed)
 
     def _may_stand(self, node: Node) -> bool:
         return node.id in self._links.reach(node.id) and self._world.rules.may_campaign.holds(node, BY_TIMER)

@@ -205,7 +205,7 @@ def check_stall(seed):
         assert any(not any(elected[start : start + 10]) for start in range(21)), (script, cure.says)
     removed = removed_servers(session.world(session.main)) if diagnosis.is_stalled or diagnosis.is_disrupted else []
     for server in removed:
-        assert f"S{server} was removed from the cluster." in diagnosis.summary, script
+        assert any(f"S{server}" in each and "removed from the cluster" in each for each in diagnosis.summary), script
         assert f"S{server} has lost its disk" not in " ".join(diagnosis.summary), script
     if "an election timer can run out" in " ".join(diagnosis.summary):
         assert any("election_timeout" in cure.script for cure in diagnosis.cures), script

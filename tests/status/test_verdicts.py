@@ -15,6 +15,7 @@ def status_after(script):
     "script",
     [
         "remove S1; run 1s",
+        "isolate S5; add S6; run 1s",
         "set leader_stickiness=on; cut S1>S5; run 1s",
         "disk S5 hang; cut S1>S5; run 1s",
         "add S6 as=learner; run 200ms; cut S1>S6; run 1s",

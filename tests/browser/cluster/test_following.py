@@ -145,7 +145,7 @@ def test_auto_is_the_default_and_a_second_viewer_shares_the_speed(new_context, s
 
 def test_suggestion_fits_the_cluster_as_it_is(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "crash S2\ncrash S3\ncrash S4\n")
-    expect(lab.suggestion).to_contain_text("Try: click a server that is down, and restart it.")
+    expect(lab.suggestion).to_contain_text("Try: ask why there is no progress.")
     page.goto("about:blank")
     lab.enter(server.url, "cluster S1 timing=classroom\ntimeout S1\nclient c1 put x 1\nrun 6s\n")
     expect(lab.suggestion).to_contain_text("Try: add servers, until there are three.")

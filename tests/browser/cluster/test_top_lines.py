@@ -18,18 +18,23 @@ IS_CLEAR_OF_HEADLINE = """(toast) => {
 }"""
 
 
-@pytest.mark.parametrize(
-    ("size", "remedy", "result"),
-    [((1280, 720), "Shut down S2", "S2 crashed."), ((390, 844), "Turn on leader stickiness", "stickiness is now on")],
-)
-def test_a_disruptive_removed_server_can_be_stopped_from_the_second_line(new_context, server, size, remedy, result):
+@pytest.mark.parametrize(("size", "cure"), [((1280, 720), "Shut down S2"), ((390, 844), "Turn on leader stickiness")])
+def test_the_second_line_leads_to_the_cures_for_a_disruptive_removed_server(new_context, server, size, cure):
     page = new_context(*size).new_page()
     lab = Lab(page).enter(server.url, LED + "remove S2; run 1s")
     expect(lab.situation).to_contain_text("S2 was removed but does not know it.")
     assert not [fault for fault in illegible_at_rest(page) if "#headline" in fault]
-    lab.situation.get_by_role("button", name=remedy).click()
-    expect(lab.headline).to_contain_text(result)
-    expect(lab.situation.get_by_role("button", name=remedy)).to_have_count(0)
+    lab.situation.get_by_role("button", name="Why no progress?").click()
+    cures = page.get_by_role("region", name="Diagnosis").get_by_role("listitem")
+    cures.filter(has_text=cure).get_by_role("button", name="Try that").first.click()
+    expect(lab.situation).to_have_attribute("data-verdict", "commits")
+
+
+def test_a_stale_read_does_not_hide_the_question_about_a_stuck_cluster(page, server):
+    script = "isolate S5; client c1 put x 1; run 100ms; crash S1; crash S2; run 1s; client c2 get x to=S5 read=local"
+    lab = Lab(page).enter(server.url, LED + script)
+    expect(lab.headline).to_contain_text("A client read")
+    expect(lab.situation.get_by_role("button", name="Why no progress?")).to_be_visible()
 
 
 @pytest.mark.parametrize("size", [(1280, 720), (800, 600), (390, 844)])

@@ -8,7 +8,7 @@
 import { html, render } from "../../page/html.js";
 import { findLaggard, looksStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { changeMarker } from "../../state/unchanged.js";
-import { hidesCounts } from "../../state/view_model.js";
+import { hidesCounts, isFreePlay } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { describeAlarm, harmNews } from "./alarm.js";
 import { createNewsFinder } from "./news.js";
@@ -173,8 +173,10 @@ export function createHeadline(root, send, announce) {
       shown = nextNews(vm);
       situation = nextSituation(vm, vm.state);
       const alarm = describeAlarm(vm, vm.state, shown);
+      // An alarm takes the second line, but a sandbox that is stuck still needs its way out.
+      const question = (isFreePlay(vm) && situation.verdict === "stuck" && situation.question) || "";
       /** @type {Situation} */
-      const second = alarm ? { wordings: alarm, verdict: "unknown" } : situation;
+      const second = alarm ? { wordings: alarm, verdict: "unknown", question } : situation;
       const lines = {
         question: "",
         ...second,

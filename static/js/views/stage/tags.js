@@ -2,13 +2,19 @@
 
 /** @import { Server, Settings, State } from "../../types/state.js" */
 /** @import { Subject, ViewModel } from "../../types/view.js" */
-/** @import { Membership } from "../../raft/members.js" */
+/** @import { Membership, isWorking } from "../../raft/members.js" */
 /** @import { Side } from "./seating.js" */
 /** @import { Row } from "./tag_drawing.js" */
 /** @import { Meter } from "./meter.js" */
 /** @import { Audience, Size } from "./sizes.js" */
 
-import { changeInProgress, MANUAL_FAILOVER, membershipStatus, rivalConfigurations } from "../../raft/members.js";
+import {
+  changeInProgress,
+  isWorking,
+  MANUAL_FAILOVER,
+  membershipStatus,
+  rivalConfigurations,
+} from "../../raft/members.js";
 import { isRemoved, shortReach } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
@@ -402,9 +408,9 @@ export function tagOf(id, vm, state) {
   const [wrong, ...shorter] = wrongServers(vm)[id] ?? [];
   const culprit = line("culprit", wrong, ...shorter);
   if (!isBeginner(vm) && server.role !== "leader" && !isUnknown(server, "members") && isRemoved(state, id)) {
-    const status = server.up && server.role !== "follower"
+    const status = isWorking(server) && server.role !== "follower"
       ? line("fault", t("still asks for votes"))
-      : line("note", server.up ? t("still running") : t("down"));
+      : line("note", !server.up ? t("down") : server.paused ? t("paused") : t("still running"));
     const belief = subjects?.includes("members") ? beliefLine(id, vm, state) : [];
     return { ...tag, role: [t("Removed")], lines: [...culprit, ...status, ...belief, ...name] };
   }

@@ -48,12 +48,7 @@ export function prerequisiteOf(id, state, isBegun) {
     const isLeaderAway = leadersOf(state).some(([leader]) => !groupsOf(state)[0].includes(leader));
     return isLeaderAway ? null : t("Try: drag the servers back together.");
   }
-  if (statusOf(state).availability?.verdict === "stuck") {
-    const isAnyDown = Object.values(state.servers).some(({ up }) => !up);
-    return isAnyDown
-      ? t("Try: click a server that is down, and restart it.")
-      : t("Try: heal the network, and resume every server.");
-  }
+  if (statusOf(state).availability?.verdict === "stuck") return t("Try: ask why there is no progress.");
   if (isBegun) return null;
   if (id === "heal") return t("Try: drag a server away, and then back.");
   return ["stale", "crash"].includes(id) && !leaderOf(state) ? t("Try: play until there is a leader.") : null;

@@ -46,10 +46,10 @@ def find_cures(case: Case, waiting: Outcome) -> list[Cure]:
     search = _Search(case, waiting)
     is_short = waiting.waited_us <= SHORT_WAIT_TIMEOUTS * timing_of(case.world).longest_timeout_us
     plans = [] if search.may_wait and is_short else list(islice(search.list_plans(search.is_safe), MAX_CURES))
-    cures = [cure for plan in [*plans, *([()] if waiting.is_cured else [])] if (cure := _complete(case, plan))]
+    cures = [cure for plan in [*plans, *([()] if waiting.is_cured else [])] if (cure := search.describe(plan))]
     if not cures:
         plans = list(islice(search.list_plans(search.helps), 1)) or list(_Search(case, waiting).list_last_resorts())
-        cures = [cure for plan in plans if (cure := _complete(case, plan))]
+        cures = [cure for plan in plans if (cure := search.describe(plan))]
     return [cure for cure in cures if cure.harm is None] or cures
 
 
@@ -60,7 +60,7 @@ class _Search:
         self._case, self._waiting = case, waiting
         self.may_wait = waiting.is_cured and waiting.harm is None
         self._steps_left = MAX_SEARCH_STEPS
-        self._outcomes: dict[Plan, Outcome] = {}
+        self._outcomes: dict[Plan, Outcome] = {(): waiting}
         self._repairs = tuple(changes.list_repairs(case.world))
         self._shutdowns = tuple(changes.list_shutdowns(case.world))
         self._timeouts = tuple(changes.list_timeouts(case.world))
@@ -84,6 +84,13 @@ class _Search:
     def is_safe(self, plan: Plan) -> bool:
         """Return whether a plan restores progress, and does no harm."""
         return self.helps(plan) and self._outcomes[plan].harm is None
+
+    def describe(self, plan: Plan) -> Cure | None:
+        """Return the advice for a plan. It needs no further trial if the run is as automatic as the trials were."""
+        settings = self._case.world.settings
+        if plan in self._outcomes and "manual" not in (settings.timers, settings.network):
+            return _describe(self._case, plan, self._outcomes[plan])
+        return _complete(self._case, plan)
 
     def list_plans(self, accepts: Callable[[Plan], bool]) -> Iterator[Plan]:
         """Yield the fewest repairs, then the settings that help without any, or else the fewest changes of any kind."""

@@ -15,7 +15,8 @@ ROOT = Path(__file__).parents[2]
 def test_a_blocking_disk_gives_the_conclusions_that_the_manual_reports_of_etcd(incident):
     page = (ROOT / "docs/reference/etcd-comparison.md").read_text(encoding="utf-8")
     [row] = (line for line in page.splitlines() if line.startswith(f"| {incident.title} |"))
-    real, blocking, default = row.strip("| ").split(" | ")[1:]
+    real, *cells = row.strip("| ").split(" | ")[1:]
+    blocking, default = (cell.replace("the same ", real.partition("(")[0]) for cell in cells)
     assert blocking == str(conclude(simulated(incident, is_blocking=True)))
     assert blocking.partition("(")[0] == real.partition("(")[0]
     assert default.removeprefix("**differs:** ") == str(conclude(simulated(incident, is_blocking=False)))

@@ -7,6 +7,7 @@ import shutil
 import sys
 from pathlib import Path
 
+from raft_core.metrics.sample import format_value
 from tools.environment import ROOT, stop
 from tools.etcd_comparison.conclusions import conclude, recorded, simulated
 from tools.etcd_comparison.incidents import INCIDENTS
@@ -32,7 +33,10 @@ def main(arguments: list[str]) -> int:
             record(incident, folder)
         real = conclude(recorded(folder))
         blocking, default = (conclude(simulated(incident, is_blocking=each)) for each in (True, False))
-        cells = [f"{'' if each == real else '**differs:** '}{each}" for each in (blocking, default)]
+        cells = [
+            f"the same ({format_value(each.latency_ms)} ms)" if each == real else f"**differs:** {each}"
+            for each in (blocking, default)
+        ]
         print(f"| {incident.title} | {real} | {' | '.join(cells)} |", flush=True)
         differences += blocking != real
     return min(1, differences)

@@ -95,7 +95,7 @@ class _Search:
     def list_plans(self, accepts: Callable[[Plan], bool]) -> Iterator[Plan]:
         """Yield the fewest repairs, then the settings that help without any, or else the fewest changes of any kind."""
         case, repairs = self._case, (*self._shutdowns, *self._repairs)
-        settings = [(setting,) for setting in (*self._timeouts, *self._settings) if accepts((setting,))]
+        settings: list[Plan] = [(setting,) for setting in (*self._timeouts, *self._settings) if accepts((setting,))]
         if not settings and not self.may_wait:
             settings = list(_shrink((), [self._settings], accepts))
         of_members = _without_restarts(repairs, changes.list_outsiders(case.world))

@@ -90,7 +90,7 @@ class Trial:
                 return
 
     def run_until_leader_lasts(self) -> bool:
-        """Go on after a commit, and return whether its leader stays, or else one of the next leaders that commit."""
+        """Continue after a commit, and return whether its leader stays, or else one of the next leaders that commit."""
         self._max_steps = self.steps_taken + MAX_TRIAL_STEPS
         for _ in range(MAX_LEADERS):
             if self.commit is None:

@@ -14,3 +14,14 @@ def test_a_leader_has_the_colour_of_its_term_in_the_metrics_and_on_the_timeline(
     expect(bars).to_have_count(2)
     expect(bands).to_have_count(2)
     assert bars.evaluate_all(COLOURS) == bands.evaluate_all(COLOURS)
+
+
+def test_the_panel_has_the_cures_for_a_removed_server_that_will_depose_the_leader(page, server):
+    lab = Lab(page).enter(server.url, f"{THREE}; timeout S1; run 100ms; remove S3; run 60ms")
+    lab.situation.get_by_role("button", name="Why no progress?").click()
+    panel = page.get_by_role("region", name="Diagnosis")
+    expect(panel).to_contain_text("Leaders do not last. S3 was removed from the cluster.")
+    cures = panel.get_by_role("button", name="Try that")
+    expect(cures).to_have_count(3)
+    cures.first.click()
+    expect(lab.situation).to_contain_text("Writes can commit: S1 reaches 2 of 2")

@@ -17,6 +17,8 @@ import { clamp, crosses, overlaps } from "../stage/geometry.js";
  */
 
 const GRID = 8;
+/** The side of a square of grid points that the search can rule out together. */
+const TILE = 6 * GRID;
 const MARGIN = 6;
 /** The shortest line that still reads as one. */
 const MIN_LINE = 20;
@@ -56,8 +58,9 @@ export const linesTo = (note, targets) =>
 export function isFree(box, { panes, solid }) {
   const isInside = (/** @type {number} */ x, /** @type {number} */ y) =>
     panes.some(({ left, right, top, bottom }) => left <= x && x <= right && top <= y && y <= bottom);
-  const corners = [box.left - MARGIN, box.right + MARGIN].flatMap((x) => [[x, box.top - 2], [x, box.bottom + 2]]);
-  return corners.every(([x, y]) => isInside(x, y)) && !solid.some((other) => overlaps(box, other, MARGIN));
+  const hasCornersInside = (/** @type {number} */ x) => isInside(x, box.top - 2) && isInside(x, box.bottom + 2);
+  return hasCornersInside(box.left - MARGIN) && hasCornersInside(box.right + MARGIN) &&
+    !solid.some((other) => overlaps(box, other, MARGIN));
 }
 
 /**
@@ -77,6 +80,55 @@ function clutter(box, lines, { panes, solid, faint }) {
 }
 
 /**
+ * Return the cost of a note's shape and of the lengths of its lines.
+ * @param {number} rank
+ * @param {number[]} lengths
+ */
+const costOf = (rank, lengths) =>
+  lengths.reduce((sum, length) => sum + Math.max(1.5 * MIN_LINE, length), MIN_LINE * rank);
+
+/**
+ * @param {Box} a
+ * @param {Box} b
+ */
+const gapBetween = (a, b) =>
+  Math.hypot(Math.max(0, a.left - b.right, b.left - a.right), Math.max(0, a.top - b.bottom, b.top - a.bottom));
+
+/**
+ * Yield the boxes of a size whose corners are on a grid, and which lie in an area.
+ * @param {Box} area
+ * @param {{width: number, height: number}} size
+ * @param {number} step
+ */
+function* boxesIn(area, { width, height }, step) {
+  for (let x = area.left; x + width < area.right; x += step) {
+    for (let y = area.top; y + height < area.bottom; y += step) {
+      yield { left: x, right: x + width, top: y, bottom: y + height };
+    }
+  }
+}
+
+/**
+ * Divide the places for a note into tiles, sorted by a lower bound of their cost.
+ * @param {{width: number, height: number}[]} sizes
+ * @param {Targets} targets
+ * @param {Box[]} panes
+ */
+function tilesOf(sizes, targets, panes) {
+  const [left, top] = [Math.min(...panes.map((p) => p.left)) + MARGIN, Math.min(...panes.map((p) => p.top)) + 2];
+  const [right, bottom] = [Math.max(...panes.map((p) => p.right)), Math.max(...panes.map((p) => p.bottom))];
+  const shown = targets.filter((boxes) => boxes.length > 0);
+  const tiles = sizes.flatMap((size, rank) =>
+    Array.from(boxesIn({ left, top, right, bottom }, size, TILE), (box) => {
+      const area = { ...box, right: Math.min(right, box.right + TILE), bottom: Math.min(bottom, box.bottom + TILE) };
+      const gaps = shown.map((boxes) => Math.min(...boxes.map((target) => gapBetween(area, target))));
+      return { area, rank, minCost: costOf(rank, gaps) };
+    })
+  );
+  return tiles.sort((a, b) => a.minCost - b.minCost);
+}
+
+/**
  * Return the best free box for a note, or null if there is none.
  * @param {{width: number, height: number}[]} sizes the shapes that the note can have, the preferred one first
  * @param {Targets} targets
@@ -84,26 +136,23 @@ function clutter(box, lines, { panes, solid, faint }) {
  * @returns {Box|null}
  */
 export function placeNote(sizes, targets, scene) {
-  const [left, top] = [Math.min(...scene.panes.map((p) => p.left)), Math.min(...scene.panes.map((p) => p.top))];
-  const [right, bottom] = [Math.max(...scene.panes.map((p) => p.right)), Math.max(...scene.panes.map((p) => p.bottom))];
   const near = targets.flat();
-  const candidates = [];
-  for (const [rank, { width, height }] of sizes.entries()) {
-    for (let x = left + MARGIN; x + width < right; x += GRID) {
-      for (let y = top + 2; y + height < bottom; y += GRID) {
-        const box = { left: x, right: x + width, top: y, bottom: y + height };
-        if (near.some((target) => overlaps(box, target, MIN_LINE / 2))) continue;
-        const lines = linesTo(box, targets);
-        const cost = lines.reduce((sum, line) => sum + Math.max(1.5 * MIN_LINE, lengthOf(line)), MIN_LINE * rank);
-        candidates.push({ box, lines, cost });
-      }
+  const found = [];
+  let lowest = Infinity;
+  for (const { area, rank, minCost } of tilesOf(sizes, targets, scene.panes)) {
+    if (minCost > lowest) break;
+    for (const box of boxesIn(area, sizes[rank], GRID)) {
+      if (near.some((target) => overlaps(box, target, MIN_LINE / 2)) || !isFree(box, scene)) continue;
+      const lines = linesTo(box, targets);
+      const cost = costOf(rank, lines.map(lengthOf));
+      if (cost > lowest) continue;
+      const total = cost + clutter(box, lines, scene);
+      if (total <= lowest) found.push({ box, rank, cost, total });
+      lowest = Math.min(lowest, total);
     }
   }
-  let best = { box: /** @type {Box|null} */ (null), cost: Infinity };
-  for (const { box, lines, cost } of candidates.sort((a, b) => a.cost - b.cost)) {
-    if (cost >= best.cost) break;
-    const total = isFree(box, scene) ? cost + clutter(box, lines, scene) : Infinity;
-    if (total < best.cost) best = { box, cost: total };
-  }
-  return best.box;
+  found.sort((a, b) =>
+    a.total - b.total || a.cost - b.cost || a.rank - b.rank || a.box.left - b.box.left || a.box.top - b.box.top
+  );
+  return found[0]?.box ?? null;
 }

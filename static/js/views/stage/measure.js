@@ -2,6 +2,7 @@
 
 /** @type {CanvasRenderingContext2D|null} */
 let context = null;
+let family = "";
 /** @type {Map<string, number>} */
 const cache = new Map();
 // Widths that were measured with a fallback font are wrong once the page's own has loaded.
@@ -18,7 +19,9 @@ export function textWidth(text, size, weight = 400) {
   if (before !== undefined) return before;
   context ??= globalThis.document?.createElement("canvas").getContext("2d") ?? null;
   if (!context) return text.length * size * 0.55;
-  context.font = `${weight} ${size}px ${getComputedStyle(document.body).fontFamily}`;
+  // Reading a computed style makes the browser restyle the page, so it is done only once.
+  family ||= getComputedStyle(document.body).fontFamily;
+  context.font = `${weight} ${size}px ${family}`;
   const { width } = context.measureText(text);
   if (cache.size > 2000) cache.clear();
   cache.set(key, width);

@@ -3,11 +3,14 @@
 CI runs `--short` and then `--remaining`. Together they run every test exactly once, except those marked `exhaustive`.
 """
 
+from pathlib import Path
+
 import pytest
 
 QUICK = "not slow and not browser and not exhaustive"
 SHORT = f"smoke or ({QUICK})"
 REMAINING = f"not ({SHORT}) and not exhaustive"
+BROWSER_TESTS = Path(__file__).parent / "browser"
 
 
 def pytest_addoption(parser):
@@ -32,6 +35,15 @@ def pytest_configure(config):
     parts = {QUICK: option.quick, SHORT: option.short and not has_selection, REMAINING: option.remaining}
     expressions = [option.markexpr, *(expression for expression, is_chosen in parts.items() if is_chosen)]
     option.markexpr = " and ".join(f"({expression})" for expression in expressions if expression)
+
+
+def pytest_ignore_collect(collection_path, config):
+    """Skip the files of browser tests that a short run would only import and deselect."""
+    is_browser_file = collection_path.is_relative_to(BROWSER_TESTS) and collection_path.match("test_*.py")
+    is_short = config.option.quick or config.option.markexpr.startswith(f"({SHORT})")
+    if is_browser_file and is_short and "mark.smoke" not in collection_path.read_text(encoding="utf-8"):
+        return True
+    return None
 
 
 def pytest_itemcollected(item):

@@ -38,6 +38,8 @@ FLAGS = (
     "--disable-component-update",
     "--disable-sync",
     "--process-per-site",
+    # Rarer garbage collections let the next test reuse compiled scripts, which saves a fifth of the processor time.
+    "--js-flags=--no-flush-bytecode --min-semi-space-size=16 --initial-old-space-size=256",
 )
 SHARED_LIMITS = {"ORBITAL_MAX_CLASSES": "10000", "ORBITAL_MAX_OPENINGS": "10000", "ORBITAL_MAX_RATE": "1000"}
 """With the defaults, a test could fail because many tests ran before it, or because the machine is fast.

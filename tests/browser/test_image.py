@@ -67,6 +67,7 @@ def in_container(tmp_path):
         shutil.rmtree(store, ignore_errors=True)
 
 
+@pytest.mark.slow
 @pytest.mark.exhaustive
 @pytest.mark.timeout(7_200)
 def test_the_image_serves_a_lesson_and_the_editor_and_verifies_a_plain_trace(in_container, browser, tmp_path):

@@ -11,6 +11,7 @@ from raft_core.diagnosis.timing import format_time, fsync_us, latency_us, timing
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
 from raft_core.quorum import majority
+from raft_core.sim.settings import format_setting
 from raft_core.sim.world import World
 from raft_core.units import format_range
 from raft_core.variant import find
@@ -31,6 +32,8 @@ def summarize(case: Case, chances: Sequence[Chance], waiting: Outcome, *, blames
         yield from _raised_majority(case)
     yield from _describe_voters(case)
     yield from waiting.disruption
+    if waiting.disruption and world.settings.loss:
+        yield Stalls.loss(format_setting(world.settings, "loss"))
     if blames_timing:
         yield from _timing_faults(world)
     if world.settings.timers == "manual" and any(chance.can_win for chance in chances):

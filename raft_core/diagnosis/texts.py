@@ -42,6 +42,7 @@ class Stalls(Texts):
     )
     cut_off_deposes = Text("{server} could not hear {leader}, and deposed it by starting an election.")
     timer_deposes = Text("{server}'s election timer ran out before a heartbeat arrived.")
+    loss = Text("The network loses {share} of all messages.")
 
     behind = Text("{servers} would not catch up in the next {time}.")
     follower_cut_off = Text("{server} cannot exchange messages with {leader} in both directions.")

@@ -95,6 +95,12 @@ def test_a_leader_that_removed_itself_is_not_blamed_during_a_later_change():
     assert f"S1 {OUTSIDER}" not in summary
 
 
+def test_the_loss_of_messages_is_named_if_leaders_do_not_last():
+    diagnosis = diagnose_end(play(f"{THREE}; {LED}; set loss=40%; run 5s"))
+    assert "The network loses 40% of all messages." in diagnosis.summary
+    assert diagnosis.cures[0].script == "set loss=0%"
+
+
 def test_one_election_by_a_returning_server_is_no_disruption():
     assert not diagnose_end(play(f"{THREE}; {LED}; isolate S3; run 2s; heal")).is_disrupted
 

@@ -2,7 +2,7 @@
 
 /** @import { Server, Settings, State } from "../../types/state.js" */
 /** @import { Subject, ViewModel } from "../../types/view.js" */
-/** @import { Membership, isWorking } from "../../raft/members.js" */
+/** @import { Membership } from "../../raft/members.js" */
 /** @import { Side } from "./seating.js" */
 /** @import { Row } from "./tag_drawing.js" */
 /** @import { Meter } from "./meter.js" */

@@ -221,3 +221,14 @@ def test_a_name_that_another_student_picked_by_mistake_is_erased(serve, tmp_path
     erase_ada(term := Term.of(teacher, path), tmp_path / "data")
     term.served.stop()
     assert term.again(serve()).rows()["Ben Stone"]["joined"]
+
+
+def test_erasing_a_student_keeps_the_link_of_one_whose_id_is_that_login(serve):
+    owner = presenter(serve(), students="Name,Login,ID\nStudent A,1002,1001\nStudent B,b,1002")
+    term = Term.of(owner, owner.path)
+    member = student(owner, "Nickname").id
+    owner.ask("PUT", f"{owner.path}/members/{member}/entry", {"entry": "1002"})
+    [session] = term.served.context.courses.sessions(term.course)
+    term.rows()
+    owner.ask("DELETE", f"{term.path}/students/{term.rows()['Student A']['id']}")
+    assert session.state.roster.members[member].entry == "1002"

@@ -94,10 +94,10 @@ async def erase_mentions(session: Session, student: Student) -> None:
     """Erase a student's entry from a stored class list, and other members' links to that entry."""
     state, course = session.state, ownership_of(session.state).course
     own = {item for each in course.known_as.get(student.id, ()) for item in _identifiers(each)}
-    for other, people in course.known_as.items():
-        if other != student.id:
-            own.difference_update(*map(_identifiers, people))
-    keys = {value for _, value in own}
+    classmates = [each for other, people in course.known_as.items() if other != student.id for each in people]
+    own.difference_update(*map(_identifiers, classmates))
+    # A link has no kind, and this student's login can be the ID by which a classmate is linked.
+    keys = {value for _, value in own} - {plain(key_of(each)) for each in classmates}
     async with session.lock:
         if state.roster.stored_ids and not course.is_implicit:
             students, entry = find_entries(course, state.roster.class_list), state.former_entries.get(student.id)

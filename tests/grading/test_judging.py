@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from app.learning.lesson_tools.trial import skip
@@ -9,7 +11,7 @@ from raft_core.script import parse
 from raft_core.session import Session
 from raft_core.trace.record import Header, write_trace
 from tests.catalogue import built_in_lessons
-from tests.grading.sessions import changed, graded, session, signed, the_scenario, wrong
+from tests.grading.sessions import LESSON, changed, graded, session, signed, the_scenario, wrong
 
 EVERY = [(lesson.id, scenario.id) for lesson in built_in_lessons().working for scenario in lesson.scenarios]
 
@@ -98,3 +100,9 @@ def test_a_question_that_was_never_asked_is_shown_without_placeholders() -> None
     assert "not_asked" in {answer.state for answer in answers}
     assert any("…" in answer.prompt for answer in answers)
     assert not [answer.prompt for answer in answers if "{" in answer.prompt]
+
+
+def test_the_number_one_has_no_plural_unit():
+    question = the_scenario(LESSON, "the-election-restriction").question("who-votes")
+    assert [question.describe(each) for each in "12"] == ["1", "2 votes"]
+    assert replace(question, unit="ms").describe("1") == "1 ms"

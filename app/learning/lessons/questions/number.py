@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from app.learning.lessons.questions.source import Source
 
 NUMBER: Final = re.compile(r"-?[0-9]{1,9}(?:\.[0-9]{1,6})?")
+_PLURAL: Final = re.compile(r"[a-z]{2}s\b")
 _DECIMALS: Final = {"ms": 3, "s": 6}
 _MICROSECONDS: Final = {"ms": 1_000, "s": 1_000_000}
 _COUNTED: Final[Remembered] = (("server", "leader"),)
@@ -96,7 +97,8 @@ class Number(FixedFeedback):
         return self.when
 
     def describe(self, choice: str) -> str:
-        return f"{choice} {self.unit}".strip()
+        # Lessons give a unit only in the plural, so "1 votes" becomes "1", as in the lab.
+        return choice if choice == "1" and _PLURAL.search(self.unit) else f"{choice} {self.unit}".strip()
 
     def feedback_values(self, choice: str | None, came_true: str) -> Values:
         return {"given": choice or "", "right": came_true}

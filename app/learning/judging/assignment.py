@@ -1,6 +1,7 @@
 """Graded lessons: the goals and questions of a lesson's scenarios, plus the rubric.
 
-Autograders ship one as JSON, in the assignment format, so they do not need the lesson parser.
+Autograders ship one as JSON, in the assignment format, so they do not need the lesson parser. A step is written
+with every field that its scenario's fingerprint covers, so a field that can change a grade cannot be left out.
 """
 
 from __future__ import annotations
@@ -9,22 +10,26 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, is_dataclass, replace
 from decimal import Decimal
 from functools import cache, lru_cache
+from itertools import chain, combinations, islice
 from pathlib import Path
 from types import UnionType
 from typing import Any, Final, get_args, get_origin, get_type_hints
 
 from app.learning.judging.rubric import Rubric, read_rubric
-from app.learning.lessons.model import Goal, Scenario, Step
+from app.learning.lessons.model import Scenario, Step
 from app.learning.lessons.questions.registry import KINDS
-from app.learning.lessons.revision import Revision
-from raft_core.script import parse
+from app.learning.lessons.revision import NOT_JUDGED, Revision, scenario_fingerprint
+from raft_core.script import format_scenario, parse
 from raft_core.sim.settings import Scenario as Setup
 
 FORMAT: Final = "orbital-raft-assignment"
 VERSION: Final = 1
+MAX_DETOUR_SETS: Final = 2**14
+"""The number of sets of steps that are tried as a scenario's detours. It covers all sets of 14 steps without points."""
 
 _KIND_NAMES: Final = {kind: name for name, kind in KINDS.items()}
-_KEPT: Final = ("id", "title", "goals", "question", "remember")
+_OMITTED: Final = NOT_JUDGED - {"title"}
+_NO_TEXTS: Final = {"html": "", "text": "", "sources": (), "hints": (), "reveal": "", "notes": ""}
 _field_types: Final = cache(get_type_hints)
 
 
@@ -144,14 +149,14 @@ def read_assignment(document: Mapping[str, Any]) -> GradedLesson:
 
 
 def _step_document(step: Step) -> dict[str, Any]:
-    document = {key: value for key, value in asdict(step, dict_factory=_to_json).items() if key in _KEPT}
+    document = {key: value for key, value in asdict(step, dict_factory=_to_json).items() if key not in _OMITTED}
     if step.question is not None:
         document["question"]["kind"] = _KIND_NAMES[type(step.question)]
     return document
 
 
 def _scenario(document: Mapping[str, Any]) -> Scenario:
-    return Scenario(
+    scenario = Scenario(
         document["id"],
         document["number"],
         document["title"],
@@ -167,14 +172,30 @@ def _scenario(document: Mapping[str, Any]) -> Scenario:
         Path(),
         fingerprint=document.get("fingerprint", ""),
     )
+    return scenario if all("is_detour" in step for step in document["steps"]) else _restore_detours(scenario)
 
 
 def _step(document: Mapping[str, Any]) -> Step:
-    goals = tuple(_from_json(Goal, goal) for goal in document["goals"])
+    step: Step = _from_json(Step, {**_NO_TEXTS, **document, "question": None})
     asked = dict(document["question"] or {})
-    question = _from_json(KINDS[asked.pop("kind")], asked) if asked else None
-    remember = tuple((name, of) for name, of in document["remember"])
-    return Step(document["id"], document["title"], "", "", (), goals, question, (), "", "", remember)
+    return replace(step, question=_from_json(KINDS[asked.pop("kind")], asked)) if asked else step
+
+
+def _restore_detours(scenario: Scenario) -> Scenario:
+    """Mark the detours, which version 0.7.0 did not write, by finding the set that gives the scenario's fingerprint.
+
+    This needs no lesson files, so it also works for an instructor's own lessons.
+    """
+    if not scenario.fingerprint:
+        return scenario
+    setup = format_scenario(setup_of(scenario.setup))
+    ungraded = [step.id for step in scenario.steps[:-1] if not (step.goals or (step.question and step.question.points))]
+    sets = chain.from_iterable(combinations(ungraded, size) for size in range(len(ungraded) + 1))
+    for detours in islice(sets, MAX_DETOUR_SETS):
+        steps = tuple(replace(step, is_detour=step.id in detours) for step in scenario.steps)
+        if scenario_fingerprint(setup, steps) == scenario.fingerprint:
+            return replace(scenario, steps=steps)
+    return scenario
 
 
 def _to_json(fields: list[tuple[str, object]]) -> dict[str, Any]:

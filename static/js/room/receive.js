@@ -363,6 +363,8 @@ export function createReceive(lab) {
       uiState.goals = frame.goals;
       uiState.judged = frame.branch;
       uiState.began = frame.began ?? [];
+      // Only after the last step is the current one beyond those that have begun. A rewind does not undo that.
+      uiState.isComplete ||= frame.step === frame.began?.length;
       uiState.figures = frame.figures ?? [];
       uiState.unexpected = frame.unexpected ?? [];
     },

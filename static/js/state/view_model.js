@@ -38,6 +38,7 @@ import { speedAfter } from "./pacing.js";
  * @property {number[]} began
  * @property {ViewModel["figures"]} [figures]
  * @property {string[]} [unexpected]
+ * @property {boolean} [isComplete]
  * @property {string} judged
  * @property {"ring"|"spacetime"} view
  * @property {string|null} reading
@@ -241,6 +242,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     figures: uiState.figures,
     figure,
     unexpected: uiState.unexpected,
+    isComplete: uiState.isComplete,
     live: playhead.live,
     held: open !== null && !uiState.recorded,
     selection: uiState.selection,

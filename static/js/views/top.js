@@ -161,13 +161,12 @@ export function createTop(root, send) {
   const renderTools = createRenderer(tools);
 
   /** @param {Partial<ViewModel>} vm */
-  function drawTools({ recorded, projector, shown, lesson, inClass, questions }) {
+  function drawTools({ recorded, projector, shown, lesson, inClass, isComplete }) {
     // Beginners meet the rules together with the inspector, which explains them.
     const hidesRules = Boolean(recorded || projector || (shown && !shown.has("inspector")));
     const hidesSetup = hidesRules || Boolean(lesson || inClass);
-    // A round has no later step that could introduce the tools, and its run may have to be handed in.
-    const isRepaired = [...questions?.values() ?? []].some(({ repair, state }) => repair && state === "right");
-    const hidesSharing = Boolean(recorded?.imported || (shown && !shown.has("tools") && !isRepaired));
+    // A run may have to be handed in, even if no step of its scenario introduces the tools.
+    const hidesSharing = Boolean(recorded?.imported || (shown && !shown.has("tools") && !isComplete));
     renderTools(guard([hidesRules, hidesSetup, hidesSharing], () => [
       tool("dials", t("Set up"), () => send({ type: "side", side: "setup" }), { hidden: hidesSetup }),
       tool("shield", t("Break a rule"), () => send({ type: "side", side: "rules" }), { hidden: hidesRules }),

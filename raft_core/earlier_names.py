@@ -26,6 +26,8 @@ MOVED: Final[Mapping[str, str]] = {
     "observe.anew": "observe.run_boundaries",
     "observe.post": "observe.message_matching",
     "outside": "programs",
+    "practice.incidents": "practice.released.incidents",
+    "practice.incidents.run": "practice.outages.run",
     "practice.misconceptions.harm": "practice.misconceptions.declaration",
     "protocol.office": "protocol.leadership",
     "script.practice_told": "script.telling",

@@ -9,7 +9,7 @@ A `ProblemKey` determines a problem, so nothing has to be stored to judge a resp
 Each module in `problems` defines one type, and is found automatically. A problem consists of a question, a picture
 (`pictures`) and the fields of its form (`fields`). `misconceptions` has the wrong rules that judges recognise.
 Generators drive the simulator with a `Recorder`, whose script becomes a demonstration for the lab. `histories` produces
-logs that a real cluster can have.
+logs that a real cluster can have. `released` has what only the keys of earlier releases need.
 
 Read `problem` first.
 """

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.phrase import Text, Texts
-from raft_core.practice import problems
+from raft_core.practice import problems, released
 from raft_core.practice.problem import Misconception, Problem, ProblemType
 
 LEVELS: Final = (1, 2, 3)
@@ -44,7 +44,8 @@ def _discover() -> Iterator[ProblemType]:
         name = module.name.replace("_", "-")
         if not isinstance(found, ProblemType) or found.name != name:
             raise TypeError(f"{module.name} must define TYPE, a ProblemType named {name}")
-        yield found
+        earlier = {last: each[name] for last, each in released.GENERATORS.items() if name in each}
+        yield replace(found, generate_until=earlier, generate_previous=earlier.get(FIRST_VERSION))
 
 
 TYPES: Final[Mapping[str, ProblemType]] = MappingProxyType(

@@ -4,7 +4,7 @@ A run proves that a change does harm. That one is harmless cannot be shown by a 
 the tests search random schedules for a counterexample.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Final
 
 from raft_core.phrase import Text, Texts
@@ -250,7 +250,7 @@ class ChangeTexts(Texts):
 class Change:
     """A change, and the levels that ask about it. `script` shows its harm, or a cluster that copes with it.
 
-    `caption` describes the run of a harmless change. `since` is the first version of the generators that asks about it.
+    `caption` describes the run of a harmless change.
     """
 
     levels: tuple[int, ...]
@@ -260,7 +260,6 @@ class Change:
     why: str
     script: str
     caption: str = ""
-    since: int = 2
 
 
 _T: Final = ChangeTexts
@@ -282,45 +281,6 @@ def _unsafe(levels: tuple[int, ...], says: str, trial: Trial, misconception: Mis
 def _harmless(levels: tuple[int, ...], says: str, trial: Trial, why: str, caption: str, *script: str) -> Change:
     return Change(levels, says, trial, NOTHING, why, harm_script(*script), caption)
 
-
-# Without these, the first words of a change would give its effect away.
-_ADDED_IN_3: Final = (
-    _unsafe((1,), _T.early_vote(), trials.RESTART, durability.VOTES_BEFORE_FSYNC),
-    Change(
-        (1,),
-        _T.term_and_length(),
-        trials.ELECTION,
-        PROGRESS,
-        _T.term_and_length_why(),
-        f"{_CLUSTER} variant=wants_term_and_length\n"
-        f"server S1 term=2 log=1,1,1\nserver S2 term=2 log=1,2\nserver S3 term=2 log=1 down\n{_LEADERLESS}",
-    ),
-    _harmless(
-        (1,),
-        _T.repeated(),
-        trials.RIVALS,
-        _T.repeated_why(),
-        _T.repeated_shown(),
-        f"{_BY_HAND} variant=refuses_repeated_request\nserver S3 down",
-        "timeout S1; duplicate S1>S2",
-        "deliver S1>S2; drop S2>S1",
-        "settle; expect S1.role = candidate",
-        "timeout S1",
-        "settle; expect leader = S1",
-    ),
-    _harmless(
-        (1, 2),
-        _T.one_by_one(),
-        trials.DIVERGED_LOG,
-        _T.one_by_one_why(),
-        _T.one_by_one_shown(),
-        f"{_BY_HAND} variant=backs_up_one_by_one\n{_S3_IS_EMPTY}",
-        "timeout S1; deliver S1>S2; deliver S2>S1; drop S1>S3 RequestVote",
-        "deliver S1>S3; deliver S3>S1",
-        "deliver S1>S3; expect S3.last_index = 0",
-        "settle; expect S3.last_index = 4",
-    ),
-)
 
 CHANGES: Final = (
     _unsafe((1,), _T.votes_twice(), trials.RIVALS, elections.VOTES_TWICE),
@@ -579,7 +539,42 @@ CHANGES: Final = (
         "heartbeat S1",
         "settle; expect S2.commit = 2 and S2.kv.x = 1",
     ),
-    *(replace(each, since=3) for each in _ADDED_IN_3),
+    # Without the following, the first words of a change would give its effect away.
+    _unsafe((1,), _T.early_vote(), trials.RESTART, durability.VOTES_BEFORE_FSYNC),
+    Change(
+        (1,),
+        _T.term_and_length(),
+        trials.ELECTION,
+        PROGRESS,
+        _T.term_and_length_why(),
+        f"{_CLUSTER} variant=wants_term_and_length\n"
+        f"server S1 term=2 log=1,1,1\nserver S2 term=2 log=1,2\nserver S3 term=2 log=1 down\n{_LEADERLESS}",
+    ),
+    _harmless(
+        (1,),
+        _T.repeated(),
+        trials.RIVALS,
+        _T.repeated_why(),
+        _T.repeated_shown(),
+        f"{_BY_HAND} variant=refuses_repeated_request\nserver S3 down",
+        "timeout S1; duplicate S1>S2",
+        "deliver S1>S2; drop S2>S1",
+        "settle; expect S1.role = candidate",
+        "timeout S1",
+        "settle; expect leader = S1",
+    ),
+    _harmless(
+        (1, 2),
+        _T.one_by_one(),
+        trials.DIVERGED_LOG,
+        _T.one_by_one_why(),
+        _T.one_by_one_shown(),
+        f"{_BY_HAND} variant=backs_up_one_by_one\n{_S3_IS_EMPTY}",
+        "timeout S1; deliver S1>S2; deliver S2>S1; drop S1>S3 RequestVote",
+        "deliver S1>S3; deliver S3>S1",
+        "deliver S1>S3; expect S3.last_index = 0",
+        "settle; expect S3.last_index = 4",
+    ),
 )
 
 EXAMPLES: Final = (

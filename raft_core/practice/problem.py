@@ -171,6 +171,9 @@ class Level:
         return any(sum(results[max(0, end - self.window) : end]) >= self.needed for end in ends)
 
 
+ProblemGenerator = Callable[[SeededRandom, int], Problem | None]
+
+
 @dataclass(frozen=True)
 class ProblemType:
     """A type of problem with three levels.
@@ -180,9 +183,8 @@ class ProblemType:
     randomness from the generator that it is given. It returns None to discard a situation that it cannot prove, and is
     called again.
 
-    If the problems have changed since a release, `generate_until` maps the last version (`catalogue.VERSION`) before
-    each change to its generator. `generate_previous` is the same for version 1. These problems must look exactly as
-    they did, and accept every answer that they accepted.
+    The catalogue fills `generate_until` from `released`: it maps the last version before each change of the problems to
+    its generator. `generate_previous` is an earlier name for that of version 1.
 
     A type with few problems has its own worked `example`, which would otherwise solve the student's problem.
     """
@@ -194,14 +196,12 @@ class ProblemType:
     scenario: str
     order: int
     levels: tuple[Level, Level, Level]
-    generate: Callable[[SeededRandom, int], Problem | None]
-    generate_previous: Callable[[SeededRandom, int], Problem | None] | None = None
-    generate_until: Mapping[int, Callable[[SeededRandom, int], Problem | None]] = field(
-        default_factory=dict, compare=False
-    )
+    generate: ProblemGenerator
+    generate_previous: ProblemGenerator | None = None
+    generate_until: Mapping[int, ProblemGenerator] = field(default_factory=dict, compare=False)
     example: Callable[[], Problem] | None = None
 
-    def generator_for(self, version: int) -> Callable[[SeededRandom, int], Problem | None]:
+    def generator_for(self, version: int) -> ProblemGenerator:
         """Return the generator that gives the problems of a version."""
         earlier = {1: self.generate_previous, **self.generate_until}
         return next((each for last, each in sorted(earlier.items()) if each and version <= last), self.generate)

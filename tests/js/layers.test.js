@@ -119,6 +119,12 @@ Deno.test("only animated views import el and the other helpers of page/elements.
   assert.deepEqual(findViewsWithoutTemplates(broken), ["views/b.js"]);
 });
 
+Deno.test("only the registry imports the pictures of earlier releases", () => {
+  const isReleased = (/** @type {string} */ path) => path.startsWith("practice/released/");
+  const importers = [...graph.keys()].filter((path) => !isReleased(path) && graph.get(path)?.some(isReleased));
+  assert.deepEqual(importers, ["practice/registry.js"]);
+});
+
 Deno.test("every module is in a folder", () => {
   assert.deepEqual([...graph.keys()].filter((path) => !path.includes("/")), []);
 });

@@ -7,10 +7,10 @@ import pytest
 from raft_core import parse, run
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.metrics import reading_document
-from raft_core.practice import submit
-from raft_core.practice.incidents.causes import CAUSES
-from raft_core.practice.incidents.problem import create_incident
-from raft_core.practice.incidents.treatments import TREATMENTS
+from raft_core.practice import TYPES, submit
+from raft_core.practice.released.incidents.causes import CAUSES
+from raft_core.practice.released.incidents.problem import ALL_CAUSES, BASIC_CAUSES, create_incident
+from raft_core.practice.released.incidents.treatments import TREATMENTS
 from tests.practice.oracles.on_call_earlier import classify
 
 pytestmark = pytest.mark.slow
@@ -121,3 +121,8 @@ def test_another_true_description_of_the_fault_is_accepted(cause, changes):
 def test_the_verdict_on_a_follower_that_cannot_catch_up_mentions_its_link():
     assert "round trip" in " ".join(answer("cannot-catch-up", treatment="repair-network").explanation)
     assert "few" not in " ".join(incident("cannot-catch-up").picture.lines())
+
+
+def test_a_challenge_finds_its_key_by_the_same_topics_in_all_versions():
+    earlier = [tuple(each.name for each in causes) for causes in (BASIC_CAUSES, ALL_CAUSES, ALL_CAUSES)]
+    assert [level.topics for level in TYPES["on-call"].levels] == earlier

@@ -12,7 +12,6 @@ from pydantic import BaseModel, ConfigDict, Field
 from app.common.wire.fields import OPTIONAL, Shape
 
 ServerName = Annotated[str, Field(pattern=r"^S[1-9]$")]
-ClientName = Annotated[str, Field(pattern=r"^c[0-9]+$")]
 TimeUs = Annotated[int, Field(ge=0, description="simulated microseconds")]
 Range = Annotated[
     list[int],

@@ -8,7 +8,7 @@ from raft_core.ids import NOBODY, server_name, server_number
 from raft_core.metrics.sample import Sample
 from raft_core.phrase import Text, Texts
 from raft_core.practice.fields import ChoiceField, Option
-from raft_core.practice.incidents.run import MeteredRun
+from raft_core.practice.outages.run import MeteredRun
 from raft_core.practice.outages.symptoms import WATCHED_SAMPLES, find_symptoms
 from raft_core.script.predicate.view import leader
 

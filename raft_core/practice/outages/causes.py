@@ -9,9 +9,9 @@ from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import server_name, server_number
 from raft_core.metrics.sample import FOLLOWS, LEADERLESS, LEADS, Sample, mean_of, values_of
 from raft_core.phrase import listed
-from raft_core.practice.incidents.run import Flapping, MeteredRun
 from raft_core.practice.outages.actions import ALL, NOTHING, samples_of
 from raft_core.practice.outages.picture import Note
+from raft_core.practice.outages.run import Flapping, MeteredRun
 from raft_core.practice.outages.symptoms import MAX_LAG, MAX_MS, WATCHED_SAMPLES
 from raft_core.practice.outages.texts import Causes, Notes
 from raft_core.script.predicate.view import leader

@@ -10,7 +10,6 @@ from raft_core.metrics.sample import SCALE, mean_of
 from raft_core.phrase import Text, Texts, listed
 from raft_core.practice import topics
 from raft_core.practice.fields import ChoiceField, Option, Response, ServersField, as_names
-from raft_core.practice.incidents.run import MeteredRun
 from raft_core.practice.misconceptions.operating import (
     BLAMES_THE_LEADER,
     BLAMES_THE_TIMEOUTS,
@@ -31,6 +30,7 @@ from raft_core.practice.outages.actions import (
 )
 from raft_core.practice.outages.causes import CAUSES, Cause, Charts, Evidence, NoFault
 from raft_core.practice.outages.picture import DashboardPicture, Marker
+from raft_core.practice.outages.run import MeteredRun
 from raft_core.practice.outages.symptoms import Symptom, complaint_about, find_symptoms
 from raft_core.practice.outages.texts import Causes
 from raft_core.practice.problem import Demonstration, Hints, Misconception, Problem, Verdict

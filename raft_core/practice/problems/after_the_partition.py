@@ -1,7 +1,7 @@
 """The student says which side of a partition commits, and then which entries survive the heal (5.2 to 5.4)."""
 
 from collections.abc import Sequence
-from functools import cached_property, partial
+from functools import cached_property
 from itertools import pairwise
 from typing import Final
 
@@ -343,7 +343,7 @@ def _name(entry: Terms) -> str:
     return _TEXTS.entry(index=len(entry), term=entry[-1])
 
 
-def _draw_split(random: SeededRandom, number: int) -> Split | None:
+def draw_split(random: SeededRandom, number: int) -> Split | None:
     """Draw a partition in which every side has a running voter. Return None if the drawn features do not fit."""
     size = random.pick(((3, 4, 5, 5, 5), (4, 4, 5, 6, 6), (3, 4, 4, 5, 5, 6, 6, 6))[number - 1])
     learners = random.between(1, min(2, 7 - size)) if number == 3 and random.happens(80) else 0
@@ -371,7 +371,8 @@ def _find_split(
     return None
 
 
-def _create(random: SeededRandom, number: int, split: Split, past: Sequence[int]) -> Problem | None:
+def create_problem(random: SeededRandom, number: int, split: Split, past: Sequence[int]) -> Problem | None:
+    """Run a partition, and ask about its entries. Return None if they make no good question."""
     start = run_until_split(random, split, past, lagging=number > 1)
     end = start.fork()
     run_during_split(random, end, split, lagging=number > 1)
@@ -393,20 +394,16 @@ def _create(random: SeededRandom, number: int, split: Split, past: Sequence[int]
     )
 
 
-def _generate(random: SeededRandom, number: int, *, commit_percent: int = 48) -> Problem | None:
+def generate(random: SeededRandom, number: int, *, commit_percent: int = 48) -> Problem | None:
+    """Generate a problem. At level 1, a side can commit in `commit_percent` of them."""
     if number > 1:
-        split = _draw_split(random, number)
+        split = draw_split(random, number)
     else:
         # Without crashes, the larger of two sides would always be the answer. "No side" is about as likely.
         commits = random.happens(commit_percent)
         crashes = random.between(0, 1) if commits else random.between(1, 2)
         split = _find_split(random, random.pick((5, 5, 6, 7, 7)), 0, 2, crashes, commits=commits)
-    return None if split is None else _create(random, number, split, random.pick(_PASTS))
-
-
-def _generate_previous(random: SeededRandom, number: int) -> Problem | None:
-    split = _draw_split(random, number)
-    return None if split is None else _create(random, number, split, (1,) if random.happens(50) else ())
+    return None if split is None else create_problem(random, number, split, random.pick(_PASTS))
 
 
 TYPE: Final = ProblemType(
@@ -417,7 +414,5 @@ TYPE: Final = ProblemType(
     scenario="both-sides-of-a-cut",
     order=90,
     levels=_LEVELS,
-    generate=_generate,
-    generate_previous=_generate_previous,
-    generate_until={2: partial(_generate, commit_percent=35)},
+    generate=generate,
 )

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import partial
 from typing import Final
 
 from raft_core.explain import Verdict as RuleVerdict
@@ -442,12 +441,6 @@ class BeTheServer(Problem):
                 yield _T.alternative(name=FIGURE_2_NAMES[aspect], value=format_value(value))
 
 
-class _PreviousBeTheServer(BeTheServer):
-    """A turn of the previous version, which did not ask for the fewest writes."""
-
-    allows_needless_writes = True
-
-
 def _names(attributes: Sequence[str]) -> str:
     return listed([FIGURE_2_NAMES.get(name, name) for name in attributes])
 
@@ -501,7 +494,8 @@ def _incoming(cause: Input) -> Incoming:
     return Incoming(title, source, tuple(Fact(*fact) for fact in facts.items()), entries, note)
 
 
-def _generate(random: SeededRandom, number: int, part: type[BeTheServer] = BeTheServer) -> Problem | None:
+def generate(random: SeededRandom, number: int, part: type[BeTheServer] = BeTheServer) -> Problem | None:
+    """Generate a series of turns, each of which is a `part`."""
     level = _LEVELS[number - 1]
     # Each wrong rule is sometimes left alone, so that expecting a trap in every turn is no strategy either.
     wanted = [each for each in level.misconceptions if each not in _COMMONPLACE and random.happens(90)]
@@ -518,6 +512,5 @@ TYPE: Final = ProblemType(
     scenario="log-repair",
     order=70,
     levels=_LEVELS,
-    generate=_generate,
-    generate_previous=partial(_generate, part=_PreviousBeTheServer),
+    generate=generate,
 )

@@ -112,7 +112,7 @@ _LEVELS: Final = (
         occasional=(ONE_JOINT_MAJORITY, CHANGES_IN_ANY_ORDER, *early_step_down.MISCONCEPTIONS),
     ),
 )
-_CLUSTERS: Final = ((3, 1), (3, 1), (3, 1), (3, 1), (5, 2), (5, 2), (5, 2), (4, 1), (5, 1))
+CLUSTERS: Final = ((3, 1), (3, 1), (3, 1), (3, 1), (5, 2), (5, 2), (5, 2), (4, 1), (5, 1))
 """The numbers of voters and of those that are down. Most have no voter to spare, and some do."""
 _SPARE_CLUSTERS: Final = ((3, 1), (4, 1), (4, 1), (5, 1), (5, 2), (5, 2))
 """The clusters for tasks in which some server can become a voter at once."""
@@ -257,7 +257,7 @@ class ChangeMembers(Problem):
                 )
 
 
-def _draw_task(random: SeededRandom, number: int, clusters: Sequence[tuple[int, int]], names: int = 0) -> Task:
+def draw_task(random: SeededRandom, number: int, clusters: Sequence[tuple[int, int]], names: int = 0) -> Task:
     """Draw a task whose servers are among the first `names`, or else numbered without gaps."""
     size, down_count = random.pick(clusters)
     most = _MAX_SERVERS - size
@@ -300,7 +300,7 @@ def _suits_joint_change(task: Task, tempts: bool) -> bool:
     return has_leaver and (not tempts or find_plan(task, _VERBS[2], ONE_JOINT_MAJORITY) != find_plan(task, _VERBS[2]))
 
 
-def _create(random: SeededRandom, number: int, task: Task, spare_steps: int) -> ChangeMembers | None:
+def create_problem(random: SeededRandom, number: int, task: Task, spare_steps: int) -> ChangeMembers | None:
     """Create a problem whose limit is at most `spare_steps` above the shortest plan, if the task suits the level."""
     verbs, (added, removed, transfers) = _VERBS[number - 1], _count_changes(task)
     if len(task.goal) < 3 or (number > 1 and (len(task.goal) % 2 == 0 or added + removed < 2)):
@@ -326,7 +326,7 @@ def _generate(random: SeededRandom, number: int) -> Problem:
     tempts = number == 3 and random.happens(30)
     order_matters = number == 2 and random.happens(50)
     while True:
-        task = _draw_task(random, number, _SPARE_CLUSTERS if is_tight else _CLUSTERS, MAX_SERVERS)
+        task = draw_task(random, number, _SPARE_CLUSTERS if is_tight else CLUSTERS, MAX_SERVERS)
         if order_matters and not _removal_stalls(task):
             continue
         if number == 3 and not _suits_joint_change(task, tempts):
@@ -335,12 +335,8 @@ def _generate(random: SeededRandom, number: int) -> Problem:
         shortest = find_plan(task, _VERBS[number - 1]) or ()
         if number < 3 and (len(shortest) < 2 * added + removed + transfers) != is_tight:
             continue
-        if (problem := _create(random, number, task, spare_steps=int(number == 3))) is not None:
+        if (problem := create_problem(random, number, task, spare_steps=int(number == 3))) is not None:
             return problem
-
-
-def _generate_previous(random: SeededRandom, number: int) -> Problem | None:
-    return _create(random, number, _draw_task(random, number, _CLUSTERS), spare_steps=1)
 
 
 TYPE: Final = ProblemType(
@@ -352,5 +348,4 @@ TYPE: Final = ProblemType(
     order=100,
     levels=_LEVELS,
     generate=_generate,
-    generate_previous=_generate_previous,
 )

@@ -122,7 +122,6 @@ _LEVELS: Final = (
 )
 _TIMINGS: Final = ((3000, 20), (3000, 50), (4000, 25), (4000, 60), (5000, 25), (6000, 20), (6000, 50), (6000, 100))
 """Minimum election timeouts and drift bounds that give round leases."""
-_PREVIOUS_RATES: Final = (80, 100, 100, 100, 110, 120, 125, 150, 200, 250)
 _RATES: Final = (90, 100, 100, 110, 120, 125, 130, 140, 150, 160, 175, 200, 250)
 _RULES_OF_THUMB: Final = (125, 150)
 """The rates from which a student may call a clock too fast without computing the lease."""
@@ -132,7 +131,7 @@ _MARGIN_MS: Final = 300
 """The minimum difference between the lease and a promise. It leaves time for an election and a write."""
 _MAX_ATTEMPTS: Final = 1_000
 """The number of clusters after which a rule of thumb may work."""
-_MAX_MS: Final = 999
+MAX_MS: Final = 999
 
 
 @dataclass(frozen=True)
@@ -230,7 +229,7 @@ class ChooseARead(Problem):
         return topics.READS if self._cluster.noop else topics.NEW_LEADERS_READS
 
     def _situation(self) -> str:
-        return ChooseAReadTexts.assumptions(_describe_situation(self._cluster))
+        return ChooseAReadTexts.assumptions(describe_situation(self._cluster))
 
     def _create_fields(self) -> tuple[Field, ...]:
         options = (
@@ -245,7 +244,7 @@ class ChooseARead(Problem):
         return (
             *([early] if self._at_leader else []),
             ChoiceField(label=ChooseAReadTexts.label(), options=options),
-            NumberField(name="ms", label=ChooseAReadTexts.time_label(), highest=_MAX_MS, unit="ms"),
+            NumberField(name="ms", label=ChooseAReadTexts.time_label(), highest=MAX_MS, unit="ms"),
         )
 
     def _response(self, way: str, early: list[ServerId], ms: int) -> Response:
@@ -372,24 +371,6 @@ class ChooseARead(Problem):
                 return ChooseAReadTexts.log_cost(majority=majority, fsync=FSYNC_MS, ms=ms)
 
 
-class _PreviousChooseARead(ChooseARead):
-    """A problem of the previous version, which did not state its assumptions. It accepts the answers without them."""
-
-    def is_correct(self, response: Response) -> bool:
-        everyone = [server_name(each) for each in self._cluster.followers]
-        times = [self.solution["ms"], *([self._majority_ms + 2 * FSYNC_MS] if self._best == "log" else [])]
-        is_early = response.get("early") in (self.solution.get("early"), everyone)
-        return response["answer"] == self._best and is_early and response["ms"] in times
-
-    def respond_with(self, misconception: Misconception) -> Response:
-        """Respond wrongly wherever that version marked the response wrong, so that the same problems are targeted."""
-        response = super().respond_with(misconception)
-        return {**response, "ms": _MAX_MS} if response != self.solution and self.is_correct(response) else response
-
-    def _situation(self) -> str:
-        return _describe_situation(self._cluster)
-
-
 def _early_followers(cluster: Cluster) -> list[ServerId]:
     return [each for each in cluster.followers if cluster.real_ms(each) < cluster.real_ms(LEADER)]
 
@@ -398,7 +379,8 @@ def _early_if_leader_is_correct(cluster: Cluster) -> list[ServerId]:
     return _early_followers(replace(cluster, rates=(100, *cluster.rates[1:]), pause_ms=0))
 
 
-def _describe_situation(cluster: Cluster) -> str:
+def describe_situation(cluster: Cluster) -> str:
+    """Describe the leader and its pause, if it has one."""
     leader = ChooseAReadTexts.leads() if cluster.noop else ChooseAReadTexts.is_new()
     if not cluster.pause_ms:
         return leader
@@ -423,7 +405,7 @@ def _draw_cluster(random: SeededRandom, number: int, twist: str, is_new: bool, c
     return Cluster(timeout_ms, drift_bound, rates, (0, *trips), pause_s * 1000, twist == "suspend", not is_new)
 
 
-def _draw(
+def draw_situation(
     random: SeededRandom, number: int, rates: Sequence[int], safe_percent: int, misleading: Sequence[int] = ()
 ) -> tuple[Cluster, Requirement]:
     """Draw a situation in which the early followers are not those from any of the `misleading` rates on."""
@@ -454,16 +436,12 @@ def _draw(
 
 def _generate(random: SeededRandom, number: int) -> Problem:
     misleading = [rate for rate in _RULES_OF_THUMB if random.happens(75)]
-    cluster, requirement = _draw(random, number, _RATES, 22, misleading)
+    cluster, requirement = draw_situation(random, number, _RATES, 22, misleading)
     if number == 1:
         # Two followers have so few combinations of clocks that anyone could print them all.
         trip_ms = 2 * random.between(5, 60)
         cluster = replace(cluster, round_trips_ms=(0, trip_ms, trip_ms))
     return ChooseARead(cluster, requirement, _LEVELS[number - 1])
-
-
-def _generate_previous(random: SeededRandom, number: int) -> Problem:
-    return _PreviousChooseARead(*_draw(random, number, _PREVIOUS_RATES, 30), _LEVELS[number - 1])
 
 
 TYPE: Final = ProblemType(
@@ -475,5 +453,4 @@ TYPE: Final = ProblemType(
     order=120,
     levels=_LEVELS,
     generate=_generate,
-    generate_previous=_generate_previous,
 )

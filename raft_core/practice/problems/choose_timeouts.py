@@ -1,7 +1,6 @@
 """The student chooses election timeouts for a network, and says what they can and cannot guarantee (5.6)."""
 
 from dataclasses import dataclass, replace
-from functools import partial
 from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
@@ -174,23 +173,22 @@ _LYING: Final = _Event(
     ACKNOWLEDGES_BEFORE_FSYNC.harm.script if ACKNOWLEDGES_BEFORE_FSYNC.harm else "",
     topics.DURABILITY,
 )
-_RELEASED_EVENTS: Final = (
+EVENTS: Final = (
     _HOLDS,
     _Event(_T.late(), _EVENTUALLY, _T.late_why(), f"{_CLUSTER} latency=5s\n{_STUCK}set latency=300ms\n{_ELECTED}"),
     _Event(_T.unbounded(), _SAFETY, _T.unbounded_why(), f"{_CLUSTER} latency=5s\n{_STUCK}"),
     _Event(_T.equal(), _SAFETY, _T.equal_why(), f"{_CLUSTER} election_timeout=3s latency=300ms\n{_STUCK}"),
     _Event(_T.majority(), _SAFETY, _T.majority_why(), f"{_CLUSTER}\ncrash S2; crash S3\n{_STUCK}"),
     _LYING,
+    _Event(
+        _T.staggered(),
+        _DEADLINE,
+        _T.staggered_why(),
+        # All servers share one setting, so a clock at half speed stands for the longer timeout.
+        f"{_CLUSTER} election_timeout=3s latency=300ms\nclock S3 rate=0.5\ntimeout S1\nsettle\ncrash S1\n"
+        "timeout S2; timeout S3\nrun until leader = S2 within 4s\nexpect S2.term = 3\n",
+    ),
 )
-_STAGGERED: Final = _Event(
-    _T.staggered(),
-    _DEADLINE,
-    _T.staggered_why(),
-    # All servers share one setting, so a clock at half speed stands for the longer timeout.
-    f"{_CLUSTER} election_timeout=3s latency=300ms\nclock S3 rate=0.5\ntimeout S1\nsettle\ncrash S1\n"
-    "timeout S2; timeout S3\nrun until leader = S2 within 4s\nexpect S2.term = 3\n",
-)
-_EVENTS: Final = (*_RELEASED_EVENTS, _STAGGERED)
 
 
 class ChooseTimeouts(Problem):
@@ -288,7 +286,8 @@ class ChooseTimeouts(Problem):
         return run.demonstration(title(), caption(ms), start)
 
 
-def _generate(random: SeededRandom, number: int, events: tuple[_Event, ...] = _EVENTS) -> Problem:
+def generate(random: SeededRandom, number: int, events: tuple[_Event, ...] = EVENTS) -> Problem:
+    """Generate a network, and a question about one of `events`."""
     is_election_longer = number == 3 and random.happens(65)
     while True:
         fastest, heartbeat = 5 * random.between(1, 6), 10 * random.between(5, 20)
@@ -311,6 +310,5 @@ TYPE: Final = ProblemType(
     scenario=topics.TIMING,
     order=135,
     levels=_LEVELS,
-    generate=_generate,
-    generate_until={2: partial(_generate, events=_RELEASED_EVENTS)},
+    generate=generate,
 )

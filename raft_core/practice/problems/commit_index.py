@@ -439,7 +439,7 @@ def _random_situations(random: SeededRandom, run: Recorder, leader: ServerId, lo
             yield situation
 
 
-def _draw(random: SeededRandom, number: int, topic: str = "") -> Problem:
+def draw_problem(random: SeededRandom, number: int, topic: str = "") -> Problem:
     """Draw a problem. One with a `topic` of level 3 is not solved by the median of all matchIndex values."""
     level = _LEVELS[number - 1]
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
@@ -487,7 +487,7 @@ def _draw(random: SeededRandom, number: int, topic: str = "") -> Problem:
 
 
 def _generate(random: SeededRandom, number: int) -> Problem:
-    problem = _draw(random, number, random.pick(_LEVELS[2].topics) if number == 3 else "")
+    problem = draw_problem(random, number, random.pick(_LEVELS[2].topics) if number == 3 else "")
     problem.question = CommitIndexTexts.on_disk(problem.question)
     return problem
 
@@ -501,5 +501,4 @@ TYPE: Final = ProblemType(
     order=30,
     levels=_LEVELS,
     generate=_generate,
-    generate_previous=_draw,
 )

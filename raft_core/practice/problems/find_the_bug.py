@@ -13,7 +13,6 @@ from raft_core.practice.fields import Response, as_number
 from raft_core.practice.listings import elections, replication
 from raft_core.practice.listings.display import NO_LINE, CodePicture, LineField
 from raft_core.practice.listings.listing import Handler, Listing
-from raft_core.practice.listings.texts import HandlerTexts
 from raft_core.practice.listings.vote_request import VoteRequest
 from raft_core.practice.misconceptions.candidates import (
     NEVER_STEPS_DOWN,
@@ -24,7 +23,6 @@ from raft_core.practice.misconceptions.elections import (
     HALF_IS_A_MAJORITY,
     IGNORES_LOGS,
     KEEPS_OLD_VOTE,
-    REFUSES_REPEATED_REQUEST,
 )
 from raft_core.practice.misconceptions.replication import LOWERS_MATCH_INDEX
 from raft_core.practice.problem import Demonstration, Hints, Level, Misconception, Problem, ProblemType, Verdict
@@ -96,8 +94,8 @@ class FindTheBugTexts(Texts):
 
 
 _T: Final = FindTheBugTexts
-_LANGUAGE_NAMES: Final = {"python": "Python", "rust": "Rust"}
-_HANDLERS: Final = (
+LANGUAGE_NAMES: Final = {"python": "Python", "rust": "Rust"}
+LEVEL_HANDLERS: Final = (
     (elections.REQUEST_VOTE,),
     (elections.REQUEST_VOTE, replication.APPEND_ENTRIES, elections.ELECTION_TIMEOUT),
     (elections.VOTE_REPLY, replication.APPEND_REPLY, replication.STORE_ENTRIES, replication.ADVANCE_COMMIT_INDEX),
@@ -124,8 +122,8 @@ def _review_level(summary: str, handlers: tuple[Handler, ...], main: Misconcepti
 
 _LEVELS: Final = (
     Level(_T.level_1(), tuple(_CONFUSED_STEPS), needed=7, window=7),
-    _review_level(_T.level_2(), _HANDLERS[1], KEEPS_OLD_VOTE),
-    _review_level(_T.level_3(), _HANDLERS[2], NEVER_STEPS_DOWN),
+    _review_level(_T.level_2(), LEVEL_HANDLERS[1], KEEPS_OLD_VOTE),
+    _review_level(_T.level_3(), LEVEL_HANDLERS[2], NEVER_STEPS_DOWN),
 )
 
 
@@ -170,7 +168,7 @@ class FindTheRestriction(_CodeProblem):
         lines = enumerate(listing.lines(), 1)
         answers = [number for number, line in lines if line.step is elections.ELECTION_RESTRICTION]
         super().__init__(listing, _T.point_label(), None, answers)
-        self.question = _T.point_question(_LANGUAGE_NAMES[listing.language])
+        self.question = _T.point_question(LANGUAGE_NAMES[listing.language])
 
     def hints(self) -> Hints:
         return Hints(_T.hint_look(), elections.ELECTION_RESTRICTION.rule, _T.hint_fields())
@@ -200,7 +198,7 @@ class FollowTheRequest(_CodeProblem):
         super().__init__(listing, _T.follow_label(), _T.granted(), answers)
         self._shown = request.demonstrate(_T.watch_request(), _T.request_caption())
         self.question = _T.follow_question(
-            language=_LANGUAGE_NAMES[listing.language],
+            language=LANGUAGE_NAMES[listing.language],
             term=request.term,
             vote=server_name(request.voted_for),
             log=", ".join(map(str, request.log)),
@@ -233,7 +231,7 @@ class FindTheBug(_CodeProblem):
         answers = [number for number, line in enumerate(listing.lines(), 1) if line.is_wrong]
         super().__init__(listing, _T.review_label(), _T.no_bug(), answers)
         self._followed = listing.fault.misconception if listing.fault else None
-        self.question = _T.what_counts(_T.review_question(_LANGUAGE_NAMES[listing.language]))
+        self.question = _T.what_counts(_T.review_question(LANGUAGE_NAMES[listing.language]))
 
     def hints(self) -> Hints:
         # Correct code gets a block to check too, so that the hint does not reveal whether there is a bug.
@@ -298,34 +296,8 @@ class FindTheBug(_CodeProblem):
         return tuple(each for each in self._lines[number].prevents if each not in self.listing.handler.harmless)
 
 
-class _PreviousFindTheBug(FindTheBug):
-    """A handler of the previous version, whose fault may be harmless. Then the code is correct too."""
-
-    def __init__(self, listing: Listing) -> None:
-        super().__init__(listing)
-        self.question = _T.review_question(_LANGUAGE_NAMES[listing.language])
-        self._is_harmless = self._followed in listing.handler.harmless
-
-    def is_correct(self, response: Response) -> bool:
-        return super().is_correct(response) or (self._is_harmless and response["answer"] == NO_LINE)
-
-    def respond_with(self, misconception: Misconception) -> Response:
-        """Respond wrongly wherever that version marked the response wrong, so that the same problems are targeted."""
-        response = super().respond_with(misconception)
-        was_wrong = response["answer"] not in self._answers and self._followed is not REFUSES_REPEATED_REQUEST
-        if was_wrong and self.is_correct(response):
-            return {
-                "answer": max(n for n, line in self._lines.items() if line.step and not self.is_correct({"answer": n}))
-            }
-        return response
-
-    def _explain(self) -> tuple[tuple[str, ...], tuple[Demonstration, ...]]:
-        if not self._is_harmless:
-            return super()._explain()
-        return (_T.all_right(), _T.harmless(first=self._answers[0], last=self._answers[-1])), ()
-
-
-def _draw_listing(random: SeededRandom, handler: Handler, wrong_rule: Misconception | None) -> Listing:
+def draw_listing(random: SeededRandom, handler: Handler, wrong_rule: Misconception | None) -> Listing:
+    """Draw the code of a handler, which follows `wrong_rule` if there is one."""
     while True:
         listing = Listing.draw(random, handler)
         faults = [fault for fault in listing.possible_faults if fault.misconception is wrong_rule]
@@ -335,7 +307,7 @@ def _draw_listing(random: SeededRandom, handler: Handler, wrong_rule: Misconcept
             return listing
 
 
-def _draw_reviews(
+def draw_reviews(
     random: SeededRandom, rules: Mapping[Handler, Sequence[Misconception]], review: type[FindTheBug]
 ) -> Problem | None:
     """Draw a review of each handler, which is correct or follows one of its wrong `rules`."""
@@ -343,24 +315,16 @@ def _draw_reviews(
     # Calling every handler correct must never work.
     if not any(wrong_rules):
         return None
-    return Series([review(_draw_listing(random, *pair)) for pair in zip(rules, wrong_rules, strict=True)])
+    return Series([review(draw_listing(random, *pair)) for pair in zip(rules, wrong_rules, strict=True)])
 
 
 def _generate(random: SeededRandom, number: int) -> Problem | None:
-    handlers = random.shuffled(_HANDLERS[number - 1])
+    handlers = random.shuffled(LEVEL_HANDLERS[number - 1])
     if number == 1:
-        first, second = (_draw_listing(random, handlers[0], None) for _ in range(2))
+        first, second = (draw_listing(random, handlers[0], None) for _ in range(2))
         return Series([FollowTheRequest(first, VoteRequest.draw(random)), FindTheRestriction(second)])
     harmful = {each: [rule for rule in each.misconceptions if rule not in each.harmless] for each in handlers}
-    return _draw_reviews(random, harmful, FindTheBug)
-
-
-def _generate_previous(random: SeededRandom, number: int) -> Problem | None:
-    commit = replace(replication.ADVANCE_COMMIT_INDEX, note=HandlerTexts.commit_note(), harmless=(HALF_IS_A_MAJORITY,))
-    handlers = [commit if each.steps is commit.steps else each for each in random.shuffled(_HANDLERS[number - 1])]
-    if number == 1:
-        return FindTheRestriction(_draw_listing(random, handlers[0], None))
-    return _draw_reviews(random, {each: each.misconceptions for each in handlers}, _PreviousFindTheBug)
+    return draw_reviews(random, harmful, FindTheBug)
 
 
 TYPE: Final = ProblemType(
@@ -372,5 +336,4 @@ TYPE: Final = ProblemType(
     order=80,
     levels=_LEVELS,
     generate=_generate,
-    generate_previous=_generate_previous,
 )

@@ -240,7 +240,8 @@ def _tell(text: Text, precedence: Precedence) -> str:
     return text(first=precedence.earlier.value, second=precedence.later.value, earlier=earlier, later=later)
 
 
-def _draw(random: SeededRandom, number: int) -> Problem | None:
+def draw_problem(random: SeededRandom, number: int) -> Problem | None:
+    """Draw a history of clients, or return None if no run suits the level."""
     level, is_valid = _LEVELS[number - 1], random.happens(50 if number == 3 else 45)
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     exposed = [each for each in _ORDERS if random.happens(90 if is_valid else 55)]
@@ -283,7 +284,7 @@ def _draw(random: SeededRandom, number: int) -> Problem | None:
 
 
 def _generate(random: SeededRandom, number: int) -> Problem | None:
-    if problem := _draw(random, number):
+    if problem := draw_problem(random, number):
         problem.question = LinearizableTexts.with_reads(problem.question)
     return problem
 
@@ -297,5 +298,4 @@ TYPE: Final = ProblemType(
     order=110,
     levels=_LEVELS,
     generate=_generate,
-    generate_until={3: _draw},
 )

@@ -5,7 +5,6 @@ from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.phrase import Text, Texts
-from raft_core.practice.incidents import problem as earlier
 from raft_core.practice.misconceptions.operating import (
     BLAMES_THE_LEADER,
     BLAMES_THE_TIMEOUTS,
@@ -28,8 +27,13 @@ class OnCallType(Texts):
 
 
 # A challenge finds its key by the topics, so they must be the same in all versions.
-_BASIC: Final = tuple(each.name for each in earlier.BASIC_CAUSES)
-_ALL: Final = tuple(each.name for each in earlier.ALL_CAUSES)
+_BASIC: Final = (*["slow-disk"] * 2, "hanging-disk", "one-way-link", "short-timeouts", "frequent-snapshots", "nothing")
+_ALL: Final = (
+    *("slow-disk", "hanging-disk", "flapping-link", "one-way-link", "short-timeouts", "removed-server"),
+    *("frequent-snapshots", "cannot-catch-up", "nothing"),
+    # These are the hardest to tell apart or the easiest to overlook, so they come twice as often.
+    *("flapping-link", "one-way-link", "removed-server", "slow-disk"),
+)
 _CAUSES_OF: Final = {
     "slow-disk": ("leader-disk", "slow-disk"),
     "short-timeouts": ("short-timeouts", "slow-network"),
@@ -69,6 +73,4 @@ TYPE: Final = ProblemType(
         _level(OnCallType.level_3(), _ALL, BLAMES_THE_TIMEOUTS, BLAMES_THE_LEADER),
     ),
     generate=_generate,
-    generate_previous=earlier.generate_first,
-    generate_until={4: earlier.generate},
 )

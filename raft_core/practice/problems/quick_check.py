@@ -1,7 +1,6 @@
 """The student applies the idea of one scenario to a new situation. Scenarios use these problems as their challenge."""
 
 from collections.abc import Callable, Mapping
-from functools import partial
 from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
@@ -27,7 +26,7 @@ class QuickCheckTexts(Texts):
     level_3 = Text("What a leader counts: rival changes, etcd's rule, and a read index.")
 
 
-_CHECKS: Final[Mapping[str, Callable[[SeededRandom], Problem | None]]] = {
+CHECKS: Final[Mapping[str, Callable[[SeededRandom], Problem | None]]] = {
     "crashes": majorities.crashes,
     "votes": lambda random: Series([majorities.votes(random), majorities.votes(random)]),
     "appointment": logs.appointment,
@@ -36,11 +35,6 @@ _CHECKS: Final[Mapping[str, Callable[[SeededRandom], Problem | None]]] = {
     "rival-changes": leaders.rival_changes,
     "etcd": leaders.etcd,
     "read-index": leaders.read_index,
-}
-_CHECKS_OF_VERSION_2: Final[Mapping[str, Callable[[SeededRandom], Problem | None]]] = {
-    **_CHECKS,
-    "etcd": leaders.etcd_of_version_2,
-    "read-index": partial(leaders.read_index, waits=leaders.LeaderTexts.must_wait),
 }
 _LEVELS: Final = (
     Level(QuickCheckTexts.level_1(), (MAJORITY_OF_THE_RUNNING,), needed=6, window=6, topics=("crashes", "votes")),
@@ -57,7 +51,8 @@ _LEVELS: Final = (
 )
 
 
-def _draw(random: SeededRandom, create: Callable[[SeededRandom], Problem | None]) -> Problem:
+def draw_check(random: SeededRandom, create: Callable[[SeededRandom], Problem | None]) -> Problem:
+    """Call `create` until it gives a problem."""
     # Returning None would draw another topic than the one that the key was chosen for.
     while (problem := create(random)) is None:
         pass
@@ -66,13 +61,9 @@ def _draw(random: SeededRandom, create: Callable[[SeededRandom], Problem | None]
 
 def _generate(random: SeededRandom, number: int) -> Problem:
     topic = random.pick(_LEVELS[number - 1].topics)
-    problem = _draw(random, _CHECKS[topic])
+    problem = draw_check(random, CHECKS[topic])
     problem.example_topic = topic
     return problem
-
-
-def _generate_version_2(random: SeededRandom, number: int) -> Problem:
-    return _draw(random, _CHECKS_OF_VERSION_2[random.pick(_LEVELS[number - 1].topics)])
 
 
 TYPE: Final = ProblemType(
@@ -84,5 +75,4 @@ TYPE: Final = ProblemType(
     order=135,
     levels=_LEVELS,
     generate=_generate,
-    generate_until={2: _generate_version_2},
 )

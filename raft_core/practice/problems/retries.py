@@ -1,7 +1,6 @@
 """The student says which entries of a log with retried requests take effect (8, dissertation 6.3)."""
 
-from collections.abc import Sequence
-from functools import partial
+from collections.abc import Iterator, Sequence
 from itertools import chain, islice
 from typing import Final
 
@@ -212,27 +211,35 @@ class Retries(Problem):
         return self._texts(index)[1](index=index, client=command.client_id, serial=command.serial_number)
 
 
-def _generate(random: SeededRandom, number: int, *, version: int = 3) -> Problem | None:
-    level, has_sessions = _LEVELS[number - 1], number < 3 or random.happens(50 if version > 2 else 25)
+def _generate(random: SeededRandom, number: int) -> Problem | None:
+    exposed, logs = draw_logs(random, number, has_sessions=number < 3 or random.happens(50))
+    # Otherwise it is enough to select the first copy of each request, without looking at the snapshot.
+    needs_sessions = number == 3 or (number == 2 and random.happens(70))
+    return choose_log((log for log in logs if not needs_sessions or log.needs_sessions()), exposed, number)
+
+
+def draw_logs(random: SeededRandom, number: int, *, has_sessions: bool) -> tuple[list[Misconception], Iterator[_Log]]:
+    """Return the wrong rules that must fail, and logs that are drawn on demand."""
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
-    exposed = [each for each in level.recognised if each is not SESSIONS_ALWAYS_SURVIVE and random.happens(85)]
+    rules = _LEVELS[number - 1].recognised
+    exposed = [each for each in rules if each is not SESSIONS_ALWAYS_SURVIVE and random.happens(85)]
     exposed += [] if has_sessions else [SESSIONS_ALWAYS_SURVIVE]
     runs = (RetryRun.draw(random, 2 if number == 1 else 3, _MAX_ENTRIES[number - 1]) for _ in range(10 * _CANDIDATES))
-    # Otherwise it is enough to select the first copy of each request, without looking at the snapshot.
-    needs_sessions = version > 2 and (number == 3 or (number == 2 and random.happens(70)))
-    logs = (
+    return exposed, (
         _Log(run, covered, has_sessions)
         for run in islice(filter(None, runs), _CANDIDATES)
         for covered in (random.shuffled(range(2, len(run.commands) - _MIN_SHOWN + 1)) if number > 1 else [0])
     )
-    # Version 2 drew every run, even after it had found a good one.
-    fitting = (log for log in (logs if version > 2 else list(logs)) if not needs_sessions or log.needs_sessions())
+
+
+def choose_log(fitting: Iterator[_Log], exposed: list[Misconception], number: int) -> Problem | None:
+    """Pose the log that best tells the wrong rules apart, or return None if there is no good one."""
     if (first := next(fitting, None)) is None:
         return None
     log = select(
         chain([first], fitting), lambda log: count_ambiguities(log.executed(), [log.executed(each) for each in exposed])
     )
-    return Retries(log, level) if log.executed()[-1] > log.covered else None
+    return Retries(log, _LEVELS[number - 1]) if log.executed()[-1] > log.covered else None
 
 
 TYPE: Final = ProblemType(
@@ -244,5 +251,4 @@ TYPE: Final = ProblemType(
     order=65,
     levels=_LEVELS,
     generate=_generate,
-    generate_until={2: partial(_generate, version=2)},
 )

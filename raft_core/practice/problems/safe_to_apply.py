@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from functools import partial
 from itertools import chain, islice, takewhile
 from typing import Final
 
@@ -218,7 +217,7 @@ class SafeToApply(Problem):
         return *sentences, text(server=server_name(last.leader), voters=server_names(voters))
 
 
-def _search(
+def search(
     random: SeededRandom,
     number: int,
     size: int,
@@ -272,10 +271,11 @@ def _search(
     return None if loss is None else SafeToApply(history, at_risk, loss)
 
 
-def _generate(random: SeededRandom, number: int, *, version: int = 3) -> Problem:
+def generate(random: SeededRandom, number: int, *, first_overwriting_level: int = 1) -> Problem:
+    """Generate a problem. Below `first_overwriting_level`, no entry is meant to be overwritten."""
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     trap = number == 3 and random.happens(50)
-    overwritten = trap or ((number > 1 or version > 2) and random.happens((55, 60, 40)[number - 1]))
+    overwritten = trap or (number >= first_overwriting_level and random.happens((55, 60, 40)[number - 1]))
     # Otherwise the answer is nearly always the index before the first conflict.
     disputed = not trap and (number == 3 or random.happens(60))
     on_all = number == 1 and not disputed and not overwritten and random.happens(30)
@@ -286,18 +286,10 @@ def _generate(random: SeededRandom, number: int, *, version: int = 3) -> Problem
     # A failed search keeps the features, so that rare ones are as frequent as intended.
     while True:
         size = random.pick((3, 5, 5)) if number < 3 else 5
-        if problem := _search(
+        if problem := search(
             random, depth, size, trap=trap, overwritten=overwritten, on_all=on_all, disputed=disputed, lowest=lowest
         ):
             return problem
-
-
-def _generate_previous(random: SeededRandom, number: int) -> Problem | None:
-    size = random.pick((3, 5, 5)) if number < 3 else 5
-    trap = number == 3 and random.happens(62)
-    overwritten = trap or (number > 1 and random.happens(65 if number == 2 else 50))
-    on_all = number == 1 and random.happens(15)
-    return _search(random, number, size, trap=trap, overwritten=overwritten, on_all=on_all, disputed=False)
 
 
 TYPE: Final = ProblemType(
@@ -308,7 +300,5 @@ TYPE: Final = ProblemType(
     scenario="only-your-own-term",
     order=40,
     levels=_LEVELS,
-    generate=_generate,
-    generate_previous=_generate_previous,
-    generate_until={2: partial(_generate, version=2)},
+    generate=generate,
 )

@@ -129,7 +129,7 @@ class TraceAWrite(Problem):
     """A write with known speeds, and a crash of the servers in `crashed` at `crash_ms`."""
 
     def __init__(self, cluster: Cluster, crash_ms: int, crashed: list[str], level: Level, random: SeededRandom) -> None:
-        self._cluster, self._crash_ms, self._crashed, self._level = cluster, crash_ms, crashed, level
+        self._cluster, self._crash_ms, self._level = cluster, crash_ms, level
         self._schedule = cluster.schedule()
         self._holders = cluster.holders(crash_ms, crashed)
         self._lacking = [each.server for each in cluster.speeds if each.server not in self._holders]

@@ -1,6 +1,6 @@
 """The student decides whether a change to Raft breaks its safety, only its progress, or nothing (Figure 3, 5.6)."""
 
-from functools import partial
+from collections.abc import Sequence
 from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
@@ -101,8 +101,9 @@ class WhatBreaks(Problem):
         return Verdict(correct, explanation, shown, mistake, topic=change.trial.topic, proof=proof_of(change.says))
 
 
-def _generate(random: SeededRandom, number: int, *, version: int = 3) -> Problem:
-    pool = [each for each in CHANGES if number in each.levels and each.since <= version]
+def generate(random: SeededRandom, number: int, changes: Sequence[Change] = CHANGES) -> Problem:
+    """Generate a series of questions about some of `changes`."""
+    pool = [each for each in changes if number in each.levels]
     chosen: list[Change] = []
     while len(chosen) < _CHANGES_PER_PROBLEM:
         # Each effect is equally likely, however many changes have it.
@@ -120,7 +121,6 @@ TYPE: Final = ProblemType(
     scenario=topics.PROPERTIES,
     order=85,
     levels=_LEVELS,
-    generate=_generate,
-    generate_until={2: partial(_generate, version=2)},
+    generate=generate,
     example=lambda: Series([WhatBreaks(each) for each in EXAMPLES]),
 )

@@ -82,11 +82,11 @@ _LEVELS: Final = (
     Level(WhoCanWinTexts.level_2(), _COMMON),
     Level(WhoCanWinTexts.level_3(), (*_COMMON, HALF_IS_A_MAJORITY)),
 )
-_SIZES: Final = ((5,), (5,), (6, 6, 6, 7))
+SIZES: Final = ((5,), (5,), (6, 6, 6, 7))
 """Among three servers, the winners are nearly always one of three pairs, which is too easy to guess."""
 _TERMS: Final = (range(2, 4), range(4, 7), range(4, 9))
 _MAX_ENTRIES: Final = (4, 6, 8)
-_CANDIDATES: Final = 80
+CANDIDATES: Final = 80
 _RARE_CANDIDATES: Final = (8, 16, 40)
 _WRONG_RULES: Final = {each: rules_for((each.variant,)) for each in _LEVELS[2].misconceptions if each.variant}
 
@@ -205,42 +205,39 @@ def _sums_mislead(history: History) -> bool:
     return any(total > min(sums[each] for each in winners) for server, total in sums.items() if server not in winners)
 
 
-def _choose_exposed(random: SeededRandom, level: Level, size: int) -> list[Misconception]:
+def choose_exposed(random: SeededRandom, level: Level, size: int) -> list[Misconception]:
+    """Choose the wrong rules that must fail in a problem."""
     # Each wrong rule is sometimes allowed to work, so that choosing the surprising answer is no strategy either.
     exposed = [each for each in level.misconceptions if random.happens(75)]
     return [each for each in exposed if size % 2 == 0 or each is not HALF_IS_A_MAJORITY]
 
 
-def _varied_histories(random: SeededRandom, number: int, size: int) -> Iterator[History]:
+def varied_histories(random: SeededRandom, number: int, size: int) -> Iterator[History]:
+    """Yield histories in which most logs differ."""
     histories = random_histories(random, size, _TERMS[number - 1], _MAX_ENTRIES[number - 1])
     return (history for history in histories if len(set(history.logs)) >= min(size, 4))
 
 
-def _count_ambiguities(history: History, exposed: Sequence[Misconception]) -> int:
+def count_unclear_rules(history: History, exposed: Sequence[Misconception]) -> int:
+    """Count the wrong rules that these logs do not tell apart."""
     nodes = nodes_with(history.logs)
     return count_ambiguities(tuple(electable(history.logs)), [tuple(_winners(nodes, each)) for each in exposed])
 
 
 def _generate(random: SeededRandom, number: int) -> Problem:
-    level, size = _LEVELS[number - 1], random.pick(_SIZES[number - 1])
-    exposed, histories = _choose_exposed(random, level, size), _varied_histories(random, number, size)
+    level, size = _LEVELS[number - 1], random.pick(SIZES[number - 1])
+    exposed, histories = choose_exposed(random, level, size), varied_histories(random, number, size)
 
     def count_flaws(history: History) -> int:
         # Accepting half of the votes adds one winner, as a wrong comparison of the logs often does.
         pairs = [(HALF_IS_A_MAJORITY, each) for each in (COMPARES_LENGTHS, COMPARES_LAST_TERMS) if size % 2 == 0]
-        return _count_ambiguities(history, exposed) + sum(_count_ambiguities(history, pair) for pair in pairs)
+        return count_unclear_rules(history, exposed) + sum(count_unclear_rules(history, pair) for pair in pairs)
 
     if random.happens(58 if number < 3 else 40):
         candidates = islice(filter(_sums_mislead, histories), _RARE_CANDIDATES[number - 1])
     else:
-        candidates = islice(histories, _CANDIDATES)
+        candidates = islice(histories, CANDIDATES)
     return WhoCanWin(select(candidates, count_flaws), level)
-
-
-def _generate_previous(random: SeededRandom, number: int) -> Problem:
-    level, size = _LEVELS[number - 1], random.pick(_SIZES[number - 1])
-    exposed, histories = _choose_exposed(random, level, size), _varied_histories(random, number, size)
-    return WhoCanWin(select(islice(histories, _CANDIDATES), lambda each: _count_ambiguities(each, exposed)), level)
 
 
 TYPE: Final = ProblemType(
@@ -252,5 +249,4 @@ TYPE: Final = ProblemType(
     order=20,
     levels=_LEVELS,
     generate=_generate,
-    generate_previous=_generate_previous,
 )

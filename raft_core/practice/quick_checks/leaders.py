@@ -7,7 +7,7 @@ from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import server_name, server_names
 from raft_core.phrase import Text, Texts
 from raft_core.practice import topics
-from raft_core.practice.fields import IndexField, as_number
+from raft_core.practice.fields import IndexField
 from raft_core.practice.misconceptions.ideas import CHANGE_COUNTS_ONCE_COMMITTED
 from raft_core.practice.pictures import Fact, LogRow, LogsPicture
 from raft_core.practice.problem import Hints
@@ -37,21 +37,7 @@ class LeaderTexts(Texts):
     )
     single_needs = Text("By the dissertation's rule, how many voters must store that entry to commit it?")
     single_commits = Text("By the dissertation's rule, can the servers that are reachable now commit it?")
-    joint_counts = Text(
-        "The paper itself uses joint consensus (§6), which needs a majority of both configurations: {needed} voters. "
-        "That answer counts too."
-    )
-    adds = Text(
-        "{leader} appends an entry that adds {server} as a voter. Nobody can reach {server} yet. The Raft paper and "
-        "etcd differ in when such a change takes effect."
-    )
-    removes = Text(
-        "{leader} appends an entry that removes the crashed {server}. The Raft paper and etcd differ in when such a "
-        "change takes effect."
-    )
-    paper_needs = Text("By the paper's rule, how many voters must store that entry to commit it?")
     etcd_needs = Text("How many by etcd's rule?")
-    paper_commits = Text("By the paper's rule, can the servers that are reachable now commit it?")
     etcd_commits = Text("Can they by etcd's rule?")
     paper_counts = Text(
         "In a single-server change (dissertation §4.1), the leader uses the new configuration at once, and needs "
@@ -84,7 +70,6 @@ class LeaderTexts(Texts):
         "index."
     )
     read_index = Text("Mark the lowest read index that {leader} can give out")
-    must_wait = Text("Does {leader} have to commit another entry before it can give out a read index?")
     must_advance = Text("Must {leader}'s commitIndex advance before it can give out a read index?")
     knows = Text("{leader}'s commitIndex has reached an entry of its own term, so it is the read index: {index}.")
     does_not_know = Text(
@@ -112,23 +97,11 @@ def _old_log(random: SeededRandom, longest: int) -> tuple[int, ...]:
 def etcd(random: SeededRandom) -> QuickCheck:
     """Ask how the dissertation and etcd count a single-server change."""
     wording = LeaderTexts.single_adds, LeaderTexts.single_removes, LeaderTexts.single_needs, LeaderTexts.single_commits
-    return _etcd(random, *wording)
+    return compare_with_etcd(random, *wording)
 
 
-def etcd_of_version_2(random: SeededRandom) -> QuickCheck:
-    """Ask the same about "the paper's rule". That is joint consensus, so accept its answer too."""
-    wording = LeaderTexts.adds, LeaderTexts.removes, LeaderTexts.paper_needs, LeaderTexts.paper_commits
-    check = _etcd(random, *wording)
-    needed = as_number(check.solution["etcd_needs"])
-    # One configuration contains the other, so the larger majority decides. Only a removal makes that the old one.
-    if needed > as_number(check.solution["paper_needs"]):
-        check.also_correct = {**check.solution, "paper_needs": needed, "answer": check.solution["etcd"]}
-        check.explanation += (LeaderTexts.joint_counts(needed),)
-        check.tolerated = (CHANGE_COUNTS_ONCE_COMMITTED,)
-    return check
-
-
-def _etcd(random: SeededRandom, adding: Text, removing: Text, needs: Text, commits: Text) -> QuickCheck:
+def compare_with_etcd(random: SeededRandom, adding: Text, removing: Text, needs: Text, commits: Text) -> QuickCheck:
+    """Draw a single-server change, and ask about it in the given words."""
     size = random.between(3, 7)
     # The two differ when an odd number of voters grows, or an even number shrinks.
     adds = (size % 2 == 1) == random.happens(85)

@@ -20,12 +20,12 @@ import { drawHistory } from "./pictures/history.js";
 import { drawLeases } from "./pictures/leases.js";
 import { drawLogs } from "./pictures/logs.js";
 import { drawMembers } from "./pictures/members.js";
-import { drawMetrics } from "./pictures/metrics.js";
 import { drawPartition } from "./pictures/partition.js";
 import { drawPuzzle } from "./pictures/puzzle.js";
 import { drawServer } from "./pictures/server.js";
 import { drawTable } from "./pictures/table.js";
 import { drawWrite } from "./pictures/write.js";
+import { drawMetrics } from "./released/metrics.js";
 
 /**
  * To add a widget, write `fields/KIND.js` with a `DrawWidget` function (see types.js; `fields/choice.js` is the
@@ -56,7 +56,7 @@ export const WIDGETS = {
 
 /**
  * To add a picture, write `pictures/KIND.js` with a `DrawPicture` function, and list it here. It may draw another
- * picture inside itself.
+ * picture inside itself. `released` has those that only the problems of earlier releases use.
  * @type {Record<string, import("./types.js").DrawPicture>}
  */
 export const PICTURES = {

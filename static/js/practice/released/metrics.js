@@ -3,7 +3,7 @@
 import { SCALE, STATES } from "../../views/dashboard/charts.js";
 import { formatDuration } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { drawDashboard } from "./dashboard.js";
+import { drawDashboard } from "../pictures/dashboard.js";
 
 /**
  * @import { ClusterMetrics, Reading, Report, ServerMetrics } from "../../types/state.js"

@@ -10,7 +10,16 @@ from raft_core.metrics import WINDOW_INTERVALS, baseline
 from raft_core.phrase import Text, Texts, listed
 from raft_core.practice import topics
 from raft_core.practice.fields import ChoiceField, Option, Response, ServersField, as_names
-from raft_core.practice.incidents.causes import (
+from raft_core.practice.misconceptions.operating import (
+    BLAMES_THE_LEADER,
+    BLAMES_THE_TIMEOUTS,
+    MISTAKES,
+    READS_ONLY_THE_CLUSTER,
+    RESTARTS_FIRST,
+)
+from raft_core.practice.outages.run import MeteredRun
+from raft_core.practice.problem import Demonstration, Hints, Misconception, Problem, Verdict
+from raft_core.practice.released.incidents.causes import (
     CAUSES,
     CannotCatchUp,
     Cause,
@@ -25,18 +34,9 @@ from raft_core.practice.incidents.causes import (
     SlowDisk,
     SlowNetwork,
 )
-from raft_core.practice.incidents.picture import MetricsPicture
-from raft_core.practice.incidents.run import MeteredRun
-from raft_core.practice.incidents.symptoms import Symptom, find_symptoms
-from raft_core.practice.incidents.treatments import MANY_ENTRIES, STEADY_INTERVALS, TREATMENTS, treat
-from raft_core.practice.misconceptions.operating import (
-    BLAMES_THE_LEADER,
-    BLAMES_THE_TIMEOUTS,
-    MISTAKES,
-    READS_ONLY_THE_CLUSTER,
-    RESTARTS_FIRST,
-)
-from raft_core.practice.problem import Demonstration, Hints, Misconception, Problem, Verdict
+from raft_core.practice.released.incidents.picture import MetricsPicture
+from raft_core.practice.released.incidents.symptoms import Symptom, find_symptoms
+from raft_core.practice.released.incidents.treatments import MANY_ENTRIES, STEADY_INTERVALS, TREATMENTS, treat
 from raft_core.script.predicate.view import leader
 from raft_core.units import format_range
 

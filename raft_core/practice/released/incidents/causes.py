@@ -8,8 +8,8 @@ from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.metrics import Reading, baseline
 from raft_core.phrase import Text, Texts
-from raft_core.practice.incidents.run import Flapping, MeteredRun
-from raft_core.practice.incidents.symptoms import MAX_LAG, MAX_SNAPSHOTS, find_symptoms
+from raft_core.practice.outages.run import Flapping, MeteredRun
+from raft_core.practice.released.incidents.symptoms import MAX_LAG, MAX_SNAPSHOTS, find_symptoms
 from raft_core.script.predicate.view import leader
 from raft_core.units import format_range
 

@@ -5,8 +5,8 @@ from typing import Final
 
 from raft_core.ids import ServerId, server_name
 from raft_core.phrase import Text, Texts
-from raft_core.practice.incidents.run import MeteredRun
-from raft_core.practice.incidents.symptoms import find_symptoms
+from raft_core.practice.outages.run import MeteredRun
+from raft_core.practice.released.incidents.symptoms import find_symptoms
 from raft_core.sim.settings import TIMINGS
 from raft_core.units import format_range
 

@@ -51,3 +51,29 @@ Deno.test("Page Down waits until a restarted server has sent the question of the
   assert.equal(nextKind({ held: false, question: null, questions: new Map() }, false), "wait");
   assert.equal(nextKind({}, false), "close");
 });
+
+Deno.test("Page Down restores the lesson's run before the next step and before a vote, but tries it only once", () => {
+  const steps = [
+    { id: "one", goals: [], question: null, acts: [{ id: "one/0" }, { id: "one/1" }] },
+    { id: "two", goals: [], question: "second", acts: [{ id: "two/0" }, { id: "two/1" }] },
+  ];
+  /**
+   * @param {number} at
+   * @param {string} last the action that was done last
+   * @param {string[]} unexpected
+   * @param {string} [restored]
+   */
+  const next = (at, last, unexpected, restored) => {
+    const vm = { live: true, began: [0, 1], goals: [], acted: new Set([last]), unexpected };
+    const situation = { vm, known: { head: {}, splits: [] }, steps, at, restored };
+    return forward(/** @type {Situation} */ (/** @type {unknown} */ (situation)));
+  };
+  const tried = ["timeout S2"];
+  assert.equal(next(0, "one/1", []).kind, "turn");
+  assert.equal(next(0, "one/0", tried).kind, "act");
+  for (const move of [next(0, "one/1", tried), next(1, "one/1", tried), next(1, "two/0", tried)]) {
+    assert.deepEqual(move.actions?.at(-1), { type: "act", text: "rewind", step: "two", id: "" });
+  }
+  assert.equal(next(1, "one/1", tried, next(0, "one/1", tried).restores).kind, "act");
+  assert.equal(nextKind({ unexpected: tried }, false), "restart");
+});

@@ -146,6 +146,7 @@ class Ballot(Document):
     right: bool | None
     feedback: str | None
     marked: str | None = Field(None, description="the blank whose choice makes the member's rule fail")
+    is_void: bool = Field(False, description="the presenter changed the run after this vote, so it has no verdict")
 
 
 class Me(Document):

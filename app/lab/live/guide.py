@@ -170,6 +170,21 @@ class Guide:
         changed = any(not is_harmless(record.directive) for record in later)
         return changed or progress.is_disturbed(question)
 
+    def is_same_run(self, question: str, seen: Branch, position: int, branch: Branch) -> bool:
+        """Return whether `branch` can judge an answer that somebody gave while watching `seen` at a position.
+
+        It cannot if interventions outside the lesson have made it another run than the one that they predicted.
+        """
+        known, strays = self.scenario.question(question), self._unexpected(seen)
+        before = [each for each in strays if each.position <= position]
+        if known.is_per_branch:
+            return True
+        if before == strays and self._progress[seen.id].is_disturbed(question):
+            # Time alone can lead away from the lesson's run.
+            return False
+        # A fixed answer is that of the lesson's run, whichever branch decides it.
+        return (known.is_fixed and not before) or before == self._unexpected(branch)
+
     def held(self, branch: Branch) -> Question | None:
         """Return the open question that blocks playback, if any."""
         return self._progress[branch.id].held

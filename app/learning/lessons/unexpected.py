@@ -8,6 +8,7 @@ from __future__ import annotations
 import html
 import re
 from bisect import bisect_left
+from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache
 from itertools import islice
@@ -46,8 +47,11 @@ def unexpected_records(
     steps_read = 0
     for record in islice(records, MAX_RECORDS):
         steps_begun = max(1, bisect_left(began, record.position))
-        for step in scenario.steps[steps_read:steps_begun]:
-            expected += _lines_of(step)
+        for at in range(steps_read, steps_begun):
+            if at > 1 and scenario.steps[at - 2].is_detour:
+                # The step in between has left the detour's branch, so the detour's lines are no longer to come.
+                expected = list((Counter(expected) - Counter(_lines_of(scenario.steps[at - 2]))).elements())
+            expected += _lines_of(scenario.steps[at])
         steps_read = steps_begun
         if record.who == WHO:
             continue

@@ -57,7 +57,7 @@ async def explore(
         if position is not None:
             check_position(here, position)
         polls = session.state.round.polls.values()
-        answers = {poll.id: poll.votes[member.id].choice for poll in polls if member.id in poll.votes}
+        answers = {poll.id: vote.choice for poll in polls if (vote := poll.votes.get(member.id)) and not vote.is_void}
         async with session.forking:
             session.check_space(member)
             room = await fork_room(source, here, position, answers, words)

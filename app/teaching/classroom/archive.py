@@ -140,10 +140,18 @@ def _followed(job: Job, room: Room, guide: Guide) -> list[Entry]:
     for poll in job.round.polls.values():
         if (vote := _ballot(poll, job.member)) is not None:
             branch = _deciding_branch(room, guide, poll.id)
+            if vote.is_void:
+                # On a branch without a verdict, the vote still counts as participation.
+                branch = room.session.timeline.branches[vote.branch]
+                if guide.question(branch, guide.scenario.question(poll.id)).decided_on == branch.id:
+                    continue
+            asked = guide.progress(branch).asked(poll.id)
+            # The vote may have been cast on a longer branch.
+            position = asked.position if asked and vote.position > branch.last_position else vote.position
             if (tested := _tested_repair(guide, branch, poll.id)) is not None:
                 ballots.setdefault(branch, []).append(replace(tested, answered_s=vote.at))
-            elif vote.position <= branch.last_position:
-                answer = Answered(poll.id, vote.choice or "", vote.position, vote.right, answered_s=vote.at)
+            elif position <= branch.last_position:
+                answer = Answered(poll.id, vote.choice or "", position, vote.right, answered_s=vote.at)
                 ballots.setdefault(branch, []).append(answer)
     entries = []
     for branch, answers in ballots.items():

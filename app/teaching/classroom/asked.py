@@ -16,7 +16,8 @@ from app.teaching.grading.exercises import score_exercises
 def asked_questions(state: ClassState, lesson: str) -> set[tuple[str, str]]:
     """Return a lesson's questions, as (scenario, question), that the class voted on and the run then decided.
 
-    Nobody can be right about a question that the presenter skipped, or left before its outcome.
+    Nobody can be right about a question that the presenter skipped, or left before its outcome. One with a void vote
+    does not count either.
     """
     students = {student.id for student in state.students}
     return {
@@ -26,6 +27,7 @@ def asked_questions(state: ClassState, lesson: str) -> set[tuple[str, str]]:
         for poll in each.polls.values()
         if not poll.own
         and poll.came_true is not None
+        and not any(vote.is_void for vote in poll.votes.values())
         and any(vote.choice and not vote.alone for member, vote in poll.votes.items() if member in students)
     }
 

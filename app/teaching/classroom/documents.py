@@ -174,7 +174,14 @@ def me(snapshot: ClassSnapshot, member: Member) -> Me:
         own=live.seat(member, own) if own is not None else None,
         earlier=live.seat(member, before) if before is not None and member.own is None else None,
         ballots=[
-            Ballot(question=poll.id, choice=vote.choice, right=vote.right, feedback=vote.feedback, marked=vote.marked)
+            Ballot(
+                question=poll.id,
+                choice=vote.choice,
+                right=vote.right,
+                feedback=vote.feedback,
+                marked=vote.marked,
+                is_void=vote.is_void,
+            )
             for poll in state.round.polls.values()
             if (vote := poll.votes.get(member.id)) is not None and not poll.awaits(member.id)
         ],

@@ -24,6 +24,7 @@ from app.lab.live.viewer import Role, Viewer
 from app.storage import Journal
 from app.teaching.classroom.designs import judge_repairs, poll_options
 from app.teaching.classroom.live_class import LiveClass
+from app.teaching.classroom.outdated_votes import needs_second_round, outdated_moments
 from app.teaching.classroom.snapshot import snapshot_of
 from app.teaching.classroom.state import ClassState, Member, Poll
 from app.teaching.classroom.subscribers import Subscribers
@@ -185,6 +186,10 @@ class ClassSession(LiveClass, Lecture):
             )
             poll = self.state.round.polls[question.id]
             self._take_over_answers(poll)
+        if is_open and needs_second_round(room, poll, question):
+            self.log.note("reopened", question=poll.id)
+            self.countdowns.stop(poll.id)
+            self.subscribers.mark_all_changed()
         if not is_open and not poll.closed:
             self.close(poll)
         if not is_open and poll.is_held:
@@ -265,7 +270,7 @@ class ClassSession(LiveClass, Lecture):
                 raise RequestError("bad_answer", says, where="question")
             if poll.awaits(member.id):
                 vote = {"member": member.id, "question": held.id, "choice": frame.choice}
-                await self.log.write("voted", **vote, position=room.branch.last_position)
+                await self.log.write("voted", **vote, branch=room.branch.id, position=room.branch.last_position)
         if poll.came_true is not None:
             # The run decided the question while the vote was being saved.
             self._decide(room, poll, poll.came_true)
@@ -284,4 +289,5 @@ class ClassSession(LiveClass, Lecture):
             results = judge_repairs(repair, filter(None, choices), room.words)
         else:
             results = {"verdicts": {choice or "": guide.as_if(room.branch, poll.id, choice) for choice in choices}}
+            results["outdated"] = outdated_moments(room, poll, poll.all_votes)
         self.log.note("decided", question=poll.id, came_true=came_true, **results)

@@ -95,6 +95,10 @@ class Vote:
     alone: bool = False
     marked: str | None = None
     """The blank whose choice makes the rule fail, if the vote is for a rule."""
+    branch: str = ""
+    """The presenter's branch on which the vote was cast. Versions before 0.8.0 did not record it."""
+    is_void: bool = False
+    """Whether the vote has no verdict, because only a run that the presenter changed afterwards contradicts it."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -394,7 +398,9 @@ class ClassState(RosterState):
 
     def _on_voted(self, data: Mapping[str, Any]) -> None:
         poll = self._poll(data)
-        poll.votes[data["member"]] = Vote(data["choice"], data["position"], data["at"], alone=data.get("alone", False))
+        poll.votes[data["member"]] = Vote(
+            data["choice"], data["position"], data["at"], alone=data.get("alone", False), branch=data.get("branch", "")
+        )
         if poll.first_votes is not None:
             poll.repeaters.add(data["member"])
         if data.get("alone"):
@@ -421,6 +427,9 @@ class ClassState(RosterState):
         poll.closed, poll.came_true = True, data["came_true"]
         for vote in poll.all_votes:
             vote.right, vote.feedback = data["verdicts"].get(vote.choice or "", (None, None))
+            vote.is_void = vote.right is False and [vote.branch, vote.position] in data.get("outdated", ())
+            if vote.is_void:
+                vote.right = vote.feedback = None
             vote.marked = data.get("marked", {}).get(vote.choice)
         poll.right_options = frozenset(part for choice in data.get("right", ()) for part in poll.parts(choice))
 

@@ -134,6 +134,7 @@
  * @property {boolean|null} right
  * @property {string|null} feedback
  * @property {string|null} [marked]
+ * @property {boolean} is_void
  */
 
 /**

@@ -40,6 +40,8 @@ export class Clicker {
   #requested = "";
   /** The lesson action that was started last, until it has ended. */
   #started = "";
+  /** The last attempt to restore the lesson's run, unless it has succeeded. */
+  #restored = "";
 
   /**
    * @param {Lab} lab
@@ -75,6 +77,7 @@ export class Clicker {
       at,
       isRewound: rewound?.branch === vm.branch,
       failed: this.lecture.sharing.failed,
+      restored: this.#restored,
     };
   }
 
@@ -85,6 +88,7 @@ export class Clicker {
       this.#started = "";
       this.lab.changed();
     }
+    if (!vm.unexpected?.length) this.#restored = "";
     const isReady = this.lecture.sharing.isInStep && vm.connection.state === "open";
     const move = isReady ? forward(this.#situation(vm)) : wait();
     const key = JSON.stringify(move);
@@ -121,6 +125,7 @@ export class Clicker {
     const move = isForward ? next : this.lecture.sharing.isInStep ? backward(this.#situation(vm)) : null;
     if (!move || Date.now() - this.#due.since_ms < (DUE_MS[move.kind] ?? 0)) return;
     if (move.kind === "leave") this.lecture.chooseScenario();
+    this.#restored = move.restores ?? this.#restored;
     for (const action of move.actions ?? []) {
       if (action.type === "act") [this.#started, this.lecture.sharing.failed] = [action.id, null];
       lab.send(action);

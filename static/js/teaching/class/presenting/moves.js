@@ -18,6 +18,7 @@ import { isPerBranch } from "../../../views/question/registry.js";
  * @property {string} says
  * @property {Action[]} [actions]
  * @property {[path: string, body: Record<string, unknown>][]} [requests]
+ * @property {string} [restores] names the attempt to return to the lesson's run
  */
 
 /**
@@ -28,6 +29,7 @@ import { isPerBranch } from "../../../views/question/registry.js";
  * @property {number} at the index of the step on screen
  * @property {boolean} isRewound whether a lesson action went back in time, so that the next one starts there
  * @property {string|null} failed the ID of the action that was refused, or waited in vain
+ * @property {string} [restored] the `restores` of the last move that had one
  */
 
 /** @returns {Move} */
@@ -77,6 +79,24 @@ const restart = (step) => ({
   says: t("Start this step again"),
   actions: [{ type: "act", text: "rewind", step: step.id, id: "" }],
 });
+
+/**
+ * Return the move that opens a step in the lesson's own run, if the presenter has tried something else.
+ * @param {Situation} situation
+ * @param {Step} step
+ * @returns {Move|null}
+ */
+function restore({ vm, restored }, step) {
+  // A restart keeps the steps that have no actions, so some interventions may stay. It is not tried twice for those.
+  const restores = `${step.id} ${vm.unexpected}`;
+  if (!vm.unexpected?.length || restores === restored) return null;
+  return {
+    kind: "restart",
+    says: t("Restore the lesson’s run for “{title}”", { title: step.title }),
+    actions: [{ type: "read", step: step.id, turned: true }, ...restart(step).actions ?? []],
+    restores,
+  };
+}
 
 /**
  * Return the presenter's own question whose results are on the screens.
@@ -129,12 +149,13 @@ export function forward(situation) {
   const latest = latestStep(situation);
   if (at < latest) {
     const next = steps[at + 1];
-    return turnTo(next, at + 1 < latest ? { type: "show_end", step: next.id } : undefined);
+    if (at + 1 < latest) return turnTo(next, { type: "show_end", step: next.id });
+    return (vm.held && restore(situation, next)) || turnTo(next);
   }
   if (!vm.live && !isRewound) {
     return { kind: "turn", says: t("Return to the latest moment"), actions: [{ type: "live" }] };
   }
-  if (vm.held) return latest < at ? turnTo(steps[latest]) : runVote(situation, step);
+  if (vm.held) return latest < at ? turnTo(steps[latest]) : restore(situation, step) ?? runVote(situation, step);
   return runStep(situation, step);
 }
 
@@ -210,6 +231,10 @@ function runStep(situation, step) {
     return { kind: "act", says: t("Try another design"), actions: [{ type: "answer", question: id, choice }] };
   }
   if (next) {
+    // The rest of a step may go on in a changed run, unless the class has yet to vote on it. A rewind leaves that run.
+    const needsLessonsRun = (done < 0 || (step.question && !question)) && !isRewound && next.does !== "rewind";
+    const restoring = needsLessonsRun && restore(situation, step);
+    if (restoring) return restoring;
     return { kind: "act", says: next.says, actions: [{ type: "act", text: next.does, step: step.id, id: next.id }] };
   }
   if (!isReached(step, vm.goals)) {
@@ -217,7 +242,9 @@ function runStep(situation, step) {
     if (isLost || (last && !/\bplay$/.test(last))) return restart(step);
     return vm.playing ? wait() : play;
   }
-  return at + 1 < steps.length ? turnTo(steps[at + 1]) : { kind: "leave", says: t("Choose the next scenario") };
+  const following = steps[at + 1];
+  if (!following) return { kind: "leave", says: t("Choose the next scenario") };
+  return restore(situation, following) ?? turnTo(following);
 }
 
 /**

@@ -4,6 +4,7 @@
 /** @import { Question } from "../../../types/frames.js" */
 
 import { isPerBranch } from "../../../views/question/registry.js";
+import { t } from "../../../words/translate.js";
 
 /**
  * @param {Question} question as sent by the room
@@ -19,6 +20,9 @@ export function asVoted(question, ballot) {
   }
   const mine = { ...question, again: false, chosen: ballot?.choice ?? null };
   if (!ballot) return question.state === "open" ? mine : { ...mine, feedback: null, missed: true };
+  if (ballot.is_void) {
+    return { ...mine, chosen: null, feedback: t("The run was changed after you voted, so your vote is not graded.") };
+  }
   const { right, feedback } = ballot;
   if (right === null && ballot.choice !== null) return { ...mine, state: "locked", feedback: null };
   if (question.state === "open" || question.state === "locked") return { ...mine, state: "locked", feedback: null };

@@ -1,0 +1,56 @@
+"""A presenter tries something between two steps, and then goes on."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.app.classmates import LESSON, act
+from tests.app.line import Line
+from tests.browser.lab import Lab
+from tests.browser.lecture_hall import LectureHall
+from tests.grading.sessions import the_scenario
+
+
+class WhatIfHall(LectureHall):
+    def try_out(self, *lines):
+        """Act on the branch that follows the scenario's detour."""
+        with self._connect(self.document()["me"]["room"]) as connection:
+            line = Line(connection)
+            branch = line.until("welcome")["branch"]
+            for each in lines:
+                assert act(line, each, branch)["type"] == "accepted"
+
+
+@pytest.fixture
+def hall(new_context, server):
+    """Return a lecture on the election restriction, in which all logs were made equal after the second step."""
+    with WhatIfHall(new_context, server, LESSON, the_scenario(LESSON, "the-election-restriction")) as hall:
+        hall.advance_to("close")
+        hall.advance_to("turn")
+        hall.try_out("timeout S2", "run until S5.log = S2.log and S4.log = S2.log and quiet")
+        expect(hall.lab.locator(".clicker")).to_contain_text("Restore the lesson")
+        yield hall
+
+
+def test_page_down_restores_the_lessons_run_before_the_next_step(hall):
+    hall.press(hall.lab)
+    assert not hall.until(hall.lab, step=3, move="act")["problems"]
+    hall.advance_to("close")
+    expect(hall.phone.locator(".disturbed")).to_be_hidden()
+    hall.vote(2)
+    hall.advance_to("turn")
+    expect(Lab(hall.phone).lesson).to_contain_text("You were right")
+
+
+def test_a_vote_on_the_changed_run_is_not_marked_wrong(hall):
+    lesson = Lab(hall.lab).lesson
+    lesson.locator(".btn.next.ready").click()
+    lesson.get_by_role("button", name="Let S5 ask for votes").click()
+    expect(hall.phone.locator(".predict.open")).to_contain_text("shorter logs")
+    hall.vote(0)
+    hall.post("/vote", {"question": "is-longest-best", "seconds": 0})
+    hall.hurry()
+    expect(lesson.locator(".disturbed")).to_contain_text("does not answer the question")
+    hall.advance_to("act")
+    hall.advance_to("turn")
+    expect(hall.phone.locator(".feedback", has_text="your vote is not graded")).to_be_visible()
+    expect(hall.phone.locator(".predict.wrong")).to_have_count(0)

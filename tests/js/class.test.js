@@ -226,6 +226,7 @@ Deno.test("a student who joined after a question closed has missed it, not skipp
       choice: null,
       right: null,
       feedback: null,
+      is_void: false,
     }).missed,
     undefined,
   );
@@ -233,13 +234,13 @@ Deno.test("a student who joined after a question closed has missed it, not skipp
 });
 
 Deno.test("a ballot locks the question for its voter while it stays open for others", () => {
-  const mine = asVoted(question, { question: "q", choice: "a", right: null, feedback: null });
+  const mine = asVoted(question, { question: "q", choice: "a", right: null, feedback: null, is_void: false });
   assert.deepEqual([mine.state, mine.chosen, mine.again], ["locked", "a", false]);
 });
 
 Deno.test("a ballot is judged independently of the presenter's answer", () => {
   const judged = { ...question, state: /** @type {const} */ ("right"), chosen: "b", came_true: "b" };
-  const mine = asVoted(judged, { question: "q", choice: "a", right: false, feedback: "S2 refused." });
+  const mine = asVoted(judged, { question: "q", choice: "a", right: false, feedback: "S2 refused.", is_void: false });
   assert.deepEqual([mine.state, mine.chosen, mine.feedback], ["wrong", "a", "S2 refused."]);
 });
 
@@ -249,12 +250,12 @@ Deno.test("a question is emitted again only when its ballot changes", () => {
   const ballots = new Ballots(({ state }) => void told.push(state));
   ballots.receive(question, []);
   ballots.refresh([]);
-  ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null }]);
-  ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null }]);
+  ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null, is_void: false }]);
+  ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null, is_void: false }]);
   assert.deepEqual(told, ["open", "locked"]);
   // After a reconnect, such as on a server restart, the question is emitted again.
   ballots.reset();
-  ballots.receive(question, [{ question: "q", choice: "a", right: null, feedback: null }]);
+  ballots.receive(question, [{ question: "q", choice: "a", right: null, feedback: null, is_void: false }]);
   assert.deepEqual(told, ["open", "locked", "locked"]);
 });
 

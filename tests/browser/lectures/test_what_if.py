@@ -1,4 +1,4 @@
-"""A presenter tries something between two steps, and then goes on."""
+"""Lectures whose presenter changes the run between two steps."""
 
 import pytest
 from playwright.sync_api import expect

@@ -101,6 +101,9 @@ class BatchingJournal(ABC):
         """Replace the contents of a stream atomically."""
         await self._submit(records, stream)
 
+    async def compact(self) -> None:  # noqa: B027 - optional
+        """Do nothing by default, because a database server reclaims its own space."""
+
     def forget(self, stream: str) -> asyncio.Future[None]:
         """Delete a stream and return a future for the result."""
         return self._submit((), stream)

@@ -16,6 +16,8 @@ from app.storage.repair import Repair, open_file
 from app.storage.store import COLUMNS, Row, Store, connect, journal_error, rows
 
 FILE: Final = "journal.sqlite"
+MAX_COMPACTED_BYTES: Final = 64 * 1024 * 1024
+"""The size of the largest journal that is compacted, because all writes wait meanwhile."""
 
 
 class SqliteJournal(BatchingJournal):
@@ -35,6 +37,7 @@ class SqliteJournal(BatchingJournal):
         self._reader = connect(self.path)
         self._reading = threading.Lock()
         self._is_untidy = False
+        self._needs_vacuum = False
         _report(self._log, self.repair)
 
     @property
@@ -82,6 +85,11 @@ class SqliteJournal(BatchingJournal):
         except sqlite3.Error as error:
             raise JournalError(f"The journal cannot be read: {error}.") from None
 
+    async def compact(self) -> None:
+        """Rebuild the file. SQLite overwrites a deleted row, but not the copies that it left when it moved the row."""
+        self._needs_vacuum = self.size <= MAX_COMPACTED_BYTES
+        await self.flush()
+
     def close(self) -> None:
         """Write the queued records and close the file."""
         super().close()
@@ -91,6 +99,13 @@ class SqliteJournal(BatchingJournal):
 
     def _apply(self, changes: Sequence[Change]) -> None:
         self._store.write(changes)
+        if self._needs_vacuum:
+            self._needs_vacuum, self._is_untidy = False, True
+            try:
+                self._store.vacuum()
+            except JournalError as error:
+                # The changes are committed, so they must not be reported as failed.
+                self._log.warning("the journal cannot be compacted", extra={"why": str(error)})
         if self._is_untidy or any(dropped is not None and not records for dropped, records in changes):
             self._is_untidy = not self._store.truncate_wal()
 

@@ -55,6 +55,9 @@ class MemoryJournal:
         """Return the Unix time of the last write to each stream with this prefix."""
         return {stream: self._written[stream] for stream in self.streams(prefix)}
 
+    async def compact(self) -> None:
+        """Do nothing, because deleted records leave no copies."""
+
     def forget(self, stream: str) -> asyncio.Future[None]:
         """Delete a stream."""
         self._streams.pop(stream, None)

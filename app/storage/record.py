@@ -60,6 +60,9 @@ class Journal(Protocol):
     def last_written(self, prefix: str) -> Mapping[str, int]:
         """Return the Unix time of the last write to each stream with this prefix."""
 
+    async def compact(self) -> None:
+        """Remove what deleted records have left in unused space, if that is possible in a short time."""
+
     def forget(self, stream: str) -> asyncio.Future[None]:
         """Delete a stream and return a future for the result."""
 

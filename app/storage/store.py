@@ -171,6 +171,13 @@ class Store:
                 self._connection.execute("ROLLBACK")
             raise journal_error(error) from None
 
+    def vacuum(self) -> None:
+        """Rebuild the file without its unused space."""
+        try:
+            self._connection.execute("VACUUM")
+        except sqlite3.Error as error:
+            raise journal_error(error) from None
+
     def truncate_wal(self) -> bool:
         """Truncate the write-ahead log to erase deleted data. Return False if a reader prevents it."""
         try:

@@ -135,6 +135,7 @@ async def delete_student(
         ownership_of(session.state).share_class_list()
     if by is not None:
         await course.log.write("student_deleted", by=by)
+        await courses.compact_journal()
 
 
 async def add_request(

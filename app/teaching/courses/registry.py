@@ -203,6 +203,11 @@ class Courses:
             await self.material.delete_all(course)
             await course.log.delete()
             self.unload(course.id)
+        await self.compact_journal()
+
+    async def compact_journal(self) -> None:
+        """Remove the remains of erased personal data from the journal's file."""
+        await self._journal.compact()
 
     async def announce_deletion(self, deletion: Deletion) -> None:
         """Run the `before_delete` hooks."""

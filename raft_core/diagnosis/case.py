@@ -9,7 +9,7 @@ from raft_core.check import Checks
 from raft_core.diagnosis.harm import describe_harm, describe_risk
 from raft_core.diagnosis.reach import leaders_of, reach_of, reaches_quorum
 from raft_core.diagnosis.texts import Stalls
-from raft_core.diagnosis.timing import format_time
+from raft_core.diagnosis.timing import format_time, timing_of
 from raft_core.diagnosis.trial import MAX_LEADERS, MAX_TRIAL_STEPS, TRIAL_TIMEOUTS, Commit, Trial
 from raft_core.event import SnapshotInstalled
 from raft_core.ids import ServerId
@@ -19,6 +19,8 @@ from raft_core.sim.world import World
 
 DRAWS: Final = 3
 """The number of seeds with which a cure must work, since any change shifts the random draws."""
+DRAWS_IF_SLOW: Final = 10
+"""That number while a link or disk is too slow for the timeouts, because much then depends on who is elected."""
 
 
 @dataclass(slots=True)
@@ -82,7 +84,8 @@ class Case:
     def try_draws(self, actions: Sequence[Intervention], timeouts: int = TRIAL_TIMEOUTS) -> Outcome:
         """Return the outcome with the run's own seed, and add what goes wrong with other seeds."""
         outcome = self.try_out(actions, timeouts)
-        for draw in range(1, DRAWS):
+        timing = timing_of(self.world_after(actions))
+        for draw in range(1, DRAWS_IF_SLOW if timing.longest_silence_us > timing.shortest_timeout_us else DRAWS):
             if not outcome.is_cured:
                 break
             other = self.try_out([SetSetting((("seed", str(self.world.settings.seed ^ draw)),)), *actions], timeouts)

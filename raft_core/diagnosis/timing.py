@@ -20,6 +20,11 @@ class Timing:
     latency_us: int
     fsync_us: int
 
+    @property
+    def longest_silence_us(self) -> int:
+        """The longest wait for a reply or a heartbeat if nothing is lost. Election timeouts should exceed it."""
+        return max(2 * (self.latency_us + self.fsync_us), self.heartbeat_us + self.latency_us)
+
 
 def timing_of(world: World, group: Sequence[ServerId] = ()) -> Timing:
     """Return the timing of a group. The default is the working servers, or all servers if none works."""

@@ -51,8 +51,8 @@ def _is_timely(world: World, group: list[ServerId]) -> bool:
         # CheckQuorum uses the cluster's timeout, even on a server that has its own.
         fastest = max(world.server(server).clock_percent for server in group)
         limit = min(limit, settings.election_timeout[0] * 100 // fastest)
-    needed = max(2 * (timing.latency_us + timing.fsync_us), timing.heartbeat_us + timing.latency_us)
-    return needed <= limit and timing.longest_timeout_us - timing.shortest_timeout_us >= timing.latency_us
+    spread_us = timing.longest_timeout_us - timing.shortest_timeout_us
+    return timing.longest_silence_us <= limit and spread_us >= timing.latency_us
 
 
 def _loses_messages(world: World, group: list[ServerId]) -> bool:

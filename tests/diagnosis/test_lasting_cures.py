@@ -91,7 +91,7 @@ def test_a_removed_server_that_deposes_nobody_is_not_blamed(script):
 
 def test_a_leader_that_removed_itself_is_not_blamed_during_a_later_change():
     summary = " ".join(diagnose_end(play(read_case("removed-leader-never-stands"))).summary)
-    assert "S1 was removed" in summary
+    assert "S1 and S2 were removed" in summary
     assert f"S1 {OUTSIDER}" not in summary
 
 

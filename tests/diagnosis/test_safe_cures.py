@@ -229,3 +229,10 @@ def check_stall(seed):
 @pytest.mark.parametrize("first", range(0, 3_000, CLUSTERS_PER_CASE))
 def test_advice_without_a_warning_is_safe_and_force_is_the_last_resort(first):
     assert sum(check_stall(seed)["stalls"] for seed in range(first, first + CLUSTERS_PER_CASE)) > 0
+
+
+@pytest.mark.slow
+def test_a_restart_is_no_cure_if_a_slow_disk_deposes_the_leaders_of_many_draws():
+    cures = diagnose_end(play(random_stall(2817))).cures
+    assert cures
+    assert "restart S2" not in [cure.script for cure in cures]

@@ -57,7 +57,7 @@ def tick(served):
 
 
 @pytest.fixture(params=["sqlite", "postgres"])
-def installation(request, release, tmp_path, serve, make_settings):
+def installation(request, release, tmp_path, serve, make_settings, monkeypatch):
     """Serve a release's data. Yield its courses, and a function that returns every stored byte."""
     expected, folder = unpack(release, tmp_path), tmp_path / "data"
     add_class_lists(folder)
@@ -65,6 +65,8 @@ def installation(request, release, tmp_path, serve, make_settings):
     courses = [each.id for each in served.context.courses.all]
     with ExitStack() as stack:
         if request.param == "postgres":
+            # A course that moves to the other server during a tick is left for the next one.
+            monkeypatch.setattr("app.server.cluster.balancing.INTERVAL_S", DAY)
             database = request.getfixturevalue("database")
             unpack(release, tmp_path / "copy")
             add_class_lists(tmp_path / "copy/data")

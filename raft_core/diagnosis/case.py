@@ -75,7 +75,9 @@ class Case:
             return Outcome(None, trial.waited_us, trial.steps_taken, disruption=disruption)
         behind, waited_us = self._catch_up(trial, trial.checks), trial.waited_us
         disruption = [] if behind or trial.run_until_leader_lasts() else _describe_disruption(trial)
-        leader = next(iter(leaders_of(trial.world)), trial.world.server(commit.leader))
+        # A leader of an earlier term that is cut off lacks the later writes, which loses none of them.
+        leaders = (each for each in leaders_of(trial.world) if each.node.current_term >= commit.term)
+        leader = next(leaders, trial.world.server(commit.leader))
         harm = describe_harm(self.world, self.checks, trial.checks, leader.node)
         if harm is None and not self.is_by_present_leader(commit):
             harm = describe_risk(self.world_after(actions), self.checks)

@@ -9,7 +9,8 @@ from raft_core.sim.world import World
 def explain_step_down(world: World, event: SteppedDown, led_term: int) -> Phrase:
     """Say whose election has just deposed the leader of a term, and why that server stood."""
     leader = world.server(event.server).node
-    nodes = [server.node for server in world.members() if server.id != leader.id]
+    # A server whose disk has stopped counts up its term, but sends no request.
+    nodes = [server.node for server in world.members() if server.id != leader.id and not server.disk]
     candidates = [node for node in nodes if node.voted_for == node.id and node.current_term >= leader.current_term]
     if leader.current_term == led_term or not candidates:
         return Attempts.stepped_down(server=leader.name, reason=event.reason)

@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from raft_core.check import Checks, Finding
 from raft_core.ids import ServerId
+from raft_core.log import Log
 from raft_core.sim.client import Client, Operation
 from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer
@@ -36,14 +37,14 @@ class Answers:
         twin._wrong_reads = {name: found for name, found in self._wrong_reads.items() if found[0] <= position}
         return twin
 
-    def add(self, world: World, *, is_linearizable: bool) -> None:
+    def add(self, world: World, committed: Log, *, is_linearizable: bool) -> None:
         """Record the requests that have changed, and judge the reads that have returned."""
         changed = [client for name, client in world.clients.items() if client is not self.clients.get(name)]
         self.clients = world.clients
         operations = [each for client in changed for each in (*client.recent[:1], client.pending) if each is not None]
         for read in [self._record(operation, world.position) for operation in operations]:
             if read is not None and read.operation.command.op == "get" and read.operation.outcome == "ok":
-                self._judge(read, is_linearizable=is_linearizable)
+                self._judge(read, committed, is_linearizable=is_linearizable)
 
     def _record(self, operation: Operation, position: int) -> Request | None:
         """Store an operation, and return its request if its outcome is new."""
@@ -54,7 +55,7 @@ class Answers:
         requests[name] = Request(operation, known.first if known else position, position)
         return requests[name]
 
-    def _judge(self, read: Request, *, is_linearizable: bool) -> None:
+    def _judge(self, read: Request, committed: Log, *, is_linearizable: bool) -> None:
         requests = self._requests[read.operation.command.key]
         # The checker has accepted all reads but the local ones.
         if is_linearizable and not any(each.operation.read == "local" for each in requests.values()):
@@ -65,7 +66,7 @@ class Answers:
             if name in requests and position == requests[name].last
         }
         others = [each for name, each in requests.items() if each is not read and name not in at_fault]
-        for wrong in judge_read(read, others, self._values):
+        for wrong in judge_read(read, others, self._values, committed):
             self._wrong_reads.setdefault((wrong.client, wrong.serial), (read.last, wrong))
 
     def list_wrong_reads(self) -> list[WrongAnswer]:

@@ -94,7 +94,7 @@ class StatusHistory:
         if not (kinds or has_requests or step.cause.intervention or self._depends_on_messages or is_imported):
             return
         if has_requests:
-            self._answers.add(world, is_linearizable=not (checks.findings or is_imported))
+            self._answers.add(world, checks.committed_log, is_linearizable=not (checks.findings or is_imported))
         wrong = self._list_wrong_answers(world, checks, unknown_logs, kinds)
         if self._note_change(world, step, kinds):
             status = self._judge_cluster(world, checks, wrong)

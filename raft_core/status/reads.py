@@ -9,8 +9,10 @@ from typing import Final
 
 from raft_core.check.history import PENDING, Call
 from raft_core.check.linearizability import linearizable
+from raft_core.log import Log
 from raft_core.sim.client import Operation
 from raft_core.status.model import MissedWrite, WrongAnswer
+from raft_core.status.writes import find_effect
 
 COMPARED_READS: Final = 12
 """The number of earlier reads of a key with which a new one is compared."""
@@ -37,10 +39,12 @@ class Request:
         command = replace(command, op="put", expected=None) if command.op == "cas" else command
         result = operation.result if command.op == "get" else None
         completed = operation.completed_at_us * POSITIONS + self.last
-        return Call(command.client_id, command, invoked, completed, result, operation.index)
+        return Call(command.client_id, command, invoked, completed, result)
 
 
-def judge_read(read: Request, others: Sequence[Request], values: Mapping[str, str]) -> list[WrongAnswer]:
+def judge_read(
+    read: Request, others: Sequence[Request], values: Mapping[str, str], committed: Log
+) -> list[WrongAnswer]:
     """Return a stale read, or the reads that contradict each other, or nothing.
 
     `others` are the writes to its key and the earlier reads that were right. `values` are those of the starting state.
@@ -61,7 +65,9 @@ def judge_read(read: Request, others: Sequence[Request], values: Mapping[str, st
         is_old = read.operation.is_stale or (
             alone == "no" and linearizable([*writes, early], values, BUDGET + len(writes)) == "yes"
         )
-        stale = WrongAnswer(call.client, call.command.serial_number, "stale", missed=_find_missed(call, writes))
+        stale = WrongAnswer(
+            call.client, call.command.serial_number, "stale", missed=_find_missed(call, effective, committed)
+        )
         return [stale] if is_old else []
     if check(*earlier, call) != "no":
         return []
@@ -85,10 +91,10 @@ def _drop_overwritten(writes: Sequence[Call], reads: Sequence[Call]) -> list[Cal
     return [each for each in writes if not PENDING < each.completed < latest]
 
 
-def _find_missed(read: Call, writes: Sequence[Call]) -> MissedWrite | None:
-    confirmed = [write for write in writes if PENDING < write.completed < read.invoked]
-    if not confirmed:
-        return None
-    last = max(confirmed, key=lambda write: write.invoked)
-    command = last.command
-    return MissedWrite(last.client, command.serial_number, command.op, command.key, command.value, last.index)
+def _find_missed(read: Call, requests: Sequence[Request], committed: Log) -> MissedWrite | None:
+    for request in reversed(requests):
+        command = request.operation.command
+        if command.op != "get" and PENDING < request.as_call().completed < read.invoked:
+            index = find_effect(committed, request.operation)
+            return MissedWrite(command.client_id, command.serial_number, command.op, command.key, command.value, index)
+    return None

@@ -45,13 +45,8 @@ class WriteJudge:
             return WrongAnswer(command.client_id, command.serial_number, "denied", [index]) if index else None
         if write.outcome != "ok" or write.result is False:
             return None
-        # The answer to a retry comes from a repeated entry, or from none.
-        first = (
-            _find_index(self.checks.committed_log, command)
-            if write.retries or write.redirects or not write.index
-            else 0
-        )
-        return self._find_loss(write, index, before) if (index := first or write.index) else None
+        index = find_effect(self.checks.committed_log, write)
+        return self._find_loss(write, index, before) if index else None
 
     def _find_second_run(self, write: Operation) -> WrongAnswer | None:
         command = write.command
@@ -123,6 +118,12 @@ class WriteJudge:
             and read.invoked_at_us >= write.completed_at_us
             for read in self.stale_reads
         )
+
+
+def find_effect(committed: Log, write: Operation) -> int:
+    """Return the index at which a write took effect. The answer to a retry comes from a later entry, or from none."""
+    may_be_retry = write.retries or write.redirects or not write.index
+    return (may_be_retry and _find_index(committed, write.command)) or write.index
 
 
 def _may_hold(entry: Entry, command: Command) -> bool:

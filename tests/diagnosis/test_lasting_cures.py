@@ -116,3 +116,15 @@ def test_a_transcript_explains_a_stall_that_follows_a_disruption():
 def test_a_wipe_is_forgotten_once_the_server_has_its_log_again(then, is_blamed):
     diagnosis = diagnose_end(play(read_case("wiped-long-ago") + then))
     assert ("S3 has lost its disk" in " ".join(diagnosis.summary)) == is_blamed
+
+
+def test_the_log_of_a_cut_off_earlier_leader_is_not_taken_for_a_loss_of_writes():
+    diagnosis = diagnose_end(play(read_case("earlier-leader-outlives-the-newer")))
+    assert diagnosis.is_disrupted
+    assert "loses" not in " ".join([*diagnosis.caveats, *(cure.says for cure in diagnosis.cures)])
+
+
+def test_a_server_that_cannot_send_is_not_said_to_depose_leaders():
+    summary = " ".join(diagnose_end(play(read_case("removed-server-with-a-full-disk"))).summary)
+    assert f"S5 {OUTSIDER}" in summary
+    assert f"S3 {OUTSIDER}" not in summary

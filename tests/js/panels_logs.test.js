@@ -79,6 +79,10 @@ Deno.test("entries conflict from the first difference with the leader, even beyo
   assert.equal(isConflicting(S2, S2, 51), false);
 });
 
+Deno.test("a log that a later leader has written does not conflict with an earlier leader's", () => {
+  assert.equal(isConflicting(S2, { ...S5, role: "leader", term: 2 }, 51), false);
+});
+
 Deno.test("entries that the leader has compacted never conflict", () => {
   assert.equal(isConflicting(S3, S2, 42), false);
 });

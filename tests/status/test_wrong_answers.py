@@ -1,11 +1,12 @@
 """The answers to clients that the engine reports as wrong."""
 
 import re
+from pathlib import Path
 
 import pytest
 
 from raft_core.check import Checks
-from raft_core.log import COMMAND, NOOP, Entry
+from raft_core.log import COMMAND, NOOP, Entry, Log
 from raft_core.machine import Command
 from raft_core.role import Leader
 from raft_core.script import parse
@@ -41,7 +42,7 @@ def kinds_of_reads(history):
         world = world.copy()
         world.position += 1
         world.add_client(client)
-        answers.add(world, is_linearizable=True)
+        answers.add(world, Log(), is_linearizable=True)
     kinds = {each.client: each.kind for each in answers.list_wrong_reads()}
     return " ".join(kinds.get(name, "read") for name in reads)
 
@@ -127,3 +128,9 @@ def test_a_write_is_lost_with_the_last_disk_that_had_it():
     script = f"{THREE}\ntimeout S1; settle; client c1 put x 1; settle; crash S1; crash S2; crash S3; wipe S1; wipe S2"
     assert kinds_after(script) == []
     assert kinds_after(f"{script}; wipe S3; restart S1; restart S2; restart S3") == ["gone"]
+
+
+def test_a_missed_write_has_the_index_at_which_it_took_effect_and_not_that_of_its_retry():
+    script = (Path(__file__).parents[1] / "cases/status/missed-write-was-retried.raft").read_text()
+    wrong = broadcast_of(script)[1].active.status.latest.wrong_answers
+    assert {each.missed.index for each in wrong if each.missed and each.missed.value == "6"} == {7}

@@ -20,7 +20,6 @@ from app.lab.live.stream import Stream
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
-from raft_core.status.history import StatusHistory
 from raft_core.trace.document import state_document
 
 KEPT_KEYFRAMES: Final = 8
@@ -69,11 +68,7 @@ class Broadcast:
 
     def open(self, branch: Branch) -> Stream:
         """Create the stream for a new branch."""
-        world = self._session.world(branch)
-        if branch.parent is None:
-            status = StatusHistory(world, self._session.checks(branch))
-        else:
-            status = self.streams[branch.parent.id].status.fork(world)
+        status = self.streams[branch.parent.id].status.fork(self._session.world(branch)) if branch.parent else None
         stream = self.streams[branch.id] = Stream(self._session, branch, status)
         return stream
 

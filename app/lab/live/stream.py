@@ -106,11 +106,14 @@ class Frame:
 
 
 class Stream:
-    """The frames of one branch, starting at its fork. Each viewer keeps an index into `frames`."""
+    """The frames of one branch, starting at its fork. Each viewer keeps an index into `frames`.
 
-    def __init__(self, session: Session, branch: Branch, status: StatusHistory) -> None:
+    A branch that has a parent needs the `status` up to its fork.
+    """
+
+    def __init__(self, session: Session, branch: Branch, status: StatusHistory | None = None) -> None:
         self.branch = branch
-        self.status = status
+        self.status = status or StatusHistory(session.world(branch), session.checks(branch))
         self.frames: list[Frame] = []
         self.reached_us = branch.now_us
         self.commits = Commits([(branch.last_position, session.checks(branch).committed_index)])

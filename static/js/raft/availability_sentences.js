@@ -55,7 +55,7 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
  * @param {State} state
  * @param {Availability} availability
  */
-function describeFacts(state, { informed: id, group, rivals }) {
+function describeFacts(state, { informed: id, group, has_quorum, rivals }) {
   const { role, up, quorums, transfer } = state.servers[id];
   if (!up || role !== "leader") {
     if (state.settings.variant.includes(MANUAL_FAILOVER)) return t("There is no leader until a person names one.");
@@ -70,6 +70,7 @@ function describeFacts(state, { informed: id, group, rivals }) {
   if (short?.lacks === "replies") return t("{id} leads, but it hears only {share}, and needs {needed}.", values);
   if (short) return t("{id} leads, but it reaches only {share}, and needs {needed}.", values);
   if (!isWorking(state.servers[id])) return t("{id} leads, but it cannot store entries now.", values);
+  if (!has_quorum) return t("{id} leads, but only {share} can store its entries. It needs {needed}.", values);
   if (transfer) {
     return t("{id} leads, but it takes no writes while it hands over to {to}.", { id, to: transfer.target });
   }

@@ -110,7 +110,7 @@ function contradiction(outcome) {
   const [first, second] = (outcome.wrong?.results ?? []).slice(-2).map((result) => `${key} = ${result ?? t("none")}`);
   const says = first === second
     ? t("Clients read {first} before and after it was overwritten.", { first })
-    : t("Clients read {first}, and then {second}. Each answer is possible, but not in this order.", { first, second });
+    : t("Clients read {first}, and then {second}. No order of the writes explains all the reads.", { first, second });
   return { outcome, says, wrong: {}, trace: null };
 }
 

@@ -24,6 +24,9 @@ const LAST_SCALES = [0.6, 0.5];
 const STAY_MS = 700;
 const PROJECTOR_STAY_MS = 2000;
 
+/** @param {Situation} situation */
+const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted";
+
 /** @typedef {Required<Situation> & {says: string, alarming: boolean, hasWhy: boolean, viewpoint: string|null}} Lines */
 
 /**
@@ -158,7 +161,6 @@ export function createHeadline(root, send, announce) {
     if (situation && (vm.acting || now.every((one, i) => one === inputs[i]))) return situation;
     inputs = now;
     const next = describeSituation(vm, state);
-    const isTrouble = (/** @type {Situation} */ { verdict }) => verdict === "stuck" || verdict === "disrupted";
     if (situation && isTrouble(situation) !== isTrouble(next) && next.verdict !== "unknown") announce(next.wordings[0]);
     // A frame has no room for the answer.
     const mayAsk = vm.position > 0 && mayDiagnose(vm) && document.body.matches(".lab:not(#compact)");
@@ -173,8 +175,8 @@ export function createHeadline(root, send, announce) {
       shown = nextNews(vm);
       situation = nextSituation(vm, vm.state);
       const alarm = describeAlarm(vm, vm.state, shown);
-      // An alarm takes the second line, but a sandbox that is stuck still needs its way out.
-      const question = (isFreePlay(vm) && situation.verdict === "stuck" && situation.question) || "";
+      // An alarm takes the second line, but a sandbox in trouble still offers the diagnosis.
+      const question = (isFreePlay(vm) && isTrouble(situation) && situation.question) || "";
       /** @type {Situation} */
       const second = alarm ? { wordings: alarm, verdict: "unknown", question } : situation;
       const lines = {

@@ -122,7 +122,8 @@ export function columnsOf(state, asked = false) {
  * @param {number} index
  */
 export function isConflicting(server, leader, index) {
-  if (server === leader) return false;
+  // A leader cannot overwrite a log that a later leader has written.
+  if (server === leader || (termAt(server, lastIndex(server)) ?? 0) > leader.term) return false;
   const compared = Math.min(index, lastIndex(leader));
   const theirs = termAt(leader, compared);
   const own = termAt(server, compared);

@@ -120,9 +120,11 @@ function drawCell(id, server, { index, left, width, labels, committedOn }, size,
   const content = look === "compacted" && width > font
     ? svg`<use href="#i-camera" x="${x - font / 2}" y="${y - font / 2}" width="${font}" height="${font}" />`
     : entry && svg`<text x="${x}" y="${y + 0.36 * font}">${labels[id]}</text>`;
+  // An entry can be committed by the others before this server has it on disk.
+  const isUnsaved = look !== "compacted" && index > server.durable_index;
   return svg`
-    <g class="strip-cell ${termClass(entry?.term ?? 0)}" data-look="${look}" data-kind="${entry
-      ?.kind}" data-index="${index}">
+    <g class="strip-cell ${termClass(entry?.term ?? 0)}" data-look="${look}" ?data-unsaved="${isUnsaved}"
+      data-kind="${entry?.kind}" data-index="${index}">
       <rect x="${left + 0.5}" width="${width - 1}" height="${height}" rx="3" />
       ${content}
     </g>

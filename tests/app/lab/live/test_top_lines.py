@@ -136,7 +136,7 @@ def test_a_stale_read_is_marked_however_many_requests_follow_the_write():
 
 
 def test_a_server_that_committed_its_removal_stays_removed_and_deposes_nobody():
-    end = end_of("status/removed-server-may-depose.raft", names={})
+    end = end_of("stalls/removed-leader-never-stands.raft", names={})
     assert "S1" not in end["second"]
     # Only a removed server has this note.
     assert "still running" in end["tags"]["S1"]

@@ -21,6 +21,8 @@ DRAWS: Final = 3
 """The number of seeds with which a cure must work, since any change shifts the random draws."""
 DRAWS_IF_SLOW: Final = 10
 """That number while a link or disk is too slow for the timeouts, because much then depends on who is elected."""
+DRAWS_IF_DEPOSED: Final = 24
+"""That number once a trial has deposed a new leader, because with other seeds that may never end."""
 
 
 @dataclass(slots=True)
@@ -37,6 +39,7 @@ class Outcome:
     behind: dict[ServerId, int] = field(default_factory=dict)
     disruption: Sequence[Phrase] = ()
     needs_luck: bool = False
+    deposes_new_leader: bool = False
 
     @property
     def is_cured(self) -> bool:
@@ -81,17 +84,20 @@ class Case:
         harm = describe_harm(self.world, self.checks, trial.checks, leader.node)
         if harm is None and not self.is_by_present_leader(commit):
             harm = describe_risk(self.world_after(actions), self.checks)
-        return Outcome(commit, waited_us, trial.steps_taken, harm, behind, disruption)
+        deposes = len(trial.step_downs) > len(leaders_of(self.world))
+        return Outcome(commit, waited_us, trial.steps_taken, harm, behind, disruption, deposes_new_leader=deposes)
 
     def try_draws(self, actions: Sequence[Intervention], timeouts: int = TRIAL_TIMEOUTS) -> Outcome:
         """Return the outcome with the run's own seed, and add what goes wrong with other seeds."""
         outcome = self.try_out(actions, timeouts)
         timing = timing_of(self.world_after(actions))
-        for draw in range(1, DRAWS_IF_SLOW if timing.longest_silence_us > timing.shortest_timeout_us else DRAWS):
-            if not outcome.is_cured:
+        draws = DRAWS_IF_SLOW if timing.longest_silence_us > timing.shortest_timeout_us else DRAWS
+        for draw in range(1, DRAWS_IF_DEPOSED):
+            if not outcome.is_cured or (draw >= draws and not outcome.deposes_new_leader):
                 break
             other = self.try_out([SetSetting((("seed", str(self.world.settings.seed ^ draw)),)), *actions], timeouts)
             outcome.steps += other.steps
+            outcome.deposes_new_leader |= other.deposes_new_leader
             outcome.harm = outcome.harm or other.harm
             outcome.disruption, outcome.needs_luck = other.disruption, not other.is_cured
         return outcome

@@ -87,7 +87,7 @@ def test_restarting_the_wiped_server_would_lose_the_write():
         (
             f"{THREE}; {LED}; crash S1; link S2-S3 latency=250ms; run 2s",
             "A request and its reply can take 500ms",
-            ["restart S1", "set election_timeout=800ms..1600ms"],
+            ["heal S2-S3", "set election_timeout=800ms..1600ms"],
         ),
         (f"{THREE}; {LED}; crash S3; wipe S3; restart S3; run 1s", "S3 has lost its disk", ["crash S1; restart S1"]),
         (
@@ -232,7 +232,8 @@ def test_advice_without_a_warning_is_safe_and_force_is_the_last_resort(first):
 
 
 @pytest.mark.slow
-def test_a_restart_is_no_cure_if_a_slow_disk_deposes_the_leaders_of_many_draws():
-    cures = diagnose_end(play(random_stall(2817))).cures
+@pytest.mark.parametrize(("seed", "restart"), [(2817, "restart S2"), (467, "restart S1"), (698, "restart S6")])
+def test_a_restart_is_no_cure_if_a_leader_then_lasts_only_with_some_seeds(seed, restart):
+    cures = diagnose_end(play(random_stall(seed))).cures
     assert cures
-    assert "restart S2" not in [cure.script for cure in cures]
+    assert restart not in [cure.script for cure in cures]

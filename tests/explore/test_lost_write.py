@@ -42,6 +42,7 @@ def test_every_plot_is_needed():
 
 
 @pytest.mark.parametrize("size", [2, 3, 4, 5, 9])
+@pytest.mark.ci_sample("2", "3", "4", "5")
 @pytest.mark.slow
 def test_raft_loses_no_write_in_any_plot(size):
     assert find_lost_write(plan(size)) is None

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Final, TypeAlias
 
 from raft_core.check.checker import Checker, Watch, node_of
-from raft_core.check.finding import Findings
+from raft_core.check.finding import Findings, is_known
 from raft_core.check.shared_history import SharedHistory
 from raft_core.check.texts import Found
 from raft_core.configuration import Configuration
@@ -84,7 +84,7 @@ class Snapshots(Checker):
         self._examine(world, event.server, event.index, Found.installed())
         before, log = self.before[event.server], node_of(world, event.server).log
         self.before[event.server] = log
-        if not event.kept and before is not None and _extends_snapshot(before, event):
+        if not event.kept and before is not None and _extends_snapshot(before, event) and is_known(world, "log"):
             says = Found.discarded_matching_log(
                 server=SERVER_NAMES[event.server], last=before.last_index, index=event.index
             )

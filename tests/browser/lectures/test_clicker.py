@@ -60,6 +60,8 @@ def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, 
         moves = hall.present(hall.projector if hall.scenario.number % 2 == 0 else hall.lab, frames)
         assert not frames.faults, frames.report()
         assert "restart" not in moves
+        if hall.scenario.steps[0].begins_us is not None:
+            assert moves[0] == "act", "an action has started by itself, perhaps in both windows"
         splits = hall.document()["splits"]
         assert len(splits) == len(hall.scenario.questions)
         assert all(split["answered"] == 1 and split["came_true"] is not None for split in splits)

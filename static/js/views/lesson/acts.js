@@ -30,6 +30,8 @@ export class LessonActs {
    * @type {"wanted"|"started"|null}
    */
   #automatic = null;
+  /** In a lecture, no action starts by itself, because each of the presenter's windows would start it. */
+  #isPresented = false;
   /**
    * The IDs of the pressed actions, whether or not the room has confirmed them.
    * @type {Set<string>}
@@ -118,6 +120,7 @@ export class LessonActs {
   /** Press the first button for learners who have not found it, so that they see what it does. */
   #autoStart() {
     const first = this.#acts[0]?.button;
+    if (this.#isPresented) return;
     if (first?.isConnected && first.classList.contains("next") && this.#position === 0) first.click();
   }
 
@@ -307,6 +310,7 @@ export class LessonActs {
     // A press sends actions, which must not happen in the middle of drawing.
     if (!pending && this.#queue.length > 0) queueMicrotask(() => this.#flush());
     this.#open = open;
+    this.#isPresented = Boolean(vm.inClass?.hasSlide);
     this.#inOrder = Boolean(shown && !shown.has("tools"));
     this.#position = position;
     if (acted?.size && acted !== this.#acted) {
@@ -325,7 +329,7 @@ export class LessonActs {
     const next = resumes >= 0 ? resumes : this.#acts.findIndex(({ id }, at) => at >= from && !this.#isDone(id));
     this.#nextButton = mayAct ? this.#acts[next]?.button ?? null : null;
     const isReady = mayAct && !waits && !pending && resumes < 0;
-    if (isReady && open) this.#pressAutomatically(this.#acts[next], vm);
+    if (isReady && open && !this.#isPresented) this.#pressAutomatically(this.#acts[next], vm);
     const gesture = this.#awaitGestures(this.#acts[next], vm, isReady);
     const before = this.#ready;
     this.#ready = null;

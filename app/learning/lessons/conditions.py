@@ -33,7 +33,7 @@ def predicate(text: str, values: Mapping[str, str]) -> Predicate:
     return _parsed(filled(text, values))
 
 
-@lru_cache(maxsize=1_000)
+@lru_cache(maxsize=4_096)
 def _parsed(text: str) -> Predicate:
     """Parse a predicate once for all sessions of a lesson."""
     # Saved work is judged again whenever it is opened, so a lesson's `stuck` keeps the meaning that it had in 0.5.0.

@@ -94,6 +94,8 @@ def _act_text(renderer: RendererHTML, tokens: Sequence[Token], at: int, options:
 
 
 _MARKDOWN: Final = _markdown()
+CACHED_TEXTS: Final = 8_192
+"""The revisions of a lesson share most of their texts."""
 
 
 @lru_cache(maxsize=64)
@@ -102,6 +104,7 @@ def _tokens(markdown: str) -> Sequence[Token]:
     return _MARKDOWN.parse(markdown)
 
 
+@lru_cache(maxsize=CACHED_TEXTS)
 def html_of(markdown: str) -> str:
     """Render Markdown as HTML."""
     return str(_MARKDOWN.renderer.render(_tokens(markdown), _MARKDOWN.options, {})).strip()
@@ -113,6 +116,7 @@ def acts_in(markdown: str) -> list[str]:
     return [str(child.attrs["data-do"]) for children in inlines for child in children if child.type == "act_open"]
 
 
+@lru_cache(maxsize=CACHED_TEXTS)
 def plain(markdown: str) -> str:
     """Convert Markdown to plain text, with one line per paragraph."""
     paragraphs = [_words(token) for token in _tokens(markdown) if token.type == "inline"]

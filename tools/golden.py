@@ -13,7 +13,8 @@ from typing import Final
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from raft_core.explore.schedule import run_schedule
-from raft_core.script import parse, run
+from raft_core.script import parse
+from raft_core.script.run import run_silently
 from raft_core.session import Session
 from raft_core.sim.timeline import Recorded
 from raft_core.trace.record import Header, write_trace
@@ -39,7 +40,7 @@ def main(arguments: list[str]) -> int:
 
 def _of_scripts(folder: Path) -> Iterator[tuple[str, str]]:
     for path in sorted(folder.rglob("*.raft")):
-        outcome = run(parse(path.read_text(encoding="utf-8"), path.name))
+        outcome = run_silently(parse(path.read_text(encoding="utf-8"), path.name))
         if outcome.branch.last_position <= MAX_STEPS:
             yield f"scripts/{path.stem}", write_trace(outcome.session, outcome.branch, Header())
 

@@ -13,7 +13,7 @@ from raft_core.explore.client_harm import HARMS
 from raft_core.explore.harm import find_culprits
 from raft_core.phrase import Phrase
 from raft_core.script.parse import parse
-from raft_core.script.run import run
+from raft_core.script.run import run_silently
 from raft_core.variant import Variant, find
 
 START: Final = "# The demonstration starts here."
@@ -44,8 +44,8 @@ def list_scripts() -> dict[str, Path]:
 def run_demonstration(path: Path) -> Demonstration:
     """Run a stored script, and describe how it ends."""
     script, variant = path.read_text(encoding="utf-8"), find(path.stem)
-    start = run(parse(script.partition(START)[0], path.name)).branch.last_position
-    session = run(parse(script, path.name)).session
+    start = run_silently(parse(script.partition(START)[0], path.name)).branch.last_position
+    session = run_silently(parse(script, path.name)).session
     world, describe = session.world(session.main), HARMS.get(path.parent.name)
     finding = _find_explanation(variant, session.checks(session.main).findings)
     harm = describe(world) if describe else None

@@ -8,7 +8,7 @@ from raft_core.explore.search import Found
 from raft_core.ids import NOBODY, SERVER_NAMES
 from raft_core.messages import AppendEntriesReply
 from raft_core.script.parse import parse
-from raft_core.script.run import run
+from raft_core.script.run import run_silently
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention, carry_out
 from raft_core.sim.step import Step, advance, settle_one
@@ -32,7 +32,7 @@ class HarmfulRun:
 
 def analyse_found(found: Found, variants: tuple[str, ...]) -> HarmfulRun:
     """Return the run that a search found. Nothing matters before its first election."""
-    session = run(parse(found.script)).session
+    session = run_silently(parse(found.script)).session
     elections = (step for step in session.main.steps if any(isinstance(each, ElectionStarted) for each in step.events))
     start = next((step.position - 1 for step in elections), 0)
     return HarmfulRun(found.script, start, found.finding, find_culprits(session, variants))

@@ -19,7 +19,7 @@ from raft_core.log import Log
 from raft_core.machine import WRITES, Command, in_short
 from raft_core.quorum import majority
 from raft_core.script.parse import parse
-from raft_core.script.run import run
+from raft_core.script.run import run_silently
 from raft_core.script.start import format_scenario
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.settings import Scenario
@@ -127,7 +127,7 @@ def _first_harm(
         text = "\n".join(_with_pauses([*start, *lines], pause_us)).format_map(_parts(given))
         text = f"{format_scenario(given).rstrip()}\n{text}\n"
         script = parse(text, name)
-        session = run(script).session
+        session = run_silently(script).session
         world, checks = session.world(session.main), session.checks(session.main)
         if (says := describe(world, checks)) and checks.findings:
             violated = next((one for one in checks.findings if one.property in wanted), checks.findings[0])

@@ -115,6 +115,11 @@ def run(
     return _Run(script, session, tell, observe, describes_steps).to_the_end(expand)
 
 
+def run_silently(script: Script, observe: Observer | None = None) -> Outcome:
+    """Run a script whose transcript nobody reads. This saves the time for describing steps and diagnosing stalls."""
+    return _Run(script, Session(script.scenario), None, observe, False, explains_stalls=False).to_the_end(None)
+
+
 class _Run:
     """The state of a run in progress."""
 
@@ -125,6 +130,8 @@ class _Run:
         tell: Callable[[str], None] | None,
         observe: Observer | None,
         describes_steps: bool,
+        *,
+        explains_stalls: bool = True,
     ) -> None:
         self.script = script
         self.session = session
@@ -135,6 +142,7 @@ class _Run:
         self._tell = tell
         self._observe = observe
         self._describes_steps = describes_steps
+        self._explains_stalls = explains_stalls
         self._directive: Directive | None = None
         self._stalls = StallReporter(session, self.branch)
 
@@ -145,7 +153,7 @@ class _Run:
             for written in self.script.directives:
                 for directive in (written,) if expand is None else expand(written):
                     self._carry_out(directive)
-                if isinstance(written.action, (RunFor, Settle)):
+                if self._explains_stalls and isinstance(written.action, (RunFor, Settle)):
                     self._say_indented(self._stalls.after_waiting())
         except _Failed as failed:
             self.outcome.failure = failed.failure
@@ -282,7 +290,8 @@ class _Run:
     def _summarize(self) -> None:
         failure, findings = self.outcome.failure, self.session.checks(self.branch).findings
         if failure is not None:
-            self._say_indented(self._stalls.after_failure())
+            if self._explains_stalls:
+                self._say_indented(self._stalls.after_failure())
             self._say(f"FAILED {failure.place}: '{failure.directive}' {failure.says}.")
             self._say_indented(notes_on_state(self.session.world(self.branch)))
         elif self._describes_steps:

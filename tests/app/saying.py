@@ -24,7 +24,8 @@ from raft_core.explore import run_schedule
 from raft_core.explore.schedule import Outcome
 from raft_core.ids import SERVER_NAMES
 from raft_core.listener import Listener
-from raft_core.script import parse, run
+from raft_core.script import parse
+from raft_core.script.run import run_silently
 from raft_core.sim.intervention import perform
 from raft_core.sim.step import Step, happen
 from raft_core.sim.world import World
@@ -70,7 +71,7 @@ def explained(outcome: Outcome) -> Iterator[Told]:
 
 def scripted(script: Path) -> Iterator[Told]:
     """Run a script, yielding each step with its decisions."""
-    session = run(parse(script.read_text(encoding="utf-8"), script.name)).session
+    session = run_silently(parse(script.read_text(encoding="utf-8"), script.name)).session
     timeline, branch = session.timeline, session.main
     for step in timeline.steps(branch):
         yield timeline.world(branch, step.position), step, timeline.explain(branch, step.position)

@@ -7,7 +7,8 @@ from pathlib import Path
 
 from app.common.languages import ENGLISH
 from app.lab.live.broadcast import Broadcast
-from raft_core.script import parse, run
+from raft_core.script import parse
+from raft_core.script.run import run_silently
 from raft_core.session import Session
 from raft_core.trace.replay import replay
 
@@ -16,7 +17,7 @@ PROGRAM = Path(__file__).parents[1] / "js" / "fixtures" / "told_runs.js"
 
 def broadcast_of(script):
     """Return the session of a script, and the frames that a room would send for it."""
-    ran = run(parse(script, "told.raft")).session
+    ran = run_silently(parse(script, "told.raft")).session
     session = Session(ran.timeline.scenario)
     broadcast = Broadcast(session)
     for step in replay(session, session.main, ran.timeline.recorded(ran.main), ran.main.last_position, ran.main.now_us):

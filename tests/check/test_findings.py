@@ -10,7 +10,7 @@ import pytest
 from raft_core.check import PROPERTIES, Checks, Finding
 from raft_core.explore import run_schedule
 from raft_core.script import parse
-from raft_core.script.run import run
+from raft_core.script.run import run, run_silently
 from raft_core.session import Session
 from raft_core.sim.intervention import carry_out
 from raft_core.sim.setup import initial_world
@@ -173,7 +173,7 @@ def test_wiped_server_may_vote_again_but_election_safety_is_still_checked() -> N
         expect not violated.one_vote_per_term and not violated.monotonic_term
         expect violated.election_safety and violations = 1
     """
-    assert run(parse(text)).passed
+    assert run_silently(parse(text)).passed
 
 
 def test_initially_committed_entries_are_known() -> None:

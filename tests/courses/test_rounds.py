@@ -3,7 +3,8 @@
 import pytest
 
 from app.teaching.courses import rounds
-from raft_core.script import parse, run
+from raft_core.script import parse
+from raft_core.script.run import run_silently
 from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import enter
 from tests.app.released_data import FOREVER, unpack
@@ -64,7 +65,7 @@ def test_tries_and_hints_are_shown_and_only_problems_decide_the_grade(serve, mon
     (mistake,) = summary["mistakes"]
     assert (mistake["students"], "shorter" in mistake["says"]) == (2, True)
     assert mistake["why"].startswith("Two logs can end in the same term")
-    assert run(parse(f"{mistake['script']}expect lost_writes > 0", "attack")).passed
+    assert run_silently(parse(f"{mistake['script']}expect lost_writes > 0", "attack")).passed
     (own,) = term.owner.ask("GET", f"{term.grade_path(homework, ada)}/work")["rounds"]
     assert own["students"] == summary["students"][:1]
 

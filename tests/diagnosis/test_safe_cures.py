@@ -16,6 +16,7 @@ from raft_core.diagnosis.removal import removed_servers
 from raft_core.diagnosis.timing import timing_of
 from raft_core.event import BecameLeader
 from raft_core.script import parse_directive
+from raft_core.script.run import run_silently
 from raft_core.script.stalls import format_diagnosis
 from raft_core.sim.intervention import InvokeClient, SetSetting
 from tests.diagnosis.clusters import LED, THREE
@@ -28,7 +29,7 @@ MISSED = f"{THREE}; timeout S1; run 500ms; crash S2; client c1 put x 1; run unti
 
 def play(script):
     """Run a script without its transcript, and return the session."""
-    return run(parse(script), describes_steps=False).session
+    return run_silently(parse(script)).session
 
 
 def diagnose_end(session):

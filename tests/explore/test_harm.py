@@ -7,6 +7,7 @@ from raft_core.explore.client_harm import HARMS
 from raft_core.explore.demonstration import START, list_scripts, run_demonstration
 from raft_core.explore.harm import analyse_found
 from raft_core.explore.lost_write import find_two_leaders
+from raft_core.script.run import run_silently
 from raft_core.variant import VARIANTS
 from tests.explore.test_lost_write import plan
 
@@ -44,7 +45,7 @@ def test_demonstration_is_short_and_ends_at_its_harm(variant):
     assert outcome.branch.now_us - start.time_us <= 22_000_000
     if kind == "no_answer":
         # The cluster is stuck, and not merely slow.
-        assert run(parse(f"{shown.script}run 60s\nexpect c1.last = pending")).passed
+        assert run_silently(parse(f"{shown.script}run 60s\nexpect c1.last = pending")).passed
     else:
         assert 0 < shown.end - shown.start <= 60
     if set(VARIANTS[variant].violates) - {"liveness"}:

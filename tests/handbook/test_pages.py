@@ -18,6 +18,7 @@ from app.learning.lessons.words import words
 from raft_core.practice import TYPES
 from raft_core.rules import RAFT
 from raft_core.script import parse, run
+from raft_core.script.run import run_silently
 from raft_core.variant import rules_for
 from tests.catalogue import built_in_lessons
 
@@ -50,8 +51,8 @@ def test_a_run_ends_as_its_text_says_and_only_because_of_the_rule(pair):
     for ending, other in ((pair.with_rule, pair.without_rule), (pair.without_rule, pair.with_rule)):
         outcome = run(parse(f"{ending.script}expect {ending.holds}"))
         assert (outcome.failure, outcome.refused) == (None, [])
-        assert not run(parse(f"{other.script}expect {ending.holds}")).passed
-    assert run(parse(f"{pair.with_rule.script}expect violations = 0")).passed
+        assert not run_silently(parse(f"{other.script}expect {ending.holds}")).passed
+    assert run_silently(parse(f"{pair.with_rule.script}expect violations = 0")).passed
     assert not pair.with_rule.opens_us or 0 < opening_position(pair.with_rule) <= deciding_position(pair)
 
 

@@ -7,6 +7,7 @@ from app.learning.handbook.runs import opening_position
 from app.learning.lessons.citations import citations_in, is_known
 from app.learning.lessons.render import plain_html, word_count
 from raft_core.script import parse, run
+from raft_core.script.run import run_silently
 
 QUESTIONS = handbook().questions
 MAX_WORDS = 80
@@ -21,9 +22,9 @@ def test_a_run_shows_what_its_text_says(question):
     outcome = run(parse(f"{script}expect {holds}"))
     assert (outcome.failure, outcome.refused) == (None, [])
     assert outcome.branch.now_us > 0
-    assert run(parse(f"{script}expect violations = 0")).passed == ("violated." not in holds)
+    assert run_silently(parse(f"{script}expect violations = 0")).passed == ("violated." not in holds)
     setup = "".join(line for line in script.splitlines(keepends=True) if line.startswith(("cluster", "server")))
-    assert not run(parse(f"{setup}expect {holds}")).passed
+    assert not run_silently(parse(f"{setup}expect {holds}")).passed
 
 
 @each_question
@@ -40,4 +41,4 @@ def test_every_question_is_translated():
 
 @each_question
 def test_a_figure_opens_before_its_end(question):
-    assert opening_position(question.run) < run(parse(question.run.script)).branch.last_position
+    assert opening_position(question.run) < run_silently(parse(question.run.script)).branch.last_position

@@ -9,7 +9,7 @@ from string import Template
 
 import pytest
 
-from raft_core import parse, run
+from raft_core import parse
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.practice import ProblemKey, pose
 from raft_core.practice.listings import elections, replication
@@ -17,6 +17,7 @@ from raft_core.practice.listings.languages import FIELD_NAMES
 from raft_core.practice.listings.listing import Handler, Listing
 from raft_core.practice.problems.find_the_bug import FindTheBug
 from raft_core.practice.reactions import rules_of
+from raft_core.script.run import run_silently
 from raft_core.sim.world import World
 from tests.practice.listing_repairs import find_repair
 from tests.practice.listing_runs import CASES, cases_of, encode, expected_results, method_name, run_python
@@ -108,7 +109,7 @@ def test_every_planted_bug_does_harm_if_only_its_handler_has_it(handler, monkeyp
             original(world, server, handle, cause)
 
         monkeypatch.setattr(World, "react", react)
-        return run(parse(script)).passed
+        return run_silently(parse(script)).passed
 
     original = World.react
     for misconception in set(handler.misconceptions) - set(handler.harmless):

@@ -4,13 +4,14 @@ from functools import cache
 
 import pytest
 
-from raft_core import parse, run
+from raft_core import parse
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.metrics import reading_document
 from raft_core.practice import TYPES, submit
 from raft_core.practice.released.incidents.causes import CAUSES
 from raft_core.practice.released.incidents.problem import ALL_CAUSES, BASIC_CAUSES, create_incident
 from raft_core.practice.released.incidents.treatments import TREATMENTS
+from raft_core.script.run import run_silently
 from tests.practice.oracles.on_call_earlier import classify
 
 pytestmark = pytest.mark.slow
@@ -90,7 +91,7 @@ def test_shutting_down_every_server_can_be_watched():
 
 def test_the_lab_shows_the_same_numbers_as_the_problem():
     verdict = answer("flapping-link", treatment="restart")
-    session = run(parse(verdict.demonstrations[0].script)).session
+    session = run_silently(parse(verdict.demonstrations[0].script)).session
     in_lab = [reading_document(each) for each in session.readings(session.main, 0, session.main.last_position)]
     assert in_lab[-len(verdict.picture.readings) :] == list(verdict.picture.readings)
 

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from raft_core.script import format_script, parse, run
+from raft_core.script.run import run_silently
 
 TESTS = Path(__file__).parents[1]
 EXPECTED = sorted([*(TESTS / "scenarios").rglob("*.expected"), *(TESTS / "script" / "transcripts").glob("*.expected")])
@@ -34,7 +35,7 @@ def test_a_scenario_passes_and_round_trips(path: Path) -> None:
     script = parse(path.read_text(encoding="utf-8"), path.name)
     again = parse(format_script(script), path.name)
     assert again == script
-    assert run(again).passed
+    assert run_silently(again).passed
 
 
 def test_a_scenario_starts_with_a_comment() -> None:

@@ -4,7 +4,8 @@ from functools import cache
 from pathlib import Path
 from zipfile import ZipFile
 
-from raft_core.script import parse, run
+from raft_core.script import parse
+from raft_core.script.run import run_silently
 from raft_core.trace.digest import Digest
 from raft_core.variant import VARIANTS
 
@@ -15,7 +16,7 @@ LESSONS = sorted((ROOT / "lessons").rglob("solution.raft"))
 
 
 def digest_of(text: str) -> str:
-    outcome = run(parse(text, "a test"))
+    outcome = run_silently(parse(text, "a test"))
     digest = Digest()
     for step in outcome.session.timeline.steps(outcome.branch):
         digest.update(step)

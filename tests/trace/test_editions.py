@@ -12,6 +12,7 @@ from raft_core import edition
 from raft_core.edition import EARLIER, EDITION, Edition, rules_of
 from raft_core.rules import RAFT
 from raft_core.script import format_scenario, parse, run
+from raft_core.script.run import run_silently
 from raft_core.trace.read import TraceError, read_trace
 from raft_core.trace.record import Header, write_trace
 from raft_core.trace.verify import verify
@@ -81,8 +82,8 @@ def test_a_script_runs_under_the_newest_edition_unless_it_names_one():
 def test_an_earlier_edition_reproduces_a_corrected_bug():
     """With three of four voters running, edition 1 could not elect a leader."""
     text = (Path("tests/scenarios") / "removed_server_restarts.raft").read_text(encoding="utf-8")
-    assert run(parse(text)).passed
-    assert not run(parse(text, edition=1)).passed
+    assert run_silently(parse(text)).passed
+    assert not run_silently(parse(text, edition=1)).passed
 
 
 def test_an_earlier_edition_uses_its_own_variants(monkeypatch):

@@ -9,7 +9,7 @@ import pytest
 from raft_core.export.script import script_text
 from raft_core.ids import ServerId
 from raft_core.script import parse
-from raft_core.script.run import run
+from raft_core.script.run import run, run_silently
 from raft_core.session import Session
 from raft_core.sim.intervention import Crash
 from raft_core.sim.step import Step
@@ -71,7 +71,7 @@ def test_a_replay_can_stop_during_a_settle() -> None:
 @pytest.mark.slow
 def test_a_branch_forked_during_a_settle_replays() -> None:
     script = "cluster S1 S2 S3 S4 S5 seed=7\nrun 1s\nclient c1 put x 1\nsettle\nrun 1s\n"
-    session = run(parse(script)).session
+    session = run_silently(parse(script)).session
     settled = [step.position for step in session.timeline.steps(session.main) if step.is_settling]
     assert len(settled) > 3
     for position in settled:
@@ -94,7 +94,7 @@ def test_a_branch_forked_during_a_settle_replays() -> None:
                 session.timeline.recorded(branch),
                 branch.now_us,
             )
-            told = run(parse(text)).session
+            told = run_silently(parse(text)).session
             assert digest(told.timeline.steps(told.main)) == digest(session.timeline.steps(branch))
         left = session.timeline.recorded(twig)[1]
         at_rest = position == settled[-1]
@@ -104,7 +104,7 @@ def test_a_branch_forked_during_a_settle_replays() -> None:
 
 @pytest.mark.parametrize("taken", [1, 2, 3])
 def test_an_interrupted_settle_records_its_step_count(taken: int) -> None:
-    session = run(parse("cluster S1 S2 S3 S4 S5 seed=7\nrun 1s\nclient c1 put x 1\n")).session
+    session = run_silently(parse("cluster S1 S2 S3 S4 S5 seed=7\nrun 1s\nclient c1 put x 1\n")).session
     main = session.main
     settling = session.settle(main)
     for _ in range(taken):
@@ -119,7 +119,7 @@ def test_an_interrupted_settle_records_its_step_count(taken: int) -> None:
 
 
 def test_a_replay_error_gives_the_position() -> None:
-    session = run(parse("cluster S1 S2 S3\nrun 1s\ncrash S1\nrun 1s\ncrash S2\n")).session
+    session = run_silently(parse("cluster S1 S2 S3\nrun 1s\ncrash S1\nrun 1s\ncrash S2\n")).session
     first, second = session.timeline.recorded(session.main)
     fresh = Session(session.timeline.scenario)
     records = [first, replace(second, intervention=first.intervention)]

@@ -9,8 +9,9 @@ from statistics import median
 from typing import Final
 
 from app.lab.offline.metrics.recording import read_recording
-from raft_core import parse, run
+from raft_core import parse
 from raft_core.metrics.sample import LEADS, SILENT, Sample, format_value, values_of
+from raft_core.script.run import run_silently
 from tools.etcd_comparison.incidents import CALM_S, Incident
 
 WATCHED_S: Final = 8
@@ -68,5 +69,5 @@ def simulated(incident: Incident, *, is_blocking: bool) -> list[Sample]:
         f"check_quorum=on leader_stickiness=on snapshot_every={incident.snapshot_every} snapshot_trailing=5000 "
         f"load={incident.load} blocking_disk={'on' if is_blocking else 'off'}"
     )
-    session = run(parse("\n".join([cluster, "timeout S1", f"run {CALM_S}s", *incident.lines]))).session
+    session = run_silently(parse("\n".join([cluster, "timeout S1", f"run {CALM_S}s", *incident.lines]))).session
     return [each.sample for each in session.readings(session.main, 0, session.main.last_position)][2:]

@@ -46,15 +46,16 @@ class RenderedSession:
     has_lesson: bool
 
 
-def tell(recording: Recording, progress: Progress | None = None) -> RenderedSession:
-    """Replay a recording, collecting its frames and an explanation of each step."""
-    return _Renderer(recording, progress).run()
+def tell(recording: Recording, progress: Progress | None = None, *, explains: bool = True) -> RenderedSession:
+    """Replay a recording, collecting its frames and, with `explains`, an explanation of each step."""
+    return _Renderer(recording, progress, explains=explains).run()
 
 
 class _Renderer:
-    def __init__(self, recording: Recording, progress: Progress | None) -> None:
+    def __init__(self, recording: Recording, progress: Progress | None, *, explains: bool) -> None:
         self.recording = recording
         self.progress = progress
+        self.explains = explains
         self.session = Session(recording.setup, keep=CACHED_WORLDS)
         self.broadcast = Broadcast(self.session)
         self.reasons = Reasons(recording.words)
@@ -102,8 +103,9 @@ class _Renderer:
                 if len(stream.frames) > len(frames):
                     # Serialize the frame now, while its worlds are still cached.
                     frames.append(stream.frames[-1].text)
-                world, wrong_answers = self.session.world(branch), stream.status.latest.wrong_answers
-                self.reasons.add(branch.id, world, step, partial(listen, step.position), wrong_answers)
+                if self.explains:
+                    world, wrong_answers = self.session.world(branch), stream.status.latest.wrong_answers
+                    self.reasons.add(branch.id, world, step, partial(listen, step.position), wrong_answers)
                 self._count()
         except ReplayError as error:
             self.difference = self.difference or Difference(error.position, error.says)

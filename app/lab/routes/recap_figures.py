@@ -57,7 +57,7 @@ def _document(scenario: Scenario, step: Step, words: Words) -> bytes:
     trial = play_to_end_of(scenario, at)
     figure = next((each for each in figures_document(trial.progress, MAIN) if each["step"] == step.id), None)
     views = needed_views(scenario.steps, at)
-    rendered = record_branch(trial.session, trial.branch, words)
+    rendered = record_branch(trial.session, trial.branch, words, explains="why" in views)
     reasons = rendered.reasons.lines() if "why" in views else ()
     return orjson.dumps(
         {

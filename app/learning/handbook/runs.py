@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from app.learning.handbook.model import Ending, Run
-from raft_core.script import parse, run
+from raft_core.script import parse
+from raft_core.script.run import run_silently
 from raft_core.sim.step import Step
 from raft_core.trace.digest import Digest
 
@@ -12,12 +13,14 @@ def opening_position(ending: Ending) -> int:
     """Return the position at which a figure opens, which is after all steps up to its time."""
     if not ending.opens_us:
         return 0
-    return sum(step.time_us <= ending.opens_us for step in run(parse(ending.script)).branch.steps[:])
+    return sum(step.time_us <= ending.opens_us for step in run_silently(parse(ending.script)).branch.steps[:])
 
 
 def deciding_position(pair: Run) -> int:
     """Return the position of the first step that differs between the runs with and without the rule."""
-    kept, broken = (run(parse(ending.script)).branch.steps[:] for ending in (pair.with_rule, pair.without_rule))
+    kept, broken = (
+        run_silently(parse(ending.script)).branch.steps[:] for ending in (pair.with_rule, pair.without_rule)
+    )
     for one, other in zip(kept, broken, strict=False):
         if one.time_us >= pair.from_us and _digest(one) != _digest(other):
             return one.position

@@ -16,7 +16,8 @@ from app.learning.lessons.progress import Progress
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.repair_attacks import attack_on
-from raft_core.script import Outcome, Script, View, parse, run
+from raft_core.script import Outcome, Script, View, parse
+from raft_core.script.run import run_silently
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
@@ -120,7 +121,7 @@ def solve(scenario: Scenario, choose: Chooser = right, claims: ClaimChecker | No
             trials.append(Trial(session, session.main, Progress(scenario), claims=claims))
         trials[0].observe(refused_by, choose)
 
-    outcome = run(solution_script(scenario), observe=observe)
+    outcome = run_silently(solution_script(scenario), observe=observe)
     trials[0].outcome = outcome
     return trials[0]
 

@@ -18,7 +18,8 @@ from raft_core.explore.case import case_of, play, script_of
 from raft_core.explore.schedule import Outcome
 from raft_core.explore.search import schedule_seed
 from raft_core.phrase import Text, Texts
-from raft_core.script import parse, parse_directive, run
+from raft_core.script import parse, parse_directive
+from raft_core.script.run import run_silently
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, SetSetting
 from raft_core.sim.settings import changed
 
@@ -161,7 +162,7 @@ def _at_new_leader(design: Sequence[Decision], request: str, served: str) -> str
 
 
 def _fails(script_for: Callable[[Sequence[Decision]], str], design: Sequence[Decision]) -> bool:
-    return not run(parse(script_for(design), "a new leader"), describes_steps=False).passed
+    return not run_silently(parse(script_for(design), "a new leader")).passed
 
 
 def _find_clash(

@@ -9,7 +9,8 @@ from typing import Final
 from app.common.wire.material import MAX_BUTTONS, MAX_WAIT_MS, Draft
 from app.teaching.drafts.playing import play, solution_of
 from app.teaching.drafts.texts import DraftErrors, DraftLabels
-from raft_core.script import format_scenario, parse, run
+from raft_core.script import format_scenario, parse
+from raft_core.script.run import run_silently
 from raft_core.sim.intervention import Intervention, InvokeClient
 
 LAST_WAIT_MS: Final = 5_000
@@ -74,7 +75,7 @@ def record(draft: Draft, script: str) -> dict[str, object]:
 
 def _read_run(text: str) -> _Run:
     script = parse(text, "script")
-    outcome = run(script)
+    outcome = run_silently(script)
     records = outcome.session.timeline.recorded(outcome.branch)
     actions = [(_to_ms(each.time_us), each.intervention) for each in records if each.intervention is not None]
     return _Run(format_scenario(script.scenario), actions, _to_ms(outcome.branch.now_us))

@@ -5,7 +5,8 @@ In that model, each term's leader appends to one log. Between elections, any ser
 
 from itertools import combinations_with_replacement
 
-from raft_core import parse, run
+from raft_core import parse
+from raft_core.script.run import run_silently
 
 
 def may_be_possible(logs):
@@ -39,7 +40,7 @@ def confirm(problem):
     ends = [
         f"{name}.log = {','.join(map(str, log))}" if log else f"{name}.last_index = 0" for name, log in logs.items()
     ]
-    assert run(parse(f"{demonstration.script}expect {' and '.join(ends)}")).passed
+    assert run_silently(parse(f"{demonstration.script}expect {' and '.join(ends)}")).passed
     last_term = max(max(log, default=0) for log in logs.values())
     assert {sum(term < last_term for term in log) for log in logs.values() if last_term in log} == {
         problem.solution["elected"]

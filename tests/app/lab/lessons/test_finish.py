@@ -6,7 +6,8 @@ import pytest
 
 from app.learning.handbook.load import handbook
 from app.learning.lessons.own_design import _is_ruled_out, attack_design, departures, design_of
-from raft_core.script import parse, parse_directive, run
+from raft_core.script import parse, parse_directive
+from raft_core.script.run import run_silently
 from tests.catalogue import built_in_lessons
 from tools.accepted_rules import combinations, explore
 
@@ -65,7 +66,7 @@ def test_a_break_is_blamed_on_the_round_that_causes_it(client):
 def test_rules_that_clash_are_named_with_a_run_that_shows_it(client, choices, other, waits):
     broken = attack(client, FIRST | choices).json()["broken"]
     assert broken["clash"] == ["the-older-entry", other]
-    assert run(parse(f"{broken['script']}expect S2.role = leader and {waits}", "clash")).passed
+    assert run_silently(parse(f"{broken['script']}expect S2.role = leader and {waits}", "clash")).passed
 
 
 @pytest.mark.slow
@@ -80,7 +81,7 @@ def test_an_unsafe_sheet_is_shown_with_its_run_and_the_rule_to_change():
     design = design_of(LESSON, RAFT)
     unsafe = [replace(design[0], variant=("commits_alone",)), *design[1:]]
     _, found = attack_design(unsafe, 1, 100, design)
-    assert (found.clash, run(parse(found.script, "found")).passed) == (("the-ok",), True)
+    assert (found.clash, run_silently(parse(found.script, "found")).passed) == (("the-ok",), True)
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ from raft_core.practice.given_logs.origin import find_origin
 from raft_core.practice.given_logs.search import Goal, Refutation, find_plan
 from raft_core.practice.starting_states import find_contradictions
 from raft_core.script import parse, run
+from raft_core.script.run import run_silently
 from raft_core.sim.settings import ServerStart
 
 
@@ -25,7 +26,7 @@ def test_a_state_becomes_a_script_in_which_nothing_happens_by_itself(client):
     answer = check(client, *servers, variant=["E-06"]).json()
     assert answer["contradiction"] is None
     claims = "max_term = 2 and S1.last_index = 3 and S2.commit = 2 and not S2.up and S3.voted_for = S2"
-    assert run(parse(f"{answer['script']}run 60s\nexpect {claims}")).passed
+    assert run_silently(parse(f"{answer['script']}run 60s\nexpect {claims}")).passed
     assert "variant=forgets_vote" in answer["script"]
 
 
@@ -99,7 +100,7 @@ def test_the_questions_are_answered_on_request(client):
     answer = check(client, *servers, **questions, variant=["E-06"]).json()
     assert (answer["verdict"], answer["contradiction"]) == ("possible", None)
     assert "variant" not in answer["run"]
-    assert run(parse(answer["run"] + "expect S5.last_term = 3")).passed
+    assert run_silently(parse(answer["run"] + "expect S5.last_term = 3")).passed
     assert [caption["term"] for caption in answer["story"]] == [1, 2, 3, 4]
     assert answer["electable"]["candidates"][4]["voters"] == ["S2", "S3", "S4", "S5"]
     assert answer["safety"]["index"] == 1
@@ -122,7 +123,7 @@ def test_servers_without_a_row_may_have_voted_and_stored_entries(client):
     servers = server([1, 1], 2, voted_for="S5"), server([2], 2, commit=1)
     answer = check(client, *servers, cluster_size=5).json()
     assert answer["contradiction"] is None
-    assert run(parse(answer["script"] + "expect S5.last_index = 0 and S5.term = 2")).passed
+    assert run_silently(parse(answer["script"] + "expect S5.last_index = 0 and S5.term = 2")).passed
 
 
 @pytest.mark.parametrize("seed", range(6))

@@ -14,7 +14,7 @@ from raft_core.explain import Choice, Sentence, Verdict
 from raft_core.explore import run_schedule
 from raft_core.rules import RAFT, Rules
 from raft_core.script import parse
-from raft_core.script.run import run_silently
+from raft_core.script.run import run
 from raft_core.variant import VARIANTS, rules_for
 from tests.rules.listening import AnyRule, Subject, all_rules, listening
 from tests.variants.scripts import DEMONSTRATIONS
@@ -96,7 +96,7 @@ def listen(
     for seed in seeds:
         run_schedule(seed)
     for script in scripts:
-        run_silently(parse(script.read_text(encoding="utf-8"), script.name))
+        run(parse(script.read_text(encoding="utf-8"), script.name))
     return ear
 
 

@@ -58,7 +58,10 @@ class Trial:
         self.world.is_recorded = False
         self.commit: Commit | None = None
         self.waited_us = self.steps_taken = 0
-        self.timeout_us = timing_of(self.world).longest_timeout_us
+        timing = timing_of(self.world)
+        self.timeout_us = timing.longest_timeout_us
+        # A request for votes that waits for a slow disk or link deposes the leader that much later.
+        self._lasting_timeouts = LASTING_TIMEOUTS + timing.longest_silence_us // self.timeout_us
         self.step_downs: list[Phrase] = []
         self._max_steps = MAX_TRIAL_STEPS
         self._terms_led = {leader.id: leader.node.current_term for leader in leaders_of(self.world)}
@@ -97,7 +100,8 @@ class Trial:
                 list(self.run_until_commit())
             if (commit := self.commit) is None:
                 break
-            if self._still_leads(commit) and all(self._still_leads(commit) for _ in self.run_for(LASTING_TIMEOUTS)):
+            steps = self.run_for(self._lasting_timeouts)
+            if self._still_leads(commit) and all(self._still_leads(commit) for _ in steps):
                 return True
             self.commit, self._unasked = None, list(self._terms_led)
         return False

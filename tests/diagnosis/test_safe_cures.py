@@ -238,3 +238,9 @@ def test_a_restart_is_no_cure_if_a_leader_then_lasts_only_with_some_seeds(seed, 
     cures = diagnose_end(play(random_stall(seed))).cures
     assert cures
     assert restart not in [cure.script for cure in cures]
+
+
+@pytest.mark.slow
+def test_a_cure_outlasts_a_removed_server_whose_disk_delays_its_requests():
+    cures = diagnose_end(play(random_stall(1049))).cures
+    assert cures[0].script == "crash S1; crash S2; crash S5"

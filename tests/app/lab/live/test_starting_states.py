@@ -82,7 +82,7 @@ def test_a_bad_body_is_refused(client, body):
         ([1, 2], [], "With S2 and S3 down, nobody can be elected now. After a restart, S1 and S2 can."),
     ],
 )
-def test_who_can_be_elected_now_differs_from_after_a_restart(client, down, now, says):
+def test_a_server_that_is_down_can_be_elected_only_after_a_restart(client, down, now, says):
     servers = [server(log, 2) | {"up": place not in down} for place, log in enumerate(([1, 1, 2], [1, 1], [1]))]
     answer = check(client, *servers, find_electable=True).json()["electable"]
     assert answer["says"].startswith(says)

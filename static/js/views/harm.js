@@ -4,10 +4,18 @@
 
 import { committedIn } from "../raft/committed.js";
 import { harmsIn } from "../raft/harm.js";
-import { isInventing } from "../state/view_model.js";
+import { isFreePlay, isInventing } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { entryAt, shortText } from "./logs/model.js";
 import { stepStart } from "./stage/client_model.js";
+
+/**
+ * Return the position of the latest fault or repair, or 0.
+ * @param {ViewModel} vm
+ */
+const lastChange = ({ steps, position }) =>
+  steps.findLast((step) => step.position <= position && step.cause.directive?.startsWith("client ") === false)
+    ?.position ?? 0;
 
 /**
  * Return the state from which the learner last went on: by starting a lesson step's actions, or by a move of their own.
@@ -17,7 +25,10 @@ function acknowledgedState(vm) {
   // All steps of a round are about the same harm.
   if (isInventing(vm)) return null;
   if (vm.lesson) return stepStart(vm);
-  return vm.movedAt && vm.movedAt <= vm.position ? vm.stateAt?.(vm.movedAt - 1) : null;
+  const byHand = vm.movedAt && vm.movedAt <= vm.position ? vm.movedAt : 0;
+  // A stale local read breaks no property, so it also gives way to the changes of a script, or of another tab.
+  const movedAt = isFreePlay(vm) && vm.violations.length === 0 ? Math.max(byHand, lastChange(vm)) : byHand;
+  return movedAt ? vm.stateAt?.(movedAt - 1) : null;
 }
 
 /**

@@ -135,6 +135,14 @@ def test_a_stale_read_is_marked_however_many_requests_follow_the_write():
     assert end["answers"][0] == "Read x locally: none, stale"
 
 
+def test_a_stale_local_read_leaves_the_headline_with_the_next_fault_and_stays_on_the_card():
+    script = LED + "isolate S5; client c1 put x 1; run 100ms; client c2 get x to=S5 read=local; run 20ms; crash S4"
+    [[*_, before, end]] = told([broadcast_of(script)[1]], role="control")
+    assert before["first"] == "A client read x = none after x = 1 was confirmed."
+    assert (end["first"], end["second"][:17]) == ("S4 crashed.", "Writes can commit")
+    assert "Read x locally: none, stale" in end["answers"]
+
+
 def test_a_server_that_committed_its_removal_stays_removed_and_deposes_nobody():
     end = end_of("stalls/removed-leader-never-stands.raft", names={})
     assert "S1" not in end["second"]

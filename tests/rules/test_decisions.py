@@ -14,12 +14,13 @@ from raft_core.explain import Choice, Sentence, Verdict
 from raft_core.explore import run_schedule
 from raft_core.rules import RAFT, Rules
 from raft_core.script import parse
-from raft_core.script.run import run
+from raft_core.script.run import run_silently
 from raft_core.variant import VARIANTS, rules_for
 from tests.rules.listening import AnyRule, Subject, all_rules, listening
 from tests.variants.scripts import DEMONSTRATIONS
 
 SCHEDULES: Final = 100
+EXPLAINED_STEPS: Final = 100
 
 SCENARIOS: Final = Path(__file__).parent.parent / "scenarios"
 
@@ -96,7 +97,10 @@ def listen(
     for seed in seeds:
         run_schedule(seed)
     for script in scripts:
-        run(parse(script.read_text(encoding="utf-8"), script.name))
+        played = run_silently(parse(script.read_text(encoding="utf-8"), script.name)).session
+        # Some rules are asked only for an explanation.
+        for position in range(1, min(played.main.last_position, EXPLAINED_STEPS) + 1):
+            played.timeline.explain(played.main, position)
     return ear
 
 

@@ -67,7 +67,9 @@ class Answers:
         }
         others = [each for name, each in requests.items() if each is not read and name not in at_fault]
         for wrong in judge_read(read, others, self._values, committed):
-            self._wrong_reads.setdefault((wrong.client, wrong.serial), (read.last, wrong))
+            name = wrong.client, wrong.serial
+            if not is_linearizable or requests[name].operation.read == "local":
+                self._wrong_reads.setdefault(name, (read.last, wrong))
 
     def list_wrong_reads(self) -> list[WrongAnswer]:
         """Return the recent reads that were wrong."""

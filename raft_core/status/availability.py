@@ -87,12 +87,11 @@ class AvailabilityJudge:
 
     def _find_rivals(self, leader: Node) -> list[ServerId]:
         """Return the servers that could depose a leader."""
-        settings, is_cut = self._world.settings, self._world.network.is_cut
-        rivals = []
+        settings, rivals = self._world.settings, []
         for server in self._links.component(leader.id):
             node = self._nodes[server]
             is_ahead = node.current_term > leader.current_term
-            if server in leader.configuration.members and not is_cut(leader.id, server):
+            if self._gets_heartbeats(node, leader):
                 threatens = is_ahead
             elif node in self._leaders:
                 threatens = node is not leader and (is_ahead or not settings.pre_vote)
@@ -105,9 +104,26 @@ class AvailabilityJudge:
         return rivals
 
     def _is_heard(self, node: Node, leader: Node) -> bool:
-        """Return whether a server's requests or replies arrive. It asks only the members that it knows."""
-        addressed = {leader.id, *node.configuration.members}.intersection(self._links.running) - {node.id}
-        return any(not self._world.network.is_cut(node.id, other) for other in addressed)
+        """Return whether a server's term can get to a leader, also through other servers."""
+        informed, others = [node], [self._nodes[server] for server in self._links.component(leader.id)]
+        for source in informed:
+            informed.extend([one for one in others if one not in informed and self._tells_term(source, one, leader)])
+        return leader in informed
+
+    def _tells_term(self, source: Node, target: Node, leader: Node) -> bool:
+        """Return whether a server can send another a request, or a reply to one of its requests."""
+        is_cut = self._world.network.is_cut
+        if is_cut(source.id, target.id):
+            return False
+        is_asked = self._may_ask(target, source) and not is_cut(target.id, source.id)
+        return self._may_ask(source, target) or (is_asked and not self._gets_heartbeats(target, leader))
+
+    def _may_ask(self, source: Node, target: Node) -> bool:
+        return target.id in source.configuration.members and (source in self._leaders or self._may_stand(source))
+
+    def _gets_heartbeats(self, node: Node, leader: Node) -> bool:
+        is_addressed = node is not leader and node.id in leader.configuration.members
+        return is_addressed and not self._world.network.is_cut(leader.id, node.id)
 
     def _may_stand(self, node: Node) -> bool:
         return node.id in self._links.reach(node.id) and self._world.rules.may_campaign.holds(node, BY_TIMER)

@@ -19,6 +19,7 @@ def status_after(script):
         "set leader_stickiness=on; cut S1>S5; run 1s",
         "disk S5 hang; cut S1>S5; run 1s",
         "add S6 as=learner; run 200ms; cut S1>S6; run 1s",
+        "partition S1 S3 S5 | S2 S4; add S6 as=learner; run 1s",
     ],
 )
 def test_a_server_that_never_stands_or_is_ignored_deposes_nobody(script):
@@ -28,6 +29,10 @@ def test_a_server_that_never_stands_or_is_ignored_deposes_nobody(script):
 
 def test_a_voter_that_hears_no_leader_may_depose_it():
     assert status_after("cut S1>S5").availability.rivals == ["S5"]
+
+
+def test_a_voter_may_depose_a_leader_through_another_server():
+    assert status_after("cut S1-S5; cut S2-S5; cut S3-S5").availability.rivals == ["S5"]
 
 
 @pytest.mark.parametrize(

@@ -130,6 +130,12 @@ def test_a_write_is_lost_with_the_last_disk_that_had_it():
     assert kinds_after(f"{script}; wipe S3; restart S1; restart S2; restart S3") == ["gone"]
 
 
+def test_reads_by_read_index_are_not_blamed_for_their_conflict_with_a_local_read():
+    script = (Path(__file__).parents[1] / "cases/status/local-read-against-read-index.raft").read_text()
+    wrong = broadcast_of(script)[1].active.status.latest.wrong_answers
+    assert [(each.client, each.kind, each.results) for each in wrong] == [("c3", "contradicted", ["1", "3"])]
+
+
 def test_a_missed_write_has_the_index_at_which_it_took_effect_and_not_that_of_its_retry():
     script = (Path(__file__).parents[1] / "cases/status/missed-write-was-retried.raft").read_text()
     wrong = broadcast_of(script)[1].active.status.latest.wrong_answers

@@ -11,16 +11,21 @@ import { shortReach, statusOf } from "./status.js";
 import { isUnknown } from "./unknown.js";
 
 /**
- * Say how many of the voters some servers are, such as "4 of 5".
+ * Give a number of each quorum's voters, such as "4 of 5".
+ * @param {Quorum[]} quorums
+ * @param {(quorum: Quorum) => number} count
+ */
+function outOfVoters(quorums, count) {
+  const [first, second] = quorums.map((one) => t("{yes} of {voters}", { yes: count(one), voters: one.voters.length }));
+  return second ? t("{first} old and {second} new voters", { first, second }) : first;
+}
+
+/**
+ * Say how many of the voters some servers are.
  * @param {Quorum[]} quorums
  * @param {string[]} ids
  */
-function share(quorums, ids) {
-  const [first, second] = quorums.map(({ voters }) =>
-    t("{yes} of {voters}", { yes: voters.filter((id) => ids.includes(id)).length, voters: voters.length })
-  );
-  return second ? t("{first} old and {second} new voters", { first, second }) : first;
-}
+const share = (quorums, ids) => outOfVoters(quorums, ({ voters }) => voters.filter((id) => ids.includes(id)).length);
 
 /** @param {Quorum[]} quorums */
 function needed([first, second]) {
@@ -37,14 +42,15 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
   if (up.length === 0) return t("Every server is down.");
   const isOne = !quorums[1] && quorums[0].voters.filter((id) => up.includes(id)).length === 1;
   const few = { needed: needed(quorums), share: share(quorums, obstacle === "down" ? up : working) };
+  const majority = { share: outOfVoters(quorums, (one) => one.needed) };
   const reason = {
     down: isOne
       ? t("Only {share} is up, and a majority is {needed}.", few)
       : t("Only {share} are up, and a majority is {needed}.", few),
     disks: t("Only {share} can store entries, and a majority is {needed}.", few),
-    links: t("No server reaches a majority, which is {share}.", {
-      share: share(quorums, quorums.flatMap(({ voters, needed }) => voters.slice(0, needed))),
-    }),
+    links: working.length < up.length
+      ? t("No server reaches {share} that can store entries.", majority)
+      : t("No server reaches a majority, which is {share}.", majority),
     logs: t("No server that reaches a majority can get its votes."),
   }[obstacle ?? "links"];
   return `${reason} ${may_have_leader ? t("No write can commit.") : t("No leader can be elected.")}`;

@@ -84,6 +84,14 @@ def test_servers_that_disagree_about_the_membership_get_a_named_majority_each(pa
     expect(lab.stage.get_by_text("not a member")).to_have_count(0)
 
 
+def test_a_leader_whose_messages_arrive_is_not_said_to_reach_nobody(page, server):
+    script = """cluster S1 S2 S3 S4 S5 timers=manual
+    timeout S1; settle; partition S1 S2 | S3 S4 S5; remove S5; settle; timeout S3; settle
+    heal; cut S3>S1; cut S4>S1"""
+    key = Lab(page).enter(server.url, script).stage.locator(".majority-key li")
+    expect(key.first).to_contain_text("It gets no replies from S3.")
+
+
 def photograph_as_s1(lab, server, script):
     """Run a script, and return the second line for the whole cluster, and a screenshot of the page as S1 sees it."""
     page = lab.page

@@ -2,6 +2,7 @@
 
 /** @import { RowProps } from "./row.js" */
 
+import { isRemoved } from "../../raft/status.js";
 import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { isGuaranteed } from "./band.js";
@@ -44,11 +45,14 @@ export function leaderToCompare({ columns, state, band, marksConflicts }, index)
 export const isOutdated = ({ band, marksConflicts }, index) =>
   marksConflicts && index >= (band?.differsFrom ?? Infinity);
 
-/** @param {RowProps} props */
-export const outdatedNote = ({ state, doubleCommit }) =>
+/**
+ * Return the note on an outdated entry. No leader repairs the log of a removed server.
+ * @param {RowProps} props
+ */
+export const outdatedNote = ({ id, state, doubleCommit }) =>
   doubleCommit
     ? t("two different entries were committed at index {index}", { index: doubleCommit })
-    : isGuaranteed(state)
+    : isGuaranteed(state) && !isRemoved(state, id)
     ? t("will be overwritten")
     : t("another entry was committed there");
 

@@ -47,11 +47,17 @@ export function rivalMajorities(state) {
       ? t("{id} needs old and new voters, such as {ids}.", values)
       : t("{id} needs {needed} of its {n:voter|voters}, such as {ids}.", values);
     const missing = ids.filter((id) => !reach.includes(id));
+    const isHeard = state.links.some(({ from, to, up }) =>
+      up && from === owner && missing.includes(to) && state.servers[to].up
+    );
+    const obstacle = isHeard
+      ? t("It gets no replies from {ids}.", { ids: list(missing) })
+      : t("It cannot reach {ids}.", { ids: list(missing) });
     return {
       owner,
       ids,
       isReached: missing.length === 0,
-      says: missing.length > 0 ? `${need} ${t("It cannot reach {ids}.", { ids: list(missing) })}` : need,
+      says: missing.length > 0 ? `${need} ${obstacle}` : need,
       brief: joint ? t("{id} needs two majorities", values) : t("{id} needs {needed} of {n}", values),
     };
   });

@@ -163,6 +163,21 @@ def test_a_missing_majority_comes_before_a_removed_server():
     assert "depose" not in " ".join(said)
 
 
+@pytest.mark.parametrize(
+    ("faults", "says"),
+    [
+        ("partition S1 S2 | S3 S4 | S5", "No server reaches a majority, which is 3 of 5."),
+        ("partition S1 S2 | S3 S4 S5; disk S4 hang", "No server reaches 3 of 5 that can store entries."),
+        (
+            "partition S1 | S2 S3 | S4 | S5; reconfigure S1 S4 S5",
+            "No server reaches a majority, which is 3 of 5 old and 2 of 3 new voters.",
+        ),
+    ],
+)
+def test_a_partition_is_described_with_the_majority_that_is_missing(faults, says):
+    assert lines(f"{LED}{faults}; run 1s", "second")[-1].startswith(says)
+
+
 def test_a_read_of_a_write_that_is_pending_is_stale_neither_in_the_headline_nor_on_the_card():
     script = f"""{FIVE} timers=manual
     timeout S1; settle; client c1 put x 1; settle; heartbeat S1; settle; isolate S5

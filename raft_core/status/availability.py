@@ -119,7 +119,9 @@ class AvailabilityJudge:
         return self._may_ask(source, target) or (is_asked and not self._gets_heartbeats(target, leader))
 
     def _may_ask(self, source: Node, target: Node) -> bool:
-        return target.id in source.configuration.members and (source in self._leaders or self._may_stand(source))
+        if source in self._leaders:
+            return target.id in source.configuration.members
+        return source.configuration.is_voter(target.id) and self._may_stand(source)
 
     def _gets_heartbeats(self, node: Node, leader: Node) -> bool:
         is_addressed = node is not leader and node.id in leader.configuration.members

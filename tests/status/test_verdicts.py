@@ -20,6 +20,7 @@ def status_after(script):
         "disk S5 hang; cut S1>S5; run 1s",
         "add S6 as=learner; run 200ms; cut S1>S6; run 1s",
         "partition S1 S3 S5 | S2 S4; add S6 as=learner; run 1s",
+        "add S6 as=learner; run 200ms; partition S1 S3 S5 | S2 S4; run 1s",
     ],
 )
 def test_a_server_that_never_stands_or_is_ignored_deposes_nobody(script):

@@ -34,9 +34,10 @@ export function rivalMajorities(state) {
   const rivals = rivalConfigurations(state).toSorted((one, two) => isLed(two) - isLed(one)).slice(0, MAX_OUTLINES);
   return rivals.map(({ informed: owner }, i) => {
     const reach = reachOf(state, owner).filter((id) => state.servers[id].up);
-    const rank = (/** @type {string} */ id) =>
-      4 * Number(reach.includes(id)) + 2 * Number(!rivals[1 - i].holders.includes(id)) + Number(id === owner);
     const { quorums } = state.servers[owner];
+    const rank = (/** @type {string} */ id) =>
+      16 * Number(reach.includes(id)) + 8 * Number(quorums.every(({ voters }) => voters.includes(id))) +
+      4 * Number(!rivals[1 - i].holders.includes(id)) + 2 * Number(id === owner) + Number(state.servers[id]?.up);
     const chosen = quorums.flatMap(({ voters, needed }) =>
       voters.toSorted((one, two) => rank(two) - rank(one)).slice(0, needed)
     );

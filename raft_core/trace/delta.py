@@ -76,8 +76,8 @@ class DeltaWriter:
             }
         if before.settings is not after.settings:
             # A document leaves this key out while it is off.
-            old = {"blocking_disk": False} | settings_document(before.settings)
-            new = {"blocking_disk": False} | settings_document(after.settings)
+            omitted: Document = {"blocking_disk": False}
+            old, new = omitted | settings_document(before.settings), omitted | settings_document(after.settings)
             document["settings"] = {key: value for key, value in new.items() if old[key] != value}
         if found:
             document["violations"] = [violation_document(finding) for finding in found]

@@ -22,6 +22,7 @@ from raft_core.script import parse
 from raft_core.script.run import run
 from raft_core.sim import chance
 from raft_core.sim.timeline import Branch
+from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.digest import Digest
 from raft_core.trace.read import read_trace
 from raft_core.trace.verify import verify
@@ -43,6 +44,7 @@ MODULES = (
     "sim/settings.py",
     "sim/timeline.py",
     "sim/world.py",
+    "trace/delta.py",
 )
 """The modules to compile. The whole package would take minutes."""
 EVERY = 4
@@ -59,6 +61,14 @@ def digest_after_a_checkpoint() -> str:
     return f"{session.main.last_position} {digest.hexdigest()}"
 
 
+def deltas_of_changes() -> list[dict[str, object]]:
+    """Return the deltas of a run in which settings, links and clients change."""
+    outcome = run(parse("cluster S1 S2 S3; run 300ms; set loss=5% pre_vote=on; isolate S2; client c1 put x 1; step 9"))
+    timeline = outcome.session.timeline
+    writer = DeltaWriter(timeline.start)
+    return [writer.delta(world, [], None) for _, world in timeline.again(outcome.branch)]
+
+
 def main() -> None:
     """Print which simulator is in use, and then a line for each run."""
     sys.stdout.write(f"{log.__file__}\n")
@@ -73,7 +83,7 @@ def main() -> None:
     edges = (1, 3, 10_000, 2**32, 2**61 - 1, 2**61, 2**63, 2**64)
     for seed in (0, -1, *edges):
         sys.stdout.write(f"{[chance.below(limit, seed, 2, 13, count) for limit in edges for count in edges]}\n")
-    sys.stdout.write(f"{digest_after_a_checkpoint()}\n")
+    sys.stdout.write(f"{digest_after_a_checkpoint()}\n{deltas_of_changes()}\n")
     for name, text in list(scripts().items())[::EVERY]:
         sys.stdout.write(f"{name} {digest_of(text)}\n")
     for number in range(1, EDITION + 1):

@@ -104,6 +104,7 @@ CLAIMS = {
 }
 """A passage of each conclusion, and what must have happened for it to be true."""
 OTHER_WAYS = {
+    "the-ok": [("timeout S2", "client c1 put x 2 to=S2", "client c1 put x 3 to=S1")],
     "the-crash": [
         (
             *("heal", "isolate S2", "timeout S1", "client c1 put x 2 to=S1", "crash S3", "restart S3", "crash S1"),

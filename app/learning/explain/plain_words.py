@@ -10,7 +10,7 @@ from raft_core import event as happened
 from raft_core.event import Event
 from raft_core.explain import Verdict
 from raft_core.ids import NOBODY, server_name
-from raft_core.log import Log
+from raft_core.log import ABSENT, Log
 from raft_core.machine import Command, in_short
 from raft_core.node import Node
 from raft_core.phrase import Text, Texts
@@ -149,7 +149,9 @@ def _describe_progress(event: happened.EntriesAppended | happened.CommitAdvanced
         return Decision(
             _describe_append(node, index), PlainOmissions.not_appended(server=node.name, entry=entry), node.name
         )
-    if any(other.node.commit_index >= index for other in world.members() if other.id != node.id):
+    # Under a wrong rule, another server may have committed another entry at this index.
+    others = [other.node for other in world.members() if other.id != node.id and other.node.commit_index >= index]
+    if any(other.log.term_at(index) in (node.log.term_at(index), ABSENT) for other in others):
         return None
     # Under another rule, an entry that no client has sent may not exist.
     is_request = isinstance(node.log.entry(index).data, Command)

@@ -208,6 +208,8 @@ async def test_an_answer_that_is_no_rule_of_the_form_is_refused(make_settings):
 
 @story
 async def test_a_test_continues_after_a_restart_in_a_copy_and_in_its_trace(make_settings, monkeypatch):
+    # The room plays while it is copied, and a trace has only as much of an attack as has been played.
+    monkeypatch.setattr("app.lab.live.playback_clock.monotonic", lambda: 0.0)
     monkeypatch.setattr(persistence, "KINDS", data_folder("lessons"))
     settings, journal = make_settings(max_rate=10_000), MemoryJournal()
     rooms = persistence.rooms_of(persistence.store_of(settings, journal))

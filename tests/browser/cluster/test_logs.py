@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
@@ -138,10 +139,12 @@ def test_the_timeline_labels_each_leadership_once(page, server):
     expect(lab.time.locator(".band")).to_have_text(["S1 T1", "", "S2 T2", ""])
 
 
-def test_the_entry_of_a_removed_server_is_not_said_to_be_overwritten(page, server):
-    script = """cluster S1 S2 S3 S4 S5 timers=manual
+@pytest.mark.parametrize("then", ["", "settle"], ids=["proposed", "committed"])
+def test_the_entry_of_a_removed_server_is_not_said_to_be_overwritten(page, server, then):
+    script = f"""cluster S1 S2 S3 S4 S5 timers=manual
     timeout S1; settle; partition S1 S2 | S3 S4 S5; client c1 put x 1 to=S1; settle
-    timeout S3; settle; remove S1; settle"""
+    timeout S3; settle; remove S1
+    {then}"""
     lab = Lab(page).enter(server.url, script)
     expect(lab.cell("S1", "x equals 1", "stored, .*another entry was committed there")).to_be_visible()
     expect(lab.cell("S2", "x equals 1", "stored, .*will be overwritten")).to_be_visible()

@@ -40,7 +40,9 @@ function countVotes(state, asker) {
   const isLost = role === "candidate" && servers.some(([, server]) => server.role === "leader");
   const { circles } = election(state, asker);
   if (isLost || !isShort(circles) || votersWho(circles, "yes", "no").every((id) => id === asker)) return null;
-  if (circles.length > 1) return describeJoint(asker, t("its election"), circles);
+  if (circles.length > 1) {
+    return describeJoint(asker, role === "candidate" ? t("its election") : t("its pre-vote"), circles);
+  }
   const [{ needed }] = circles;
   if (role === "pre_candidate") {
     return t("{id} has {yes} of the {needed} pre-votes that it needs.", { id: asker, yes: circles[0].yes, needed });

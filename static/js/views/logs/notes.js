@@ -2,7 +2,8 @@
 
 /** @import { RowProps } from "./row.js" */
 
-import { isRemoved } from "../../raft/status.js";
+import { membersOf } from "../../raft/members.js";
+import { isRemoved, statusOf } from "../../raft/status.js";
 import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { isGuaranteed } from "./band.js";
@@ -46,13 +47,20 @@ export const isOutdated = ({ band, marksConflicts }, index) =>
   marksConflicts && index >= (band?.differsFrom ?? Infinity);
 
 /**
- * Return the note on an outdated entry. No leader repairs the log of a removed server.
- * @param {RowProps} props
+ * Return whether a leader will repair a log, which it does only for its members.
+ * @param {RowProps["state"]} state
+ * @param {string} id
  */
+function willBeRepaired(state, id) {
+  const informed = statusOf(state).availability?.informed ?? id;
+  return !isRemoved(state, id) && membersOf(state.servers[informed].configuration).includes(id);
+}
+
+/** @param {RowProps} props */
 export const outdatedNote = ({ id, state, doubleCommit }) =>
   doubleCommit
     ? t("two different entries were committed at index {index}", { index: doubleCommit })
-    : isGuaranteed(state) && !isRemoved(state, id)
+    : isGuaranteed(state) && willBeRepaired(state, id)
     ? t("will be overwritten")
     : t("another entry was committed there");
 

@@ -295,6 +295,8 @@ function voteLines(id, server, vm) {
   const both = vm.awaitsAnswer ? null : doubleVote(vm, id, server.term);
   if (both) return line("count", t("voted for {who}", { who: list(both) }), t("voted {who}", { who: both.join(", ") }));
   const refusal = ids.length > 0 && t("refused {who}", { who: ids.join(", ") });
+  // Once a server follows the candidate that it refused, their logs change and the reason no longer holds.
+  const isOverruled = !vm.figure && ids.includes(server.leader_id ?? "");
   return [
     ...line(
       "count",
@@ -304,7 +306,8 @@ function voteLines(id, server, vm) {
     ...line("fault", refusal),
     ...line(
       "fault",
-      refusal && !hidesCounts(vm) && !who && reason && t("{who}: {reason}", { who: ids.join(", "), reason }),
+      refusal && !hidesCounts(vm) && !who && reason && !isOverruled &&
+        t("{who}: {reason}", { who: ids.join(", "), reason }),
     ),
   ];
 }

@@ -150,6 +150,15 @@ def test_a_server_that_committed_its_removal_stays_removed_and_deposes_nobody():
     assert "still running" in end["tags"]["S1"]
 
 
+def test_the_reason_for_a_refusal_goes_once_the_server_follows_that_candidate():
+    script = "cluster S1 S2 S3 timers=manual; server S3 term=1 log=1; server S1 term=1; timeout S1; settle"
+    [texts] = told([broadcast_of(script)[1]], names={}, opened=[], layout={"subjects": ["votes"]}, subjects=["votes"])
+    labels = [" ".join(each["tags"]["S3"]) for each in texts]
+    assert any("S1: log is" in label for label in labels)
+    assert "refused S1" in labels[-1]
+    assert "log is" not in labels[-1]
+
+
 def test_the_count_names_a_leaders_newest_write():
     assert "x=3" in end_of("status/headline-wrong-write.raft")["first"]
 

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 PACKAGE: Final = "raft_core"
 LEFT_OUT: Final = (
     "__init__.py",
+    "causes/",
     "check/texts.py",
     "diagnosis/",
     "earlier_names.py",

@@ -27,13 +27,18 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--seed", type=_seed, metavar="N", help="replaces the script's own seed")
     parser.add_argument("--state", metavar="OUT", help="write the state at the end, as JSON")
     parser.add_argument("--trace", metavar="OUT", help="write the trace, for `orbital-raft verify`")
-    parser.add_argument("--json", action="store_true", help="print the result as JSON instead of the transcript")
+    instead = parser.add_mutually_exclusive_group()
+    instead.add_argument("--json", action="store_true", help="print the result as JSON instead of the transcript")
+    instead.add_argument(
+        "--why", type=int, metavar="EVENT", help="explain the event with this number instead of printing the transcript"
+    )
     parser.set_defaults(execute=execute)
 
 
 def execute(args: argparse.Namespace) -> int:
     """Run the script and return the exit code."""
     from raft_core.script import MAX_BYTES, ScriptError, decode, parse, run, with_seed
+    from raft_core.script.run import run_silently
 
     name = "<stdin>" if args.file == "-" else args.file
     try:
@@ -41,10 +46,12 @@ def execute(args: argparse.Namespace) -> int:
         script = parse(decode(read_bytes(args.file, MAX_BYTES), name), name)
         if args.seed is not None:
             script = with_seed(script, args.seed)
-        outcome = run(script, None if args.json else print)
+        outcome = run(script, None if args.json else print) if args.why is None else run_silently(script)
         code = 0 if outcome.passed else 1
         if args.json:
             print(json.dumps(_result(name, code, script, outcome), indent=2))
+        elif args.why is not None and not _print_explanation(name, outcome, args.why):
+            return 2
         _write(args, outcome)
     except (ScriptError, FileError) as error:
         print_error(str(error))
@@ -58,6 +65,33 @@ def _seed(text: str) -> int:
     if not (text.isascii() and text.isdigit() and int(text) <= MAX_SEED):
         raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from 0 to {MAX_SEED}")
     return int(text)
+
+
+def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:
+    """Print why an event happened, and return whether the run has that event."""
+    from app.learning.explain.why import account
+    from raft_core.causes.answer import ask_why
+    from raft_core.script.telling import clock
+
+    session, branch = outcome.session, outcome.branch
+    if failure := outcome.failure:
+        print_error(f"{failure.place}: the run ended early, because '{failure.directive}' {failure.says}")
+    if not 1 <= position <= branch.last_position:
+        events = f"its events are 1 to {branch.last_position}" if branch.last_position else "it has no events"
+        print_error(f"{name} has no event {position}: {events}")
+        return False
+    if answer := ask_why(session, branch, position):
+        print(answer.question, answer.says, sep="\n")
+        for moment in answer.moments:
+            directive = f" [{moment.directive}]" if moment.directive else ""
+            print(f"{moment.position:>8}  {clock(moment.time_us)}  {moment.says}{directive}")
+        return True
+    timeline = session.timeline
+    step = timeline.step(branch, position)
+    told = account(timeline.world(branch, position), step, None, timeline.explain(branch, position))
+    directive = f" [{step.cause.directive}]" if step and step.cause.directive else ""
+    print(f"{told.headline}{directive}", told.text, sep="\n")
+    return True
 
 
 def _write(args: argparse.Namespace, outcome: Outcome) -> None:

@@ -314,10 +314,33 @@ class Diagnosis(ServerFrame):
     cures: list[Cure]
 
 
+class CauseMoment(Document):
+    """One of the moments that led to something. `targets` are what it is about, as in a figure.
+
+    An action has its line of script as `directive`. An "event" follows from the moments before it.
+    """
+
+    position: int
+    time_us: int
+    kind: Literal["action", "setting", "draw", "unknown", "event"]
+    says: str
+    directive: str
+    targets: list[str]
+
+
+class CauseAnswer(Document):
+    """A question about a step or a server, its answer in one sentence, and the moments that led there."""
+
+    question: str
+    says: str
+    moments: list[CauseMoment]
+
+
 class Why(ServerFrame):
     """The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
 
-    If the request named a server, `arrivals` has the requests that are on their way to it.
+    If the request named a server, `arrivals` has the requests that are on their way to it. A lesson or a puzzle gets no
+    `answer`, which could give away its question or a hidden fault.
     """
 
     type: Literal["why"] = "why"
@@ -333,6 +356,7 @@ class Why(ServerFrame):
     chain: list[ChainLink]
     played: Played | None = None
     arrivals: list[Arrival] | None = None
+    answer: CauseAnswer | None = None
 
 
 class Goal(Document):

@@ -40,6 +40,7 @@ from app.lab.live.room import Room
 from app.lab.live.step_restart import Restarts, restart_step
 from app.lab.live.viewer import Viewer
 from app.lab.saving.notes import NAMED
+from app.learning.explain.causes import answer_document
 from app.learning.explain.why import explain
 from app.learning.lessons.acts import is_no_op
 from app.learning.lessons.designing import WHO
@@ -355,7 +356,11 @@ def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, frame.position)
     wrong_answers = room.broadcast.stream(branch.id).status.at(frame.position).wrong_answers
-    return explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words, wrong_answers)
+    why = explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words, wrong_answers)
+    if room.guide is not None or room.standing is not None:
+        return why
+    answer = answer_document(room.session, branch, frame.position, frame.server, viewer.words)
+    return why.model_copy(update={"answer": answer})
 
 
 async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:

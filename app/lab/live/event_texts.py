@@ -9,7 +9,8 @@ from collections.abc import Sequence
 from functools import cache
 from typing import Final
 
-from app.learning.explain.sentences import DETAILED, LINKS, event_detail, event_text, links_sentence
+from app.learning.explain.sentences import DETAILED, event_detail, event_text
+from raft_core.descriptions.steps import LINKS, links_sentence
 from raft_core.descriptions.table import TABLE
 from raft_core.descriptions.values import FOUND
 from raft_core.event import Event
@@ -36,7 +37,7 @@ def described_step(step: Step, world: World, wrong_answers: Sequence[WrongAnswer
         if kind not in TABLE:
             continue
         if kind in LINK_EVENTS:
-            if not has_links and (links := links_sentence(step)):
+            if not has_links and (links := links_sentence(step.events)):
                 described["sentence"], has_links = links.document(), True
         elif text := event_text(step, event):
             described["sentence"] = _sentence(text, event)

@@ -12,9 +12,10 @@ from typing import Any, Final
 from app.common.languages import ENGLISH, Words
 from app.common.wire.server import Decided
 from app.learning.explain.deciding import reason_for
-from app.learning.explain.sentences import Steps, about, client_note, event_sentence, headline, main_event
+from app.learning.explain.sentences import Steps, about, client_note, event_sentence, headline
 from app.learning.explain.why import Reasons, verdict_document
 from raft_core import event as happened
+from raft_core.descriptions.steps import main_event
 from raft_core.event import Event
 from raft_core.explain import Verdict
 from raft_core.ids import NOBODY, ServerId, server_number

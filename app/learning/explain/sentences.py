@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from raft_core import event as happened
-from raft_core.descriptions.table import TABLE, WEIGHT, filled, text_for
-from raft_core.descriptions.texts import Details, Events, Links
+from raft_core.descriptions.steps import links_sentence, main_event
+from raft_core.descriptions.table import TABLE, filled, text_for
+from raft_core.descriptions.texts import Details, Events
 from raft_core.descriptions.values import is_heartbeat, message_name, opening
 from raft_core.event import Event
 from raft_core.ids import ServerId, server_name, server_names
@@ -47,12 +48,6 @@ class Timers(Texts):
     transfer = Text("transfer")
 
 
-def main_event(events: list[Event]) -> Event | None:
-    """Return the most significant event, or None if no event is suitable for a headline."""
-    told = [event for event in events if type(event) in WEIGHT]
-    return min(told, key=lambda event: WEIGHT[type(event)], default=None)
-
-
 def about(step: Step, server: ServerId | None = None) -> Event | None:
     """Return the event described by the headline of a step, or of one server's part in it.
 
@@ -68,7 +63,7 @@ def about(step: Step, server: ServerId | None = None) -> Event | None:
 
 def headline(step: Step, server: ServerId | None = None) -> str:
     """Summarize a step, or one server's part in it, in one sentence."""
-    links = links_sentence(step)
+    links = links_sentence(step.events)
     if links is not None:
         return links
     event = about(step, server)
@@ -183,29 +178,3 @@ def cause_sentence(step: Step) -> str:
     if cause.kind == BY_CLIENT:
         return Steps.background_write() if cause.timer else Steps.client_waited(cause.client)
     return Steps.begins() if cause.kind == START else f"{cause.says}."
-
-
-LINKS: Final = (
-    (happened.LinkCut, Links.cut, Links.cut_both_ways, Links.many_cut),
-    (happened.LinkHealed, Links.healed, Links.healed_both_ways, Links.many_healed),
-    (happened.LinkChanged, Links.changed, Links.changed_both_ways, Links.many_changed),
-)
-
-
-def links_sentence(step: Step) -> Phrase | None:
-    """Summarize all link changes of a step in one phrase, or return None if there are none."""
-    for kind, one_way, both_ways, many in LINKS:
-        ends = [(event.source, event.target) for event in step.events if isinstance(event, kind)]
-        if not ends:
-            continue
-        pairs = {(min(end), max(end)) for end in ends}
-        if len(pairs) == 1:
-            source, target = ends[0]
-            if len(ends) == 1:
-                return one_way(source=server_name(source), target=server_name(target))
-            return both_ways(one=server_name(min(ends[0])), other=server_name(max(ends[0])))
-        hubs = set.intersection(*[set(pair) for pair in pairs])
-        if len(hubs) == 1 and kind is happened.LinkCut:
-            return Links.isolated(server_name(hubs.pop()))
-        return many(len(pairs))
-    return None

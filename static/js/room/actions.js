@@ -23,7 +23,7 @@ import {
   showViewpoint,
 } from "./actions/page.js";
 import { intervene } from "./actions/interventions.js";
-import { hold, interesting, pause, play, seek, seekTime, setSpeed, step } from "./actions/playback.js";
+import { hold, interesting, pause, play, seek, seekTime, setSpeed, showCause, step } from "./actions/playback.js";
 import { explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
 
 const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
@@ -32,6 +32,7 @@ const SHOWS_EVERYTHING = new Set(["tab", "inspect", "view", "compare", "show_bre
 const MOVES_PLAYHEAD = new Set([
   "play_branch",
   "show_break",
+  "show_cause",
   "show_moment",
   "watch_again",
   ...PLAYBACK,
@@ -69,6 +70,7 @@ export function createSend(lab) {
     show_end: ({ step }) => showEnd(lab, step),
     watch_again: ({ from, to }) => void playhead.showAgain("figure", from, to),
     show_example: ({ text }) => showExample(lab, text),
+    show_cause: ({ figure }) => showCause(lab, figure),
     show_moment: ({ branch, position }) => showMoment(lab, branch, position),
     shows: ({ parts, needs }) => showStep(lab, parts, needs),
     unfold: ({ panel, open }) => openPanel(lab, panel, open),

@@ -37,6 +37,8 @@ import { speedAfter } from "./pacing.js";
  * @property {string|null} [viewpoint]
  * @property {number[]} began
  * @property {ViewModel["figures"]} [figures]
+ * @property {{figure: import("../types/frames.js").StepFigure, from: number}|null} [cause] the selected moment of an
+ *   answer, and the position to return to
  * @property {string[]} [unexpected]
  * @property {boolean} [isComplete]
  * @property {string} judged
@@ -194,7 +196,8 @@ export function viewModel(store, playhead, uiState, at_ms) {
   const edge = store.edge(branch);
   const steps = store.stepsOf(branch);
   const open = openQuestion(uiState, branch);
-  const figure = uiState.needs?.figure ?? null;
+  const cause = shownCause(uiState, playhead);
+  const figure = uiState.needs?.figure ?? cause;
   // The next step may begin with a question, which must not mark this step's figure.
   const picked = figure ? null : open;
   const layout = layoutOf(uiState, state);
@@ -225,7 +228,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     full: uiState.full && !uiState.projector,
     stepping: uiState.stepping,
     lessonStep: uiState.needs?.step,
-    targets: uiState.needs?.targets,
+    targets: cause ? cause.focus : uiState.needs?.targets,
     subjects: uiState.needs?.subjects,
     pinned: uiState.pinned,
     awaitsAnswer: uiState.needs?.awaitsAnswer,
@@ -241,6 +244,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     began: uiState.began,
     figures: uiState.figures,
     figure,
+    cause,
     unexpected: uiState.unexpected,
     isComplete: uiState.isComplete,
     live: playhead.live,
@@ -287,6 +291,16 @@ export function viewModel(store, playhead, uiState, at_ms) {
     prefersTerms: uiState.prefersTerms,
     behind: playhead.live || playhead.isHeldBack ? 0 : Math.max(0, edge.position - uiState.seen),
   };
+}
+
+/**
+ * Return the figure of an answer's selected moment, for as long as the playhead rests there and the answer is open.
+ * @param {UiState} uiState
+ * @param {Playhead} playhead
+ */
+export function shownCause({ cause, tab }, { branch, position, replaying }) {
+  const isHere = cause?.figure.branch === branch && cause.figure.position === position && !replaying;
+  return isHere && tab === "why" ? cause.figure : null;
 }
 
 /**

@@ -309,9 +309,31 @@
  */
 
 /**
+ * One of the moments that led to something. `targets` are what it is about, as in a figure.
+ *
+ * An action has its line of script as `directive`. An "event" follows from the moments before it.
+ * @typedef {object} CauseMoment
+ * @property {number} position
+ * @property {number} time_us
+ * @property {"action"|"setting"|"draw"|"unknown"|"event"} kind
+ * @property {string} says
+ * @property {string} directive
+ * @property {string[]} targets
+ */
+
+/**
+ * A question about a step or a server, its answer in one sentence, and the moments that led there.
+ * @typedef {object} CauseAnswer
+ * @property {string} question
+ * @property {string} says
+ * @property {CauseMoment[]} moments
+ */
+
+/**
  * The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
  *
- * If the request named a server, `arrivals` has the requests that are on their way to it.
+ * If the request named a server, `arrivals` has the requests that are on their way to it. A lesson or a puzzle gets no
+ * `answer`, which could give away its question or a hidden fault.
  * @typedef {object} Why
  * @property {number} request
  * @property {string} branch
@@ -325,6 +347,7 @@
  * @property {ChainLink[]} chain
  * @property {Played|null} [played]
  * @property {Arrival[]|null} arrivals
+ * @property {CauseAnswer|null} answer
  * @property {boolean} [bare] the verdicts are omitted, as for most events of a long recording
  */
 

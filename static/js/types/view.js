@@ -122,6 +122,7 @@
  * @property {readonly string[]} [opened] the panels that the user has opened in this lesson step
  * @property {import("./frames.js").StepFigure[]} [figures] the figures that the run has reached
  * @property {import("./frames.js").StepFigure|null} [figure] the figure that the picture shows
+ * @property {import("./frames.js").StepFigure|null} [cause] that figure, if it is a moment of the answer in the Why tab
  * @property {string} [lessonStep] the ID of the lesson step on screen
  * @property {readonly string[]} [targets] the things that the lesson points at
  * @property {Subject[]} [subjects] the subjects of the lesson step
@@ -253,6 +254,7 @@
  *   {type: "sound", on: boolean} | {type: "motion", calm: boolean} | {type: "toast", says: string, at?: Anchor} |
  *   {type: "client", client: string} | {type: "panel", panel: Panel} | {type: "rail", side: "lesson"|"inspector"} |
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
+ *   {type: "show_cause", figure: import("./frames.js").StepFigure|null} |
  *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
  *   {type: "watch_again", from: number, to: number} |
  *   {type: "watch_harm", variant: string} | {type: "play_branch", branch: string, position: number} |

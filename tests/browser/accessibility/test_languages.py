@@ -113,6 +113,8 @@ def test_explanations_and_refusals_are_translated(new_context: NewContext, serve
     page.keyboard.press("4")
     page.keyboard.press("y")
     inspector = page.get_by_role("complementary", name="检查器")
+    expect(inspector.get_by_role("heading", name="S4 为什么发起选举")).to_be_visible()
+    inspector.get_by_text("作出决定的规则").click()
     expect(inspector.get_by_role("heading", name="S4 在任期 1 请求投票")).to_be_visible()
     expect(inspector).to_contain_text("S4 可以参选吗")
     expect(inspector).not_to_contain_text(re.compile("[a-z]{3} (?:the|is|of) [a-z]{2}"))

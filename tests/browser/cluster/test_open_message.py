@@ -23,6 +23,7 @@ run 50ms
 def test_an_event_in_the_past_shows_the_message_that_arrived(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual\ntimeout S1\nsettle\nclient c1 put x 1\nsettle")
     lab.outcome("x = 1").click()
+    lab.inspector.get_by_text("The rules that decided").click()
     card = lab.inspector.get_by_role("region", name=re.compile("^AppendEntriesReply from S[23] to S1"))
     expect(card.locator("dl")).to_contain_text("successtrue")
     expect(lab.inspector.get_by_role("heading", name="How S1 decided")).to_be_visible()

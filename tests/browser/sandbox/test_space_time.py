@@ -163,7 +163,7 @@ def test_the_table_lists_the_drawn_events(page: Page, server: Server) -> None:
     table = view.stage.get_by_role("table", name=re.compile("^Events from 0.0 to "))
     row = table.get_by_role("row").filter(has_text="S2 won the election of term 1. The votes came from")
     row.get_by_role("button").click()
-    expect(view.lab.inspector.get_by_role("heading", name=re.compile("^S2 won the election of term 1"))).to_be_visible()
+    expect(view.lab.inspector.get_by_role("heading", name="Why does S2 lead?")).to_be_visible()
     expect(row).to_have_attribute("aria-current", "true")
     view.stage.get_by_role("button", name="Show as drawing").click()
     expect(view.drawing).to_be_visible()

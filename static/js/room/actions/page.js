@@ -19,6 +19,7 @@ import { explain } from "./requests.js";
 export function select(lab, selection) {
   const { uiState, playhead } = lab;
   uiState.selection = selection;
+  uiState.cause = null;
   // Selecting a candidate also picks it as the answer to the open question.
   if (mayAnswer(uiState)) {
     uiState.pick = pickedBy(pickingOf(openQuestion(uiState, playhead.branch), uiState.pick), selection) ?? uiState.pick;

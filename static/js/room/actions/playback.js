@@ -3,7 +3,7 @@
 /** @import { Lab } from "../lab.js" */
 
 import { ask } from "../lab.js";
-import { openQuestion } from "../../state/view_model.js";
+import { openQuestion, shownCause } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { mayAct, mayAdvance, notifyUnavailable, sendOrNotify } from "./guards.js";
 import { sync } from "./requests.js";
@@ -32,6 +32,18 @@ export function seek(lab, position, glide = false) {
   if (playhead.seek(position, { glide: glide && !lab.uiState.calm, past: position < lab.joined })) return;
   lab.requestedPosition = position;
   sendOrNotify(lab, { type: "seek", branch: playhead.branch, position });
+}
+
+/**
+ * Show one of an answer's moments, or with null return to where the first was selected.
+ * @param {Lab} lab
+ * @param {import("../../types/frames.js").StepFigure|null} figure
+ */
+export function showCause(lab, figure) {
+  const { playhead, uiState } = lab;
+  const from = shownCause(uiState, playhead) && uiState.cause ? uiState.cause.from : playhead.position;
+  uiState.cause = figure && { figure, from };
+  seek(lab, figure?.position ?? from);
 }
 
 /**

@@ -1,4 +1,4 @@
-// The Why tab: an event, the rules and values that decided it, and the chain of its causes.
+// The Why tab: what led to an event, and the rules and values that decided it.
 
 import { count, seconds } from "../../words/numbers.js";
 import { withoutFullStop } from "../../words/punctuation.js";
@@ -8,13 +8,14 @@ import { guard, html, render, svg } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
 import { stepAt } from "../fold.js";
 import { drawMessage } from "./message_card.js";
+import { drawAnswer } from "./why_answer.js";
 import { drawPictures } from "./why_picture.js";
 import { drawPlayed } from "./why_played.js";
 import { decisions } from "./why_rules.js";
 import { ExplanationRequester, selectedMessage } from "./why_target.js";
 
 /**
- * @import { ChainLink, Why } from "../../types/frames.js"
+ * @import { CauseAnswer, ChainLink, Why } from "../../types/frames.js"
  * @import { Send, ViewModel } from "../../types/view.js"
  * @import { Message, State, Step } from "../../types/state.js"
  */
@@ -45,7 +46,8 @@ export class WhyTab {
 
   /** @param {ViewModel} vm */
   update(vm) {
-    this.#requester.update(vm);
+    // An answer stays while one of its moments is shown.
+    if (!vm.cause) this.#requester.update(vm);
     const why = vm.why?.branch === vm.branch ? vm.why : null;
     const message = selectedMessage(vm);
     if (message && vm.state) {
@@ -103,20 +105,38 @@ export class WhyTab {
       decisions(why.verdicts, heading, why.source ?? ""),
       why.played && drawPlayed(why.played, vm.recorded?.imported?.program ?? "", step),
     ];
+    const decision = html`
+      <p class="why-p">${emphasize(why.text)}</p>
+      ${guard([why, step], () => drawPictures(why, step, vm))}
+      ${why.bare ? html`<p class="why-bare muted">${bare}</p>` : null}
+      ${guard([why, step], rules)}
+    `;
+    const withAnswer = (/** @type {CauseAnswer} */ answer) =>
+      html`
+        ${drawAnswer(answer, vm, this.send)}
+        <details class="why-rule">
+          <summary>${t("The rules that decided")}</summary>
+          <h3>${withoutFullStop(why.headline)}</h3>
+          ${decision}
+        </details>
+      `;
+    const goBack = () => this.send({ type: "show_cause", figure: null });
+    const withChain = () =>
+      html`
+        <h2 class="why-t">${withoutFullStop(why.headline)}</h2>
+        ${decision}
+        ${why.chain.length > 1 && !isBystander(why.server, step) && this.#chain(why, vm)}
+      `;
     return html`
       <div class="ev-h">
         <span class="num">${t("Event {position}", { position: count(why.position) })}</span>
         <span class="num">${t("{seconds} s", { seconds: seconds(why.time_us) })}</span>
         <span class="spacer"></span>
+        ${vm.cause && button(t("Back to where I was"), goBack, { look: "ghost sm" })}
         ${this.#arrow(why.position - 1, "chevl", t("Previous event"), vm)}
         ${this.#arrow(why.position + 1, "chevr", t("Next event"), vm)}
       </div>
-      <h2 class="why-t">${withoutFullStop(why.headline)}</h2>
-      <p class="why-p">${emphasize(why.text)}</p>
-      ${guard([why, step], () => drawPictures(why, step, vm))}
-      ${why.bare ? html`<p class="why-bare muted">${bare}</p>` : null}
-      ${guard([why, step], rules)}
-      ${why.chain.length > 1 && !isBystander(why.server, step) && this.#chain(why, vm)}
+      ${why.answer && vm.selection?.kind !== "entry" ? withAnswer(why.answer) : withChain()}
       ${!vm.recorded && this.#footer(why)}
     `;
   }

@@ -1,0 +1,162 @@
+"""Why a server stands for election, wins or loses, and why a leader's time ends."""
+
+from typing import Final
+
+from raft_core.causes.faults import (
+    find_heal,
+    find_missing_majority,
+    find_obstacles,
+    find_removal,
+    find_unanswered,
+)
+from raft_core.causes.history import History, Reign, find_event
+from raft_core.causes.model import Moment
+from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
+from raft_core.causes.texts import Answers, Moments
+from raft_core.descriptions.table import tell
+from raft_core.descriptions.texts import Events
+from raft_core.event import ElectionStarted, PreVoteStarted, SteppedDown
+from raft_core.ids import NOBODY, ServerId, server_name
+from raft_core.messages import PreVoteReply, TimeoutNow
+from raft_core.phrase import Phrase
+from raft_core.protocol.reasons import Because
+from raft_core.sim.intervention import SetSetting, TransferLeadership
+from raft_core.sim.step import BY_TIMER
+
+MAX_DEPTH: Final = 6
+"""The number of leaders that an explanation goes back through."""
+
+
+def trace_election(history: History, server: ServerId, position: int, depth: int = 0) -> tuple[Phrase, list[Moment]]:
+    """Return why a server began to ask for votes or pre-votes at a position, and the moments before that."""
+    step, name = history.step(position), server_name(server)
+    message = step.cause.flight.message if step.cause.flight is not None else None
+    if isinstance(message, PreVoteReply):
+        began = history.node(server, position - 1).timer_armed_at_position
+        asks = (each.position for each in history.steps(began, position) if find_event(each, PreVoteStarted, server))
+        if asked := max(asks, default=0):
+            return trace_election(history, server, asked, depth)
+    elif isinstance(message, TimeoutNow):
+        requests = [each.position for each in history.records if isinstance(each.intervention, TransferLeadership)]
+        requested = max((at for at in requests if at < position), default=0)
+        return Answers.handed_over(server_name(message.source)), [action_at(history, requested, server)]
+    elif step.cause.intervention is not None:
+        return Answers.timer_by_hand(name), [action_at(history, position, server)]
+    elif step.cause.kind == BY_TIMER and depth < MAX_DEPTH:
+        return _trace_timeout(history, server, step.cause.position, position, depth)
+    return Answers.unknown(), [evidence_ends(history, position, server)]
+
+
+def trace_candidacy(history: History, server: ServerId, position: int, depth: int = 0) -> list[Moment]:
+    """Return the moments up to and including the start of an election."""
+    moments = trace_election(history, server, position, depth)[1]
+    step = history.step(position)
+    event = find_event(step, ElectionStarted, server) or find_event(step, PreVoteStarted, server)
+    return [*moments, moment_at(history, position, says, server)] if event and (says := tell(event)) else moments
+
+
+def trace_term(history: History, server: ServerId, term: int, position: int, depth: int = 0) -> list[Moment]:
+    """Return the moments up to the election that first took a server above a term."""
+    candidate, stood = history.find_candidate(server, term, position)
+    if candidate != NOBODY:
+        return trace_candidacy(history, candidate, stood, depth + 1)
+    is_given = stood == 0 or history.step(stood).cause.intervention is not None
+    return [action_at(history, stood, server) if is_given else evidence_ends(history, stood, server)]
+
+
+def trace_victory(history: History, reign: Reign, depth: int = 0) -> list[Moment]:
+    """Return the moments before a leader won its election."""
+    return trace_term(history, reign.leader, reign.term - 1, reign.elected, depth)
+
+
+def trace_end(history: History, reign: Reign, position: int, depth: int = 0) -> list[Moment]:
+    """Return the moments up to and including the end of a reign, which is at `position`."""
+    step, leader = history.step(position), reign.leader
+    event = find_event(step, SteppedDown, leader)
+    if event is None or event.reason == Because.forced():
+        is_by_hand = step.cause.intervention is not None
+        return [action_at(history, position, leader) if is_by_hand else evidence_ends(history, position, leader)]
+    if event.reason == Because.no_quorum_heard():
+        began_us = step.time_us - history.world(position).settings.election_timeout[1]
+        began = history.find_start(lambda world: world.time_us >= began_us, position, reign.elected)
+        causes = find_unanswered(history, leader, began, position - 1)
+    elif history.node(leader, position).current_term > reign.term:
+        causes = trace_term(history, leader, reign.term, position, depth)
+        if (flight := step.cause.flight) is not None:
+            since = max(moment.position for moment in causes)
+            causes += find_heal(history, flight.message.source, leader, since, position)
+    else:
+        causes = find_removal(history, leader, leader, position) or trace_variant(history, position)
+    says = Events.stepped_down(server=server_name(leader), reason=event.reason)
+    return [*(causes or [evidence_ends(history, position, leader)]), moment_at(history, position, says, leader)]
+
+
+def trace_variant(history: History, position: int) -> list[Moment]:
+    """Return the change of rules that is in force at a position, if there is one."""
+    variant = history.world(position).settings.variant
+    if not variant:
+        return []
+    if at := history.find_action((SetSetting,), lambda world: world.settings.variant == variant, position):
+        return [action_at(history, at)]
+    return [moment_at(history, 0, Moments.variant(", ".join(variant)), kind="setting")]
+
+
+def _trace_timeout(
+    history: History, server: ServerId, armed: int, position: int, depth: int
+) -> tuple[Phrase, list[Moment]]:
+    """Return why no heartbeat restarted a server's election timer between two positions."""
+    node, newest = history.node(server, position - 1), history.newest_reign(position)
+    if newest is None:
+        drawn = moment_at(history, armed, Moments.drew_timeout(node.name), server, kind="draw")
+        failures = _trace_failures(history, server, 0, armed, position)
+        return Answers.no_leader_yet(node.name), failures if len(failures) > 1 else [drawn, *failures]
+    is_new = newest.elected > armed and (newest.ended is None or newest.ended > position)
+    if is_new and not find_obstacles(history, newest.leader, server, newest.elected, position - 1):
+        says = Answers.heartbeat_on_its_way(leader=server_name(newest.leader), server=node.name)
+        return says, [*trace_victory(history, newest, depth + 1), victory_of(history, newest)]
+    moments = _trace_silence(history, newest, server, armed, position, depth)
+    followed = history.reign(node.current_term)
+    if followed and followed.term < newest.term and followed.leader != server:
+        moments += _trace_silence(history, followed, server, armed, position, depth)
+    moments += _trace_failures(history, server, newest.term, armed, position)
+    if not any(moment.kind != "event" for moment in moments):
+        moments.append(evidence_ends(history, armed, server))
+    if newest.leader == server:
+        return Answers.led_itself(node.name), moments
+    if newest.ended is not None and newest.ended < position:
+        return Answers.leader_gone(leader=server_name(newest.leader), server=node.name), moments
+    return Answers.leader_unheard(leader=server_name(newest.leader), server=node.name), moments
+
+
+def _trace_silence(
+    history: History, reign: Reign, server: ServerId, armed: int, position: int, depth: int
+) -> list[Moment]:
+    """Return why one leader's heartbeats did not reach a server, or were not accepted."""
+    ended = reign.ended if reign.ended is not None and reign.ended < position else None
+    first, last = max(armed, reign.elected), (ended or position) - 1
+    has_overlap = first <= last and reign.leader != server
+    obstacles = find_obstacles(history, reign.leader, server, first, last) if has_overlap else []
+    if obstacles:
+        names = {"leader": server_name(reign.leader), "server": server_name(server)}
+        is_outsider = server not in history.node(reign.leader, last).configuration.members
+        says = Moments.sends_nothing(**names) if is_outsider else Moments.unheard(**names)
+        is_crash = ended is not None and history.step(ended).cause.intervention is not None
+        end = trace_end(history, reign, ended, depth) if ended is not None and is_crash else []
+        return [*obstacles, *end, moment_at(history, last, says, reign.leader, server)]
+    if ended is not None:
+        return trace_end(history, reign, ended, depth + 1)
+    is_ahead = history.node(server, position - 1).current_term > reign.term
+    return trace_term(history, server, reign.term, position - 1, depth) if is_ahead else []
+
+
+def _trace_failures(history: History, server: ServerId, led_term: int, armed: int, position: int) -> list[Moment]:
+    """Return why the elections since the last leader's have had no winner, if there were any."""
+    node = history.node(server, position - 1)
+    given_term = max(one.node.current_term for one in history.world(0).members())
+    failed = node.current_term - max(led_term, given_term)
+    if failed <= 0:
+        return []
+    is_candidate = node.voted_for == server
+    faults = find_unanswered(history, server, armed, position - 1) if is_candidate else []
+    faults = faults or find_missing_majority(history, server, position - 1)
+    return [*faults, moment_at(history, position - 1, Moments.no_winner(failed), server)]

@@ -1,0 +1,191 @@
+"""Why a log lacks an entry, and why an entry is deleted or committed."""
+
+from raft_core.causes.elections import trace_end, trace_variant, trace_victory
+from raft_core.causes.faults import find_heal, find_obstacles
+from raft_core.causes.history import History, Reign, find_event
+from raft_core.causes.model import Answer, Moment
+from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
+from raft_core.causes.texts import Answers, Moments, Questions
+from raft_core.descriptions.table import tell
+from raft_core.event import CommitAdvanced, EntriesTruncated, ServerAdded, SnapshotInstalled
+from raft_core.ids import ServerId, server_name, server_names
+from raft_core.log import COMMAND, Log
+from raft_core.machine import Command, in_short
+from raft_core.sim.intervention import ChangeMembership, InvokeClient, Wipe
+from raft_core.sim.world import World
+
+
+def name_entry(log: Log, index: int) -> str:
+    """Return an entry's command, or else its index."""
+    data = log.entry(index).data if log.base_index < index <= log.last_index else None
+    return in_short(data) if isinstance(data, Command) else Moments.entry(index)
+
+
+def trace_lack(history: History, server: ServerId, holder: ServerId, position: int) -> list[Moment]:
+    """Return why a server lacks the first entry that another one has at a position."""
+    own, other = history.node(server, position).log, history.node(holder, position).log
+    indices = range(max(own.base_index, min(own.last_index, other.base_index)) + 1, other.last_index + 1)
+    differing = (each for each in indices if each > own.last_index or own.term_at(each) != other.term_at(each))
+    if not (index := next(differing, 0)):
+        return [evidence_ends(history, position, server, holder)]
+    lacks = Moments.lacks(server=server_name(server), entry=name_entry(other, index), holder=server_name(holder))
+    last = moment_at(history, position, lacks, server, holder, index=index)
+    # A snapshot has only the term of its last entry.
+    known = max(index, other.base_index)
+    author = _find_author(history, known, other.term_at(known))
+    appended = _find_append(history, author, index) if author else 0
+    if emptied := _find_empty_start(history, server, appended, position):
+        return [action_at(history, emptied, server), last]
+    if author is None:
+        return [_without_author(history, known, other.term_at(known), position), last]
+    return [*_trace_missed(history, author, server, appended, position), last]
+
+
+def explain_deletion(history: History, event: EntriesTruncated) -> Answer:
+    """Explain why a follower has deleted entries at the history's position."""
+    position, server = history.position, event.server
+    before = history.node(server, position - 1).log
+    deleted = range(event.first_index, event.last_index + 1)
+    index = next((each for each in deleted if before.entry(each).kind == COMMAND), event.first_index)
+    entry, term, name = name_entry(before, index), before.term_at(index), server_name(server)
+    question = Questions.deleted(server=name, entry=entry)
+    flight = history.step(position).cause.flight
+    if flight is None:
+        return Answer(question, Answers.unknown(), [evidence_ends(history, position, server)])
+    sender = flight.message.source
+    says = Answers.replaced(leader=server_name(sender), index=event.first_index)
+    moments = _trace_overtaking(history, term, index, entry)
+    since = max(moment.position for moment in moments)
+    replaced = Moments.replaced(server=name, leader=server_name(sender), index=event.first_index)
+    last = moment_at(history, position, replaced, server, sender, index=event.first_index)
+    moments += find_heal(history, sender, server, since, position) or [last]
+    nodes = [one.node for one in history.world(position - 1).members()]
+    if any(node.log.term_at(index) == term and node.commit_index >= index for node in nodes):
+        # Raft never deletes a committed entry, unless a rule is changed or a disk is lost.
+        wipes = [each.position for each in history.records if isinstance(each.intervention, Wipe)]
+        moments += [*trace_variant(history, position), *(action_at(history, at) for at in wipes[-1:])]
+        says = Answers.replaced_although_committed(leader=server_name(sender), index=event.first_index)
+    return Answer(question, says, moments)
+
+
+def explain_snapshot(history: History, event: SnapshotInstalled) -> Answer:
+    """Explain why a follower has got a snapshot instead of entries."""
+    names = {"server": server_name(event.server), "leader": server_name(event.leader)}
+    installed = tell(event) or Answers.unknown()
+    before = history.position - 1
+    if history.node(event.server, before).log.term_at(event.index) == event.term:
+        since = history.node(event.server, before).timer_armed_at_position
+        late = find_obstacles(history, event.server, event.leader, since, before)
+        says, moments = Answers.compacted_unconfirmed(**names), late or [evidence_ends(history, before, event.server)]
+    else:
+        says, moments = Answers.compacted(**names), trace_lack(history, event.server, event.leader, before)
+    last = moment_at(history, history.position, installed, event.server)
+    return Answer(Questions.snapshot(names["server"]), says, [*moments, last])
+
+
+def explain_commit(history: History, event: CommitAdvanced) -> Answer:
+    """Explain why a leader has committed its entries up to an index."""
+    position, leader, index = history.position, event.server, event.new
+    log = history.node(leader, position).log
+    entry, term = name_entry(log, index), log.term_at(index)
+    holders = _list_holders(history.world(position), index, term)
+    author = _find_author(history, index, term)
+    moments = _trace_append(history, author, index) if author else [_without_author(history, index, term, position)]
+    stored = Moments.stored(entry=entry, servers=server_names(holders))
+    moments.append(moment_at(history, position, stored, *holders, index=index))
+    return Answer(Questions.committed(entry), Answers.enough_copies(server_name(leader)), moments)
+
+
+def _trace_append(history: History, reign: Reign, index: int) -> list[Moment]:
+    """Return the request or the election because of which a leader appended an entry."""
+    appended = _find_append(history, reign, index)
+    log = history.node(reign.leader, appended).log
+    says = Moments.appended(leader=server_name(reign.leader), entry=name_entry(log, index))
+    last = moment_at(history, appended, says, reign.leader, index=index)
+    if appended == reign.elected:
+        return [*trace_victory(history, reign), last]
+    data = log.entry(index).data if index > log.base_index else None
+    for record in reversed(history.records):
+        action = record.intervention
+        is_request = isinstance(action, InvokeClient) and isinstance(data, Command) and action.client == data.client_id
+        is_change = isinstance(action, ChangeMembership) and not isinstance(data, Command)
+        if record.position <= appended and (is_request or is_change):
+            return [action_at(history, record.position, reign.leader), last]
+    return [moment_at(history, appended, Moments.background_write(), reign.leader, kind="setting"), last]
+
+
+def _trace_overtaking(history: History, term: int, index: int, entry: str) -> list[Moment]:
+    """Return how a leader was elected that lacks an entry."""
+    author = _find_author(history, index, term)
+    successor = history.next_reign(term)
+    while successor and history.node(successor.leader, successor.elected).log.term_at(index) == term:
+        successor = history.next_reign(successor.term)
+    if author is None or successor is None:
+        return [_without_author(history, index, term, history.position - 1)]
+    appended = _find_append(history, author, index)
+    lacking = Moments.elected_without(leader=server_name(successor.leader), entry=entry)
+    if appended > successor.elected:
+        late = Moments.appended_late(leader=server_name(author.leader), entry=entry)
+        unaware = find_obstacles(history, successor.leader, author.leader, successor.elected, appended)
+        return [
+            *(unaware or trace_victory(history, successor)),
+            victory_of(history, successor),
+            moment_at(history, appended, late, author.leader, index=index),
+        ]
+    spread = max(appended, min(successor.elected, author.ended or successor.elected) - 1)
+    holders = _list_holders(history.world(spread), index, term)
+    copies = Moments.only_on(entry=entry, servers=server_names(holders))
+    return [
+        *_trace_missed(history, author, successor.leader, appended, successor.elected),
+        moment_at(history, spread, copies, *holders, index=index),
+        moment_at(history, successor.elected, lacking, successor.leader),
+    ]
+
+
+def _trace_missed(history: History, author: Reign, server: ServerId, appended: int, position: int) -> list[Moment]:
+    """Return why the entry that a leader appended had not reached a server by a position."""
+    ended = author.ended if author.ended is not None and author.ended <= position else None
+    last = max(appended, (ended or position + 1) - 1)
+    if server != author.leader and (obstacles := find_obstacles(history, author.leader, server, appended, last)):
+        return obstacles
+    if ended is not None:
+        return trace_end(history, author, ended)
+    says = Moments.on_its_way(leader=server_name(author.leader), server=server_name(server))
+    return [moment_at(history, appended, says, author.leader, server, kind="draw")]
+
+
+def _find_author(history: History, index: int, term: int) -> Reign | None:
+    """Return the reign in which an entry was appended. Under a changed rule, a term can have a second leader."""
+    if (reign := history.reign(term)) is None:
+        return None
+    log = history.node(reign.leader, history.position if reign.ended is None else reign.ended - 1).log
+    return reign if index <= log.base_index or log.term_at(index) == term else None
+
+
+def _without_author(history: History, index: int, term: int, position: int) -> Moment:
+    """Return the set-up if it contains an entry, and otherwise the end of the evidence."""
+    holders = _list_holders(history.world(0), index, term)
+    return action_at(history, 0, *holders) if holders else evidence_ends(history, position)
+
+
+def _find_append(history: History, reign: Reign, index: int) -> int:
+    """Return the position at which a leader's log first reached an index."""
+    last = history.position if reign.ended is None else reign.ended - 1
+    return history.find_start(
+        lambda world: world.server(reign.leader).node.log.last_index >= index, last, reign.elected
+    )
+
+
+def _find_empty_start(history: History, server: ServerId, first: int, last: int) -> int:
+    """Return the position at which a server was created or lost its disk between two positions, or 0."""
+    for record in reversed(history.records):
+        if first <= record.position <= last and record.intervention is not None:
+            is_wipe = isinstance(record.intervention, Wipe) and record.intervention.server == server
+            is_change = isinstance(record.intervention, ChangeMembership)
+            if is_wipe or (is_change and find_event(history.step(record.position), ServerAdded, server)):
+                return record.position
+    return 0
+
+
+def _list_holders(world: World, index: int, term: int) -> list[ServerId]:
+    return [server.id for server in world.members() if server.node.log.term_at(index) == term]

@@ -1,0 +1,139 @@
+"""Searches in the past of a branch.
+
+A timeline computes old steps again when they are read. So these searches bisect its worlds, and read only short
+stretches of steps.
+"""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from functools import cache
+from typing import Final, TypeAlias, TypeVar
+
+from raft_core.event import BecameLeader, ElectionStarted, Event
+from raft_core.ids import NOBODY, ServerId
+from raft_core.node import Node
+from raft_core.role import LEADER
+from raft_core.session import Session
+from raft_core.sim.intervention import Intervention
+from raft_core.sim.step import Step
+from raft_core.sim.timeline import KEEP_EVERY, Branch
+from raft_core.sim.world import World
+
+Condition: TypeAlias = Callable[[World], bool]
+Kinds: TypeAlias = tuple[type[Intervention], ...]
+E = TypeVar("E", bound=Event)
+
+MAX_STEPS_READ: Final = 256
+"""The length of a stretch, which covers an election timeout among nine servers."""
+
+
+@dataclass(slots=True, frozen=True)
+class Reign:
+    """A server's time as the leader of a term. `ended` is the first position at which it no longer leads, if any."""
+
+    leader: ServerId
+    term: int
+    elected: int
+    ended: int | None
+
+
+class History:
+    """A branch up to a position."""
+
+    def __init__(self, session: Session, branch: Branch, position: int) -> None:
+        self._timeline, self._branch, self._checks = session.timeline, branch, session.checks(branch)
+        self.position = position
+        self.records = [record for record in self._timeline.recorded(branch) if record.position <= position]
+        self.world: Callable[[int], World] = cache(lambda at: self._timeline.world(branch, at))
+        self.reign: Callable[[int], Reign | None] = cache(self._find_reign)
+
+    def step(self, position: int) -> Step:
+        """Return the step that led to a position above 0."""
+        step = self._timeline.step(self._branch, position)
+        if step is None:
+            raise IndexError("no step leads to position 0")
+        return step
+
+    def node(self, server: ServerId, position: int) -> Node:
+        """Return a server's state at a position."""
+        return self.world(position).server(server).node
+
+    def steps(self, first: int, last: int) -> Iterator[Step]:
+        """Yield the steps at some positions, as far as one stretch reaches."""
+        return map(self.step, range(max(first, 1), min(last, first + MAX_STEPS_READ) + 1))
+
+    def find_start(self, holds: Condition, last: int, first: int = 0) -> int:
+        """Return the position at which a condition became true that holds at `last`, or else `first`."""
+        if holds(self.world(first)):
+            return first
+        while last - first > 1:
+            middle = (first + last) // 2
+            # These worlds are cached.
+            middle -= middle % KEEP_EVERY if middle - middle % KEEP_EVERY > first else 0
+            first, last = (first, middle) if holds(self.world(middle)) else (middle, last)
+        return last
+
+    def find_action(self, kinds: Kinds, holds: Condition, last: int) -> int:
+        """Return the position of the latest action of some kinds that made a condition true, or 0."""
+        for record in reversed(self.records):
+            at = record.position
+            is_candidate = at <= last and isinstance(record.intervention, kinds)
+            if is_candidate and holds(self.world(at)) and not holds(self.world(at - 1)):
+                return at
+        return 0
+
+    def newest_reign(self, position: int) -> Reign | None:
+        """Return the reign of the latest term that had a leader by a position."""
+        for term in range(_max_term(self.world(position)), 0, -1):
+            if (reign := self.reign(term)) and reign.elected <= position:
+                return reign
+        return None
+
+    def next_reign(self, term: int) -> Reign | None:
+        """Return the reign of the first later term that has a leader."""
+        return next(filter(None, map(self.reign, range(term + 1, _max_term(self.world(self.position)) + 1))), None)
+
+    def find_candidate(self, server: ServerId, term: int, position: int) -> tuple[ServerId, int]:
+        """Return whose election first took a server above a term, and its position. The result may be NOBODY."""
+        while position := self.find_start(_is_above(server, term), position):
+            step = self.step(position)
+            if find_event(step, ElectionStarted, server):
+                return server, position
+            if step.cause.flight is None:
+                break
+            server, position = step.cause.flight.message.source, step.cause.flight.sent_at_position
+        return NOBODY, position
+
+    def _find_reign(self, term: int) -> Reign | None:
+        leader = self._checks.leader_of(term)
+        if leader == NOBODY or not _is_above(leader, term - 1)(self.world(self.position)):
+            return None
+        stood = self.find_start(_is_above(leader, term - 1), self.position)
+        wins = (step.position for step in self.steps(stood, self.position) if find_event(step, BecameLeader, leader))
+        elected = stood if leads(self.world(stood), leader, term) else next(wins, None)
+        if elected is None or not leads(self.world(elected), leader, term):
+            return None
+        if leads(self.world(self.position), leader, term):
+            return Reign(leader, term, elected, None)
+        ended = self.find_start(lambda world: not leads(world, leader, term), self.position, elected)
+        return Reign(leader, term, elected, ended)
+
+
+def find_event(step: Step, kind: type[E], server: ServerId = NOBODY) -> E | None:
+    """Return a step's first event of a type, optionally only one of a given server."""
+    events = (event for event in step.events if isinstance(event, kind))
+    return next((event for event in events if server in (NOBODY, getattr(event, "server", NOBODY))), None)
+
+
+def leads(world: World, server: ServerId, term: int) -> bool:
+    """Return whether a server is up and the leader of a term."""
+    found = world.servers[server]
+    return found is not None and found.up and found.node.role.kind == LEADER and found.node.current_term == term
+
+
+def _is_above(server: ServerId, term: int) -> Condition:
+    return lambda world: (found := world.servers[server]) is not None and found.node.current_term > term
+
+
+def _max_term(world: World) -> int:
+    return max(server.node.current_term for server in world.members())

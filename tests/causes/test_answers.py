@@ -1,0 +1,111 @@
+"""The answers about small runs, word for word."""
+
+from pathlib import Path
+
+import pytest
+
+from app.cli import main
+from raft_core.causes.answer import ask_why
+from raft_core.event import ElectionStarted, EntriesTruncated
+from raft_core.script import parse_directive
+from tests.causes.random_runs import list_answers, play
+
+CASES = Path(__file__).parents[1] / "cases" / "why"
+LED = "cluster S1 S2 S3 seed=1; timeout S1; run 200ms"
+
+
+def last_position_of(session, kind):
+    steps = session.timeline.steps(session.main)
+    return max(step.position for step in steps if any(isinstance(event, kind) for event in step.events))
+
+
+def lines_of(answer):
+    return [answer.question, answer.says, *(moment.says for moment in answer.moments)]
+
+
+def test_an_election_is_traced_to_the_crash_of_the_leader():
+    session = play((CASES / "leader-crash.raft").read_text())
+    assert lines_of(ask_why(session, session.main, last_position_of(session, ElectionStarted))) == [
+        "Why did S3 start an election?",
+        "S1 no longer led, so no heartbeat restarted S3's timer.",
+        "S1 crashed.",
+        "S3 asks for votes in term 2.",
+    ]
+
+
+def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the_same_step():
+    session = play((CASES / "discarded.raft").read_text())
+    assert lines_of(ask_why(session, session.main, last_position_of(session, EntriesTruncated))) == [
+        "Why did S4 delete x = 2?",
+        "It was not committed, and the newer leader S1 has another entry at index 3.",
+        "A partition separated S4 and S5 from S1, S2 and S3.",
+        "Only S4 and S5 had x = 2.",
+        "S1, which lacks x = 2, was elected.",
+        "The network was healed.",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("script", "question", "actions"),
+    [
+        ("pause S1; run 400ms", "start an election", ["pause S1"]),
+        ("cut S1>S2; run 400ms", "Why did S2 start an election", ["cut S1>S2"]),
+        ("link S1-S2 loss=100%; run 400ms", "Why did S2 start an election", ["link S1-S2 loss=100%"]),
+        ("link S1-S2 latency=1s; run 400ms", "Why did S2 start an election", ["link S1-S2 latency=1s"]),
+        ("clock S2 rate=9; run 400ms", "Why did S2 start an election", ["clock S2 rate=9"]),
+        ("remove S2; run 400ms", "Why did S1 step down", ["remove S2"]),
+        ("remove S1; run 100ms", "Why did S1 step down", ["remove S1"]),
+        ("transfer S3; run 100ms", "Why does S3 lead", ["transfer S3"]),
+        ("set check_quorum=on; crash S2; cut S3>S1; run 700ms", "Why did S1 step down", ["crash S2", "cut S3>S1"]),
+        ("crash S1; disk S2 hang; run 1s", "Why has S3 not won", ["crash S1", "disk S2 hang"]),
+        ("isolate S1; run 1s", "Why does S1 still believe that it leads", ["isolate S1"]),
+        ("set pre_vote=on; cut S1-S3; client c1 put x 1; run 100ms", "Why has S3 not caught up", ["cut S1-S3"]),
+        ("client c1 put x 1; run 100ms", "Why is x = 1 committed", ["client c1 put x 1"]),
+        ("crash S3; client c1 put x 1; run 100ms; snapshot S1; restart S3; run 200ms", "get a snapshot", ["crash S3"]),
+        ("crash S2; crash S3; client c1 put x 1 to=S1; run 2s", "get no answer", ["crash S2", "crash S3"]),
+        ("isolate S3; client c1 put x 1; run 100ms; client c2 get x read=local to=S3", "old value", ["isolate S3"]),
+    ],
+)
+def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
+    answer = next(
+        answer for at, answer in list_answers(play(f"{LED}; {script}")) if question in answer.question and at > 1
+    )
+    assert [moment.directive for moment in answer.moments if moment.directive] == actions
+
+
+def test_without_a_fault_the_answer_is_a_random_draw():
+    session = play("cluster S1 S2 S3; step 1")
+    assert [moment.kind for moment in ask_why(session, session.main, 1).moments] == ["draw", "event"]
+
+
+def test_a_branch_is_explained_by_its_own_actions():
+    session = play(f"{LED}; crash S1; run 1s")
+    fork = session.fork(session.main, session.timeline.recorded(session.main)[-1].position - 1)
+    session.intervene(fork, parse_directive("pause S1"))
+    while not any(isinstance(event, ElectionStarted) for event in session.advance(fork, 10**7).events):
+        pass
+    assert ask_why(session, fork, fork.last_position).moments[0].directive == "pause S1"
+
+
+def test_the_command_prints_each_action_with_its_line_of_script(capsys):
+    assert main(["run", str(CASES / "leader-crash.raft"), "--why", "302"]) == 0
+    assert capsys.readouterr().out.splitlines()[2:] == [
+        "     300  60.000s  S1 crashed. [crash S1]",
+        "     302  62.254s  S3 asks for votes in term 2.",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("event", "says"), [("300", "S1 crashed. [crash S1]\n"), ("299", "AppendEntriesReply from S2")]
+)
+def test_the_command_explains_any_other_event_by_its_rule(capsys, event, says):
+    assert main(["run", str(CASES / "leader-crash.raft"), "--why", event]) == 0
+    assert capsys.readouterr().out.startswith(says)
+
+
+@pytest.mark.parametrize("event", ["0", "-1", "9999"])
+def test_the_command_refuses_a_number_outside_the_run(capsys, event):
+    assert main(["run", str(CASES / "leader-crash.raft"), f"--why={event}"]) == 2
+    printed = capsys.readouterr()
+    assert not printed.out
+    assert f"has no event {event}: its events are 1 to 30" in printed.err

@@ -1,0 +1,104 @@
+"""In random runs, answers lead back to a cause, their moments are true, and they blame no harmless action."""
+
+import re
+from collections import Counter
+from random import Random
+
+import pytest
+
+from raft_core.causes.model import MAX_MOMENTS
+from raft_core.ids import server_number
+from raft_core.role import LEADER
+from tests.causes.random_runs import list_answers, play, random_script
+
+RUNS_PER_CASE = 25
+MAX_WORDS = 80
+
+
+def servers_in(world, names):
+    return [world.server(server_number(name)) for name in re.findall(r"S\d", names)]
+
+
+def check_moment(session, moment):
+    """Compare what a moment says with the world at its position."""
+    world, step = (
+        session.timeline.world(session.main, moment.position),
+        session.timeline.step(session.main, moment.position),
+    )
+    values = moment.says.values
+    named = {key: servers_in(world, value) for key, value in values.items() if isinstance(value, str)}
+    server, leader = (named[key][0] if named.get(key) else None for key in ("server", "leader"))
+    assert moment.time_us == world.time_us
+    assert moment.directive == (step.cause.directive if moment.kind == "action" else "")
+    assert bool(moment.directive) == (moment.kind == "action")
+    match moment.says.key:
+        case "events.leads":
+            assert (server.node.role.kind, server.node.current_term) == (LEADER, values["term"])
+        case "events.stands":
+            assert (server.node.voted_for, server.node.current_term) == (server.id, values["term"])
+        case "events.stepped_down":
+            assert server.node.role.kind != LEADER
+        case "events.crashed":
+            assert not server.up
+        case "moments.unheard" | "moments.appended" | "moments.appended_late" | "moments.elected_without":
+            assert leader.node.role.kind == LEADER
+        case "moments.sends_nothing":
+            assert server.id not in leader.node.configuration.members
+        case "moments.lacks":
+            (holder,) = named["holder"]
+            assert holder.node.log.last_index >= moment.index > server.node.log.base_index
+            own = server.node.log.term_at(moment.index)
+            assert own != holder.node.log.term_at(moment.index) or moment.index > server.node.log.last_index
+        case "moments.only_on" | "moments.stored":
+            (term,) = {each.node.log.term_at(moment.index) for each in named["servers"]}
+            assert named["servers"] == [each for each in world.members() if each.node.log.term_at(moment.index) == term]
+        case "moments.no_winner":
+            (term,) = [world.server(each).node.current_term for each in moment.servers]
+            led = {each.node.current_term for each in world.members() if each.node.role.kind == LEADER}
+            assert not led & set(range(term - values["count"] + 1, term + 1))
+
+
+def check_run(seed):
+    session, seen = play(random_script(seed)), Counter()
+    for position, answer in list_answers(session):
+        positions = [moment.position for moment in answer.moments]
+        kinds = [moment.kind for moment in answer.moments]
+        try:
+            assert positions == sorted(positions)
+            assert positions[-1] <= position
+            assert set(kinds) - {"event"}
+            assert len(kinds) <= MAX_MOMENTS or "event" not in kinds[:-1]
+            assert len(kinds) > MAX_MOMENTS or len(" ".join(one.says for one in answer.moments).split()) <= MAX_WORDS
+            for moment in answer.moments:
+                check_moment(session, moment)
+        except AssertionError as error:
+            error.add_note(f"seed {seed}, position {position}: {answer}")
+            raise
+        seen.update(answers=1, unknown="unknown" in kinds, long=len(kinds) > MAX_MOMENTS)
+    return seen
+
+
+@pytest.mark.slow
+@pytest.mark.ci_sample("0", "25")
+@pytest.mark.parametrize("first", range(0, 1_000, RUNS_PER_CASE))
+def test_answers_lead_to_a_cause_through_true_moments(first):
+    seen = sum(map(check_run, range(first, first + RUNS_PER_CASE)), Counter())
+    assert seen["answers"] > 10 * RUNS_PER_CASE
+    assert seen["unknown"] <= 0.05 * seen["answers"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fault", ["crash S1", "pause S1", "isolate S1", "partition S1 S2 | S3 S4 S5", "remove S1"])
+def test_no_harmless_action_is_blamed(fault):
+    harmless = (
+        *("cut S3-S4; heal S3-S4", "pause S5; resume S5", "crash S4; restart S4", "snapshot S3"),
+        *("disk S3 fsync=60ms", "clock S4 rate=1.05", "link S3-S5 latency=250ms", "client c2 get y read=local"),
+    )
+    for seed in range(8):
+        before, after = (Random(seed + shift).sample(harmless, 3) for shift in (0, 100))  # noqa: S311
+        start = f"cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom; timeout S1; run 5s"
+        session = play("; ".join([start, *before, "run 2s", fault, "client c1 put x 1; run 1s", *after, "run 12s"]))
+        answers = [answer for _, answer in list_answers(session) if answer.question.key != "questions.lost"]
+        blamed = {moment.directive for answer in answers for moment in answer.moments}
+        assert fault in blamed
+        assert blamed <= {"", "timeout S1", fault, "client c1 put x 1"}, seed

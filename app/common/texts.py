@@ -363,6 +363,7 @@ class Errors(Texts):
     too_fast = Text("That is too fast.")
     branch_needs_name = Text("A branch needs a name.")
     searching_already = Text("A search is already running in this room.")
+    not_a_cause = Text("Event {position} is not an action that this answer names.")
     position_not_reached = Text("Branch {branch} has not reached position {position}.")
     nothing_due = Text("Nothing else will happen on its own.")
     only_in_script_files = Text("{directive} works only in a script file.")

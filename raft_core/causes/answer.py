@@ -1,11 +1,11 @@
 """The choice of the question that fits a step or a server, and its answer."""
 
-from collections.abc import Iterator
 from dataclasses import replace
+from typing import Final
 
 from raft_core import event as happened
 from raft_core.causes.elections import (
-    trace_candidacy,
+    candidacy_at,
     trace_election,
     trace_end,
     trace_term,
@@ -20,14 +20,29 @@ from raft_core.causes.moments import evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
 from raft_core.diagnosis.reach import leaders_of
+from raft_core.event import Event
 from raft_core.ids import NOBODY, ServerId, server_name, server_names
-from raft_core.phrase import Phrase
+from raft_core.phrase import Phrase, Text
 from raft_core.protocol.reasons import Because
 from raft_core.role import FOLLOWER, LEADER
 from raft_core.rules.objections import Objections
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
+
+SUBJECTS: Final[tuple[type[Event], ...]] = (
+    happened.EntriesTruncated,
+    happened.SnapshotInstalled,
+    happened.BecameLeader,
+    happened.SteppedDown,
+    happened.ElectionStarted,
+    happened.PreVoteStarted,
+    happened.VoteRefused,
+    happened.CommitAdvanced,
+    happened.ClientCompleted,
+    happened.MessageDropped,
+)
+"""The events that have a question, the most important first."""
 
 
 def ask_why(session: Session, branch: Branch, position: int, server: ServerId = NOBODY) -> Answer | None:
@@ -38,40 +53,49 @@ def ask_why(session: Session, branch: Branch, position: int, server: ServerId = 
     if session.timeline.start.external is not None:
         return None
     history = History(session, branch, position)
-    answer = next(_explain_step(history, history.step(position), server), None) if position else None
-    if answer is None and server != NOBODY:
-        answer = _explain_server(history, server)
+    for event in _list_subjects(history.step(position), server) if position else ():
+        if answer := _explain_event(history, event):
+            return replace(answer, moments=select_moments(answer.moments), event=event)
+    answer = _explain_server(history, server) if server != NOBODY else None
     return answer and replace(answer, moments=select_moments(answer.moments))
 
 
-def _explain_step(history: History, step: Step, server: ServerId) -> Iterator[Answer]:
-    """Yield the answers about a step's events, the most important first."""
-    if deleted := find_event(step, happened.EntriesTruncated, server):
-        yield explain_deletion(history, deleted)
-    if installed := find_event(step, happened.SnapshotInstalled, server):
-        yield explain_snapshot(history, installed)
-    won = find_event(step, happened.BecameLeader, server)
-    if won and (reign := history.reign(won.term)) and reign.leader == won.server:
-        yield _explain_victory(history, reign)
-    if (left := find_event(step, happened.RoleChanged, server)) and left.old == "leader":
-        reign = history.reign(history.node(left.server, step.position - 1).current_term)
-        if reign and reign.leader == left.server and find_event(step, happened.SteppedDown, left.server):
-            yield _explain_step_down(history, reign, step)
-    if stood := find_event(step, happened.ElectionStarted, server) or find_event(step, happened.PreVoteStarted, server):
-        says = trace_election(history, stood.server, step.position)[0]
-        moments = trace_candidacy(history, stood.server, step.position)
-        question = Questions.stands if isinstance(stood, happened.ElectionStarted) else Questions.asks_for_pre_votes
-        yield Answer(question(server_name(stood.server)), says, moments)
-    if refused := find_event(step, happened.VoteRefused, server):
-        yield _explain_refusal(history, refused)
-    if (committed := find_event(step, happened.CommitAdvanced, server)) and _leads(history, committed.server):
-        yield explain_commit(history, committed)
-    if (done := find_event(step, happened.ClientCompleted, server)) and (answer := _explain_request(history, done)):
-        yield answer
-    lost = find_event(step, happened.MessageDropped)
-    if lost and len(step.events) == 1 and server == NOBODY:
-        says = tell(lost) or Answers.unknown()
-        yield Answer(Questions.lost(), says, explain_loss(history, lost, step.position))
+def _list_subjects(step: Step, server: ServerId) -> list[Event]:
+    """Return the events of a step that can be asked about, the most important first."""
+    subjects: list[Event] = [event for kind in SUBJECTS if (event := find_event(step, kind, server))]
+    # A message that is lost beside others that are sent is routine.
+    return [event for event in subjects if len(step.events) == 1 or not isinstance(event, happened.MessageDropped)]
+
+
+def _explain_event(history: History, event: Event) -> Answer | None:
+    match event:
+        case happened.EntriesTruncated():
+            return explain_deletion(history, event)
+        case happened.SnapshotInstalled():
+            return explain_snapshot(history, event)
+        case happened.BecameLeader() if (reign := history.reign(event.term)) and reign.leader == event.server:
+            return _explain_victory(history, reign)
+        case happened.SteppedDown():
+            return _explain_step_down(history, event.server)
+        case happened.ElectionStarted():
+            return _explain_candidacy(history, event.server, Questions.stands)
+        case happened.PreVoteStarted():
+            return _explain_candidacy(history, event.server, Questions.asks_for_pre_votes)
+        case happened.VoteRefused():
+            return _explain_refusal(history, event)
+        case happened.CommitAdvanced() if _leads(history, event.server):
+            return explain_commit(history, event)
+        case happened.ClientCompleted():
+            return _explain_request(history, event)
+        case happened.MessageDropped(message=message):
+            question = Questions.lost(source=server_name(message.source), target=server_name(message.target))
+            return Answer(question, tell(event) or Answers.unknown(), explain_loss(history, event, history.position))
+    return None
+
+
+def _explain_candidacy(history: History, server: ServerId, question: Text) -> Answer:
+    says, moments = trace_election(history, server, history.position)
+    return Answer(question(server_name(server)), says, [*moments, *candidacy_at(history, server, history.position)])
 
 
 def _explain_server(history: History, server: ServerId) -> Answer | None:
@@ -113,9 +137,14 @@ def _explain_old_leader(history: History, reign: Reign) -> Answer | None:
     )
 
 
-def _explain_step_down(history: History, reign: Reign, step: Step) -> Answer:
-    moments = trace_end(history, reign, step.position)
-    node, says = history.node(reign.leader, step.position), moments[-1].says
+def _explain_step_down(history: History, server: ServerId) -> Answer | None:
+    """Explain why a leader has stepped down. A candidate that does so is routine."""
+    position = history.position
+    reign = history.reign(history.node(server, position - 1).current_term)
+    if reign is None or (reign.leader, reign.ended) != (server, position):
+        return None
+    moments = trace_end(history, reign, position)
+    node, says = history.node(server, position), moments[-1].says
     if node.current_term > reign.term:
         says = Answers.newer_term(server=node.name, term=node.current_term)
     elif says.values.get("reason") == Because.no_quorum_heard():

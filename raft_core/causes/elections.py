@@ -47,19 +47,18 @@ def trace_election(history: History, server: ServerId, position: int, depth: int
     return Answers.unknown(), [evidence_ends(history, position, server)]
 
 
-def trace_candidacy(history: History, server: ServerId, position: int, depth: int = 0) -> list[Moment]:
-    """Return the moments up to and including the start of an election."""
-    moments = trace_election(history, server, position, depth)[1]
+def candidacy_at(history: History, server: ServerId, position: int) -> list[Moment]:
+    """Return the moment at which a server asks for votes or pre-votes."""
     step = history.step(position)
     event = find_event(step, ElectionStarted, server) or find_event(step, PreVoteStarted, server)
-    return [*moments, moment_at(history, position, says, server)] if event and (says := tell(event)) else moments
+    return [moment_at(history, position, says, server)] if event and (says := tell(event)) else []
 
 
 def trace_term(history: History, server: ServerId, term: int, position: int, depth: int = 0) -> list[Moment]:
     """Return the moments up to the election that first took a server above a term."""
     candidate, stood = history.find_candidate(server, term, position)
     if candidate != NOBODY:
-        return trace_candidacy(history, candidate, stood, depth + 1)
+        return [*trace_election(history, candidate, stood, depth + 1)[1], *candidacy_at(history, candidate, stood)]
     is_given = stood == 0 or history.step(stood).cause.intervention is not None
     return [action_at(history, stood, server) if is_given else evidence_ends(history, stood, server)]
 

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final, Literal, TypeAlias
 
+from raft_core.event import Event
 from raft_core.ids import ServerId
 from raft_core.phrase import Phrase
 
@@ -31,11 +32,15 @@ class Moment:
 
 @dataclass(slots=True, frozen=True)
 class Answer:
-    """A question, its answer in one sentence, and the moments that led there, oldest first."""
+    """A question, its answer in one sentence, and the moments that led there, oldest first.
+
+    `event` is what the question is about, or None if that is how a server stands.
+    """
 
     question: Phrase
     says: Phrase
     moments: Sequence[Moment]
+    event: Event | None = None
 
 
 def select_moments(moments: Iterable[Moment]) -> list[Moment]:

@@ -20,7 +20,7 @@ class Questions(Texts):
     unanswered = Text("Why did {request} get no answer?")
     request_refused = Text("Why did {server} refuse {request}?")
     stale = Text("Why did {client} read an old value?")
-    lost = Text("Why was the message lost?")
+    lost = Text("Why was a message from {source} to {target} lost?")
 
 
 class Answers(Texts):
@@ -91,3 +91,13 @@ class Moments(Texts):
     stored = Text("The logs of {servers} have {entry}.")
     elected_without = Text("{leader}, which lacks {entry}, was elected.")
     replaced = Text("{server} replaced its entry at index {index} with {leader}'s.")
+
+
+class Alternatives(Texts):
+    """What becomes of the subject of a question in a run without one action."""
+
+    happens = Text("Without that action, it happens anyway, at {time}: {event}")
+    does_not_happen = Text("Without that action, this has not happened by {time}: {event}")
+    still_so = Text("Without that action, this is still so at {time}: {says}")
+    not_so = Text("Without that action, this is not so at {time}: {says}")
+    impossible = Text("{outcome} These later actions were no longer possible: {actions}.")

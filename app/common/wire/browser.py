@@ -154,6 +154,20 @@ class Explain(BrowserFrame):
     server: str | None = Field(None, pattern=r"^S[1-9]$", description=FieldValues.server())
 
 
+class WhatIf(BrowserFrame):
+    """Repeat a branch without the action at the position `action`, on a new branch that becomes the active one.
+
+    The action must be among the moments of the answer to `explain` with the same `position` and `server`.
+    """
+
+    type: Literal["what_if"]
+    request: Request
+    branch: BranchId
+    position: Position
+    server: str | None = Field(None, pattern=r"^S[1-9]$", description=FieldValues.server())
+    action: Position
+
+
 class Diagnose(BrowserFrame):
     """Ask why there is no leader at a position, or why no write can commit."""
 
@@ -216,6 +230,7 @@ AnyBrowserFrame: TypeAlias = (
     | Seek
     | Resume
     | Explain
+    | WhatIf
     | Diagnose
     | Answer
     | FindBreak

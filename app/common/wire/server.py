@@ -329,11 +329,12 @@ class CauseMoment(Document):
 
 
 class CauseAnswer(Document):
-    """A question about a step or a server, its answer in one sentence, and the moments that led there."""
+    """A question about a step or about `server`, its answer in one sentence, and the moments that led there."""
 
     question: str
     says: str
     moments: list[CauseMoment]
+    server: str | None
 
 
 class Why(ServerFrame):
@@ -357,6 +358,16 @@ class Why(ServerFrame):
     played: Played | None = None
     arrivals: list[Arrival] | None = None
     answer: CauseAnswer | None = None
+
+
+class Alternative(ServerFrame):
+    """The reply to `what_if`: what has become of the question's subject on the new `branch`."""
+
+    type: Literal["alternative"] = "alternative"
+    request: int
+    branch: str
+    original: str
+    says: str
 
 
 class Goal(Document):
@@ -638,6 +649,7 @@ AnyServerFrame: TypeAlias = (
     | Refused
     | Error
     | Why
+    | Alternative
     | Diagnosis
     | Goals
     | Question

@@ -25,10 +25,12 @@ from app.common.wire.browser import (
     Seek,
     SelectBranch,
     StepOn,
+    WhatIf,
 )
 from app.common.wire.schema import frame_type
-from app.common.wire.server import Accepted, Refused, ServerFrame
+from app.common.wire.server import Accepted, Alternative, Refused, ServerFrame
 from app.lab.live import branching
+from app.lab.live.alternatives import offers_answers, play_without
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
@@ -57,7 +59,18 @@ EXAMPLE: Final = "example "
 """The prefix with which *Show how* asks for the lab's moves, and their author in the trace."""
 WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose)
 Asking: TypeAlias = (
-    Intervene | Act | RestartStep | StepOn | NextInteresting | Fork | Seek | Explain | Diagnose | Answer | FindBreak
+    Intervene
+    | Act
+    | RestartStep
+    | StepOn
+    | NextInteresting
+    | Fork
+    | Seek
+    | Explain
+    | WhatIf
+    | Diagnose
+    | Answer
+    | FindBreak
 )
 
 
@@ -117,6 +130,8 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
             return seek(room, frame)
         case Explain():
             return explain_step(room, viewer, frame)
+        case WhatIf():
+            return await what_if(room, viewer, frame)
         case Diagnose():
             return await diagnose(room, viewer, frame)
         case Answer():
@@ -357,10 +372,21 @@ def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
     check_position(branch, frame.position)
     wrong_answers = room.broadcast.stream(branch.id).status.at(frame.position).wrong_answers
     why = explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words, wrong_answers)
-    if room.guide is not None or room.standing is not None:
+    if not offers_answers(room):
         return why
     answer = answer_document(room.session, branch, frame.position, frame.server, viewer.words)
     return why.model_copy(update={"answer": answer})
+
+
+async def what_if(room: Room, viewer: Viewer, frame: WhatIf) -> ServerFrame:
+    """Pause playback, and repeat a branch without one action."""
+    _check_rate(room, viewer)
+    room.clock.pause()
+    async with room.writing():
+        branch = room.broadcast.stream(frame.branch).branch
+        check_position(branch, frame.position)
+        says = viewer.words(await play_without(room, branch, frame))
+        return Alternative(request=frame.request, branch=room.branch.id, original=branch.id, says=says)
 
 
 async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:

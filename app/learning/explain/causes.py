@@ -19,7 +19,7 @@ def answer_document(
     if answer is None:
         return None
     moments = [_moment_document(moment, t) for moment in answer.moments]
-    return CauseAnswer(question=t(answer.question), says=t(answer.says), moments=moments)
+    return CauseAnswer(question=t(answer.question), says=t(answer.says), moments=moments, server=server)
 
 
 def _moment_document(moment: Moment, t: Words) -> CauseMoment:

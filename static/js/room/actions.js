@@ -24,7 +24,7 @@ import {
 } from "./actions/page.js";
 import { intervene } from "./actions/interventions.js";
 import { hold, interesting, pause, play, seek, seekTime, setSpeed, showCause, step } from "./actions/playback.js";
-import { explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
+import { explain, findBreak, fork, switchBranch, watchHarm, whatIf } from "./actions/requests.js";
 
 const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
 /** These actions open panels that no single server could see. */
@@ -106,6 +106,7 @@ export function createSend(lab) {
     viewpoint: ({ server }) => showViewpoint(lab, server),
     compare: ({ branch }) => compare(lab, branch),
     explain: ({ position, server }) => explain(lab, position, server),
+    what_if: ({ action }) => whatIf(lab, action),
     open_diagnosis: () => {
       if (uiState.role === "control") pause(lab);
       openSide(lab, "diagnosis");

@@ -6,6 +6,7 @@
 import { isBeginner } from "./actions/lesson.js";
 import { continueIntervention, reportFailure, UNDO } from "./actions/interventions.js";
 import { adoptPace } from "./actions/playback.js";
+import { sync } from "./actions/requests.js";
 import { precedes, withAct } from "./acted.js";
 import { ask, REFUSAL, VIOLATION, WAIT } from "./lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
@@ -358,6 +359,12 @@ export function createReceive(lab) {
     },
     error: (frame) => error(lab, frame),
     why: (frame) => void (uiState.why = frame),
+    alternative: ({ original, says }) => {
+      lab.notify({ says, stays: true });
+      // The new branch arrives after this reply.
+      lab.deferred.push({ type: "live" }, { type: "compare", branch: original });
+      sync(lab);
+    },
     diagnosis: (frame) => void (uiState.diagnosis = { ...frame, drawn: frame.attempts.length - 1 }),
     goals: (frame) => {
       uiState.goals = frame.goals;

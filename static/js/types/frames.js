@@ -322,11 +322,12 @@
  */
 
 /**
- * A question about a step or a server, its answer in one sentence, and the moments that led there.
+ * A question about a step or about `server`, its answer in one sentence, and the moments that led there.
  * @typedef {object} CauseAnswer
  * @property {string} question
  * @property {string} says
  * @property {CauseMoment[]} moments
+ * @property {string|null} server
  */
 
 /**
@@ -349,6 +350,15 @@
  * @property {Arrival[]|null} arrivals
  * @property {CauseAnswer|null} answer
  * @property {boolean} [bare] the verdicts are omitted, as for most events of a long recording
+ */
+
+/**
+ * The reply to `what_if`: what has become of the question's subject on the new `branch`.
+ * @typedef {object} Alternative
+ * @property {number} request
+ * @property {string} branch
+ * @property {string} original
+ * @property {string} says
  */
 
 /**
@@ -622,6 +632,7 @@
  *   ({type: "refused"} & Refused) |
  *   ({type: "error"} & Error) |
  *   ({type: "why"} & Why) |
+ *   ({type: "alternative"} & Alternative) |
  *   ({type: "diagnosis"} & Diagnosis) |
  *   ({type: "goals"} & Goals) |
  *   ({type: "question"} & Question) |
@@ -632,7 +643,7 @@
  */
 
 /** The types of the frames that the server sends. */
-export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "diagnosis", "goals", "question", "viewers", "heartbeat", "search"]);
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "alternative", "diagnosis", "goals", "question", "viewers", "heartbeat", "search"]);
 
 /**
  * A frame from the browser, before the socket adds `request`.
@@ -650,6 +661,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "seek", branch: string, position: number} |
  *   {type: "resume", branch: string, position: number} |
  *   {type: "explain", branch: string, position: number, server: string|null} |
+ *   {type: "what_if", branch: string, position: number, server: string|null, action: number} |
  *   {type: "diagnose", branch: string, position: number} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |
@@ -659,7 +671,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  */
 
 /** The types of the frames that need a `request` number, which the reply repeats. */
-export const NUMBERED = new Set(["intervene", "act", "restart_step", "step", "next_interesting", "fork", "seek", "explain", "diagnose", "answer", "find_break", "sync"]);
+export const NUMBERED = new Set(["intervene", "act", "restart_step", "step", "next_interesting", "fork", "seek", "explain", "what_if", "diagnose", "answer", "find_break", "sync"]);
 
 /** The verbs of Raft script that disturb no lesson and need no undo. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);

@@ -254,7 +254,7 @@
  *   {type: "sound", on: boolean} | {type: "motion", calm: boolean} | {type: "toast", says: string, at?: Anchor} |
  *   {type: "client", client: string} | {type: "panel", panel: Panel} | {type: "rail", side: "lesson"|"inspector"} |
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
- *   {type: "show_cause", figure: import("./frames.js").StepFigure|null} |
+ *   {type: "show_cause", figure: import("./frames.js").StepFigure|null} | {type: "what_if", action: number} |
  *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
  *   {type: "watch_again", from: number, to: number} |
  *   {type: "watch_harm", variant: string} | {type: "play_branch", branch: string, position: number} |

@@ -16,7 +16,7 @@ def ask_why(page, server, case):
     lab = Lab(page).enter(server.url, (CASES / case).read_text())
     page.get_by_role("button", name="Why?", exact=True).click()
     why = lab.inspector.get_by_role("tabpanel", name="Why")
-    return lab, why, why.get_by_role("list", name="What led here").get_by_role("button")
+    return lab, why, why.get_by_role("list", name="What led here").locator("button[aria-pressed]")
 
 
 def test_each_moment_of_an_answer_is_a_figure_and_the_learner_can_go_back(page, server):
@@ -54,3 +54,11 @@ def test_a_figure_ends_when_the_learner_does_something_else(page, server):
     lab.logs.get_by_role("rowheader", name=re.compile("^S2, ")).click()
     expect(note).to_have_count(0)
     expect(why.get_by_role("heading", level=2)).to_contain_text("S2")
+
+
+def test_what_if_repeats_the_run_without_the_action_and_compares_the_two(page, server):
+    lab, why, _ = ask_why(page, server, "discarded.raft")
+    why.get_by_role("button", name="What if I had not?").first.click()
+    expect(lab.notices).to_contain_text("Without that action, this has not happened by")
+    expect(lab.inspector.get_by_role("tabpanel", name="Compare").get_by_role("table")).to_be_visible()
+    assert violations(page) == []

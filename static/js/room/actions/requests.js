@@ -17,6 +17,24 @@ export function explain(lab, position, server) {
 }
 
 /**
+ * Repeat the run without one of the actions that the current answer names.
+ * @param {Lab} lab
+ * @param {number} action its position
+ */
+export function whatIf(lab, action) {
+  const { why } = lab.uiState;
+  if (!why || !mayAct(lab)) return;
+  lab.uiState.cause = null;
+  sendOrNotify(lab, {
+    type: "what_if",
+    branch: why.branch,
+    position: why.position,
+    server: why.answer?.server,
+    action,
+  });
+}
+
+/**
  * @param {Lab} lab
  * @param {string} branch
  */

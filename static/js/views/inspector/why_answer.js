@@ -39,12 +39,15 @@ export function drawAnswer({ question, says, moments }, vm, send) {
     const figure = figureOf(moment, vm.branch);
     const isShown = JSON.stringify(figure) === JSON.stringify(vm.cause);
     const show = () => send({ type: "show_cause", figure });
+    const whatIf = () => send({ type: "what_if", action: moment.position });
     return html`
       <li data-kind="${moment.kind}">
-        <button type="button" aria-pressed="${String(isShown)}" @click="${isShown ? close : show}">
+        <button type="button" class="moment" aria-pressed="${String(isShown)}" @click="${isShown ? close : show}">
           <span class="moment-says">${unbroken(moment.says)}</span>
           <span class="num faint">${t("{seconds} s", { seconds: seconds(moment.time_us) })}</span>
         </button>
+        ${moment.directive !== "" && vm.role === "control" &&
+          html`<button type="button" class="what-if" @click="${whatIf}">${t("What if I had not?")}</button>`}
       </li>
     `;
   });

@@ -14,7 +14,7 @@ from raft_core.causes.elections import (
 )
 from raft_core.causes.entries import explain_commit, explain_deletion, explain_snapshot, trace_lack
 from raft_core.causes.faults import explain_loss, find_missing_majority, find_obstacles, find_stop, find_stopped_disk
-from raft_core.causes.history import History, Reign, find_event, leads
+from raft_core.causes.history import History, Reign, SearchLimitError, find_event, leads
 from raft_core.causes.model import Answer, select_moments
 from raft_core.causes.moments import evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
@@ -48,16 +48,23 @@ SUBJECTS: Final[tuple[type[Event], ...]] = (
 def ask_why(session: Session, branch: Branch, position: int, server: ServerId = NOBODY) -> Answer | None:
     """Explain the most important thing that happened at a position, or else how `server` stands there.
 
-    Return None if nothing but routine happened, or if the servers do not run the built-in protocol.
+    Return None if nothing but routine happened, if the servers do not run the built-in protocol, or if the cause lies
+    behind hundreds of similar actions.
     """
     if session.timeline.start.external is not None:
         return None
-    history = History(session, branch, position)
-    for event in _list_subjects(history.step(position), server) if position else ():
-        if answer := _explain_event(history, event):
-            return replace(answer, moments=select_moments(answer.moments), event=event)
-    answer = _explain_server(history, server) if server != NOBODY else None
+    try:
+        answer = _explain(History(session, branch, position), server)
+    except SearchLimitError:
+        return None
     return answer and replace(answer, moments=select_moments(answer.moments))
+
+
+def _explain(history: History, server: ServerId) -> Answer | None:
+    for event in _list_subjects(history.step(history.position), server) if history.position else ():
+        if answer := _explain_event(history, event):
+            return replace(answer, event=event)
+    return _explain_server(history, server) if server != NOBODY else None
 
 
 def _list_subjects(step: Step, server: ServerId) -> list[Event]:

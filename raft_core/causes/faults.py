@@ -39,8 +39,11 @@ def find_obstacles(history: History, source: ServerId, target: ServerId, first: 
 
     A fault of the link or of the target counts only if a message ran into it.
     """
-    during = [record.position for record in history.records if first < record.position <= last]
-    stops = [at for at in during if isinstance(history.step(at).cause.intervention, (Crash, Pause))]
+    stops = [
+        record.position
+        for record in history.records
+        if first < record.position <= last and record.intervention in (Crash(source), Pause(source))
+    ]
     found = [moment for at in (first, *stops) for moment in find_stop(history, source, at)]
     found += _find_losses(history, source, target, first, last)
     found += find_removal(history, source, target, last)
@@ -204,7 +207,7 @@ def _find_delays(history: History, source: ServerId, target: ServerId, position:
         timing = timing_of(each, [server for server in (source, target) if each.servers[server] is not None])
         return timing.longest_silence_us > timing.shortest_timeout_us
 
-    if not is_late(world):
+    if world.servers[target] is None or not is_late(world):
         return []
     timing = timing_of(world, (source, target))
     says = Moments.too_slow(

@@ -14,8 +14,9 @@ from raft_core.ids import NOBODY, ServerId
 from raft_core.node import Node
 from raft_core.role import LEADER
 from raft_core.session import Session
-from raft_core.sim.intervention import Intervention
+from raft_core.sim.intervention import Intervention, Wipe
 from raft_core.sim.step import Step
+from raft_core.sim.step_history import BLOCK
 from raft_core.sim.timeline import KEEP_EVERY, Branch
 from raft_core.sim.world import World
 
@@ -25,6 +26,12 @@ E = TypeVar("E", bound=Event)
 
 MAX_STEPS_READ: Final = 256
 """The length of a stretch, which covers an election timeout among nine servers."""
+MAX_LOOKUPS: Final = 200
+"""The number of worlds and stretches of old steps that one answer may need, each of which can take a millisecond."""
+
+
+class SearchLimitError(Exception):
+    """The search for a cause would keep other rooms waiting."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -38,21 +45,34 @@ class Reign:
 
 
 class History:
-    """A branch up to a position."""
+    """A branch up to a position. Its methods raise SearchLimitError once they have looked up too much."""
 
     def __init__(self, session: Session, branch: Branch, position: int) -> None:
-        self._timeline, self._branch, self._checks = session.timeline, branch, session.checks(branch)
+        self._timeline, self._branch = session.timeline, branch
+        self._leaders = session.checks(branch).leaders
+        self._worlds: dict[int, World] = {}
+        self._steps: dict[int, Step] = {}
+        self._lookups = 0
         self.position = position
         self.records = [record for record in self._timeline.recorded(branch) if record.position <= position]
-        self.world: Callable[[int], World] = cache(lambda at: self._timeline.world(branch, at))
         self.reign: Callable[[int], Reign | None] = cache(self._find_reign)
+
+    def world(self, position: int) -> World:
+        """Return the world at a position."""
+        if position not in self._worlds:
+            self._count_lookup()
+            self._worlds[position] = self._timeline.world(self._branch, position)
+        return self._worlds[position]
 
     def step(self, position: int) -> Step:
         """Return the step that led to a position above 0."""
-        step = self._timeline.step(self._branch, position)
-        if step is None:
-            raise IndexError("no step leads to position 0")
-        return step
+        if position not in self._steps:
+            if position - 1 not in self._steps or position % BLOCK == 0:
+                self._count_lookup()
+            if (step := self._timeline.step(self._branch, position)) is None:
+                raise IndexError("no step leads to position 0")
+            self._steps[position] = step
+        return self._steps[position]
 
     def node(self, server: ServerId, position: int) -> Node:
         """Return a server's state at a position."""
@@ -84,18 +104,21 @@ class History:
 
     def newest_reign(self, position: int) -> Reign | None:
         """Return the reign of the latest term that had a leader by a position."""
-        for term in range(_max_term(self.world(position)), 0, -1):
-            if (reign := self.reign(term)) and reign.elected <= position:
+        latest = max(server.node.current_term for server in self.world(position).members())
+        for term in sorted(self._leaders, reverse=True):
+            if term <= latest and (reign := self.reign(term)) and reign.elected <= position:
                 return reign
         return None
 
     def next_reign(self, term: int) -> Reign | None:
         """Return the reign of the first later term that has a leader."""
-        return next(filter(None, map(self.reign, range(term + 1, _max_term(self.world(self.position)) + 1))), None)
+        return next(filter(None, (self.reign(later) for later in sorted(self._leaders) if later > term)), None)
 
     def find_candidate(self, server: ServerId, term: int, position: int) -> tuple[ServerId, int]:
         """Return whose election first took a server above a term, and its position. The result may be NOBODY."""
-        while position := self.find_start(_is_above(server, term), position):
+        while _is_above(server, term)(self.world(position)):
+            if not (position := self.find_start(_is_above(server, term), position)):
+                break
             step = self.step(position)
             if find_event(step, ElectionStarted, server):
                 return server, position
@@ -104,18 +127,32 @@ class History:
             server, position = step.cause.flight.message.source, step.cause.flight.sent_at_position
         return NOBODY, position
 
+    def _count_lookup(self) -> None:
+        self._lookups += 1
+        if self._lookups > MAX_LOOKUPS:
+            raise SearchLimitError
+
     def _find_reign(self, term: int) -> Reign | None:
-        leader = self._checks.leader_of(term)
-        if leader == NOBODY or not _is_above(leader, term - 1)(self.world(self.position)):
+        leader = self._leaders.get(term, NOBODY)
+        if leader == NOBODY:
             return None
-        stood = self.find_start(_is_above(leader, term - 1), self.position)
-        wins = (step.position for step in self.steps(stood, self.position) if find_event(step, BecameLeader, leader))
+        # A server's term only grows, until it loses its disk.
+        wipes = [record.position for record in self.records if record.intervention == Wipe(leader)]
+        lives = zip([0, *wipes], [*(wipe - 1 for wipe in wipes), self.position], strict=True)
+        reigns = (self._find_reign_between(leader, term, first, last) for first, last in lives)
+        return next(filter(None, reigns), None)
+
+    def _find_reign_between(self, leader: ServerId, term: int, first: int, last: int) -> Reign | None:
+        if not _is_above(leader, term - 1)(self.world(last)):
+            return None
+        stood = self.find_start(_is_above(leader, term - 1), last, first)
+        wins = (step.position for step in self.steps(stood, last) if find_event(step, BecameLeader, leader))
         elected = stood if leads(self.world(stood), leader, term) else next(wins, None)
         if elected is None or not leads(self.world(elected), leader, term):
             return None
-        if leads(self.world(self.position), leader, term):
+        if leads(self.world(last), leader, term):
             return Reign(leader, term, elected, None)
-        ended = self.find_start(lambda world: not leads(world, leader, term), self.position, elected)
+        ended = self.find_start(lambda world: not leads(world, leader, term), last, elected)
         return Reign(leader, term, elected, ended)
 
 
@@ -133,7 +170,3 @@ def leads(world: World, server: ServerId, term: int) -> bool:
 
 def _is_above(server: ServerId, term: int) -> Condition:
     return lambda world: (found := world.servers[server]) is not None and found.node.current_term > term
-
-
-def _max_term(world: World) -> int:
-    return max(server.node.current_term for server in world.members())

@@ -236,8 +236,12 @@ class Checks:
 
     def leader_of(self, term: int) -> ServerId:
         """Return the first server that was elected in a term, or NOBODY."""
-        safety = next(checker for checker in self._checkers if isinstance(checker, ElectionSafety))
-        return safety.leader_of.get(term, NOBODY)
+        return self.leaders.get(term, NOBODY)
+
+    @property
+    def leaders(self) -> dict[int, ServerId]:
+        """The first server that was elected in each term that has had a leader."""
+        return next(checker for checker in self._checkers if isinstance(checker, ElectionSafety)).leader_of
 
     @property
     def history(self) -> list[Call]:

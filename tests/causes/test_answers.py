@@ -109,3 +109,26 @@ def test_the_command_refuses_a_number_outside_the_run(capsys, event):
     printed = capsys.readouterr()
     assert not printed.out
     assert f"has no event {event}: its events are 1 to 30" in printed.err
+
+
+def test_a_huge_term_takes_no_longer():
+    session = play("cluster S1 S2 S3; server S1 term=999999999; run 1s; timeout S2; timeout S3; run 1s")
+    assert any("lead" in answer.question for _, answer in list_answers(session))
+
+
+def test_the_search_gives_up_behind_hundreds_of_similar_actions():
+    def ask_after(repeats):
+        session = play(
+            f"{LED}; set pre_vote=on; cut S1-S3; client c1 put x 1; run 1s" + "; cut S2>S1; heal S1-S2" * repeats
+        )
+        session.intervene(session.main, parse_directive("isolate S2"))
+        return ask_why(session, session.main, session.main.last_position, 3)
+
+    assert ask_after(5).moments[0].directive == "cut S1-S3"
+    assert ask_after(300) is None
+
+
+def test_a_leader_is_remembered_after_it_has_lost_its_disk():
+    session = play(f"{LED}; crash S1; wipe S1; restart S1; run 1s")
+    answer = ask_why(session, session.main, last_position_of(session, ElectionStarted))
+    assert answer.moments[0].directive == "crash S1"

@@ -47,7 +47,7 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "rename_branch", "branch": "A", "name": "PreVote on"},
     {"type": "seek", "request": 4, "branch": "main", "position": 0},
     {"type": "resume", "branch": "main", "position": 412},
-    {"type": "what_if", "request": 5, "branch": "main", "position": 3, "action": 1},
+    {"type": "what_if", "request": 5, "branch": "main", "position": 3, "server": None, "action": 1},
     {"type": "diagnose", "request": 5, "branch": "main", "position": 3},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, "server": None},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, "server": "S4"},

@@ -29,7 +29,7 @@ export function whatIf(lab, action) {
     type: "what_if",
     branch: why.branch,
     position: why.position,
-    server: why.answer?.server,
+    server: why.answer?.server ?? null,
     action,
   });
 }

@@ -14,7 +14,7 @@ from raft_core.causes.elections import (
 )
 from raft_core.causes.entries import explain_commit, explain_deletion, explain_snapshot, trace_lack
 from raft_core.causes.faults import explain_loss, find_missing_majority, find_obstacles, find_stop, find_stopped_disk
-from raft_core.causes.history import History, Reign, SearchLimitError, find_event, leads
+from raft_core.causes.history import History, LeaderPeriod, SearchLimitError, find_event, leads
 from raft_core.causes.model import Answer, select_moments
 from raft_core.causes.moments import evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
@@ -46,7 +46,7 @@ SUBJECTS: Final[tuple[type[Event], ...]] = (
 
 
 def ask_why(session: Session, branch: Branch, position: int, server: ServerId = NOBODY) -> Answer | None:
-    """Explain the most important thing that happened at a position, or else how `server` stands there.
+    """Explain the most important thing that happened at a position, or else the state of `server` there.
 
     Return None if nothing but routine happened, if the servers do not run the built-in protocol, or if the cause lies
     behind hundreds of similar actions.
@@ -80,8 +80,8 @@ def _explain_event(history: History, event: Event) -> Answer | None:
             return explain_deletion(history, event)
         case happened.SnapshotInstalled():
             return explain_snapshot(history, event)
-        case happened.BecameLeader() if (reign := history.reign(event.term)) and reign.leader == event.server:
-            return _explain_victory(history, reign)
+        case happened.BecameLeader() if (period := history.period_of(event.term)) and period.leader == event.server:
+            return _explain_victory(history, period)
         case happened.SteppedDown():
             return _explain_step_down(history, event.server)
         case happened.ElectionStarted():
@@ -113,10 +113,10 @@ def _explain_server(history: History, server: ServerId) -> Answer | None:
     if not world.server(server).up:
         return None
     if node.role.kind == LEADER:
-        reign = history.reign(node.current_term)
-        if reign is None or reign.leader != server:
+        period = history.period_of(node.current_term)
+        if period is None or period.leader != server:
             return None
-        return _explain_victory(history, reign) if leaders[0].id == server else _explain_old_leader(history, reign)
+        return _explain_victory(history, period) if leaders[0].id == server else _explain_old_leader(history, period)
     if node.role.kind != FOLLOWER and (faults := find_missing_majority(history, server, position)):
         asks = moment_at(history, position, Moments.still_asks(name), server)
         return Answer(Questions.not_won(name), Answers.no_majority(name), [*faults, asks])
@@ -126,18 +126,18 @@ def _explain_server(history: History, server: ServerId) -> Answer | None:
     return None
 
 
-def _explain_victory(history: History, reign: Reign) -> Answer:
-    name = server_name(reign.leader)
-    won = find_event(history.step(reign.elected), happened.BecameLeader) if reign.elected else None
+def _explain_victory(history: History, period: LeaderPeriod) -> Answer:
+    name = server_name(period.leader)
+    won = find_event(history.step(period.elected), happened.BecameLeader) if period.elected else None
     says = Answers.voted_for(servers=server_names(won.votes), server=name) if won else Moments.set_up()
-    return Answer(Questions.leads(name), says, [*trace_victory(history, reign), victory_of(history, reign)])
+    return Answer(Questions.leads(name), says, [*trace_victory(history, period), victory_of(history, period)])
 
 
-def _explain_old_leader(history: History, reign: Reign) -> Answer | None:
-    if (newest := history.newest_reign(history.position)) is None or newest.term == reign.term:
+def _explain_old_leader(history: History, period: LeaderPeriod) -> Answer | None:
+    if (newest := history.newest_period(history.position)) is None or newest.term == period.term:
         return None
-    name, successor = server_name(reign.leader), server_name(newest.leader)
-    moments = find_obstacles(history, newest.leader, reign.leader, newest.elected, history.position)
+    name, successor = server_name(period.leader), server_name(newest.leader)
+    moments = find_obstacles(history, newest.leader, period.leader, newest.elected, history.position)
     says = Answers.unaware(server=name, leader=successor, term=newest.term)
     return Answer(
         Questions.still_leads(name), says, [*(moments or trace_victory(history, newest)), victory_of(history, newest)]
@@ -147,12 +147,12 @@ def _explain_old_leader(history: History, reign: Reign) -> Answer | None:
 def _explain_step_down(history: History, server: ServerId) -> Answer | None:
     """Explain why a leader has stepped down. A candidate that does so is routine."""
     position = history.position
-    reign = history.reign(history.node(server, position - 1).current_term)
-    if reign is None or (reign.leader, reign.ended) != (server, position):
+    period = history.period_of(history.node(server, position - 1).current_term)
+    if period is None or (period.leader, period.ended) != (server, position):
         return None
-    moments = trace_end(history, reign, position)
+    moments = trace_end(history, period, position)
     node, says = history.node(server, position), moments[-1].says
-    if node.current_term > reign.term:
+    if node.current_term > period.term:
         says = Answers.newer_term(server=node.name, term=node.current_term)
     elif says.values.get("reason") == Because.no_quorum_heard():
         says = Answers.no_quorum_heard(node.name)
@@ -186,7 +186,7 @@ def _explain_request(history: History, event: happened.ClientCompleted) -> Answe
     """Explain a request that was refused, got no answer, or read an old value."""
     position, server = history.position, event.server
     operation = history.world(position).clients[event.client].recent[0]
-    newest = history.newest_reign(position)
+    newest = history.newest_period(position)
     if server == NOBODY or history.world(position).servers[server] is None:
         return None
     name, words = server_name(server), operation.command.words

@@ -9,7 +9,7 @@ from raft_core.causes.faults import (
     find_removal,
     find_unanswered,
 )
-from raft_core.causes.history import History, Reign, find_event
+from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Moment
 from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments
@@ -63,24 +63,24 @@ def trace_term(history: History, server: ServerId, term: int, position: int, dep
     return [action_at(history, stood, server) if is_given else evidence_ends(history, stood, server)]
 
 
-def trace_victory(history: History, reign: Reign, depth: int = 0) -> list[Moment]:
+def trace_victory(history: History, period: LeaderPeriod, depth: int = 0) -> list[Moment]:
     """Return the moments before a leader won its election."""
-    return trace_term(history, reign.leader, reign.term - 1, reign.elected, depth)
+    return trace_term(history, period.leader, period.term - 1, period.elected, depth)
 
 
-def trace_end(history: History, reign: Reign, position: int, depth: int = 0) -> list[Moment]:
-    """Return the moments up to and including the end of a reign, which is at `position`."""
-    step, leader = history.step(position), reign.leader
+def trace_end(history: History, period: LeaderPeriod, position: int, depth: int = 0) -> list[Moment]:
+    """Return the moments up to and including the end of a leader's period, which is at `position`."""
+    step, leader = history.step(position), period.leader
     event = find_event(step, SteppedDown, leader)
     if event is None or event.reason == Because.forced():
         is_by_hand = step.cause.intervention is not None
         return [action_at(history, position, leader) if is_by_hand else evidence_ends(history, position, leader)]
     if event.reason == Because.no_quorum_heard():
         began_us = step.time_us - history.world(position).settings.election_timeout[1]
-        began = history.find_start(lambda world: world.time_us >= began_us, position, reign.elected)
+        began = history.find_start(lambda world: world.time_us >= began_us, position, period.elected)
         causes = find_unanswered(history, leader, began, position - 1)
-    elif history.node(leader, position).current_term > reign.term:
-        causes = trace_term(history, leader, reign.term, position, depth)
+    elif history.node(leader, position).current_term > period.term:
+        causes = trace_term(history, leader, period.term, position, depth)
         if (flight := step.cause.flight) is not None:
             since = max(moment.position for moment in causes)
             causes += find_heal(history, flight.message.source, leader, since, position)
@@ -104,7 +104,7 @@ def _trace_timeout(
     history: History, server: ServerId, armed: int, position: int, depth: int
 ) -> tuple[Phrase, list[Moment]]:
     """Return why no heartbeat restarted a server's election timer between two positions."""
-    node, newest = history.node(server, position - 1), history.newest_reign(position)
+    node, newest = history.node(server, position - 1), history.newest_period(position)
     if newest is None:
         drawn = moment_at(history, armed, Moments.drew_timeout(node.name), server, kind="draw")
         failures = _trace_failures(history, server, 0, armed, position)
@@ -114,7 +114,7 @@ def _trace_timeout(
         says = Answers.heartbeat_on_its_way(leader=server_name(newest.leader), server=node.name)
         return says, [*trace_victory(history, newest, depth + 1), victory_of(history, newest)]
     moments = _trace_silence(history, newest, server, armed, position, depth)
-    followed = history.reign(node.current_term)
+    followed = history.period_of(node.current_term)
     if followed and followed.term < newest.term and followed.leader != server:
         moments += _trace_silence(history, followed, server, armed, position, depth)
     moments += _trace_failures(history, server, newest.term, armed, position)
@@ -128,24 +128,24 @@ def _trace_timeout(
 
 
 def _trace_silence(
-    history: History, reign: Reign, server: ServerId, armed: int, position: int, depth: int
+    history: History, period: LeaderPeriod, server: ServerId, armed: int, position: int, depth: int
 ) -> list[Moment]:
     """Return why one leader's heartbeats did not reach a server, or were not accepted."""
-    ended = reign.ended if reign.ended is not None and reign.ended < position else None
-    first, last = max(armed, reign.elected), (ended or position) - 1
-    has_overlap = first <= last and reign.leader != server
-    obstacles = find_obstacles(history, reign.leader, server, first, last) if has_overlap else []
+    ended = period.ended if period.ended is not None and period.ended < position else None
+    first, last = max(armed, period.elected), (ended or position) - 1
+    has_overlap = first <= last and period.leader != server
+    obstacles = find_obstacles(history, period.leader, server, first, last) if has_overlap else []
     if obstacles:
-        names = {"leader": server_name(reign.leader), "server": server_name(server)}
-        is_outsider = server not in history.node(reign.leader, last).configuration.members
+        names = {"leader": server_name(period.leader), "server": server_name(server)}
+        is_outsider = server not in history.node(period.leader, last).configuration.members
         says = Moments.sends_nothing(**names) if is_outsider else Moments.unheard(**names)
         is_crash = ended is not None and history.step(ended).cause.intervention is not None
-        end = trace_end(history, reign, ended, depth) if ended is not None and is_crash else []
-        return [*obstacles, *end, moment_at(history, last, says, reign.leader, server)]
+        end = trace_end(history, period, ended, depth) if ended is not None and is_crash else []
+        return [*obstacles, *end, moment_at(history, last, says, period.leader, server)]
     if ended is not None:
-        return trace_end(history, reign, ended, depth + 1)
-    is_ahead = history.node(server, position - 1).current_term > reign.term
-    return trace_term(history, server, reign.term, position - 1, depth) if is_ahead else []
+        return trace_end(history, period, ended, depth + 1)
+    is_ahead = history.node(server, position - 1).current_term > period.term
+    return trace_term(history, server, period.term, position - 1, depth) if is_ahead else []
 
 
 def _trace_failures(history: History, server: ServerId, led_term: int, armed: int, position: int) -> list[Moment]:

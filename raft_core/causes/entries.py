@@ -2,7 +2,7 @@
 
 from raft_core.causes.elections import trace_end, trace_variant, trace_victory
 from raft_core.causes.faults import find_heal, find_obstacles
-from raft_core.causes.history import History, Reign, find_event
+from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
@@ -96,30 +96,30 @@ def explain_commit(history: History, event: CommitAdvanced) -> Answer:
     return Answer(Questions.committed(entry), Answers.enough_copies(server_name(leader)), moments)
 
 
-def _trace_append(history: History, reign: Reign, index: int) -> list[Moment]:
+def _trace_append(history: History, period: LeaderPeriod, index: int) -> list[Moment]:
     """Return the request or the election because of which a leader appended an entry."""
-    appended = _find_append(history, reign, index)
-    log = history.node(reign.leader, appended).log
-    says = Moments.appended(leader=server_name(reign.leader), entry=name_entry(log, index))
-    last = moment_at(history, appended, says, reign.leader, index=index)
-    if appended == reign.elected:
-        return [*trace_victory(history, reign), last]
+    appended = _find_append(history, period, index)
+    log = history.node(period.leader, appended).log
+    says = Moments.appended(leader=server_name(period.leader), entry=name_entry(log, index))
+    last = moment_at(history, appended, says, period.leader, index=index)
+    if appended == period.elected:
+        return [*trace_victory(history, period), last]
     data = log.entry(index).data if index > log.base_index else None
     for record in reversed(history.records):
         action = record.intervention
         is_request = isinstance(action, InvokeClient) and isinstance(data, Command) and action.client == data.client_id
         is_change = isinstance(action, ChangeMembership) and not isinstance(data, Command)
         if record.position <= appended and (is_request or is_change):
-            return [action_at(history, record.position, reign.leader), last]
-    return [moment_at(history, appended, Moments.background_write(), reign.leader, kind="setting"), last]
+            return [action_at(history, record.position, period.leader), last]
+    return [moment_at(history, appended, Moments.background_write(), period.leader, kind="setting"), last]
 
 
 def _trace_overtaking(history: History, term: int, index: int, entry: str) -> list[Moment]:
     """Return how a leader was elected that lacks an entry."""
     author = _find_author(history, index, term)
-    successor = history.next_reign(term)
+    successor = history.next_period(term)
     while successor and history.node(successor.leader, successor.elected).log.term_at(index) == term:
-        successor = history.next_reign(successor.term)
+        successor = history.next_period(successor.term)
     if author is None or successor is None:
         return [_without_author(history, index, term, history.position - 1)]
     appended = _find_append(history, author, index)
@@ -142,7 +142,9 @@ def _trace_overtaking(history: History, term: int, index: int, entry: str) -> li
     ]
 
 
-def _trace_missed(history: History, author: Reign, server: ServerId, appended: int, position: int) -> list[Moment]:
+def _trace_missed(
+    history: History, author: LeaderPeriod, server: ServerId, appended: int, position: int
+) -> list[Moment]:
     """Return why the entry that a leader appended had not reached a server by a position."""
     ended = author.ended if author.ended is not None and author.ended <= position else None
     last = max(appended, (ended or position + 1) - 1)
@@ -154,12 +156,12 @@ def _trace_missed(history: History, author: Reign, server: ServerId, appended: i
     return [moment_at(history, appended, says, author.leader, server, kind="draw")]
 
 
-def _find_author(history: History, index: int, term: int) -> Reign | None:
-    """Return the reign in which an entry was appended. Under a changed rule, a term can have a second leader."""
-    if (reign := history.reign(term)) is None:
+def _find_author(history: History, index: int, term: int) -> LeaderPeriod | None:
+    """Return the period in which an entry was appended. Under a changed rule, a term can have a second leader."""
+    if (period := history.period_of(term)) is None:
         return None
-    log = history.node(reign.leader, history.position if reign.ended is None else reign.ended - 1).log
-    return reign if index <= log.base_index or log.term_at(index) == term else None
+    log = history.node(period.leader, history.position if period.ended is None else period.ended - 1).log
+    return period if index <= log.base_index or log.term_at(index) == term else None
 
 
 def _without_author(history: History, index: int, term: int, position: int) -> Moment:
@@ -168,11 +170,11 @@ def _without_author(history: History, index: int, term: int, position: int) -> M
     return action_at(history, 0, *holders) if holders else evidence_ends(history, position)
 
 
-def _find_append(history: History, reign: Reign, index: int) -> int:
+def _find_append(history: History, period: LeaderPeriod, index: int) -> int:
     """Return the position at which a leader's log first reached an index."""
-    last = history.position if reign.ended is None else reign.ended - 1
+    last = history.position if period.ended is None else period.ended - 1
     return history.find_start(
-        lambda world: world.server(reign.leader).node.log.last_index >= index, last, reign.elected
+        lambda world: world.server(period.leader).node.log.last_index >= index, last, period.elected
     )
 
 

@@ -35,7 +35,7 @@ class SearchLimitError(Exception):
 
 
 @dataclass(slots=True, frozen=True)
-class Reign:
+class LeaderPeriod:
     """A server's time as the leader of a term. `ended` is the first position at which it no longer leads, if any."""
 
     leader: ServerId
@@ -55,7 +55,7 @@ class History:
         self._lookups = 0
         self.position = position
         self.records = [record for record in self._timeline.recorded(branch) if record.position <= position]
-        self.reign: Callable[[int], Reign | None] = cache(self._find_reign)
+        self.period_of: Callable[[int], LeaderPeriod | None] = cache(self._find_period)
 
     def world(self, position: int) -> World:
         """Return the world at a position."""
@@ -102,17 +102,17 @@ class History:
                 return at
         return 0
 
-    def newest_reign(self, position: int) -> Reign | None:
-        """Return the reign of the latest term that had a leader by a position."""
+    def newest_period(self, position: int) -> LeaderPeriod | None:
+        """Return the period of the latest leader that was elected by a position."""
         latest = max(server.node.current_term for server in self.world(position).members())
         for term in sorted(self._leaders, reverse=True):
-            if term <= latest and (reign := self.reign(term)) and reign.elected <= position:
-                return reign
+            if term <= latest and (period := self.period_of(term)) and period.elected <= position:
+                return period
         return None
 
-    def next_reign(self, term: int) -> Reign | None:
-        """Return the reign of the first later term that has a leader."""
-        return next(filter(None, (self.reign(later) for later in sorted(self._leaders) if later > term)), None)
+    def next_period(self, term: int) -> LeaderPeriod | None:
+        """Return the period of the first leader of a later term."""
+        return next(filter(None, (self.period_of(later) for later in sorted(self._leaders) if later > term)), None)
 
     def find_candidate(self, server: ServerId, term: int, position: int) -> tuple[ServerId, int]:
         """Return whose election first took a server above a term, and its position. The result may be NOBODY."""
@@ -132,17 +132,17 @@ class History:
         if self._lookups > MAX_LOOKUPS:
             raise SearchLimitError
 
-    def _find_reign(self, term: int) -> Reign | None:
+    def _find_period(self, term: int) -> LeaderPeriod | None:
         leader = self._leaders.get(term, NOBODY)
         if leader == NOBODY:
             return None
         # A server's term only grows, until it loses its disk.
         wipes = [record.position for record in self.records if record.intervention == Wipe(leader)]
         lives = zip([0, *wipes], [*(wipe - 1 for wipe in wipes), self.position], strict=True)
-        reigns = (self._find_reign_between(leader, term, first, last) for first, last in lives)
-        return next(filter(None, reigns), None)
+        periods = (self._find_period_between(leader, term, first, last) for first, last in lives)
+        return next(filter(None, periods), None)
 
-    def _find_reign_between(self, leader: ServerId, term: int, first: int, last: int) -> Reign | None:
+    def _find_period_between(self, leader: ServerId, term: int, first: int, last: int) -> LeaderPeriod | None:
         if not _is_above(leader, term - 1)(self.world(last)):
             return None
         stood = self.find_start(_is_above(leader, term - 1), last, first)
@@ -151,9 +151,9 @@ class History:
         if elected is None or not leads(self.world(elected), leader, term):
             return None
         if leads(self.world(last), leader, term):
-            return Reign(leader, term, elected, None)
+            return LeaderPeriod(leader, term, elected, None)
         ended = self.find_start(lambda world: not leads(world, leader, term), last, elected)
-        return Reign(leader, term, elected, ended)
+        return LeaderPeriod(leader, term, elected, ended)
 
 
 def find_event(step: Step, kind: type[E], server: ServerId = NOBODY) -> E | None:

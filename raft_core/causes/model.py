@@ -34,7 +34,7 @@ class Moment:
 class Answer:
     """A question, its answer in one sentence, and the moments that led there, oldest first.
 
-    `event` is what the question is about, or None if that is how a server stands.
+    `event` is what the question is about, or None if it is about the state of a server.
     """
 
     question: Phrase

@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from raft_core.causes.history import History, Reign, find_event
+from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Kind, Moment
 from raft_core.causes.texts import Moments
 from raft_core.descriptions.steps import links_sentence, main_event
@@ -42,10 +42,10 @@ def action_at(history: History, position: int, *servers: ServerId) -> Moment:
     return Moment(position, step.time_us, "action", _describe_action(step), shown, directive=step.cause.directive)
 
 
-def victory_of(history: History, reign: Reign) -> Moment:
+def victory_of(history: History, period: LeaderPeriod) -> Moment:
     """Return the moment at which a leader was elected."""
-    says = Events.leads(server=server_name(reign.leader), term=reign.term)
-    return moment_at(history, reign.elected, says, reign.leader)
+    says = Events.leads(server=server_name(period.leader), term=period.term)
+    return moment_at(history, period.elected, says, period.leader)
 
 
 def evidence_ends(history: History, position: int, *servers: ServerId) -> Moment:

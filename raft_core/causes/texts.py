@@ -94,7 +94,7 @@ class Moments(Texts):
 
 
 class Alternatives(Texts):
-    """What becomes of the subject of a question in a run without one action."""
+    """The results of a run without one action."""
 
     happens = Text("Without that action, it happens anyway, at {time}: {event}")
     does_not_happen = Text("Without that action, this has not happened by {time}: {event}")

@@ -136,9 +136,9 @@ def _trace_silence(
     has_overlap = first <= last and period.leader != server
     obstacles = find_obstacles(history, period.leader, server, first, last) if has_overlap else []
     if obstacles:
-        names = {"leader": server_name(period.leader), "server": server_name(server)}
         is_outsider = server not in history.node(period.leader, last).configuration.members
-        says = Moments.sends_nothing(**names) if is_outsider else Moments.unheard(**names)
+        text = Moments.sends_nothing if is_outsider else Moments.unheard
+        says = text(leader=server_name(period.leader), server=server_name(server))
         is_crash = ended is not None and history.step(ended).cause.intervention is not None
         end = trace_end(history, period, ended, depth) if ended is not None and is_crash else []
         return [*obstacles, *end, moment_at(history, last, says, period.leader, server)]

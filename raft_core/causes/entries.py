@@ -70,17 +70,19 @@ def explain_deletion(history: History, event: EntriesTruncated) -> Answer:
 
 def explain_snapshot(history: History, event: SnapshotInstalled) -> Answer:
     """Explain why a follower has got a snapshot instead of entries."""
-    names = {"server": server_name(event.server), "leader": server_name(event.leader)}
+    name, leader = server_name(event.server), server_name(event.leader)
     installed = tell(event) or Answers.unknown()
     before = history.position - 1
     if history.node(event.server, before).log.term_at(event.index) == event.term:
         since = history.node(event.server, before).timer_armed_at_position
         late = find_obstacles(history, event.server, event.leader, since, before)
-        says, moments = Answers.compacted_unconfirmed(**names), late or [evidence_ends(history, before, event.server)]
+        says = Answers.compacted_unconfirmed(leader=leader, server=name)
+        moments = late or [evidence_ends(history, before, event.server)]
     else:
-        says, moments = Answers.compacted(**names), trace_lack(history, event.server, event.leader, before)
+        says = Answers.compacted(leader=leader, server=name)
+        moments = trace_lack(history, event.server, event.leader, before)
     last = moment_at(history, history.position, installed, event.server)
-    return Answer(Questions.snapshot(names["server"]), says, [*moments, last])
+    return Answer(Questions.snapshot(name), says, [*moments, last])
 
 
 def explain_commit(history: History, event: CommitAdvanced) -> Answer:

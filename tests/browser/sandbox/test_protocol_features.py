@@ -89,6 +89,8 @@ def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
     expect(lab.situation).to_contain_text("Writes wait for an election: 3 of 5 can vote")
 
     lab.stage.get_by_role("button", name="Heal all").click()
+    # If the partition has cut off a heartbeat in flight, a follower could time out before the next one.
+    command(lab, f"heartbeat {leader.id}")
     lab.play.click()
     for gone in others[2:]:
         says(lab, gone, "not a member")

@@ -71,6 +71,7 @@ def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:
     """Print why an event happened, and return whether the run has that event."""
     from app.learning.explain.why import account
     from raft_core.causes.answer import ask_why
+    from raft_core.causes.model import Subject
     from raft_core.script.telling import clock
 
     session, branch = outcome.session, outcome.branch
@@ -80,7 +81,7 @@ def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:
         events = f"its events are 1 to {branch.last_position}" if branch.last_position else "it has no events"
         print_error(f"{name} has no event {position}: {events}")
         return False
-    if answer := ask_why(session, branch, position):
+    for answer in ask_why(session, branch, Subject(position), limit=1):
         print(answer.question, answer.says, sep="\n")
         for moment in answer.moments:
             directive = f" [{moment.directive}]" if moment.directive else ""

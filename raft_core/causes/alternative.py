@@ -1,13 +1,21 @@
 """*What if I had not?*: a run without one action, and what becomes of the thing that was asked about."""
 
+from dataclasses import replace
+
 from raft_core.causes.answer import ask_why
-from raft_core.causes.model import Answer
-from raft_core.causes.texts import Alternatives
+from raft_core.causes.entries import find_entry
+from raft_core.causes.history import find_event
+from raft_core.causes.model import Answer, Subject
+from raft_core.causes.texts import Alternatives, Answers
 from raft_core.descriptions.table import tell
 from raft_core.diagnosis.timing import format_time
-from raft_core.ids import ServerId
-from raft_core.phrase import Phrase
+from raft_core.event import ClientCompleted
+from raft_core.ids import NOBODY, server_names
+from raft_core.log import Log
+from raft_core.machine import Command, in_short
+from raft_core.phrase import Phrase, Phrases
 from raft_core.session import Session
+from raft_core.sim.client import Operation
 from raft_core.sim.intervention import Isolate, Partition
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch, Recorded
@@ -20,36 +28,73 @@ class Alternative:
     `observe`. It adds the actions that are refused to `impossible`.
     """
 
-    def __init__(self, session: Session, branch: Branch, action: int, answer: Answer, server: ServerId) -> None:
+    def __init__(self, session: Session, branch: Branch, action: int, answer: Answer, subject: Subject) -> None:
         records = session.timeline.recorded(branch)
         omitted = [record.position for record in records].index(action)
         self.fork_position = _first_of_gesture(records[: omitted + 1]).position - 1
         self.later = records[omitted + 1 :]
         self.impossible: list[str] = []
-        self._session, self._answer = session, answer
-        self._server: ServerId = getattr(answer.event, "server", server)
-        self._recurrence: Phrase | None = None
+        self._session, self._answer, self._subject = session, answer, subject
+        self._outcome: Phrase | None = None
 
     def observe(self, branch: Branch, step: Step) -> None:
-        """Note whether the event that was asked about happens in the new branch's newest step."""
-        if self._recurrence is None and any(type(event) is type(self._answer.event) for event in step.events):
-            again = ask_why(self._session, branch, step.position, self._server)
-            if again and again.event and again.question == self._answer.question:
-                says = tell(again.event) or again.says
-                self._recurrence = Alternatives.happens(time=format_time(step.time_us), event=says)
+        """Note whether the event that was asked about happens, or the request ends, in the new branch's newest step."""
+        about = self._answer.about
+        if self._outcome is not None:
+            return
+        if isinstance(about, Operation):
+            self._outcome = self._describe_end(branch, step, about)
+        elif event := next((each for each in step.events if type(each) is type(about)), None):
+            subject = Subject(step.position, getattr(about, "server", NOBODY))
+            again = ask_why(self._session, branch, subject, limit=1)
+            if again and again[0].question == self._answer.question:
+                says = tell(event) or again[0].says
+                self._outcome = Alternatives.happens(time=format_time(step.time_us), event=says)
 
     def describe(self, branch: Branch) -> Phrase:
         """Say what has become of the question's subject by the end of the new branch."""
-        answer, time = self._answer, format_time(branch.now_us)
-        if answer.event is not None:
-            says = self._recurrence or Alternatives.does_not_happen(time=time, event=tell(answer.event) or answer.says)
-        elif (again := ask_why(self._session, branch, branch.last_position, self._server)) and (
-            again.question == answer.question
-        ):
-            says = Alternatives.still_so(time=time, says=again.says)
-        else:
-            says = Alternatives.not_so(time=time, says=answer.says)
+        says = self._outcome or self._describe_last_state(branch)
         return Alternatives.impossible(outcome=says, actions="; ".join(self.impossible)) if self.impossible else says
+
+    def _describe_end(self, branch: Branch, step: Step, request: Operation) -> Phrase | None:
+        event = find_event(step, ClientCompleted)
+        if event is None or event.client != request.command.client_id:
+            return None
+        # Later actions are repeated at their times, but their serial numbers can change.
+        ended = self._session.timeline.world(branch, step.position).clients[event.client].recent[0]
+        if (ended.invoked_at_us, ended.command.words) != (request.invoked_at_us, request.command.words):
+            return None
+        time = format_time(step.time_us)
+        if ended.command.op == "get" and ended.outcome == "ok":
+            value = Phrases.none() if ended.result is None else str(ended.result)
+            return Alternatives.read_returns(value=value, time=time)
+        return Alternatives.request_ends(time=time, event=tell(event) or Answers.unknown())
+
+    def _describe_last_state(self, branch: Branch) -> Phrase:
+        answer, about, time = self._answer, self._answer.about, format_time(branch.now_us)
+        if isinstance(about, Operation):
+            return Alternatives.request_waits(time)
+        if isinstance(about, Command):
+            return self._describe_entry(branch, about)
+        if about is not None:
+            return Alternatives.does_not_happen(time=time, event=tell(about) or answer.says)
+        subject = replace(self._subject, position=branch.last_position, now=0)
+        for again in ask_why(self._session, branch, subject, limit=None):
+            if again.question == answer.question:
+                return Alternatives.still_so(time=time, says=again.says)
+        return Alternatives.not_so(time=time, says=answer.says)
+
+    def _describe_entry(self, branch: Branch, command: Command) -> Phrase:
+        def find_index(log: Log) -> int:
+            return find_entry(log, lambda each: (each.client_id, each.words) == (command.client_id, command.words))
+
+        index = find_index(self._session.checks(branch).committed_log)
+        logs = {one.id: one.node.log for one in self._session.world(branch).members()}
+        holders = [server for server, log in logs.items() if find_index(log) or 0 < index <= log.base_index]
+        entry, time, servers = in_short(command), format_time(branch.now_us), server_names(holders)
+        if index:
+            return Alternatives.committed(entry=entry, time=time, servers=servers)
+        return Alternatives.uncommitted(entry=entry, time=time, servers=servers)
 
 
 def _first_of_gesture(records: list[Recorded]) -> Recorded:

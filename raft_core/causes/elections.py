@@ -1,5 +1,6 @@
 """Why a server stands for election, wins or loses, and why a leader's time ends."""
 
+from dataclasses import replace
 from typing import Final
 
 from raft_core.causes.faults import (
@@ -51,7 +52,8 @@ def candidacy_at(history: History, server: ServerId, position: int) -> list[Mome
     """Return the moment at which a server asks for votes or pre-votes."""
     step = history.step(position)
     event = find_event(step, ElectionStarted, server) or find_event(step, PreVoteStarted, server)
-    return [moment_at(history, position, says, server)] if event and (says := tell(event)) else []
+    says = tell(event) if event else None
+    return [replace(moment_at(history, position, says, server), has_why=True)] if says else []
 
 
 def trace_term(history: History, server: ServerId, term: int, position: int, depth: int = 0) -> list[Moment]:
@@ -87,7 +89,8 @@ def trace_end(history: History, period: LeaderPeriod, position: int, depth: int 
     else:
         causes = find_removal(history, leader, leader, position) or trace_variant(history, position)
     says = Events.stepped_down(server=server_name(leader), reason=event.reason)
-    return [*(causes or [evidence_ends(history, position, leader)]), moment_at(history, position, says, leader)]
+    end = replace(moment_at(history, position, says, leader), has_why=True)
+    return [*(causes or [evidence_ends(history, position, leader)]), end]
 
 
 def trace_variant(history: History, position: int) -> list[Moment]:

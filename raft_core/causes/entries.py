@@ -1,4 +1,8 @@
-"""Why a log lacks an entry, and why an entry is deleted or committed."""
+"""How an entry came into a log, why a log lacks it, and why it is deleted."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Final
 
 from raft_core.causes.elections import trace_end, trace_variant, trace_victory
 from raft_core.causes.faults import find_heal, find_obstacles
@@ -7,33 +11,47 @@ from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
-from raft_core.event import CommitAdvanced, EntriesTruncated, ServerAdded, SnapshotInstalled
+from raft_core.event import EntriesTruncated, ServerAdded, SnapshotInstalled
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import COMMAND, Log
 from raft_core.machine import Command, in_short
-from raft_core.sim.intervention import ChangeMembership, InvokeClient, Wipe
+from raft_core.sim.intervention import ChangeMembership, ForceNewCluster, InvokeClient, Wipe
 from raft_core.sim.world import World
+
+MAX_ENTRIES_READ: Final = 1_000
+
+
+def command_at(log: Log, index: int) -> Command | None:
+    """Return the command of an entry, if the log has the entry and it has one."""
+    data = log.entry(index).data if log.base_index < index <= log.last_index else None
+    return data if isinstance(data, Command) else None
+
+
+def find_entry(log: Log, matches: Callable[[Command], bool], last: int | None = None) -> int:
+    """Return the highest index up to `last` whose command matches, or 0 if none of the recent ones does."""
+    last = log.last_index if last is None else min(last, log.last_index)
+    indices = range(last, max(log.base_index, last - MAX_ENTRIES_READ), -1)
+    return next((index for index in indices if (command := command_at(log, index)) and matches(command)), 0)
 
 
 def name_entry(log: Log, index: int) -> str:
     """Return an entry's command, or else its index."""
-    data = log.entry(index).data if log.base_index < index <= log.last_index else None
-    return in_short(data) if isinstance(data, Command) else Moments.entry(index)
+    return in_short(command) if (command := command_at(log, index)) else Moments.entry(index)
 
 
-def trace_lack(history: History, server: ServerId, holder: ServerId, position: int) -> list[Moment]:
-    """Return why a server lacks the first entry that another one has at a position."""
+def trace_lack(history: History, server: ServerId, holder: ServerId, position: int, index: int = 0) -> list[Moment]:
+    """Return why a server lacks an entry that another one has at a position, by default the first."""
     own, other = history.node(server, position).log, history.node(holder, position).log
     indices = range(max(own.base_index, min(own.last_index, other.base_index)) + 1, other.last_index + 1)
     differing = (each for each in indices if each > own.last_index or own.term_at(each) != other.term_at(each))
-    if not (index := next(differing, 0)):
+    if not (index := index or next(differing, 0)):
         return [evidence_ends(history, position, server, holder)]
     lacks = Moments.lacks(server=server_name(server), entry=name_entry(other, index), holder=server_name(holder))
     last = moment_at(history, position, lacks, server, holder, index=index)
     # A snapshot has only the term of its last entry.
     known = max(index, other.base_index)
-    author = _find_author(history, known, other.term_at(known))
-    appended = _find_append(history, author, index) if author else 0
+    author = find_author(history, known, other.term_at(known))
+    appended = find_append(history, author, index) if author else 0
     if emptied := _find_empty_start(history, server, appended, position):
         return [action_at(history, emptied, server), last]
     if author is None:
@@ -54,16 +72,14 @@ def explain_deletion(history: History, event: EntriesTruncated) -> Answer:
         return Answer(question, Answers.unknown(), [evidence_ends(history, position, server)])
     sender = flight.message.source
     says = Answers.replaced(leader=server_name(sender), index=event.first_index)
-    moments = _trace_overtaking(history, term, index, entry)
+    moments = trace_overtaking(history, term, index, entry)
     since = max(moment.position for moment in moments)
     replaced = Moments.replaced(server=name, leader=server_name(sender), index=event.first_index)
     last = moment_at(history, position, replaced, server, sender, index=event.first_index)
     moments += find_heal(history, sender, server, since, position) or [last]
     nodes = [one.node for one in history.world(position - 1).members()]
     if any(node.log.term_at(index) == term and node.commit_index >= index for node in nodes):
-        # Raft never deletes a committed entry, unless a rule is changed or a disk is lost.
-        wipes = [each.position for each in history.records if isinstance(each.intervention, Wipe)]
-        moments += [*trace_variant(history, position), *(action_at(history, at) for at in wipes[-1:])]
+        moments += trace_unsafe(history)
         says = Answers.replaced_although_committed(leader=server_name(sender), index=event.first_index)
     return Answer(question, says, moments)
 
@@ -85,22 +101,17 @@ def explain_snapshot(history: History, event: SnapshotInstalled) -> Answer:
     return Answer(Questions.snapshot(name), says, [*moments, last])
 
 
-def explain_commit(history: History, event: CommitAdvanced) -> Answer:
-    """Explain why a leader has committed its entries up to an index."""
-    position, leader, index = history.position, event.server, event.new
-    log = history.node(leader, position).log
-    entry, term = name_entry(log, index), log.term_at(index)
-    holders = _list_holders(history.world(position), index, term)
-    author = _find_author(history, index, term)
-    moments = _trace_append(history, author, index) if author else [_without_author(history, index, term, position)]
-    stored = Moments.stored(entry=entry, servers=server_names(holders))
-    moments.append(moment_at(history, position, stored, *holders, index=index))
-    return Answer(Questions.committed(entry), Answers.enough_copies(server_name(leader)), moments)
+def trace_unsafe(history: History) -> list[Moment]:
+    """Return the ways in which the run has left Raft, which alone can lose a committed entry."""
+    actions = [each.position for each in history.records if isinstance(each.intervention, (Wipe, ForceNewCluster))]
+    return [*trace_variant(history, history.position), *(action_at(history, at) for at in actions[-1:])]
 
 
-def _trace_append(history: History, period: LeaderPeriod, index: int) -> list[Moment]:
+def trace_append(history: History, index: int, term: int) -> list[Moment]:
     """Return the request or the election because of which a leader appended an entry."""
-    appended = _find_append(history, period, index)
+    if (period := find_author(history, index, term)) is None:
+        return [_without_author(history, index, term, history.position)]
+    appended = find_append(history, period, index)
     log = history.node(period.leader, appended).log
     says = Moments.appended(leader=server_name(period.leader), entry=name_entry(log, index))
     last = moment_at(history, appended, says, period.leader, index=index)
@@ -116,15 +127,15 @@ def _trace_append(history: History, period: LeaderPeriod, index: int) -> list[Mo
     return [moment_at(history, appended, Moments.background_write(), period.leader, kind="setting"), last]
 
 
-def _trace_overtaking(history: History, term: int, index: int, entry: str) -> list[Moment]:
+def trace_overtaking(history: History, term: int, index: int, entry: str) -> list[Moment]:
     """Return how a leader was elected that lacks an entry."""
-    author = _find_author(history, index, term)
+    author = find_author(history, index, term)
     successor = history.next_period(term)
     while successor and history.node(successor.leader, successor.elected).log.term_at(index) == term:
         successor = history.next_period(successor.term)
     if author is None or successor is None:
         return [_without_author(history, index, term, history.position - 1)]
-    appended = _find_append(history, author, index)
+    appended = find_append(history, author, index)
     lacking = Moments.elected_without(leader=server_name(successor.leader), entry=entry)
     if appended > successor.elected:
         late = Moments.appended_late(leader=server_name(author.leader), entry=entry)
@@ -135,12 +146,12 @@ def _trace_overtaking(history: History, term: int, index: int, entry: str) -> li
             moment_at(history, appended, late, author.leader, index=index),
         ]
     spread = max(appended, min(successor.elected, author.ended or successor.elected) - 1)
-    holders = _list_holders(history.world(spread), index, term)
+    holders = list_holders(history.world(spread), index, term)
     copies = Moments.only_on(entry=entry, servers=server_names(holders))
     return [
         *_trace_missed(history, author, successor.leader, appended, successor.elected),
         moment_at(history, spread, copies, *holders, index=index),
-        moment_at(history, successor.elected, lacking, successor.leader),
+        replace(victory_of(history, successor), says=lacking),
     ]
 
 
@@ -158,7 +169,7 @@ def _trace_missed(
     return [moment_at(history, appended, says, author.leader, server, kind="draw")]
 
 
-def _find_author(history: History, index: int, term: int) -> LeaderPeriod | None:
+def find_author(history: History, index: int, term: int) -> LeaderPeriod | None:
     """Return the period in which an entry was appended. Under a changed rule, a term can have a second leader."""
     if (period := history.period_of(term)) is None:
         return None
@@ -168,11 +179,11 @@ def _find_author(history: History, index: int, term: int) -> LeaderPeriod | None
 
 def _without_author(history: History, index: int, term: int, position: int) -> Moment:
     """Return the set-up if it contains an entry, and otherwise the end of the evidence."""
-    holders = _list_holders(history.world(0), index, term)
+    holders = list_holders(history.world(0), index, term)
     return action_at(history, 0, *holders) if holders else evidence_ends(history, position)
 
 
-def _find_append(history: History, period: LeaderPeriod, index: int) -> int:
+def find_append(history: History, period: LeaderPeriod, index: int) -> int:
     """Return the position at which a leader's log first reached an index."""
     last = history.position if period.ended is None else period.ended - 1
     return history.find_start(
@@ -191,5 +202,6 @@ def _find_empty_start(history: History, server: ServerId, first: int, last: int)
     return 0
 
 
-def _list_holders(world: World, index: int, term: int) -> list[ServerId]:
+def list_holders(world: World, index: int, term: int) -> list[ServerId]:
+    """Return the servers whose logs have an entry."""
     return [server.id for server in world.members() if server.node.log.term_at(index) == term]

@@ -4,12 +4,13 @@ from collections.abc import Iterator
 
 from raft_core.causes.history import History, Kinds, find_event
 from raft_core.causes.model import Moment
-from raft_core.causes.moments import action_at, moment_at
-from raft_core.causes.texts import Moments
+from raft_core.causes.moments import action_at, evidence_ends, moment_at
+from raft_core.causes.texts import Answers, Moments
 from raft_core.diagnosis.reach import count, reach_of, reaches_quorum
 from raft_core.diagnosis.timing import format_time, timing_of
 from raft_core.event import ConfigurationAppended, MessageDelayed, MessageDropped, MessageWaiting
 from raft_core.ids import ServerId, server_name
+from raft_core.phrase import Phrase
 from raft_core.sim.intervention import (
     ChangeClock,
     ChangeDisk,
@@ -34,10 +35,13 @@ HEALS: Kinds = (HealLink, HealEverything, Partition)
 TIMINGS: Kinds = (ChangeLink, ChangeDisk, ChangeClock, ChangeElectionTimeout, SetSetting)
 
 
-def find_obstacles(history: History, source: ServerId, target: ServerId, first: int, last: int) -> list[Moment]:
+def find_obstacles(
+    history: History, source: ServerId, target: ServerId, first: int, last: int, *, by_timers: bool = True
+) -> list[Moment]:
     """Return why messages did not get from one server to another between two positions.
 
-    A fault of the link or of the target counts only if a message ran into it.
+    A fault of the link or of the target counts only if a message ran into it. With `by_timers`, a message is also late
+    if the servers' own election timers are too short for it.
     """
     stops = [
         record.position
@@ -47,7 +51,7 @@ def find_obstacles(history: History, source: ServerId, target: ServerId, first: 
     found = [moment for at in (first, *stops) for moment in find_stop(history, source, at)]
     found += _find_losses(history, source, target, first, last)
     found += find_removal(history, source, target, last)
-    return list(dict.fromkeys(found)) or _find_delays(history, source, target, last)
+    return list(dict.fromkeys(found)) or _find_delays(history, source, target, last, by_timers=by_timers)
 
 
 def find_stop(history: History, server: ServerId, position: int) -> list[Moment]:
@@ -122,8 +126,21 @@ def find_missing_majority(history: History, server: ServerId, position: int) -> 
     )
 
 
-def find_unanswered(history: History, server: ServerId, first: int, last: int) -> list[Moment]:
-    """Return why a server heard from too few voters between two positions."""
+def describe_missing_majority(history: History, server: ServerId, position: int) -> Phrase:
+    """Say whether a server without a quorum lacks the others, or cannot work itself."""
+    found = history.world(position).server(server)
+    name = found.node.name
+    if not found.runs:
+        return Answers.is_paused(name) if found.up else Answers.is_down(name)
+    if found.disk:
+        return Answers.disk_stopped(name)
+    return Answers.no_joint_majority(name) if found.node.configuration.is_joint else Answers.no_majority(name)
+
+
+def find_unanswered(
+    history: History, server: ServerId, first: int, last: int, *, by_timers: bool = True
+) -> list[Moment]:
+    """Return why a server heard from too few voters between two positions. `by_timers` is as in `find_obstacles`."""
     if standing := find_missing_majority(history, server, last):
         return standing
     configuration = history.node(server, last).configuration
@@ -131,7 +148,7 @@ def find_unanswered(history: History, server: ServerId, first: int, last: int) -
     faults = {
         voter: _find_losses(history, server, voter, first, last)
         or _find_losses(history, voter, server, first, last)
-        or _find_delays(history, voter, server, last)
+        or _find_delays(history, voter, server, last, by_timers=by_timers)
         for voter in voters
     }
     undisturbed = [server, *(voter for voter in voters if not faults[voter])]
@@ -194,7 +211,9 @@ def _list_mishaps(
                 yield step.position, event
 
 
-def _find_delays(history: History, source: ServerId, target: ServerId, position: int) -> list[Moment]:
+def _find_delays(
+    history: History, source: ServerId, target: ServerId, position: int, *, by_timers: bool
+) -> list[Moment]:
     """Return why messages that are not lost come too late: a stopped disk, a manual network, or unsuitable times."""
     world = history.world(position)
     if disk := find_stopped_disk(history, source, position):
@@ -205,10 +224,16 @@ def _find_delays(history: History, source: ServerId, target: ServerId, position:
 
     def is_late(each: World) -> bool:
         timing = timing_of(each, [server for server in (source, target) if each.servers[server] is not None])
-        return timing.longest_silence_us > timing.shortest_timeout_us
+        timeout_us = timing.shortest_timeout_us if by_timers else each.settings.election_timeout[0]
+        return timing.longest_silence_us > timeout_us
 
     if world.servers[target] is None or not is_late(world):
         return []
+    at = history.find_action(TIMINGS, is_late, position)
+    # The times can also become unsuitable when a server joins.
+    cause = action_at(history, at) if at or is_late(history.world(0)) else evidence_ends(history, position)
+    if not by_timers:
+        return [cause]
     timing = timing_of(world, (source, target))
     says = Moments.too_slow(
         one=server_name(source),
@@ -216,5 +241,4 @@ def _find_delays(history: History, source: ServerId, target: ServerId, position:
         silence=format_time(timing.longest_silence_us),
         timeout=format_time(timing.shortest_timeout_us),
     )
-    cause = action_at(history, history.find_action(TIMINGS, is_late, position))
     return [cause, moment_at(history, position, says, source, target)]

@@ -5,8 +5,9 @@ stretches of steps.
 """
 
 from collections.abc import Callable, Iterator
+from copy import copy
 from dataclasses import dataclass
-from functools import cache
+from itertools import count
 from typing import Final, TypeAlias, TypeVar
 
 from raft_core.event import BecameLeader, ElectionStarted, Event
@@ -16,7 +17,6 @@ from raft_core.role import LEADER
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention, Wipe
 from raft_core.sim.step import Step
-from raft_core.sim.step_history import BLOCK
 from raft_core.sim.timeline import KEEP_EVERY, Branch
 from raft_core.sim.world import World
 
@@ -27,7 +27,7 @@ E = TypeVar("E", bound=Event)
 MAX_STEPS_READ: Final = 256
 """The length of a stretch, which covers an election timeout among nine servers."""
 MAX_LOOKUPS: Final = 200
-"""The number of worlds and stretches of old steps that one answer may need, each of which can take a millisecond."""
+"""The number of worlds and stretches of old steps that one subject may need. Each can take a millisecond."""
 
 
 class SearchLimitError(Exception):
@@ -52,31 +52,47 @@ class History:
         self._leaders = session.checks(branch).leaders
         self._worlds: dict[int, World] = {}
         self._steps: dict[int, Step] = {}
-        self._lookups = 0
+        self._periods: dict[int, LeaderPeriod | None] = {}
+        self._lookups = count(1)
         self.position = position
         self.records = [record for record in self._timeline.recorded(branch) if record.position <= position]
-        self.period_of: Callable[[int], LeaderPeriod | None] = cache(self._find_period)
+        self.committed_log = session.checks(branch).committed_log
+
+    def until(self, position: int) -> "History":
+        """Return the history up to an earlier position. It shares this one's caches and its limit."""
+        if position == self.position:
+            return self
+        earlier = copy(self)
+        earlier.position, earlier._periods = position, {}
+        earlier.records = [record for record in self.records if record.position <= position]
+        return earlier
 
     def world(self, position: int) -> World:
         """Return the world at a position."""
         if position not in self._worlds:
             self._count_lookup()
-            self._worlds[position] = self._timeline.world(self._branch, position)
+            near = range(position - 1, position - position % KEEP_EVERY, -1)
+            earlier = next((self._worlds[at] for at in near if at in self._worlds), None)
+            self._worlds[position] = self._timeline.world(self._branch, position, earlier)
         return self._worlds[position]
 
     def step(self, position: int) -> Step:
         """Return the step that led to a position above 0."""
         if position not in self._steps:
-            if position - 1 not in self._steps or position % BLOCK == 0:
+            if position % KEEP_EVERY == 0:
                 self._count_lookup()
-            if (step := self._timeline.step(self._branch, position)) is None:
-                raise IndexError("no step leads to position 0")
-            self._steps[position] = step
+            before = self.world(position - 1)
+            self._worlds[position], self._steps[position] = self._timeline.successor(self._branch, before)
         return self._steps[position]
 
     def node(self, server: ServerId, position: int) -> Node:
         """Return a server's state at a position."""
         return self.world(position).server(server).node
+
+    def find_node(self, server: ServerId) -> Node | None:
+        """Return a server's last state, or None if there is no such server."""
+        found = self.world(self.position).servers[server]
+        return found.node if found is not None else None
 
     def steps(self, first: int, last: int) -> Iterator[Step]:
         """Yield the steps at some positions, as far as one stretch reaches."""
@@ -102,11 +118,29 @@ class History:
                 return at
         return 0
 
+    def find_commit(self, leader: ServerId, index: int, first: int, last: int) -> int:
+        """Return the position within a leader's period at which its commit index reached an index."""
+        return self.find_start(lambda world: world.server(leader).node.commit_index >= index, last, first)
+
+    def find_wipes(self, server: ServerId, first: int = 0) -> list[int]:
+        """Return the positions after `first` at which a server lost its disk."""
+        return [each.position for each in self.records if each.position > first and each.intervention == Wipe(server)]
+
+    def list_led_terms(self, last: int) -> list[int]:
+        """Return the terms up to `last` that have a leader at any time of the branch, in order."""
+        return sorted(term for term in self._leaders if term <= last)
+
+    def period_of(self, term: int) -> LeaderPeriod | None:
+        """Return the period of a term's leader, if it has had one."""
+        if term not in self._periods:
+            self._periods[term] = self._find_period(term)
+        return self._periods[term]
+
     def newest_period(self, position: int) -> LeaderPeriod | None:
         """Return the period of the latest leader that was elected by a position."""
         latest = max(server.node.current_term for server in self.world(position).members())
-        for term in sorted(self._leaders, reverse=True):
-            if term <= latest and (period := self.period_of(term)) and period.elected <= position:
+        for term in reversed(self.list_led_terms(latest)):
+            if (period := self.period_of(term)) and period.elected <= position:
                 return period
         return None
 
@@ -128,8 +162,7 @@ class History:
         return NOBODY, position
 
     def _count_lookup(self) -> None:
-        self._lookups += 1
-        if self._lookups > MAX_LOOKUPS:
+        if next(self._lookups) > MAX_LOOKUPS:
             raise SearchLimitError
 
     def _find_period(self, term: int) -> LeaderPeriod | None:
@@ -137,7 +170,7 @@ class History:
         if leader == NOBODY:
             return None
         # A server's term only grows, until it loses its disk.
-        wipes = [record.position for record in self.records if record.intervention == Wipe(leader)]
+        wipes = self.find_wipes(leader)
         lives = zip([0, *wipes], [*(wipe - 1 for wipe in wipes), self.position], strict=True)
         periods = (self._find_period_between(leader, term, first, last) for first, last in lives)
         return next(filter(None, periods), None)

@@ -1,12 +1,14 @@
-"""An answer to a question about a run, and the moments that lead to it."""
+"""The subject of a question about a run, the answer, and the moments that lead to it."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final, Literal, TypeAlias
 
 from raft_core.event import Event
-from raft_core.ids import ServerId
+from raft_core.ids import NOBODY, ServerId
+from raft_core.machine import Command
 from raft_core.phrase import Phrase
+from raft_core.sim.client import Operation
 
 MAX_MOMENTS: Final = 4
 
@@ -15,10 +17,25 @@ Kind: TypeAlias = Literal["action", "setting", "draw", "unknown", "event"]
 
 
 @dataclass(slots=True, frozen=True)
+class Subject:
+    """The step at a position, a `server` there, or that server's entry at `index`.
+
+    Questions about an entry, or about a request that begins or ends in the step, are answered as of `now` if that is
+    later. With `is_stall`, the question is why the whole cluster makes no progress.
+    """
+
+    position: int
+    server: ServerId = NOBODY
+    index: int = 0
+    now: int = 0
+    is_stall: bool = False
+
+
+@dataclass(slots=True, frozen=True)
 class Moment:
     """Something that is true at a position. It is about `servers`, or about their entry at `index`.
 
-    An action has its line of script as `directive`.
+    An action has its line of script as `directive`. If it `has_why`, its first server can be asked about it.
     """
 
     position: int
@@ -28,19 +45,20 @@ class Moment:
     servers: tuple[ServerId, ...] = ()
     index: int = 0
     directive: str = ""
+    has_why: bool = False
 
 
 @dataclass(slots=True, frozen=True)
 class Answer:
     """A question, its answer in one sentence, and the moments that led there, oldest first.
 
-    `event` is what the question is about, or None if it is about the state of a server.
+    It is `about` an event, an entry's command or a client's request. None stands for the state of a server.
     """
 
     question: Phrase
     says: Phrase
     moments: Sequence[Moment]
-    event: Event | None = None
+    about: Event | Command | Operation | None = None
 
 
 def select_moments(moments: Iterable[Moment]) -> list[Moment]:

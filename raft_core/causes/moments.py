@@ -1,10 +1,13 @@
 """The construction of moments from steps."""
 
 from collections import Counter
+from dataclasses import replace
+from typing import Final
 
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Kind, Moment
 from raft_core.causes.texts import Moments
+from raft_core.configuration import ADD_LEARNER, ADD_VOTER, PROMOTE, RECONFIGURE, REMOVE
 from raft_core.descriptions.steps import links_sentence, main_event
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events
@@ -21,6 +24,14 @@ from raft_core.sim.intervention import (
     TransferLeadership,
 )
 from raft_core.sim.step import Step
+
+CHANGES: Final = {
+    ADD_VOTER: Moments.addition_requested,
+    ADD_LEARNER: Moments.learner_requested,
+    PROMOTE: Moments.promotion_requested,
+    REMOVE: Moments.removal_requested,
+    RECONFIGURE: Moments.voters_requested,
+}
 
 
 def moment_at(
@@ -45,7 +56,7 @@ def action_at(history: History, position: int, *servers: ServerId) -> Moment:
 def victory_of(history: History, period: LeaderPeriod) -> Moment:
     """Return the moment at which a leader was elected."""
     says = Events.leads(server=server_name(period.leader), term=period.term)
-    return moment_at(history, period.elected, says, period.leader)
+    return replace(moment_at(history, period.elected, says, period.leader), has_why=period.elected > 0)
 
 
 def evidence_ends(history: History, position: int, *servers: ServerId) -> Moment:
@@ -64,8 +75,8 @@ def _describe_action(step: Step) -> Phrase:
             return Moments.timed_out_by_hand(server_name(action.server))
         case ChangeElectionTimeout():
             return Moments.own_timeout(server_name(action.server))
-        case ChangeMembership():
-            return Moments.change_requested()
+        case ChangeMembership(change=change):
+            return CHANGES[change.verb](server_names(change.servers))
         case TransferLeadership():
             return Moments.transfer_requested(server_name(action.target))
         case ForceNewCluster():

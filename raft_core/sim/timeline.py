@@ -235,14 +235,27 @@ class Timeline:
             found[-1] = replace(found[-1], count=position + 1 - found[-1].position)
         return found
 
-    def world(self, branch: Branch, position: int) -> World:
-        """Return the world at `position`, which must not be modified. Raises IndexError if that is out of range."""
+    def world(self, branch: Branch, position: int, earlier: World | None = None) -> World:
+        """Return the world at `position`, which must not be modified. Raises IndexError if that is out of range.
+
+        If the world was discarded, it is replayed from `earlier`, or else from the nearest one that was kept.
+        """
         if not 0 <= position <= branch.last_position:
             raise IndexError(f"branch {branch.id} has positions 0 to {branch.last_position}, not {position}")
         while position < branch.fork_position and branch.parent is not None:
             branch = branch.parent
         kept = branch.worlds.get(position)
-        return kept if kept is not None else self._recompute_world(branch, position)
+        return kept if kept is not None else self._recompute_world(branch, position, earlier)
+
+    def successor(self, branch: Branch, world: World) -> tuple[World, Step]:
+        """Return the world and the step that follow one of a branch's worlds. This replays at most one step."""
+        position = world.position + 1
+        while position <= branch.fork_position and branch.parent is not None:
+            branch = branch.parent
+        if position in branch.worlds and world.position in branch.worlds:
+            return branch.worlds[position], branch.steps[position - branch.fork_position - 1]
+        world = world.copy()
+        return world, self._replay(branch, world)
 
     def stretch(self, branch: Branch, first: int, last: int) -> tuple[list[World], list[Step]]:
         """Return the worlds at positions `first` to `last`, and the steps between them.
@@ -295,12 +308,12 @@ class Timeline:
         self.branches[identity] = branch
         return branch
 
-    def _recompute_world(self, branch: Branch, position: int) -> World:
-        """Recompute a discarded world by replaying from the nearest earlier cached one."""
+    def _recompute_world(self, branch: Branch, position: int, earlier: World | None = None) -> World:
+        """Recompute a discarded world by replaying from `earlier`, or else from the nearest cached one."""
         nearest = position - position % KEEP_EVERY
         if nearest not in branch.worlds:
             nearest = max(kept for kept in branch.worlds if kept <= position)
-        world = branch.worlds[nearest].copy()
+        world = (earlier or branch.worlds[nearest]).copy()
         while world.position < position:
             self._replay(branch, world)
             if world.position % KEEP_EVERY == 0:

@@ -4,6 +4,7 @@ from random import Random
 
 from raft_core import parse
 from raft_core.causes.answer import ask_why
+from raft_core.causes.model import Subject
 from raft_core.script.run import run_silently
 from tests.status.random_runs import OPTIONS, SERVERS, random_fault, random_request
 
@@ -28,11 +29,19 @@ def random_script(seed, rounds=6):
     return "\n".join(lines)
 
 
+def list_subjects(session):
+    """Yield every step. Before some actions and at the end, yield the cluster, the servers and their last entries."""
+    branch, last = session.main, session.main.last_position
+    yield from (Subject(position, now=last) for position in range(1, last + 1))
+    for position in (*(record.position - 1 for record in session.timeline.recorded(branch)[1::2]), last):
+        yield Subject(position, is_stall=True)
+        for server in session.timeline.world(branch, position).members():
+            yield Subject(position, server.id)
+            yield Subject(position, server.id, server.node.log.last_index)
+
+
 def list_answers(session):
-    """Yield the position and the answer of every step that has one, and then those of the servers at the end."""
-    branch = session.main
-    asked = [(position, 0) for position in range(1, branch.last_position + 1)]
-    asked += [(branch.last_position, server.id) for server in session.world(branch).members()]
-    for position, server in asked:
-        if answer := ask_why(session, branch, position, server):
-            yield position, answer
+    """Yield each subject with each of its answers."""
+    for subject in list_subjects(session):
+        for answer in ask_why(session, session.main, subject):
+            yield subject, answer

@@ -6,17 +6,23 @@ import pytest
 
 from app.cli import main
 from raft_core.causes.answer import ask_why
-from raft_core.event import ElectionStarted, EntriesTruncated
+from raft_core.causes.model import Subject
+from raft_core.event import ClientInvoked, ElectionStarted, EntriesTruncated
 from raft_core.script import parse_directive
 from tests.causes.random_runs import list_answers, play
 
 CASES = Path(__file__).parents[1] / "cases" / "why"
 LED = "cluster S1 S2 S3 seed=1; timeout S1; run 200ms"
+BEHIND = "isolate S3; client c1 put x 1; run 100ms"
 
 
 def last_position_of(session, kind):
     steps = session.timeline.steps(session.main)
     return max(step.position for step in steps if any(isinstance(event, kind) for event in step.events))
+
+
+def ask(session, position, server=0):
+    return ask_why(session, session.main, Subject(position, server))[0]
 
 
 def lines_of(answer):
@@ -25,7 +31,7 @@ def lines_of(answer):
 
 def test_an_election_is_traced_to_the_crash_of_the_leader():
     session = play((CASES / "leader-crash.raft").read_text())
-    assert lines_of(ask_why(session, session.main, last_position_of(session, ElectionStarted))) == [
+    assert lines_of(ask(session, last_position_of(session, ElectionStarted))) == [
         "Why did S3 start an election?",
         "S1 no longer led, so no heartbeat restarted S3's timer.",
         "S1 crashed.",
@@ -35,7 +41,7 @@ def test_an_election_is_traced_to_the_crash_of_the_leader():
 
 def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the_same_step():
     session = play((CASES / "discarded.raft").read_text())
-    assert lines_of(ask_why(session, session.main, last_position_of(session, EntriesTruncated))) == [
+    assert lines_of(ask(session, last_position_of(session, EntriesTruncated))) == [
         "Why did S4 delete x = 2?",
         "It was not committed, and the newer leader S1 has another entry at index 3.",
         "A partition separated S4 and S5 from S1, S2 and S3.",
@@ -67,15 +73,72 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
     ],
 )
 def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
-    answer = next(
-        answer for at, answer in list_answers(play(f"{LED}; {script}")) if question in answer.question and at > 1
-    )
+    session = play(f"{LED}; {script}")
+    began = session.timeline.recorded(session.main)[1].position
+    answer = next(each for at, each in list_answers(session) if question in each.question and at.position >= began)
+    assert [moment.directive for moment in answer.moments if moment.directive] == actions
+
+
+@pytest.mark.parametrize(
+    ("script", "server", "index", "question", "says", "actions"),
+    [
+        ("pause S2", 2, 0, "does S2 do nothing", "S2 is paused.", ["pause S2"]),
+        ("", 2, 0, "does S1 lead", "S1 got enough votes", ["timeout S1"]),
+        ("isolate S3; run 2s", 3, 0, "is S3's term so high", "nobody has won those of terms 2 to", ["isolate S3"]),
+        ("isolate S3; run 2s; heal; run 1s", 2, 0, "is S2's term so high", "nobody has won", ["isolate S3"]),
+        ("crash S1; run 1s; restart S1; run 1s", 1, 0, "no longer lead", "as a follower", ["crash S1", "restart S1"]),
+        ("timeout S2; run 1s", 1, 0, "did S1 step down", "term 2 had begun", ["timeout S2"]),
+        ("cut S2>S3; timeout S2; run 50ms", 3, 0, "S3 not vote for S2", "did not reach S3", ["cut S2>S3"]),
+        (f"{BEHIND}; heal; timeout S3; run 50ms", 3, 0, "has S3 not won", "refused: S3's log ends", ["isolate S3"]),
+        ("remove S3; run 50ms", 3, 0, "no longer a member", "taken out of the configuration", ["remove S3"]),
+        ("add S4 as=learner; run 50ms", 4, 0, "have no vote", "is a learner", ["add S4 as=learner"]),
+        ("crash S2; remove S3; run 50ms", 1, 0, "members not finished", "cannot reach enough", ["crash S2"]),
+        ("crash S2; remove S3; run 50ms", 1, 0, "accept no change", "previous change", ["crash S2"]),
+        ("crash S2; reconfigure S1 S2; run 50ms", 1, 0, "members not finished", "Joint consensus", ["crash S2"]),
+        ("", 2, 1, "add a no-op", "one of its own term", ["timeout S1"]),
+        (BEHIND, 1, 2, "is x = 1 committed", "enough servers have stored it", ["client c1 put x 1"]),
+        (BEHIND, 1, 2, "is x = 1 not on S3", "No leader has managed", ["isolate S3"]),
+        (f"{BEHIND}; crash S2; restart S2", 2, 2, "S2 not know", "not stored on disk", ["crash S2"]),
+        ("client c1 put x 1", 1, 2, "x = 1 not committed", "Not enough servers", ["client c1 put x 1"]),
+        ("isolate S1; client c1 put x 1 to=S1", 1, 2, "x = 1 not committed", "cannot reach", ["isolate S1"]),
+        ("isolate S1; client c1 put x 1 to=S1; run 1s", 1, 2, "not committed", "does not have it", ["isolate S1"]),
+        ("clock S2 rate=9; clock S3 rate=9; client c1 put x 1", 1, 2, "not committed", "Not", ["client c1 put x 1"]),
+    ],
+)
+def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, server, index, question, says, actions):
+    session = play(f"{LED}; {script}")
+    answers = ask_why(session, session.main, Subject(session.main.last_position, server, index))
+    (answer,) = [each for each in answers if question in each.question]
+    assert says in answer.says
+    assert [moment.directive for moment in answer.moments if moment.directive] == actions
+
+
+@pytest.mark.parametrize(
+    ("script", "question", "says", "actions"),
+    [
+        ("crash S2; crash S3; client c1 put x 1", "not been answered", "cannot reach", ["crash S2", "crash S3"]),
+        ("crash S1; client c1 put x 1; run 10ms", "not been answered", "S1 is down", ["crash S1"]),
+        ("crash S2; crash S3; crash S1; client c1 put x 1", "not been answered", "found no leader", ["crash S1"]),
+        ("transfer S2; run 100ms; client c1 put x 1; run 1s", "redirected", "S1 is not the leader", ["transfer S2"]),
+        ("pause S1; client c1 put x 1; run 3s", "get no answer from S1", "S1 is paused", ["pause S1"]),
+        (f"{BEHIND}; client c2 get x; run 50ms", "that value of x", "x = 1 was the last", ["client c1 put x 1"]),
+        (
+            f"{BEHIND}; crash S1; crash S2; wipe S2; restart S2; heal; timeout S3; run 1s",
+            *("was x = 1 lost", "S3 was elected without it", ["isolate S3", "wipe S2"]),
+        ),
+    ],
+)
+def test_a_request_is_explained_as_it_stands_now(script, question, says, actions):
+    session = play(f"{LED}; {script}")
+    subject = Subject(last_position_of(session, ClientInvoked), now=session.main.last_position)
+    (answer,) = [each for each in ask_why(session, session.main, subject) if question in each.question]
+    assert says in answer.says
     assert [moment.directive for moment in answer.moments if moment.directive] == actions
 
 
 def test_without_a_fault_the_answer_is_a_random_draw():
     session = play("cluster S1 S2 S3; step 1")
-    assert [moment.kind for moment in ask_why(session, session.main, 1).moments] == ["draw", "event"]
+    assert [moment.kind for moment in ask(session, 1).moments] == ["draw", "event"]
 
 
 def test_a_branch_is_explained_by_its_own_actions():
@@ -84,7 +147,7 @@ def test_a_branch_is_explained_by_its_own_actions():
     session.intervene(fork, parse_directive("pause S1"))
     while not any(isinstance(event, ElectionStarted) for event in session.advance(fork, 10**7).events):
         pass
-    assert ask_why(session, fork, fork.last_position).moments[0].directive == "pause S1"
+    assert ask_why(session, fork, Subject(fork.last_position))[0].moments[0].directive == "pause S1"
 
 
 def test_the_command_prints_each_action_with_its_line_of_script(capsys):
@@ -122,13 +185,13 @@ def test_the_search_gives_up_behind_hundreds_of_similar_actions():
             f"{LED}; set pre_vote=on; cut S1-S3; client c1 put x 1; run 1s" + "; cut S2>S1; heal S1-S2" * repeats
         )
         session.intervene(session.main, parse_directive("isolate S2"))
-        return ask_why(session, session.main, session.main.last_position, 3)
+        return ask(session, session.main.last_position, 3)
 
     assert ask_after(5).moments[0].directive == "cut S1-S3"
-    assert ask_after(300) is None
+    assert ask_after(300).says == "The cause lies too far back to be found."
 
 
 def test_a_leader_is_remembered_after_it_has_lost_its_disk():
     session = play(f"{LED}; crash S1; wipe S1; restart S1; run 1s")
-    answer = ask_why(session, session.main, last_position_of(session, ElectionStarted))
+    answer = ask(session, last_position_of(session, ElectionStarted))
     assert answer.moments[0].directive == "crash S1"

@@ -8,7 +8,7 @@ import pytest
 
 from raft_core.causes.model import MAX_MOMENTS
 from raft_core.ids import server_number
-from raft_core.role import LEADER
+from raft_core.role import CANDIDATE, LEADER, PRE_CANDIDATE
 from tests.causes.random_runs import list_answers, play, random_script
 
 RUNS_PER_CASE = 25
@@ -52,15 +52,53 @@ def check_moment(session, moment):
         case "moments.only_on" | "moments.stored":
             (term,) = {each.node.log.term_at(moment.index) for each in named["servers"]}
             assert named["servers"] == [each for each in world.members() if each.node.log.term_at(moment.index) == term]
+        case "moments.committed":
+            assert leader.node.commit_index > 0
+        case "moments.still_waits":
+            assert world.clients[values["client"]].pending
+        case "moments.no_leader_yet":
+            assert not session.checks_at(session.main, moment.position).leaders
         case "moments.no_winner":
             (term,) = [world.server(each).node.current_term for each in moment.servers]
             led = {each.node.current_term for each in world.members() if each.node.role.kind == LEADER}
             assert not led & set(range(term - values["count"] + 1, term + 1))
 
 
+def check_state(session, subject, answer):
+    """Compare what an answer says about a server or an entry with the world."""
+    position = max(subject.position, subject.now)
+    world, values = session.timeline.world(session.main, position), answer.says.values
+    if not subject.server or answer.about.__class__.__module__.startswith("raft_core.event"):
+        return
+    server = world.server(subject.server)
+    node, term = server.node, server.node.log.term_at(subject.index)
+    holders = [each.node for each in world.members() if each.node.log.term_at(subject.index) == term]
+    match answer.question.key:
+        case "questions.idle":
+            assert not server.runs
+        case "questions.not_won":
+            assert node.role.kind in (CANDIDATE, PRE_CANDIDATE)
+        case "questions.leads":
+            assert servers_in(world, answer.question)[0].node.role.kind == LEADER
+        case "questions.high_term":
+            leaders = session.checks_at(session.main, position).leaders
+            assert not set(leaders) & set(range(values["first"], values["last"] + 1))
+        case "questions.absent":
+            assert servers_in(world, answer.question)[0].node not in holders
+        case "questions.committed":
+            assert session.checks_at(session.main, position).committed_log.term_at(subject.index) == term
+        case "questions.uncommitted" if subject.index:
+            assert all(each.commit_index < subject.index for each in holders)
+        case "questions.unknown_commit":
+            assert node.commit_index < subject.index
+        case "questions.change_unfinished":
+            assert node.configuration_index > node.commit_index
+
+
 def check_run(seed):
     session, seen = play(random_script(seed)), Counter()
-    for position, answer in list_answers(session):
+    for subject, answer in list_answers(session):
+        position = max(subject.position, subject.now)
         positions = [moment.position for moment in answer.moments]
         kinds = [moment.kind for moment in answer.moments]
         try:
@@ -71,8 +109,9 @@ def check_run(seed):
             assert len(kinds) > MAX_MOMENTS or len(" ".join(one.says for one in answer.moments).split()) <= MAX_WORDS
             for moment in answer.moments:
                 check_moment(session, moment)
+            check_state(session, subject, answer)
         except AssertionError as error:
-            error.add_note(f"seed {seed}, position {position}: {answer}")
+            error.add_note(f"seed {seed}, {subject}: {answer}")
             raise
         seen.update(answers=1, unknown="unknown" in kinds, long=len(kinds) > MAX_MOMENTS)
     return seen
@@ -98,7 +137,9 @@ def test_no_harmless_action_is_blamed(fault):
         before, after = (Random(seed + shift).sample(harmless, 3) for shift in (0, 100))  # noqa: S311
         start = f"cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom; timeout S1; run 5s"
         session = play("; ".join([start, *before, "run 2s", fault, "client c1 put x 1; run 1s", *after, "run 12s"]))
-        answers = [answer for _, answer in list_answers(session) if answer.question.key != "questions.lost"]
+        # These are about a harmless action's own effect.
+        direct = {f"questions.{key}" for key in ("lost", "idle", "read", "unknown_commit")}
+        answers = [answer for _, answer in list_answers(session) if answer.question.key not in direct]
         blamed = {moment.directive for answer in answers for moment in answer.moments}
         assert fault in blamed
         assert blamed <= {"", "timeout S1", fault, "client c1 put x 1"}, seed

@@ -145,19 +145,27 @@ class Resume(BrowserFrame):
 
 
 class Explain(BrowserFrame):
-    """Ask why a step happened as it did, or, with `server`, why that server did nothing."""
+    """Ask why a step happened as it did, or, with `server`, why that server did nothing.
+
+    With `index`, the answers are about that server's entry. Those about an entry, or about a request that begins or
+    ends in the step, describe the position `now` if it is later. With `is_stall`, the answer has the faults behind a
+    lack of progress.
+    """
 
     type: Literal["explain"]
     request: Request
     branch: BranchId
     position: Position
     server: str | None = Field(None, pattern=r"^S[1-9]$", description=FieldValues.server())
+    index: Position = 0
+    now: Position = 0
+    is_stall: bool = False
 
 
 class WhatIf(BrowserFrame):
     """Repeat a branch without the action at the position `action`, on a new branch that becomes the active one.
 
-    The action must be among the moments of the answer to `explain` with the same `position` and `server`.
+    The action must be among the moments of the answer number `answer`, from 0, to `explain` with the same fields.
     """
 
     type: Literal["what_if"]
@@ -165,6 +173,10 @@ class WhatIf(BrowserFrame):
     branch: BranchId
     position: Position
     server: str | None = Field(None, pattern=r"^S[1-9]$", description=FieldValues.server())
+    index: Position = 0
+    now: Position = 0
+    is_stall: bool = False
+    answer: Position = 0
     action: Position
 
 

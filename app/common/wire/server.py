@@ -317,7 +317,8 @@ class Diagnosis(ServerFrame):
 class CauseMoment(Document):
     """One of the moments that led to something. `targets` are what it is about, as in a figure.
 
-    An action has its line of script as `directive`. An "event" follows from the moments before it.
+    An action has its line of script as `directive`. An "event" follows from the moments before it. If it `has_why`,
+    `explain` at its position, for its first target, goes further back.
     """
 
     position: int
@@ -326,22 +327,22 @@ class CauseMoment(Document):
     says: str
     directive: str
     targets: list[str]
+    has_why: bool
 
 
 class CauseAnswer(Document):
-    """A question about a step or about `server`, its answer in one sentence, and the moments that led there."""
+    """A question about the run, its answer in one sentence, and the moments that led there."""
 
     question: str
     says: str
     moments: list[CauseMoment]
-    server: str | None
 
 
 class Why(ServerFrame):
     """The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
 
-    If the request named a server, `arrivals` has the requests that are on their way to it. A lesson or a puzzle gets no
-    `answer`, which could give away its question or a hidden fault.
+    If the request named a server, `arrivals` has the requests that are on their way to it. `answers` has up to three
+    questions about the request's subject, unless they could give away an open question or a hidden fault.
     """
 
     type: Literal["why"] = "why"
@@ -357,7 +358,7 @@ class Why(ServerFrame):
     chain: list[ChainLink]
     played: Played | None = None
     arrivals: list[Arrival] | None = None
-    answer: CauseAnswer | None = None
+    answers: list[CauseAnswer] | None = None
 
 
 class Alternative(ServerFrame):

@@ -1,4 +1,4 @@
-"""Branches that repeat a run without one of its actions."""
+"""The answers to *Why?* that a room may give, and the branches that repeat its run without one action."""
 
 from __future__ import annotations
 
@@ -8,18 +8,24 @@ from app.common.wire.browser import WhatIf
 from app.lab.live import branching
 from app.lab.live.directives import run_directive
 from app.lab.live.room import Room
+from app.learning.explain.causes import subject_of
 from raft_core.causes.alternative import Alternative
-from raft_core.causes.answer import ask_why
-from raft_core.ids import NOBODY, server_number
+from raft_core.causes.model import Answer, Subject
 from raft_core.phrase import Phrase
 from raft_core.script import Settle
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 
 
-def offers_answers(room: Room) -> bool:
-    """Return whether a room traces causes. In a lesson or a puzzle, that could give away a hidden fault."""
-    return room.guide is None and room.standing is None
+def find_answers(room: Room, branch: Branch, subject: Subject) -> list[Answer]:
+    """Answer the questions about a subject, unless that could give away an open question or a hidden fault."""
+    if room.guide is not None:
+        scenario = room.guide.scenario
+        hides_faults = any(step.dashboard and step.dashboard.hides for step in scenario.steps)
+        has_changed_rule = scenario.is_round or room.session.timeline.start.settings.variant
+        if hides_faults or has_changed_rule or room.guide.waiting(branch):
+            return []
+    return room.ask_why(room.session, branch, subject)
 
 
 async def play_without(room: Room, branch: Branch, frame: WhatIf) -> Phrase:
@@ -56,9 +62,10 @@ async def play_without(room: Room, branch: Branch, frame: WhatIf) -> Phrase:
 
 def _plan(room: Room, branch: Branch, frame: WhatIf) -> Alternative:
     """Return the run without an action. Raises RequestError unless the answer to the frame's question names it."""
-    server = server_number(frame.server) if frame.server else NOBODY
-    exists = server == NOBODY or room.session.timeline.world(branch, frame.position).servers[server] is not None
-    answer = ask_why(room.session, branch, frame.position, server) if exists and offers_answers(room) else None
-    if answer is None or not any(each.directive and each.position == frame.action for each in answer.moments):
-        raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")
-    return Alternative(room.session, branch, frame.action, answer, server)
+    subject = subject_of(frame)
+    # A lesson judges each new branch as the learner's own work.
+    answers = find_answers(room, branch, subject) if room.guide is None else []
+    for answer in answers[frame.answer : frame.answer + 1]:
+        if any(each.directive and each.position == frame.action for each in answer.moments):
+            return Alternative(room.session, branch, frame.action, answer, subject)
+    raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")

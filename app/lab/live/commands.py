@@ -30,7 +30,7 @@ from app.common.wire.browser import (
 from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Alternative, Refused, ServerFrame
 from app.lab.live import branching
-from app.lab.live.alternatives import offers_answers, play_without
+from app.lab.live.alternatives import find_answers, play_without
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
@@ -42,7 +42,7 @@ from app.lab.live.room import Room
 from app.lab.live.step_restart import Restarts, restart_step
 from app.lab.live.viewer import Viewer
 from app.lab.saving.notes import NAMED
-from app.learning.explain.causes import answer_document
+from app.learning.explain.causes import answer_document, subject_of
 from app.learning.explain.why import explain
 from app.learning.lessons.acts import is_no_op
 from app.learning.lessons.designing import WHO
@@ -369,13 +369,11 @@ def resume(room: Room, viewer: Viewer, frame: Resume) -> None:
 def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
     """Explain a step in the viewer's language."""
     branch = room.broadcast.stream(frame.branch).branch
-    check_position(branch, frame.position)
+    check_position(branch, max(frame.position, frame.now))
     wrong_answers = room.broadcast.stream(branch.id).status.at(frame.position).wrong_answers
     why = explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words, wrong_answers)
-    if not offers_answers(room):
-        return why
-    answer = answer_document(room.session, branch, frame.position, frame.server, viewer.words)
-    return why.model_copy(update={"answer": answer})
+    answers = find_answers(room, branch, subject_of(frame))
+    return why.model_copy(update={"answers": [answer_document(each, viewer.words) for each in answers] or None})
 
 
 async def what_if(room: Room, viewer: Viewer, frame: WhatIf) -> ServerFrame:
@@ -384,7 +382,7 @@ async def what_if(room: Room, viewer: Viewer, frame: WhatIf) -> ServerFrame:
     room.clock.pause()
     async with room.writing():
         branch = room.broadcast.stream(frame.branch).branch
-        check_position(branch, frame.position)
+        check_position(branch, max(frame.position, frame.now))
         says = viewer.words(await play_without(room, branch, frame))
         return Alternative(request=frame.request, branch=room.branch.id, original=branch.id, says=says)
 

@@ -12,6 +12,7 @@ import logging
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
+from functools import lru_cache
 from time import monotonic
 from typing import Final, Protocol, TypeVar
 
@@ -49,6 +50,7 @@ from app.learning.lessons import Changes, Lesson, Question
 from app.learning.lessons import Scenario as LessonScenario
 from app.learning.lessons.marks import LEARNER
 from raft_core import ENGINE_VERSION
+from raft_core.causes.answer import ask_why
 from raft_core.event import ClientCompleted
 from raft_core.role import NEVER
 from raft_core.script import format_scenario
@@ -59,6 +61,7 @@ from raft_core.sim.timeline import Branch
 from raft_core.status.model import is_reported_stale
 from raft_core.trace.record import Header
 
+CACHED_SUBJECTS: Final = 8
 SLICE_S: Final = 0.004
 """The time that the writer may compute before it yields to other tasks."""
 FRAME_S: Final = 0.04
@@ -155,6 +158,8 @@ class Room:
         self.log = NullRoomLog()
         self.standing: Standing | None = None
         self.generations = Generations()
+        # The students of a class all ask what their presenter asks.
+        self.ask_why = lru_cache(maxsize=CACHED_SUBJECTS)(ask_why)
         self.viewers: set[Viewer] = set()
         self.owner: RoomOwner | None = None
         self.seen_at = monotonic()

@@ -3,23 +3,22 @@
 from __future__ import annotations
 
 from app.common.languages import Words
+from app.common.wire.browser import Explain, WhatIf
 from app.common.wire.server import CauseAnswer, CauseMoment
-from raft_core.causes.answer import ask_why
-from raft_core.causes.model import Moment
+from raft_core.causes.model import Answer, Moment, Subject
 from raft_core.ids import NOBODY, server_name, server_number
-from raft_core.session import Session
-from raft_core.sim.timeline import Branch
 
 
-def answer_document(
-    session: Session, branch: Branch, position: int, server: str | None, t: Words
-) -> CauseAnswer | None:
-    """Return the translated answer about a step, or about one server there, or None if there is nothing to ask."""
-    answer = ask_why(session, branch, position, server_number(server) if server else NOBODY)
-    if answer is None:
-        return None
+def subject_of(frame: Explain | WhatIf) -> Subject:
+    """Return what a request asks about."""
+    server = server_number(frame.server) if frame.server else NOBODY
+    return Subject(frame.position, server, frame.index, frame.now, frame.is_stall)
+
+
+def answer_document(answer: Answer, t: Words) -> CauseAnswer:
+    """Translate an answer."""
     moments = [_moment_document(moment, t) for moment in answer.moments]
-    return CauseAnswer(question=t(answer.question), says=t(answer.says), moments=moments, server=server)
+    return CauseAnswer(question=t(answer.question), says=t(answer.says), moments=moments)
 
 
 def _moment_document(moment: Moment, t: Words) -> CauseMoment:
@@ -31,4 +30,5 @@ def _moment_document(moment: Moment, t: Words) -> CauseMoment:
         says=t(moment.says),
         directive=moment.directive,
         targets=[f"{name}:{moment.index}" if moment.index else name for name in names],
+        has_why=moment.has_why,
     )

@@ -311,7 +311,8 @@
 /**
  * One of the moments that led to something. `targets` are what it is about, as in a figure.
  *
- * An action has its line of script as `directive`. An "event" follows from the moments before it.
+ * An action has its line of script as `directive`. An "event" follows from the moments before it. If it `has_why`,
+ * `explain` at its position, for its first target, goes further back.
  * @typedef {object} CauseMoment
  * @property {number} position
  * @property {number} time_us
@@ -319,22 +320,22 @@
  * @property {string} says
  * @property {string} directive
  * @property {string[]} targets
+ * @property {boolean} has_why
  */
 
 /**
- * A question about a step or about `server`, its answer in one sentence, and the moments that led there.
+ * A question about the run, its answer in one sentence, and the moments that led there.
  * @typedef {object} CauseAnswer
  * @property {string} question
  * @property {string} says
  * @property {CauseMoment[]} moments
- * @property {string|null} server
  */
 
 /**
  * The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
  *
- * If the request named a server, `arrivals` has the requests that are on their way to it. A lesson or a puzzle gets no
- * `answer`, which could give away its question or a hidden fault.
+ * If the request named a server, `arrivals` has the requests that are on their way to it. `answers` has up to three
+ * questions about the request's subject, unless they could give away an open question or a hidden fault.
  * @typedef {object} Why
  * @property {number} request
  * @property {string} branch
@@ -348,7 +349,7 @@
  * @property {ChainLink[]} chain
  * @property {Played|null} [played]
  * @property {Arrival[]|null} arrivals
- * @property {CauseAnswer|null} answer
+ * @property {CauseAnswer[]|null} answers
  * @property {boolean} [bare] the verdicts are omitted, as for most events of a long recording
  */
 
@@ -660,8 +661,8 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "rename_branch", branch: string, name: string} |
  *   {type: "seek", branch: string, position: number} |
  *   {type: "resume", branch: string, position: number} |
- *   {type: "explain", branch: string, position: number, server: string|null} |
- *   {type: "what_if", branch: string, position: number, server: string|null, action: number} |
+ *   {type: "explain", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean} |
+ *   {type: "what_if", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, answer: number, action: number} |
  *   {type: "diagnose", branch: string, position: number} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |

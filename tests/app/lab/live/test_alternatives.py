@@ -9,6 +9,8 @@ from tests.app.round_player import Player, story
 from tests.app.watching import ask
 
 LED = "cluster S1 S2 S3 seed=1\ntimeout S1\nrun 200ms\n"
+WRITE = "client c1 put x 1 to=S1; run 100ms"
+READ = "client c2 get x read=local to=S3"
 
 
 async def open_room(make_settings, script):
@@ -19,12 +21,16 @@ async def open_room(make_settings, script):
 
 
 async def find_answer(room, viewer, question, server=None):
-    """Return the fields of a request about the last position that has a question, and the answer's actions."""
-    for position in range(room.branch.last_position, 0, -1):
-        asked = {"request": 1, "branch": room.branch.id, "position": position, "server": server}
-        answer = (await ask(room, viewer, type="explain", **asked)).get("answer")
-        if answer and question in answer["question"]:
-            return asked, {each["directive"]: each["position"] for each in answer["moments"] if each["directive"]}
+    """Return the fields of `what_if` for the last position that has a question, and the answer's actions."""
+    last = room.branch.last_position
+    server, _, index = (server or "").partition(":")
+    for position in range(last, 0, -1):
+        asked = {"request": 1, "branch": room.branch.id, "position": position, "server": server or None}
+        asked |= {"index": int(index or 0), "now": last}
+        for number, answer in enumerate((await ask(room, viewer, type="explain", **asked)).get("answers") or ()):
+            if question in answer["question"]:
+                actions = {each["directive"]: each["position"] for each in answer["moments"] if each["directive"]}
+                return asked | {"answer": number}, actions
     raise AssertionError(f"nothing was asked about {question!r}")
 
 
@@ -40,6 +46,17 @@ def directives_of(room):
         ("cut S1>S2; run 1ms; isolate S2; run 1s", "S2 start an election", None, "cut S1>S2", "it happens anyway, at"),
         ("crash S1; crash S2; run 1s", "S3 not won", "S3", "crash S2", "this is not so at 1.2s: S3 cannot reach"),
         ("pause S1; timeout S2; settle", "S2 lead", None, "timeout S2", "this has not happened"),
+        ("isolate S3; run 2s", "term so high", "S3", "isolate S3", "this is not so at 2.2s"),
+        (
+            f"isolate S1; {WRITE}",
+            "x = 1 not committed",
+            "S1:2",
+            "isolate S1",
+            "committed by 300ms. It is on S1, S2 and",
+        ),
+        (f"isolate S1; {WRITE}", "not been answered", None, "isolate S1", "c1 got its answer from S1."),
+        (f"cut S1-S2; isolate S1; {WRITE}", "not been answered", None, "cut S1-S2", "has no answer by 300ms"),
+        (f"isolate S3; {WRITE}; {READ}", "old value", None, "isolate S3", "the read returns 1 at 300ms"),
     ],
 )
 @story
@@ -64,7 +81,9 @@ async def test_a_drag_of_two_servers_is_left_out_as_a_whole(make_settings):
     assert directives_of(room) == ["timeout S1"]
 
 
-@pytest.mark.parametrize("wrong", [{"action": 2}, {"action": 10**6}, {"server": "S9"}, {"position": 10**6}])
+@pytest.mark.parametrize(
+    "wrong", [{"action": 2}, {"action": 10**6}, {"server": "S9"}, {"position": 10**6}, {"now": 10**6}, {"answer": 3}]
+)
 @story
 async def test_only_an_action_of_the_answer_can_be_left_out(make_settings, wrong):
     room, viewer, _ = await open_room(make_settings, "crash S1; run 1s")
@@ -80,4 +99,4 @@ async def test_a_lesson_gets_no_answer_that_could_give_something_away(make_setti
     room, viewer = player.room, player.viewer
     for position in range(room.branch.last_position + 1):
         why = await ask(room, viewer, type="explain", request=1, branch=room.branch.id, position=position)
-        assert why.get("answer") is None
+        assert why.get("answers") is None

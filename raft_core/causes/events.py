@@ -1,0 +1,81 @@
+"""The question about the most important thing that happened in a step."""
+
+from dataclasses import replace
+from typing import Final
+
+from raft_core import event as happened
+from raft_core.causes.commits import explain_commit
+from raft_core.causes.entries import explain_deletion, explain_snapshot
+from raft_core.causes.faults import explain_loss
+from raft_core.causes.history import History, find_event, leads
+from raft_core.causes.model import Answer
+from raft_core.causes.requests import explain_end, explain_redirect, explain_retry
+from raft_core.causes.texts import Answers, Questions
+from raft_core.causes.votes import explain_candidacy, explain_refusal, explain_step_down, explain_victory, explain_vote
+from raft_core.descriptions.table import tell
+from raft_core.event import Event
+from raft_core.ids import ServerId, server_name
+
+SUBJECTS: Final[tuple[type[Event], ...]] = (
+    happened.EntriesTruncated,
+    happened.SnapshotInstalled,
+    happened.BecameLeader,
+    happened.SteppedDown,
+    happened.ElectionStarted,
+    happened.PreVoteStarted,
+    happened.VoteRefused,
+    happened.VoteGranted,
+    happened.CommitAdvanced,
+    happened.ClientCompleted,
+    happened.ClientRetried,
+    happened.ClientRedirected,
+    happened.MessageDropped,
+)
+"""The events that have a question, the most important first."""
+
+
+def explain_step(history: History, server: ServerId) -> Answer | None:
+    """Explain the step that ends a history. Unless `server` is NOBODY, only its events count."""
+    if history.position == 0:
+        return None
+    step = history.step(history.position)
+    for kind in SUBJECTS:
+        # A message that is lost beside others that are sent is routine.
+        is_routine = kind is happened.MessageDropped and len(step.events) > 1
+        event = None if is_routine else find_event(step, kind, server)
+        if event and (answer := _explain_event(history, event)):
+            return replace(answer, about=answer.about or event)
+    return None
+
+
+def _explain_event(history: History, event: Event) -> Answer | None:
+    position = history.position
+    match event:
+        case happened.EntriesTruncated():
+            return explain_deletion(history, event)
+        case happened.SnapshotInstalled():
+            return explain_snapshot(history, event)
+        case happened.BecameLeader() if (period := history.period_of(event.term)) and period.leader == event.server:
+            return explain_victory(history, period)
+        case happened.SteppedDown():
+            return explain_step_down(history, event.server)
+        case happened.ElectionStarted() | happened.PreVoteStarted():
+            return explain_candidacy(history, event.server)
+        case happened.VoteRefused():
+            return explain_refusal(history, event)
+        case happened.VoteGranted():
+            return explain_vote(history, event)
+        case happened.CommitAdvanced(server=server, new=index):
+            node = history.node(server, position)
+            is_leader = leads(history.world(position), server, node.current_term)
+            return explain_commit(history, server, node.log, index) if is_leader else None
+        case happened.ClientCompleted():
+            return explain_end(history, event)
+        case happened.ClientRetried():
+            return explain_retry(history, event)
+        case happened.ClientRedirected():
+            return explain_redirect(history, event)
+        case happened.MessageDropped(message=message):
+            question = Questions.lost(source=server_name(message.source), target=server_name(message.target))
+            return Answer(question, tell(event) or Answers.unknown(), explain_loss(history, event, position))
+    return None

@@ -1,0 +1,190 @@
+"""The questions about a client's request."""
+
+from collections.abc import Iterator
+
+from raft_core.causes.commits import explain_commit, explain_uncommitted, find_commit
+from raft_core.causes.elections import trace_end, trace_variant, trace_victory
+from raft_core.causes.entries import find_entry, name_entry, trace_append, trace_lack, trace_overtaking, trace_unsafe
+from raft_core.causes.faults import describe_missing_majority, find_missing_majority, find_unanswered
+from raft_core.causes.history import History, find_event, leads
+from raft_core.causes.model import Answer, Moment
+from raft_core.causes.moments import action_at, moment_at, victory_of
+from raft_core.causes.texts import Answers, Moments, Questions
+from raft_core.descriptions.table import tell
+from raft_core.diagnosis.reach import most_up_to_date
+from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, ClientRetried
+from raft_core.ids import NOBODY, ServerId, server_name
+from raft_core.machine import in_short
+from raft_core.phrase import Phrase
+from raft_core.sim.client import Operation
+from raft_core.sim.world import World
+
+
+def find_request(history: History) -> tuple[str, int] | None:
+    """Return the client and the serial number of the request that begins or ends in the last step."""
+    if history.position == 0:
+        return None
+    step = history.step(history.position)
+    if invoked := find_event(step, ClientInvoked):
+        return invoked.client, invoked.serial
+    if ended := find_event(step, ClientCompleted):
+        return ended.client, history.world(history.position).clients[ended.client].recent[0].command.serial_number
+    return None
+
+
+def explain_request(history: History, client: str, serial: int) -> Iterator[Answer | None]:
+    """Yield the answers about a request at the end of a history, the most important first."""
+
+    def has_ended(world: World) -> bool:
+        recent = world.clients[client].recent if client in world.clients else ()
+        return bool(recent) and recent[0].command.serial_number >= serial
+
+    last = history.position
+    if has_ended(history.world(last)):
+        last = history.find_start(has_ended, last)
+        operation = history.world(last).clients[client].recent[0]
+        if event := find_event(history.step(last), ClientCompleted):
+            yield explain_end(history.until(last), event) if event.client == client else None
+    elif pending := history.world(last).clients[client].pending:
+        operation = pending
+        says, moments = _trace_wait(history, operation, last)
+        waits = moment_at(history, last, Moments.still_waits(client), *filter(None, [operation.server]))
+        yield Answer(Questions.waiting(in_short(operation.command)), says, [*moments, waits], operation)
+    else:
+        return
+    yield _explain_write(history, operation, last)
+    for step in history.steps(_find_invocation(history, operation), last):
+        if (retried := find_event(step, ClientRetried)) and retried.client == client:
+            yield explain_retry(history.until(step.position), retried)
+        if (redirected := find_event(step, ClientRedirected)) and redirected.client == client:
+            yield explain_redirect(history.until(step.position), redirected)
+
+
+def explain_end(history: History, event: ClientCompleted) -> Answer | None:
+    """Explain why a request was refused or got no answer in the last step, or what a read returned."""
+    position, server = history.position, event.server
+    operation = history.world(position).clients[event.client].recent[0]
+    if server == NOBODY or history.find_node(server) is None:
+        return None
+    name, request = server_name(server), in_short(operation.command)
+    ended = moment_at(history, position, tell(event) or Answers.unknown(), server)
+    if event.outcome == "timeout":
+        says, moments = _trace_wait(history, operation, position)
+        return Answer(Questions.unanswered(request), says, [*moments, ended], operation)
+    if event.outcome == "refused":
+        question = Questions.request_refused(server=name, request=request)
+        says, moments = _trace_leadership(history, operation, server)
+        return Answer(question, says, [*moments, ended], operation)
+    if operation.command.op != "get":
+        return None
+    newest = history.newest_period(position)
+    if operation.is_stale and newest and newest.leader != server:
+        own, other = history.node(server, position).log, history.node(newest.leader, position).log
+        if own.term_at(other.last_index) != other.last_term:
+            rules = [] if operation.read == "local" else trace_variant(history, position)
+            moments = [*rules, *trace_lack(history, server, newest.leader, position), ended]
+            return Answer(Questions.stale(event.client), Answers.old_state(name), moments, operation)
+    return _explain_value(history, operation, server, ended)
+
+
+def explain_redirect(history: History, event: ClientRedirected) -> Answer | None:
+    """Explain why a server has turned a request away in the last step."""
+    operation = history.world(history.position).clients[event.client].operation
+    if operation is None or operation.to != NOBODY:
+        return None
+    says, moments = _trace_leadership(history, operation, event.server)
+    redirected = moment_at(history, history.position, tell(event) or says, event.server)
+    return Answer(Questions.redirected(in_short(operation.command)), says, [*moments, redirected], operation)
+
+
+def explain_retry(history: History, event: ClientRetried) -> Answer | None:
+    """Explain why a client has sent its request again in the last step, unless it was only looking for a leader."""
+    before = history.position - 1
+    operation = history.world(before).clients[event.client].pending
+    if operation is None or operation.server == NOBODY:
+        return None
+    says, moments = _trace_wait(history, operation, before)
+    retried = moment_at(history, history.position, tell(event) or says, event.server)
+    question = Questions.retried(client=event.client, server=server_name(operation.server))
+    return Answer(question, says, [*moments, retried], operation)
+
+
+def _trace_wait(history: History, operation: Operation, position: int) -> tuple[Phrase, list[Moment]]:
+    """Return why the server that was asked last has not answered by a position."""
+    server, world = operation.server, history.world(position)
+    if server == NOBODY or world.servers[server] is None:
+        moments = _trace_leadership(history.until(position), operation, NOBODY)[1]
+        return Answers.no_leader_found(operation.command.client_id), moments
+    if faults := find_missing_majority(history, server, position):
+        return describe_missing_majority(history, server, position), faults
+    node, asked = world.server(server).node, min(operation.attempt_at_position, position)
+    period = history.period_of(history.node(server, asked).current_term)
+    if period and period.leader == server and period.ended and asked < period.ended <= position:
+        return Answers.leader_ended_first(node.name), trace_end(history, period, period.ended)
+    faults = find_unanswered(history, server, asked, position, by_timers=False)
+    moments = faults or [_find_origin(history, operation)]
+    is_leader = leads(world, server, node.current_term)
+    return Answers.confirmations_missing(node.name) if is_leader else Answers.no_reply(node.name), moments
+
+
+def _trace_leadership(history: History, operation: Operation, server: ServerId) -> tuple[Phrase, list[Moment]]:
+    """Return why a server takes no request: another one leads, or none, or it is handing its leadership over."""
+    position, newest = history.position, history.newest_period(history.position)
+    world = history.world(position)
+    if server != NOBODY and leads(world, server, history.node(server, position).current_term):
+        return Answers.takes_no_requests(server_name(server)), [_find_origin(history, operation)]
+    says = Answers.not_the_leader(server_name(server))
+    if newest is not None and newest.ended is None:
+        return says, [*trace_victory(history, newest), victory_of(history, newest)]
+    moments = trace_end(history, newest, newest.ended) if newest and newest.ended else []
+    if running := [one for one in world.members() if one.runs]:
+        moments += find_missing_majority(history, most_up_to_date(running).id, position)
+    return says, moments or [_find_origin(history, operation), moment_at(history, position, Moments.no_leader_yet())]
+
+
+def _explain_value(history: History, read: Operation, server: ServerId, ended: Moment) -> Answer:
+    """Explain a read by the last write of its key that the server had applied."""
+    node, key = history.node(server, history.position), read.command.key
+    log, last = node.log, read.index or node.last_applied
+    written = find_entry(log, lambda command: command.key == key and command.op != "get", last)
+    question = Questions.read(client=read.command.client_id, key=key)
+    if not written:
+        says = Answers.no_value(server=node.name, key=key) if read.result is None else Answers.own_state(node.name)
+        return Answer(question, says, [_find_origin(history, read), ended], read)
+    says = Answers.last_write(entry=name_entry(log, written), key=key, server=node.name)
+    return Answer(question, says, [*trace_append(history, written, log.term_at(written)), ended], read)
+
+
+def _explain_write(history: History, operation: Operation, last: int) -> Answer | None:
+    """Explain what has become of the entry that a write had when it ended at `last`, or has while it is pending."""
+    command = operation.command
+    nodes = sorted((one.node for one in history.world(last).members()), key=lambda node: -node.log.last_term)
+    found = next(((node.log, at) for node in nodes if (at := find_entry(node.log, lambda each: each == command))), None)
+    if found is None or command.op == "get":
+        return None
+    log, index = found
+    term, newest = log.term_at(index), history.newest_period(history.position)
+    if operation.outcome == "ok" and newest and newest.term > term:
+        successor = history.node(newest.leader, newest.elected)
+        if index > successor.log.base_index and successor.log.term_at(index) != term:
+            entry = name_entry(log, index)
+            moments = [*trace_unsafe(history), *trace_overtaking(history, term, index, entry)]
+            return Answer(Questions.write_lost(entry), Answers.elected_without(successor.name), moments, command)
+    if commit := find_commit(history, index, term):
+        return explain_commit(history.until(commit[1]), commit[0], log, index)
+    return explain_uncommitted(history, log, index)
+
+
+def _find_invocation(history: History, operation: Operation) -> int:
+    client, serial = operation.command.client_id, operation.command.serial_number
+    return history.find_start(
+        lambda world: client in world.clients and world.clients[client].serial_number >= serial, history.position
+    )
+
+
+def _find_origin(history: History, operation: Operation) -> Moment:
+    """Return the action that made a request, or else the background load."""
+    position = _find_invocation(history, operation)
+    if history.step(position).cause.intervention is None:
+        return moment_at(history, position, Moments.background_write(), kind="setting")
+    return action_at(history, position)

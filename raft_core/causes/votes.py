@@ -1,0 +1,121 @@
+"""The questions about a candidacy, a vote, a victory and a leader's end."""
+
+from dataclasses import replace
+
+from raft_core.causes.elections import (
+    candidacy_at,
+    trace_election,
+    trace_end,
+    trace_term,
+    trace_variant,
+    trace_victory,
+)
+from raft_core.causes.entries import trace_lack
+from raft_core.causes.history import History, LeaderPeriod, find_event
+from raft_core.causes.model import Answer, Moment
+from raft_core.causes.moments import evidence_ends, moment_at, victory_of
+from raft_core.causes.texts import Answers, Moments, Questions
+from raft_core.descriptions.table import tell
+from raft_core.event import BecameLeader, ElectionStarted, PreVoteAnswered, VoteGranted, VoteRefused
+from raft_core.ids import ServerId, server_name, server_names
+from raft_core.phrase import Phrase
+from raft_core.protocol.reasons import Because
+from raft_core.rules.objections import Objections
+from raft_core.sim.step import BY_TIMER
+
+
+def explain_candidacy(history: History, server: ServerId) -> Answer:
+    """Explain why a server has begun to ask for votes or pre-votes in the last step."""
+    position = history.position
+    question = Questions.stands if find_event(history.step(position), ElectionStarted) else Questions.asks_for_pre_votes
+    says, moments = trace_election(history, server, position)
+    return Answer(
+        question(server_name(server)), says, _without_last_why(*moments, *candidacy_at(history, server, position))
+    )
+
+
+def explain_victory(history: History, period: LeaderPeriod) -> Answer:
+    """Explain why a server, and no other, was elected."""
+    moments = _without_last_why(*trace_victory(history, period), victory_of(history, period))
+    return Answer(Questions.leads(server_name(period.leader)), _describe_victory(history, period), moments)
+
+
+def explain_step_down(history: History, server: ServerId) -> Answer | None:
+    """Explain why a leader has stepped down in the last step. A candidate that does so is routine."""
+    position = history.position
+    period = history.period_of(history.node(server, position - 1).current_term)
+    if period is None or (period.leader, period.ended) != (server, position):
+        return None
+    moments = trace_end(history, period, position)
+    node, says = history.node(server, position), moments[-1].says
+    if node.current_term > period.term:
+        says = Answers.newer_term(server=node.name, term=node.current_term)
+    elif says.values.get("reason") == Because.no_quorum_heard():
+        says = Answers.no_quorum_heard(node.name)
+    elif not node.configuration.is_voter(node.id):
+        says = Answers.removed_itself(node.name)
+    return Answer(Questions.stepped_down(node.name), says, _without_last_why(*moments))
+
+
+def explain_vote(history: History, event: VoteGranted) -> Answer | None:
+    """Explain why a server has given its vote in the last step."""
+    position, voter, candidate = history.position, server_name(event.server), server_name(event.candidate)
+    # Under a changed rule, the vote may have had other reasons.
+    if history.world(position).settings.variant or event.server == event.candidate:
+        return None
+    voted = moment_at(history, position, tell(event) or Answers.unknown(), event.server, event.candidate)
+    return Answer(
+        Questions.voted(server=voter, candidate=candidate),
+        Answers.vote_was_free(server=voter, candidate=candidate, term=event.term),
+        [*trace_term(history, event.candidate, event.term - 1, _find_sending(history)), voted],
+    )
+
+
+def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered) -> Answer:
+    """Explain why a server has refused its vote or pre-vote in the last step."""
+    position, voter, candidate = history.position, event.server, event.candidate
+    question = Questions.refused(server=server_name(voter), candidate=server_name(candidate))
+    objection = getattr(event, "objection", None)
+    says = objection if isinstance(objection, Phrase) else Answers.unknown()
+    node, sent = history.node(voter, position), _find_sending(history)
+    if says.key in (Objections.older_log.key, Objections.shorter_log.key):
+        moments = trace_lack(history, candidate, voter, position)
+    elif says.key == Objections.voted.key:
+        rivals = Moments.rivals(one=server_name(node.voted_for), other=server_name(candidate), term=node.current_term)
+        moments = [
+            *trace_term(history, node.voted_for, node.current_term - 1, position),
+            moment_at(history, position, rivals, node.voted_for, candidate),
+        ]
+    elif says.key == Objections.old_term.key:
+        moments = trace_term(history, voter, node.current_term - 1, position)
+    elif says.key in (Objections.has_leader.key, Objections.leads.key) and candidacy_at(history, candidate, sent):
+        moments = trace_election(history, candidate, sent)[1]
+    else:
+        moments = trace_variant(history, position) or [evidence_ends(history, position, voter)]
+    return Answer(question, says, [*moments, moment_at(history, position, tell(event) or says, voter, candidate)])
+
+
+def _without_last_why(*moments: Moment) -> list[Moment]:
+    """Return some moments, of which the last is the very thing that was asked about."""
+    return [*moments[:-1], replace(moments[-1], has_why=False)]
+
+
+def _find_sending(history: History) -> int:
+    """Return the position at which the message of the last step was sent."""
+    flight = history.step(history.position).cause.flight
+    return flight.sent_at_position if flight else history.position
+
+
+def _describe_victory(history: History, period: LeaderPeriod) -> Phrase:
+    won = find_event(history.step(period.elected), BecameLeader) if period.elected else None
+    if won is None:
+        return Moments.set_up()
+    name, voters = server_name(period.leader), server_names(won.votes)
+    others = [one.node for one in history.world(period.elected).members() if one.id != period.leader]
+    if rivals := [node.id for node in others if (node.current_term, node.voted_for) == (period.term, node.id)]:
+        return Answers.beat_rivals(rivals=server_names(rivals), server=name, servers=voters)
+    stood = history.find_candidate(period.leader, period.term - 1, period.elected)[1]
+    latest = max((one.node.current_term for one in history.world(max(0, stood - 1)).members()), default=0)
+    if others and stood and latest < period.term and history.step(stood).cause.kind == BY_TIMER:
+        return Answers.timed_out_first(server=name, term=period.term, servers=voters)
+    return Answers.voted_for(servers=voters, server=name)

@@ -43,6 +43,7 @@ class Stage:
         self.card = self.page.locator(".menu.context")
         self.hint = self.root.locator(".stage-hint")
         self.seat = self.root.locator(".seat")
+        self.one_way = self.root.get_by_role("button", name="One way…")
         self.undo = lab.stage.get_by_role("button", name="Undo")
         self._finger = self.page.context.new_cdp_session(self.page) if touch else None
 

@@ -231,6 +231,12 @@ def seat_card(visitor: Visitor) -> None:
     Stage(visitor.lab).seat.click()
 
 
+def joint_consensus(visitor: Visitor) -> None:
+    visitor.enter(TROUBLE)
+    visitor.press("j")
+    expect(visitor.page.get_by_role("dialog", name="Joint consensus")).to_be_visible()
+
+
 def export_menu(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.page.get_by_role("button", name="Save or share").click()
@@ -430,7 +436,7 @@ DESK: Final[dict[str, tuple[State, ...]]] = {
     "dialogs": (palette, keys, notice),
     "branches": (in_the_past, branches, compare),
     "partition": (parted, region_menu),
-    "cards": (message_card, seat_card),
+    "cards": (message_card, seat_card, joint_consensus),
     "side panels": (rules, set_up),
     "starting logs": (starting_logs,),
     "space-time": (space_time,),

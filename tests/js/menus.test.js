@@ -1,6 +1,7 @@
 // Context menus: their script lines, and the reasons for disabled items.
 
 import assert from "node:assert/strict";
+import { clusterMenu } from "../../static/js/input/cluster_menus.js";
 import { completions } from "../../static/js/input/completions.js";
 import { menuFor, scriptTime } from "../../static/js/input/menus.js";
 import { moveItems } from "../../static/js/input/move_menus.js";
@@ -12,7 +13,17 @@ import { electionStory } from "./fixtures/cluster_story.js";
 /** @import { Selection, ViewModel } from "../../static/js/types/view.js" */
 
 /** @param {State} state */
-const model = (state) => /** @type {ViewModel} */ (/** @type {unknown} */ ({ state, names: { S5: "Troll" } }));
+const model = (
+  state,
+) => /** @type {ViewModel} */ (/** @type {unknown} */ ({
+  state,
+  names: { S5: "Troll" },
+  client: "c1",
+  requestKey: "x",
+}));
+
+/** @param {ViewModel} vm */
+const seatItems = (vm) => clusterMenu("seat", vm)?.groups.flat() ?? [];
 
 /**
  * @param {State} state
@@ -62,12 +73,43 @@ Deno.test("rejoining an isolated server heals only its own links", () => {
   );
 });
 
-Deno.test("a link that is cut one way can be cut the other way, and healed", () => {
+Deno.test("a link that is cut one way can be cut both ways or only the other way, and healed", () => {
   const menu = items(leading, { kind: "link", id: "S1-S3" });
   assert.equal(menu.get("X")?.script, "cut S1-S3");
   assert.equal(menu.get(">")?.why, "S1 to S3 is already cut");
-  assert.equal(menu.get("<")?.script, "cut S3>S1");
+  assert.equal(menu.get("<")?.script, "cut S3>S1; heal S1>S3");
   assert.equal(menu.get("H")?.script, "heal S1-S3");
+});
+
+Deno.test("a link that is cut both ways can be left cut one way, if the step allows cuts", () => {
+  const state = structuredClone(leading);
+  state.links = state.links.map((link) => (link.from === "S3" && link.to === "S1" ? { ...link, up: false } : link));
+  const link = /** @type {const} */ ({ kind: "link", id: "S1-S3" });
+  const item = items(state, link).get(">");
+  assert.deepEqual([item?.says, item?.script, item?.why], ["Cut only S1 to S3", "heal S3>S1", undefined]);
+  const limited = menuFor(link, { ...model(state), gestures: ["partitions"] });
+  assert.deepEqual(limited?.groups.flat().map(({ says }) => says), ["Heal"]);
+});
+
+Deno.test("a server takes requests from a free client, wherever the client's card offers them", () => {
+  const state = { ...leading, clients: /** @type {any} */ ({ c1: { last: "pending", recent: [] } }) };
+  /** @param {object} changes */
+  const requests = (changes) =>
+    menuFor({ kind: "server", id: "S2" }, { ...model(state), ...changes })?.groups.flat()
+      .flatMap(({ request, script }) => request ? [script] : []) ?? [];
+  assert.deepEqual(requests({ requestKey: "a b" }), [
+    'client c2 put "a b" 1 to=S2',
+    'client c2 get "a b" to=S2',
+    'client c2 get "a b" read=local to=S2',
+  ]);
+  const limits = [
+    { gestures: ["servers"] },
+    { verbs: ["client"] },
+    { shown: new Set(["stage"]) },
+    { layout: { folded: ["clients"] } },
+    { recorded: {} },
+  ];
+  for (const limit of limits) assert.deepEqual(requests(limit), []);
 });
 
 Deno.test("healing a slow link restores the cluster's latency", () => {
@@ -104,12 +146,22 @@ Deno.test("a server's card shows the few actions that fit its state", () => {
   assert.deepEqual(quick("S5"), [
     "Crash",
     "Send heartbeat",
+    "Write here",
+    "Read here",
     "Cut off",
     "Take a snapshot",
     "Remove from the cluster",
     "As S5 sees it",
   ]);
-  assert.deepEqual(quick("S2"), ["Crash", "Time out now", "Cut off", "Remove from the cluster", "As S2 sees it"]);
+  assert.deepEqual(quick("S2"), [
+    "Crash",
+    "Time out now",
+    "Write here",
+    "Read here",
+    "Cut off",
+    "Remove from the cluster",
+    "As S2 sees it",
+  ]);
   assert.deepEqual(quick("S1"), ["Restart", "Lose disk", "Cut off", "Remove from the cluster", "As S1 sees it"]);
 });
 
@@ -163,19 +215,31 @@ Deno.test("actions that need a running server or leader are disabled while it is
   assert.equal(menu.get("S")?.why, "S1 is paused; nothing runs on it");
   state.servers.S5.paused = true;
   const others = items(state, { kind: "server", id: "S2" });
-  for (const key of ["T", "⇧V", "A", "J"]) assert.equal(others.get(key)?.why, "There is no leader to ask");
+  for (const key of ["T", "⇧V"]) assert.equal(others.get(key)?.why, "There is no leader to ask");
+  assert.deepEqual(seatItems(model(state)).map(({ why }) => why), Array(3).fill("There is no leader to ask"));
   assert.equal(items(state, { kind: "server", id: "S5" }).get("⇧E")?.why, "S5 is paused; nothing runs on it");
 });
 
-Deno.test("the reconfiguration presets differ from the current voters", () => {
+Deno.test("joint consensus has a tick box for each server and for new ones, and needs a change", () => {
   const state = structuredClone(leading);
   state.servers.S5.configuration = { voters: ["S1", "S5"], outgoing_voters: [], learners: ["S2"] };
-  const offered = items(state, { kind: "server", id: "S1" }).get("J")?.prompt?.presets.map(({ says }) => says);
-  assert.deepEqual(offered, ["S5", "S1", "S1 S2 S5", "S1 S3 S5", "S1 S4 S5"]);
+  const list = seatItems(model(state)).at(-1)?.prompt;
+  assert.ok(list && "boxes" in list);
+  const boxes = (/** @type {string[]} */ ticked) => list.boxes(ticked).map(({ id, note }) => `${id} ${note}`.trim());
+  assert.deepEqual(list.ticked, ["S1", "S5"]);
+  assert.deepEqual(boxes(list.ticked), ["S1", "S2 learner", "S3", "S4", "S5", "S6 new", "S7 new"]);
+  assert.equal(boxes(["S7"]).at(-1), "S8 new");
+  assert.equal(boxes(["S9"]).length, 9);
+  assert.deepEqual(list.result(["S5", "S7", "S2"]), { script: "reconfigure S2 S5 S7", why: undefined });
+  assert.equal(list.result(["S5", "S1"]).why, "These are the voters already");
+  assert.equal(list.result([]).why, "A cluster needs at least one voter");
+  assert.deepEqual(seatItems({ ...model(state), gestures: ["servers"] }), []);
+});
+
+Deno.test("the last voter cannot be removed", () => {
+  const state = structuredClone(leading);
   state.servers.S5.configuration = { voters: ["S5"], outgoing_voters: [], learners: [] };
-  const last = items(state, { kind: "server", id: "S5" });
-  assert.equal(last.get("⇧V")?.why, "S5 is the last voter");
-  assert.ok(last.get("J")?.prompt?.presets.every(({ says }) => says.length > 2));
+  assert.equal(items(state, { kind: "server", id: "S5" }).get("⇧V")?.why, "S5 is the last voter");
 });
 
 Deno.test("a lesson offers no request while its client waits for an answer", () => {

@@ -7,7 +7,7 @@ import { html, render } from "../page/html.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { NoRoom, openRoom } from "../room/session.js";
 import { nextValue } from "../raft/outcomes.js";
-import { freeClient } from "../views/client/next_request.js";
+import { freeClient } from "../input/next_request.js";
 import { t } from "../words/translate.js";
 import { roomSource } from "./compact_lab.js";
 

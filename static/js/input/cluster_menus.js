@@ -1,12 +1,44 @@
-// The menus that belong to the whole cluster: that of the empty seat, which adds a server, and that of the key B, which splits the network.
+// The menus that belong to the whole cluster: that of the empty seat, which changes the members, and that of the key B, which splits the network.
 
 /** @import { State } from "../types/state.js" */
 /** @import { ClusterMenu, ViewModel } from "../types/view.js" */
-/** @import { Item, Menu } from "./menus.js" */
+/** @import { Checklist, Item, Menu } from "./menus.js" */
 
 import { freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
-import { t } from "../words/translate.js";
-import { allowedItems, itemByShortcut } from "./menus.js";
+import { t, tc } from "../words/translate.js";
+import { allowedItems, itemByShortcut, whyNoReconfiguration } from "./menus.js";
+
+/** The number of new servers that the list of voters offers at first. Ticking the last one adds another. */
+const NEW_SERVERS = 2;
+
+/**
+ * Return the prompt for the voters of the next configuration (6).
+ * @param {State} state
+ * @returns {Checklist}
+ */
+function voterChecklist(state) {
+  const ids = Object.keys(state.servers);
+  const { voters, learners } = state.servers[leaderToAsk(state)?.[0] ?? ids[0]].configuration;
+  const free = freeNames(state);
+  const noteOn = (/** @type {string} */ id) =>
+    free.includes(id) ? tc("server", "new") : learners.includes(id) ? t("learner") : "";
+  return {
+    title: t("Joint consensus"),
+    note: t("Tick the voters. Here new servers count at once. In the paper (6) they first catch up, without a vote."),
+    ticked: voters,
+    boxes(ticked) {
+      const count = Math.max(NEW_SERVERS, free.findLastIndex((id) => ticked.includes(id)) + 2);
+      return [...ids, ...free.slice(0, count)].map((id) => ({ id, note: noteOn(id) }));
+    },
+    submit: t("Change the voters"),
+    result(ticked) {
+      const script = `reconfigure ${ticked.toSorted().join(" ")}`;
+      if (ticked.length === 0) return { script, why: t("A cluster needs at least one voter") };
+      const isSame = ticked.length === voters.length && voters.every((id) => ticked.includes(id));
+      return { script, why: isSame ? t("These are the voters already") : undefined };
+    },
+  };
+}
 
 /**
  * @param {ViewModel} vm
@@ -14,28 +46,30 @@ import { allowedItems, itemByShortcut } from "./menus.js";
  * @returns {Menu}
  */
 function seatMenu(vm, state) {
-  const ids = Object.keys(state.servers);
-  const asked = leaderToAsk(state)?.[0] ?? ids[0];
-  const item = (/** @type {string} */ id, /** @type {string} */ key, /** @type {string} */ says) =>
-    itemByShortcut(vm, { kind: "server", id }, key, says);
-  const add = (/** @type {string} */ says, /** @type {string} */ script) =>
-    item(asked, "A", says).map((one) => ({ ...one, prompt: undefined, script }));
+  const why = whyNoReconfiguration(state);
+  /** @type {Item[]} */
   const additions = [
     ...freeNames(state).slice(0, 1).flatMap((id) => [
-      ...add(t("Add {id} as a voter", { id }), `add ${id}`),
-      ...add(t("Add {id} as a learner", { id }), `add ${id} as=learner`),
+      { icon: "plus", says: t("Add {id} as a voter", { id }), key: "", script: `add ${id}`, why },
+      { icon: "plus", says: t("Add {id} as a learner", { id }), key: "", script: `add ${id} as=learner`, why },
     ]),
-    ...ids.filter((id) => membershipStatus(state, id) === "outside")
-      .flatMap((id) => item(id, "V", t("Add {id} as a voter", { id }))),
+    ...Object.keys(state.servers).filter((id) => membershipStatus(state, id) === "outside")
+      .flatMap((id) => itemByShortcut(vm, { kind: "server", id }, "V", t("Add {id} as a voter", { id }))),
   ];
+  const joint = {
+    icon: "users",
+    says: t("Joint consensus: change several…"),
+    key: "J",
+    why,
+    prompt: voterChecklist(state),
+  };
   return {
     title: t("Add a server"),
     name: "",
     note: "",
-    hint: additions.length === 0
-      ? t("There are already nine servers")
-      : additions[0].why ?? t("A voter counts at once. A learner only copies the log, until you promote it."),
-    groups: [additions, item(asked, "J", t("Change several at once…"))],
+    hint: additions.length === 0 ? t("There are already nine servers") : why ??
+      t("A voter counts at once. A learner first catches up, without a vote, until you promote it (diss. 4.2.1)."),
+    groups: [additions, [joint]],
   };
 }
 
@@ -56,7 +90,7 @@ function partitionMenu(state) {
     why: splits.length > 0 ? undefined : t("A single server has no links"),
     prompt: {
       title: t("Split the network"),
-      presets: splits.map((says) => ({ says, script: script(says) })),
+      presets: [],
       example: splits.at(-1) ?? "",
       script,
     },

@@ -50,6 +50,15 @@ export function isOffered({ verbs, gestures, recorded }, script) {
 }
 
 /**
+ * Return whether the client's card and the servers' menus offer requests. Beginners send them with the lesson's buttons
+ * until it introduces the inspector, which explains them.
+ * @param {ViewModel} vm
+ */
+export const offersRequests = (vm) =>
+  isOffered(vm, "client c1 get x") && (vm.shown?.has("inspector") ?? true) && !vm.verbs &&
+  !vm.layout?.folded.includes("clients");
+
+/**
  * Return whether the user can send a script now.
  * @param {ViewModel} vm
  * @param {string} script

@@ -1,13 +1,17 @@
 // Keyboard shortcuts for playback, selection, and actions on the selected object.
 
-/** @import { Action, Selection, Tab } from "../types/view.js" */
+/** @import { Action, Anchor, MenuTarget, Selection, Tab } from "../types/view.js" */
+/** @import { Menu } from "./menus.js" */
 /** @import { Lab } from "../room/lab.js" */
 
+import { clusterMenu } from "./cluster_menus.js";
 import { matchesShortcut, menuFor } from "./menus.js";
 import { isTyping, NEXT_ACTION_EVENT, shortcutsEnabled } from "../page/shell.js";
 import { viewModel } from "../state/view_model.js";
 
 export const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20];
+/** @type {MenuTarget} */
+const SEAT = { kind: "cluster", id: "seat" };
 const TABS = /** @type {Tab[]} */ (["state", "why", "safety", "metrics"]);
 
 /**
@@ -57,6 +61,7 @@ function everywhere(lab) {
     y: () => why(lab),
     z: () => ({ type: "view", view: "other" }),
     v: () => ({ type: "select", selection: null }),
+    a: () => ({ type: "menu", target: SEAT, at: middleOf(null) }),
     b: () => ({ type: "menu", target: { kind: "cluster", id: "partition" }, at: middleOf(null) }),
     f: () => ({ type: "fork" }),
     m: () => ({ type: "compare", branch: "previous" }),
@@ -121,7 +126,7 @@ function belongsToControl(event) {
 
 /**
  * @param {Selection|null} selection
- * @returns {import("../types/view.js").Anchor}
+ * @returns {Anchor}
  */
 function middleOf(selection) {
   const attribute = selection?.kind === "link"
@@ -149,6 +154,29 @@ function pickServer(lab, key) {
   return id ? { type: "select", selection: { kind: "server", id } } : null;
 }
 
+/** @param {Lab} lab */
+const currentModel = (lab) => viewModel(lab.store, lab.playhead, lab.uiState, performance.now());
+
+/**
+ * Run the item of a menu that has this shortcut.
+ * @param {Lab} lab
+ * @param {KeyboardEvent} event
+ * @param {Menu|null} menu
+ * @param {MenuTarget} target
+ * @param {Anchor} at
+ * @returns {boolean} whether there is such an item
+ */
+function runShortcut(lab, event, menu, target, at) {
+  const item = menu?.groups.flat().find((one) => matchesShortcut(one.key, event));
+  if (!item) return false;
+  if (item.why) lab.notify({ says: `${item.why}.`, at });
+  else if (item.prompt) lab.openPrompt(target, at, item.prompt);
+  else if (item.action) lab.send(item.action);
+  else if (item.request) lab.send({ type: "request", request: item.request, at });
+  else if (item.script) lab.send({ type: "directive", text: item.script, at });
+  return true;
+}
+
 /**
  * Run the item of the selection's menu that has this shortcut.
  * @param {Lab} lab
@@ -161,14 +189,7 @@ function doToSelection(lab, event) {
     lab.openMenu(selection, middleOf(selection));
     return true;
   }
-  const menu = menuFor(selection, viewModel(lab.store, lab.playhead, lab.uiState, performance.now()));
-  const item = menu?.groups.flat().find((one) => matchesShortcut(one.key, event));
-  if (!item) return false;
-  if (item.why) lab.notify({ says: `${item.why}.`, at: middleOf(selection) });
-  else if (item.prompt) lab.openPrompt(selection, middleOf(selection), item.prompt);
-  else if (item.action) lab.send(item.action);
-  else if (item.script) lab.send({ type: "directive", text: item.script, at: middleOf(selection) });
-  return true;
+  return runShortcut(lab, event, menuFor(selection, currentModel(lab)), selection, middleOf(selection));
 }
 
 /**
@@ -214,6 +235,9 @@ function handle(lab, event) {
     return true;
   }
   if (doToSelection(lab, event)) return true;
+  if (nameOf(event) === "j") {
+    return runShortcut(lab, event, clusterMenu("seat", currentModel(lab)), SEAT, middleOf(null));
+  }
   const action = /^[1-9]$/.test(event.key) ? pickServer(lab, event.key) : everywhere(lab)[nameOf(event)]?.();
   if (action) lab.send(action);
   return Boolean(action);

@@ -1,18 +1,20 @@
 // The actions available for a server, link or message, shared by the context menu, the shortcuts and the help. Most items send Raft script.
 // Unavailable items stay in the list and give the reason.
 
-/** @import { Message, Range, Server, State } from "../types/state.js" */
-/** @import { Action, MenuTarget, Selection, ViewModel } from "../types/view.js" */
+/** @import { Link, Message, Range, Server, State } from "../types/state.js" */
+/** @import { Action, MenuTarget, Request, Selection, ViewModel } from "../types/view.js" */
 /** @import { Pair } from "../raft/links.js" */
 
 import { groupsOf, pairsOf } from "../raft/links.js";
-import { configurationFor, freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
+import { configurationFor, leaderToAsk, membershipStatus } from "../raft/members.js";
+import { nextValue } from "../raft/outcomes.js";
 import { moveScript } from "../raft/partitions.js";
 import { isRemoved } from "../raft/status.js";
 import { roleName } from "../raft/roles.js";
 import { t } from "../words/translate.js";
 import { formatDuration } from "../words/numbers.js";
-import { isOffered } from "./gestures.js";
+import { isOffered, offersRequests } from "./gestures.js";
+import { freeClient, requestScript } from "./next_request.js";
 
 /**
  * @typedef {object} Item
@@ -21,8 +23,9 @@ import { isOffered } from "./gestures.js";
  * @property {string} key the shortcut as displayed: "C", "⇧C"
  * @property {string} [script] one or more script lines, joined by "; "
  * @property {Action} [action] for items that do not send script
+ * @property {Request} [request] sent instead of the script, which cannot know of requests that are not on screen yet
  * @property {string} [why] the reason why the item is disabled
- * @property {Prompt} [prompt] asks for a value before running
+ * @property {AnyPrompt} [prompt] asks for a value before running
  */
 
 /**
@@ -33,6 +36,19 @@ import { isOffered } from "./gestures.js";
  * @property {string} example
  * @property {(value: string) => string} script
  */
+
+/**
+ * A prompt for a set of servers, with a tick box for each.
+ * @typedef {object} Checklist
+ * @property {string} title
+ * @property {string} note
+ * @property {string[]} ticked the servers that are ticked at first
+ * @property {(ticked: string[]) => {id: string, note: string}[]} boxes
+ * @property {string} submit the label of the button
+ * @property {(ticked: string[]) => {script: string, why?: string}} result
+ */
+
+/** @typedef {Prompt|Checklist} AnyPrompt */
 
 /**
  * @typedef {object} Menu
@@ -136,6 +152,35 @@ function timerItems(id, server) {
 }
 
 /**
+ * Return the requests to one server. The client asks no other, whatever the answer is.
+ * @param {string} id
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @returns {Item[]}
+ */
+function requestItems(id, vm, state) {
+  if (!offersRequests(vm)) return [];
+  const why = state.servers[id].up ? undefined : t("{id} is down", { id });
+  const [client, value] = [freeClient(state, vm.client), nextValue(state, vm.requestKey)];
+  /** @param {Request} request */
+  const sends = (request) => ({
+    request,
+    script: `client ${client} ${requestScript(request, vm.requestKey, value)}`,
+    why,
+  });
+  return [
+    { icon: "write", says: t("Write here"), key: "W", ...sends({ op: "put", to: id }) },
+    { icon: "laptop", says: t("Read here"), key: "L", ...sends({ op: "get", to: id }) },
+    {
+      icon: "laptop",
+      says: t("Read locally, may be stale"),
+      key: "⇧L",
+      ...sends({ op: "get", to: id, isLocal: true }),
+    },
+  ];
+}
+
+/**
  * Return the items that do what dragging the server does.
  * @param {string} id
  * @param {State} state
@@ -217,7 +262,7 @@ function environmentItems(id, state) {
  * Return why the membership cannot be changed now, or undefined if it can.
  * @param {State} state
  */
-function whyNoReconfiguration(state) {
+export function whyNoReconfiguration(state) {
   const leader = leaderToAsk(state);
   if (!leader) return t("There is no leader to ask");
   const [, { log, commit_index, configuration }] = leader;
@@ -287,10 +332,7 @@ function membershipItems(id, state) {
       script: `promote ${id}`,
       why: t("{id} is already a voter", { id }),
     };
-  const [free] = freeNames(state);
   const { voters } = configurationFor(state, id);
-  const others = Object.keys(state.servers).filter((one) => !voters.includes(one));
-  const fewer = voters.length > 1 ? voters.map((gone) => voters.filter((one) => one !== gone)) : [];
   const whyStays = status === "outside"
     ? t("{id} is not a voter", { id })
     : voters.length === 1 && voters[0] === id
@@ -299,38 +341,6 @@ function membershipItems(id, state) {
   return [
     own,
     { icon: "cross", says: t("Remove from the cluster"), key: "⇧V", script: `remove ${id}`, why: whyStays ?? why },
-    {
-      icon: "plus",
-      says: t("Add a server…"),
-      key: "A",
-      why: free ? why : t("There are already nine servers"),
-      prompt: {
-        title: t("A new server"),
-        note: t("Here a new voter counts at once. In the dissertation (4.2.1) it first catches up, without a vote."),
-        presets: free
-          ? [{ says: t("{id}, a learner first", { id: free }), script: `add ${free} as=learner` }, {
-            says: t("{id}, a voter at once", { id: free }),
-            script: `add ${free}`,
-          }]
-          : [],
-        example: free ?? "",
-        script: (name) => `add ${name}`,
-      },
-    },
-    {
-      icon: "users",
-      says: t("Reconfigure…"),
-      key: "J",
-      why,
-      prompt: {
-        title: t("The voters are to be"),
-        note: t("Here new servers count at once. In the paper (6) they first catch up, without a vote."),
-        presets: [...fewer, ...others.map((one) => [...voters, one].sort())]
-          .map((names) => ({ says: names.join(" "), script: `reconfigure ${names.join(" ")}` })),
-        example: voters.slice(0, 3).join(" "),
-        script: (names) => `reconfigure ${names}`,
-      },
-    },
     {
       icon: "alert",
       says: t("Force a new cluster"),
@@ -379,6 +389,7 @@ function serverMenu(id, vm, state) {
   const moves = partitionItems(id, state);
   const groups = [
     lifecycleItems(id, server),
+    requestItems(id, vm, state),
     timerItems(id, server),
     maintenanceItems(id, server, state),
     [...moves, ...environmentItems(id, state)],
@@ -387,7 +398,7 @@ function serverMenu(id, vm, state) {
   ];
   const withKeys = (/** @type {string[]} */ keys) =>
     keys.flatMap((key) => groups.flat().filter((item) => item.key === key));
-  const snapshot = withKeys(["S"]).filter(({ why }) => !why);
+  const possible = (/** @type {string[]} */ keys) => withKeys(keys).filter(({ why }) => !why);
   const removal = withKeys(membershipStatus(state, id) === "outside" ? [] : ["⇧V"]);
   return {
     title: id,
@@ -400,7 +411,14 @@ function serverMenu(id, vm, state) {
       )
       : "",
     tip: isOffered(vm, `isolate ${id}`) ? t("You can also drag the server.") : "",
-    quick: [...withKeys(quickKeys(id, state)), ...moves.slice(0, 2), ...snapshot, ...removal, ...withKeys(["O"])],
+    quick: [
+      ...withKeys(quickKeys(id, state)),
+      ...possible(["W", "L"]),
+      ...moves.slice(0, 2),
+      ...possible(["S"]),
+      ...removal,
+      ...withKeys(["O"]),
+    ],
   };
 }
 
@@ -418,11 +436,30 @@ export function linkNote({ a, b, look, there, odd }) {
 }
 
 /**
+ * Return the item that leaves one direction of a link cut and the other working, whatever their state is now.
+ * @param {Link} link
+ * @param {Link} opposite
+ * @param {string} key
+ * @returns {Item}
+ */
+function oneWayItem({ from: a, to: b, up }, opposite, key) {
+  const lines = [...up ? [`cut ${a}>${b}`] : [], ...opposite.up ? [] : [`heal ${b}>${a}`]];
+  return {
+    icon: "transfer",
+    says: t("Cut only {a} to {b}", { a, b }),
+    key,
+    script: lines.join("; ") || `cut ${a}>${b}`,
+    why: lines.length > 0 ? undefined : t("{a} to {b} is already cut", { a, b }),
+  };
+}
+
+/**
  * @param {string} id
+ * @param {ViewModel} vm
  * @param {State} state
  * @returns {Menu|null}
  */
-function linkMenu(id, state) {
+function linkMenu(id, vm, state) {
   const pair = pairsOf(state).find((one) => one.id === id);
   if (!pair) return null;
   const { a, b, there, back } = pair;
@@ -435,20 +472,8 @@ function linkMenu(id, state) {
       script: `cut ${id}`,
       why: pair.look === "cut" ? t("It is already cut") : undefined,
     },
-    {
-      icon: "transfer",
-      says: t("Cut {a} to {b}", { a, b }),
-      key: ">",
-      script: `cut ${a}>${b}`,
-      why: there.up ? undefined : t("{a} to {b} is already cut", { a, b }),
-    },
-    {
-      icon: "transfer",
-      says: t("Cut {a} to {b}", { a: b, b: a }),
-      key: "<",
-      script: `cut ${b}>${a}`,
-      why: back.up ? undefined : t("{a} to {b} is already cut", { a: b, b: a }),
-    },
+    // On a link that is cut, these send `heal`, which a step may allow although it allows no cuts.
+    ...isOffered(vm, `cut ${a}>${b}`) ? [oneWayItem(there, back, ">"), oneWayItem(back, there, "<")] : [],
   ];
   /** @type {Item[]} */
   const faults = [
@@ -598,6 +623,10 @@ function regionMenu(id, state) {
   };
 }
 
+/** @param {AnyPrompt} prompt */
+const exampleScript = (prompt) =>
+  "boxes" in prompt ? prompt.result(prompt.ticked).script : prompt.script(prompt.example);
+
 /**
  * Remove the items that the recording, puzzle or lesson step does not offer.
  * @param {Menu|null} menu
@@ -607,7 +636,7 @@ function regionMenu(id, state) {
 export function allowedItems(menu, vm) {
   /** @param {Item} item */
   const isAllowed = ({ script, prompt, action }) =>
-    action ? !vm.verbs : isOffered(vm, script ?? prompt?.script(prompt.example) ?? "");
+    action ? !vm.verbs : isOffered(vm, script ?? (prompt ? exampleScript(prompt) : ""));
   const groups = menu?.groups.map((group) => group.filter(isAllowed)).filter(({ length }) => length > 0) ?? [];
   if (!menu || groups.length === 0) return null;
   const quick = menu.quick?.filter(isAllowed);
@@ -642,7 +671,7 @@ export function itemByShortcut(vm, target, key, says) {
 function fullMenu(selection, vm) {
   if (!selection || !vm.state) return null;
   if (selection.kind === "server") return serverMenu(selection.id, vm, vm.state);
-  if (selection.kind === "link") return linkMenu(selection.id, vm.state);
+  if (selection.kind === "link") return linkMenu(selection.id, vm, vm.state);
   if (selection.kind === "message") return messageMenu(selection.id, vm.state, Boolean(vm.recorded));
   if (selection.kind === "region") return regionMenu(selection.id, vm.state);
   return null;

@@ -96,6 +96,7 @@ function initialUiState(recorded) {
     recorded,
     theme: currentTheme(),
     client: "c1",
+    requestKey: "x",
     connection: { state: "open", retry_at_ms: null, caught_up: null },
     ending: null,
     calm: isMotionReduced(),
@@ -144,9 +145,10 @@ function createServiceViews(send, acts) {
 /**
  * @param {Send} send
  * @param {(view: View) => View} asSeen
+ * @param {View} client
  * @returns {View[]}
  */
-const makeViews = (send, asSeen) => [
+const makeViews = (send, asSeen, client) => [
   asSeen(createTermColours()),
   createTop(landmark("top"), send),
   createColumn(landmark("column")),
@@ -157,7 +159,7 @@ const makeViews = (send, asSeen) => [
   createSuggestions(landmark("stage"), send),
   createBanner(landmark("stage"), send),
   createPictures(landmark("picture"), send),
-  createClientCard(landmark("client"), send),
+  client,
   asSeen(createLogs(landmark("logs"), send)),
   createTimeline(landmark("time"), send),
   createInspector(landmark("inspector"), send),
@@ -197,6 +199,7 @@ export function openLab(makeSource, recorded = null, more = []) {
   /** @type {Send} */
   const send = (action) => lab.send(action);
   const { toasts, narrator, menu, help, palette } = createServiceViews(send, recorded === null);
+  const client = createClientCard(landmark("client"), send);
   /** @type {Lab} */
   const lab = {
     store,
@@ -214,6 +217,7 @@ export function openLab(makeSource, recorded = null, more = []) {
     speak: (says) => narrator.speak(says),
     openMenu: (target, at, isFull) => menu.open(target, at, isFull),
     openPrompt: (target, at, prompt) => menu.openPrompt(target, at, prompt),
+    sendRequest: (request, at) => client.sendNext(request, at),
     openHelp: () => help.open(),
     openPalette: () => palette.open(),
     interventions: new Map(),
@@ -248,7 +252,7 @@ export function openLab(makeSource, recorded = null, more = []) {
   };
   const headline = createHeadline(landmark("headline"), send, (says) => narrator.tell(says));
   const asSeen = createViewpointFilter();
-  const loop = new Loop(lab, [...makeViews(send, asSeen), menu, palette, narrator, asSeen(headline), ...more]);
+  const loop = new Loop(lab, [...makeViews(send, asSeen, client), menu, palette, narrator, asSeen(headline), ...more]);
   lab.changed = () => loop.changed();
   lab.grown = () => loop.grown();
   const receive = createReceive(lab);

@@ -3,10 +3,8 @@
 /** @import { Action } from "../types/view.js" */
 /** @import { Lab } from "./lab.js" */
 
-import { copy } from "../input/clipboard.js";
 import { remember, showPanel } from "../page/shell.js";
 import { openQuestion } from "../state/view_model.js";
-import { t } from "../words/translate.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
 import { openPanel, openTab, pinSubject, setFull, setOpened, showStep, toggleSide } from "./actions/layout.js";
@@ -129,15 +127,14 @@ export function createSend(lab) {
     sound: ({ on }) => remember("sound", on ? "on" : null),
     motion: ({ calm }) => changeMotion(lab, calm),
     toast: ({ says, at }) => lab.notify(at ? { says, at } : { says }),
-    client: ({ client }) => void (uiState.client = client),
+    client: ({ client, key }) => void Object.assign(uiState, { client, requestKey: key }),
+    request: ({ request, at }) => lab.sendRequest(request, at),
     panel: ({ panel }) => {
       showPanel(panel);
       if (panel !== "lesson" && panel !== "logs") openTab(lab, panel);
     },
     rail: ({ side }) => toggleSide(lab, side),
     retry: () => lab.source.retry(),
-    copy: ({ text }) => void copy(lab, text, t("Script copied.")),
-    copy_script: () => void lab.source.pageActions?.copyScript(lab),
     copy_link: () => void lab.source.pageActions?.copyLink(lab),
     embed: () => void lab.source.pageActions?.embed(lab),
     begin_anew: () => lab.source.pageActions?.beginAnew(),

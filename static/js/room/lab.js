@@ -86,7 +86,8 @@
  * @property {(about?: string) => void} dismiss close the persistent notices, or the notice about one subject
  * @property {(says: string) => void} speak announce text in the polite live region
  * @property {(target: MenuTarget, at: Anchor, isFull?: boolean) => void} openMenu
- * @property {(target: MenuTarget, at: Anchor, prompt: import("../input/menus.js").Prompt) => void} openPrompt
+ * @property {(target: MenuTarget, at: Anchor, prompt: import("../input/menus.js").AnyPrompt) => void} openPrompt
+ * @property {(request: import("../types/view.js").Request, at?: Anchor) => void} sendRequest
  * @property {() => void} openHelp
  * @property {() => void} openPalette
  * @property {Map<number, Intervention>} interventions the unanswered interventions, by request number

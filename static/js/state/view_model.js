@@ -67,6 +67,7 @@ import { speedAfter } from "./pacing.js";
  * @property {Recorded|null} recorded
  * @property {"light"|"dark"} theme
  * @property {string} client
+ * @property {string} requestKey
  * @property {Connection} connection
  * @property {{says: string, script: string|null}|null} ending
  * @property {boolean} calm
@@ -279,6 +280,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     recorded: uiState.recorded,
     theme: uiState.theme,
     client: uiState.client,
+    requestKey: uiState.requestKey,
     connection: uiState.connection,
     ending: uiState.ending,
     violations: state?.violations ?? [],

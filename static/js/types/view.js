@@ -40,6 +40,12 @@
  */
 
 /**
+ * A request that takes one press. With `to`, only that server is asked. A local read is answered from the server's own
+ * state, and may be stale.
+ * @typedef {{op: "put"|"get", to?: string, isLocal?: boolean}} Request
+ */
+
+/**
  * A place in the window. A menu opens beside the disc of this radius.
  * @typedef {{x: number, y: number, radius?: number, byPointer?: boolean}} Anchor
  */
@@ -176,6 +182,7 @@
  * @property {Recorded|null} [recorded] set for a recording, which accepts no actions on the cluster
  * @property {"light"|"dark"} theme
  * @property {string} client the client picked in the strip
+ * @property {string} requestKey the key that its requests name
  * @property {Connection} connection
  * @property {{says: string, script: string|null}|null} [ending] the reason why the room ended; includes its script
  *   after an internal error
@@ -246,13 +253,14 @@
  *   {type: "explain", position: number, server: string|null} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "menu", target: MenuTarget, at: Anchor, isFull?: boolean} | {type: "export", format: FileFormat} |
- *   {type: "copy", text: string} | {type: "copy_script"} | {type: "copy_link"} | {type: "embed"} |
+ *   {type: "copy_link"} | {type: "embed"} |
  *   {type: "pick_file"} | {type: "begin_anew"} |
  *   {type: "open", wanted: Record<string, string>, failed: (says: string) => void} |
  *   {type: "open_log", file: File, failed: (says: string) => void} | {type: "theme"} | {type: "help"} |
  *   {type: "palette"} | {type: "describe"} | {type: "projector"} | {type: "keys", on: boolean} |
  *   {type: "sound", on: boolean} | {type: "motion", calm: boolean} | {type: "toast", says: string, at?: Anchor} |
- *   {type: "client", client: string} | {type: "panel", panel: Panel} | {type: "rail", side: "lesson"|"inspector"} |
+ *   {type: "client", client: string, key: string} | {type: "request", request: Request, at?: Anchor} |
+ *   {type: "panel", panel: Panel} | {type: "rail", side: "lesson"|"inspector"} |
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
  *   {type: "show_cause", figure: import("./frames.js").StepFigure|null} | {type: "what_if", action: number} |
  *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |

@@ -46,13 +46,13 @@ const KEYS = /** @type {KeyGroup[]} */ ([
     keys: [
       ["C R", t("crash, restart"), "acts"],
       ["⇧C", t("crash and lose disk"), "acts"],
+      ["W L ⇧L", t("write here, read here, read locally"), "acts"],
       ["P", t("pause or resume"), "acts"],
       ["E", t("let its election timer run out"), "acts"],
       ["⇧E", t("send a heartbeat"), "acts"],
       ["I", t("cut it off, or reconnect it"), "acts"],
       ["S T", t("take a snapshot, hand it the leadership"), "acts"],
       ["V ⇧V", t("promote it, remove it"), "acts"],
-      ["A J", t("add a server, reconfigure"), "acts"],
       ["⇧J", t("force it to be a cluster of one"), "acts"],
       ["K D", t("change its clock, slow its disk"), "acts"],
     ],
@@ -78,6 +78,7 @@ const KEYS = /** @type {KeyGroup[]} */ ([
       ["Z", t("ring or space-time")],
       ["M", t("compare with the previous branch")],
       ["[ ]", t("fold lesson, inspector")],
+      ["A J", t("add a server, joint consensus"), "acts"],
       ["B", t("split the network"), "acts"],
       ["F", t("fork here"), "acts"],
       ["Ctrl+Z", t("undo the last action"), "acts"],
@@ -90,9 +91,9 @@ const KEYS = /** @type {KeyGroup[]} */ ([
 ]);
 
 const GESTURES = [
-  [t("Click a server"), t("crash it, cut it off, or choose More")],
+  [t("Click a server"), t("crash it, write or read there, cut it off, or choose More")],
   [t("Drag a server"), t("away to cut it off, or up to other servers to join them")],
-  [t("Click a link"), t("cut it, or heal it")],
+  [t("Click a link"), t("cut it, then one way if you like, or heal it")],
   [t("Click a message"), t("open it, and drop, delay or duplicate it")],
   [t("Right-click, long press"), t("all actions on a server or link")],
   [t("Ctrl and wheel, pinch"), t("zoom")],

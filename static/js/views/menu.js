@@ -2,7 +2,7 @@
 // them. The footer shows the script of the focused item, which teaches the script language.
 
 /** @import { Anchor, MenuTarget, Send, ViewModel } from "../types/view.js" */
-/** @import { Item, Menu, Prompt } from "../input/menus.js" */
+/** @import { AnyPrompt, Checklist, Item, Menu, Prompt } from "../input/menus.js" */
 
 import { clusterMenu } from "../input/cluster_menus.js";
 import { matchesShortcut, menuFor } from "../input/menus.js";
@@ -11,7 +11,7 @@ import { onPhone } from "../page/shell.js";
 import { joinOneSide } from "../raft/partitions.js";
 import { isFreePlay } from "../state/view_model.js";
 import { t } from "../words/translate.js";
-import { html, icon, keyed, render } from "../page/html.js";
+import { html, icon, keyed, live, render } from "../page/html.js";
 import { place } from "../page/placement.js";
 import { createPopup } from "../page/popup.js";
 import { boxOf, placeCard } from "./cards.js";
@@ -65,7 +65,8 @@ function messageFields(target, vm) {
  * @param {string} [tip]
  */
 function footer(item, tip) {
-  const text = item?.why ?? item?.script ?? item?.prompt?.presets[0]?.script;
+  const preset = item?.prompt && "presets" in item.prompt ? item.prompt.presets[0] : undefined;
+  const text = item?.why ?? item?.script ?? preset?.script;
   if (!text) return html`<p class="menu-script">${tip || t("An action's script appears here.")}</p>`;
   return html`<p class="menu-script ${item?.why ? "refused" : "mono"}">${text}</p>`;
 }
@@ -76,10 +77,11 @@ function footer(item, tip) {
  * @property {MenuTarget} target
  * @property {Anchor} at
  * @property {boolean} isFull whether it lists all actions
- * @property {Prompt} [prompt] shown instead of the actions
+ * @property {AnyPrompt} [prompt] shown instead of the actions
  * @property {number} [focused] the index of the last item that had the focus
- * @property {Item} [refused] a disabled item that the user has chosen, possibly by its shortcut
+ * @property {Partial<Item>} [refused] a disabled item that the user has chosen, possibly by its shortcut
  * @property {string} [typed] the script for the value in the prompt's field
+ * @property {string[]} [ticked] the servers that are ticked in the prompt, once the user has changed them
  */
 
 class ActionMenu {
@@ -133,7 +135,7 @@ class ActionMenu {
    * Open the menu directly at an item's prompt.
    * @param {MenuTarget} target
    * @param {Anchor} at
-   * @param {Prompt} prompt
+   * @param {AnyPrompt} prompt
    */
   openPrompt(target, at, prompt) {
     this.open(target, at);
@@ -168,7 +170,8 @@ class ActionMenu {
     const menu = card && vm && menuOf(card.target, vm);
     if (!card || !vm || !menu) return;
     const { prompt } = Object.assign(card, changes);
-    render(keyed(card, prompt ? this.#prompt(prompt, card) : this.#actions(menu, card, vm)), popup.node);
+    const form = prompt && ("boxes" in prompt ? this.#checklist(prompt, card) : this.#prompt(prompt, card));
+    render(keyed(card, form ?? this.#actions(menu, card, vm)), popup.node);
     popup.setLabel(prompt?.title ?? [menu.title, menu.name, menu.note].filter(Boolean).join(", "));
     const isLong = !prompt && (card.isFull || !menu.quick) && popup.items.length > MAX_CARD_ITEMS;
     popup.node.classList.toggle("long", isLong);
@@ -235,12 +238,49 @@ class ActionMenu {
     return html`
       <p class="menu-h"><b>${prompt.title}</b></p>
       ${prompt.note ? html`<p class="menu-note">${prompt.note}</p>` : null}
-      <ul role="menu" aria-label="${prompt.title}">${presets}</ul>
+      ${presets.length > 0 && html`<ul role="menu" aria-label="${prompt.title}">${presets}</ul>`}
       <form class="menu-other" @submit="${submit}">
         <span>${t("Another value")}</span>
         <input class="input mono" aria-label="${t("Another value")}" placeholder="${prompt.example}" @input="${type}">
       </form>
       ${footer(prompt.presets[focused ?? -1] ?? { script: typed })}
+    `;
+  }
+
+  /**
+   * @param {Checklist} list
+   * @param {Card} card
+   */
+  #checklist(list, card) {
+    const ticked = card.ticked ?? list.ticked;
+    const { script, why } = list.result(ticked);
+    const toggle = (/** @type {string} */ id) =>
+      this.#draw({
+        ticked: ticked.includes(id) ? ticked.filter((one) => one !== id) : [...ticked, id],
+        refused: undefined,
+      });
+    const boxes = list.boxes(ticked).map(({ id, note }) =>
+      html`
+        <label>
+          <input type="checkbox" .checked="${live(ticked.includes(id))}" @change="${() => toggle(id)}">
+          <span>${id}${" "}${note && html`<small class="faint">${note}</small>`}</span>
+        </label>
+      `
+    );
+    const submit = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      if (why) this.#draw({ refused: { why } });
+      else this.#run(script);
+    };
+    // The popup's keys move between inputs, so the button is one too.
+    return html`
+      <p class="menu-h"><b>${list.title}</b></p>
+      <p class="menu-note">${list.note}</p>
+      <form class="menu-boxes" @submit="${submit}">
+        ${boxes}
+        <input type="submit" class="btn primary" value="${list.submit}" aria-disabled="${why ? "true" : null}">
+      </form>
+      <div role="status">${footer(card.refused ?? (why ? undefined : { script }), why)}</div>
     `;
   }
 
@@ -250,6 +290,10 @@ class ActionMenu {
     const { target, at } = this.#shown;
     if (item.why) return this.#draw({ refused: item });
     if (item.prompt) return this.#show({ target, at, isFull: false, prompt: item.prompt });
+    if (item.request) {
+      this.send({ type: "request", request: item.request, at });
+      return this.#popup.close();
+    }
     if (item.script) return this.#run(item.script);
     // An action that looks at the message leaves the run where it is.
     this.#shown = null;

@@ -42,12 +42,14 @@ export function createShareMenu(button, send, current) {
 
   function unfold() {
     fill(true);
-    popup.items.at(-TOOL_FORMATS.length)?.focus();
+    /** @type {HTMLElement|null} */ (popup.node.querySelector("[role=group] > li"))?.focus();
   }
 
   /** @param {boolean} isUnfolded whether to list the formats for other programs */
   function fill(isUnfolded) {
-    const { edge, recorded, played } = current() ?? {};
+    const { edge, recorded, played, lesson, inClass } = current() ?? {};
+    // A file opens in another room, which would take the user out of a lesson or a class.
+    const opensFiles = !recorded && !lesson && !inClass;
     const isSimulated = !recorded && !played;
     const more = isUnfolded
       ? TOOL_FORMATS.map(download)
@@ -61,11 +63,11 @@ export function createShareMenu(button, send, current) {
       </p>
       <ul role="none">
         ${(played ? PROGRAM_FORMATS : recorded ? OFFLINE_FORMATS : RUN_FORMATS).map(download)}
-        ${!recorded && item("copy", t("Copy as script"), { type: "copy_script" })}
         ${!recorded && item("link", t("Copy a link to this moment"), { type: "copy_link" })}
         ${isSimulated && item("cast", t("Embed in a page or slides…"), { type: "embed" })}
       </ul>
       ${isSimulated && html`<ul role="group" aria-label="${t("For other programs")}">${more}</ul>`}
+      ${opensFiles && html`<ul role="none">${item("export", t("Open a file…"), { type: "pick_file" })}</ul>`}
     `;
     popup.fill(t("Save or share"), content);
   }

@@ -90,6 +90,9 @@ def test_each_action_works_with_the_keyboard_alone(page: Page, server: Server) -
     page.keyboard.press("ArrowDown")
     choose("Cut both ways")
     expect(stage.link("S1-S2")).to_have_accessible_name("S1 to S2, cut both ways")
+    choose("Cut only S2 to S1")
+    expect(stage.link("S1-S2")).to_have_accessible_name("S1 to S2, cut one way, S1 to S2 works")
+    expect(stage.one_way).to_be_visible()
     choose("Heal")
     expect(stage.link("S1-S2")).to_have_accessible_name("S1 to S2, up")
 
@@ -148,7 +151,7 @@ def test_stray_clicks_and_keys_change_nothing(page: Page, server: Server) -> Non
     stage, start = Stage(lab), lab.event()
     link = stage.point_on("S4-S5")
     page.mouse.move(*link)
-    expect(stage.hint).to_have_text("Cut")
+    expect(stage.hint).to_have_text("Cut. Right-click for one way")
 
     # The click that closes a card does not cut, and Space does not choose the card's first action.
     stage.press(lab.server("S2"))
@@ -192,12 +195,12 @@ def test_a_second_press_writes_the_next_value_while_the_first_waits(page: Page, 
     for value in (8, 9):
         lab.client.get_by_role("button", name=f"Write x = {value}").click()
     lab.play.click()
-    expect(lab.cell("S3", "x equals 9", "(stored|committed|applied)")).to_be_attached()
+    expect(lab.cell("S3", "x=9", "(stored|committed|applied)")).to_be_attached()
 
 
 def test_pointing_at_an_entry_highlights_its_server_and_the_message_that_carries_it(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, LED + "client c1 put x 1\nrun 50ms\n")
-    lab.cell("S1", "x equals 1", "").hover()
+    lab.cell("S1", "x=1", "").hover()
     expect(lab.stage.locator(".node.pointed")).to_have_attribute("data-server", "S1")
     expect(lab.stage.locator(".msg.pointed")).to_have_count(4)
 
@@ -261,3 +264,6 @@ def test_a_lesson_step_switches_gestures_off(page: Page, limited: Server) -> Non
     stage.press(stage.point_on("S1-S2"))
     expect(stage.undo).to_be_visible()
     lab.expect_event(1)
+    lab.top.get_by_role("button", name="Save or share").click()
+    expect(lab.top.get_by_role("menuitem", name=re.compile("^Trace"))).to_be_visible()
+    expect(page.get_by_role("menuitem", name="Open a file")).to_have_count(0)

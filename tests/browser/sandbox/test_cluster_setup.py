@@ -105,7 +105,9 @@ def test_a_shared_link_opens_the_same_position(lab: Lab, new_context: NewContext
     other.page.keyboard.press("End")
     expect(other.outcome(r"x = 1.*index 2")).to_be_visible()
     page.get_by_role("button", name="Save or share").click()
-    page.get_by_role("menuitem", name="Copy as script").click()
+    with page.expect_download():
+        page.get_by_role("menuitem", name=re.compile("^Script")).click()
+    lab.notices.get_by_role("button", name="Copy it too").click()
     expect(lab.notices.get_by_text("Script copied.")).to_be_visible()
     assert "client c1 put x 1" in page.evaluate("navigator.clipboard.readText()")
 
@@ -121,7 +123,7 @@ def test_an_invalid_link_shows_an_error(page: Page, server: Server, fragment: st
     Lab(page).ready()
 
 
-def test_a_dropped_trace_is_replayed_and_verified(lab: Lab, tmp_path: Path) -> None:
+def test_a_chosen_or_dropped_trace_is_replayed_and_verified(lab: Lab, tmp_path: Path) -> None:
     page = lab.page
     before = page.url
     drop(page, "mine.raft", SCRIPT)
@@ -131,9 +133,13 @@ def test_a_dropped_trace_is_replayed_and_verified(lab: Lab, tmp_path: Path) -> N
     with page.expect_download() as download:
         page.get_by_role("button", name="Save or share").click()
         page.get_by_role("menuitem", name=re.compile("^Trace")).click()
-    text = lab.save(download.value, tmp_path).read_text(encoding="utf-8")
+    trace = lab.save(download.value, tmp_path)
+    text = trace.read_text(encoding="utf-8")
     before = page.url
-    drop(page, "mine.trace.jsonl", text)
+    page.get_by_role("button", name="Save or share").click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("menuitem", name="Open a file").click()
+    chooser.value.set_files(trace)
     another_room(page, before)
     lab.expect_event(at)
     expect(page.get_by_text("Replay verified")).to_be_visible()

@@ -60,8 +60,8 @@ def another(leader: Seen) -> str:
 def test_a_server_joins_as_a_learner_is_promoted_and_removed(lab: Lab) -> None:
     leader = lab.leader()
     press_on(lab, leader.id, "a")
-    expect(lab.page.get_by_text("Here a new voter counts at once.")).to_be_visible()
-    lab.page.get_by_role("menuitem", name="S6, a learner first").click()
+    expect(lab.page.get_by_text("A voter counts at once.")).to_be_visible()
+    lab.page.get_by_role("menuitem", name="Add S6 as a learner").click()
     says(lab, "S6", "learner")
     expect(lab.logs.get_by_role("row", name=re.compile("^S6, "))).to_be_attached()
     says(lab, "S6", r"applied [1-9]")

@@ -2,10 +2,11 @@
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
 /** @import { State } from "../../types/state.js" */
-/** @import { Send, ViewModel } from "../../types/view.js" */
+/** @import { Anchor, Request, Send, ViewModel } from "../../types/view.js" */
 /** @import { Draft } from "./form.js" */
 
-import { isOffered } from "../../input/gestures.js";
+import { offersRequests } from "../../input/gestures.js";
+import { isWaiting, requestScript, UnseenRequests } from "../../input/next_request.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { html, icon, render } from "../../page/html.js";
 import { nextValue, stepOf } from "../../raft/outcomes.js";
@@ -15,9 +16,18 @@ import { placeCard } from "../cards.js";
 import { currentHarm } from "../harm.js";
 import { clientPresence } from "../stage/subjects.js";
 import { isBeginner } from "../stage/tags.js";
-import { advance, FIRST_DRAFT, hasNumber, keyOf, operationOf, quoted, requestFields } from "./form.js";
-import { isWaiting, UnseenRequests } from "./next_request.js";
+import { advance, FIRST_DRAFT, hasNumber, keyOf, operationOf, requestFields } from "./form.js";
 import { latestOutcomes, outcomeList } from "./outcomes.js";
+
+/**
+ * Return the place for a notice about a control.
+ * @param {Element} control
+ * @returns {Anchor}
+ */
+function cornerOf(control) {
+  const { right, top } = control.getBoundingClientRect();
+  return { x: right, y: top, radius: 12 };
+}
 
 class ClientCard {
   #draft = { ...FIRST_DRAFT };
@@ -73,7 +83,9 @@ class ClientCard {
   /** @param {Partial<Draft>} changes */
   #change = (changes) => {
     Object.assign(this.#draft, changes);
-    if (changes.client) this.send({ type: "client", client: changes.client });
+    if ("client" in changes || "key" in changes) {
+      this.send({ type: "client", client: this.#draft.client, key: keyOf(this.#draft) });
+    }
     this.#draw();
   };
 
@@ -81,7 +93,8 @@ class ClientCard {
   #submit = (event) => {
     event.preventDefault();
     const { client, to } = this.#draft;
-    if (this.#request(client, operationOf(this.#draft) + (to && ` to=${to}`), event.target)) advance(this.#draft);
+    const operation = operationOf(this.#draft) + (to && ` to=${to}`);
+    if (this.#request(client, operation, cornerOf(event.target))) advance(this.#draft);
     this.#draw();
   };
 
@@ -90,25 +103,31 @@ class ClientCard {
    * @param {Element} pressed
    */
   #press(op, pressed) {
+    this.sendNext({ op }, cornerOf(pressed.parentElement ?? pressed));
+  }
+
+  /**
+   * Send a write of the next value, or a read, from a client that is free.
+   * @param {Request} request
+   * @param {Anchor} [at] the place for a refusal
+   */
+  sendNext(request, at) {
     const { state, client: chosen = "" } = this.#last ?? {};
     if (!state) return;
     const key = keyOf(this.#draft);
-    const { client, value, cancel } = this.#unseen.add(state, chosen, key, op === "put");
-    const operation = op === "put" ? `put ${quoted(key)} ${value}` : `get ${quoted(key)}`;
-    if (!this.#request(client, operation, pressed.parentElement ?? pressed, cancel)) cancel();
+    const { client, value, cancel } = this.#unseen.add(state, chosen, key, request.op === "put");
+    if (!this.#request(client, requestScript(request, key, value), at, cancel)) cancel();
     this.#draw();
   }
 
   /**
    * @param {string} client
    * @param {string} operation
-   * @param {Element} pressed
+   * @param {Anchor} [at]
    * @param {() => void} [refused]
    * @returns {boolean} whether the request was sent
    */
-  #request(client, operation, pressed, refused) {
-    const { right, top } = pressed.getBoundingClientRect();
-    const at = { x: right, y: top, radius: 12 };
+  #request(client, operation, at, refused) {
     const waits = Boolean(this.#last?.state && isWaiting(this.#last.state, client));
     if (waits) this.send({ type: "toast", says: `${t("{id} waits for an answer", { id: client })}.`, at });
     else this.send({ type: "directive", text: `client ${client} ${operation}`, at, refused });
@@ -128,9 +147,7 @@ class ClientCard {
     const { state, shown } = vm;
     if (!state) return;
     this.#unseen.update(state);
-    // Beginners send requests with the lesson's buttons until it introduces the inspector, which explains them.
-    const canRequest = isOffered(vm, "client c1 get x") && (shown?.has("inspector") ?? true) && !vm.verbs &&
-      !vm.layout?.folded.includes("clients");
+    const canRequest = offersRequests(vm);
     const presence = clientPresence(vm);
     const now = [
       state.clients,

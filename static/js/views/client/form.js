@@ -2,10 +2,10 @@
 
 /** @import { State } from "../../types/state.js" */
 
+import { clientNames, quoted } from "../../input/next_request.js";
 import { button } from "../../page/buttons.js";
 import { html, live } from "../../page/html.js";
 import { t } from "../../words/translate.js";
-import { clientNames } from "./next_request.js";
 
 const KINDS = [
   ["write", t("Write")],
@@ -34,15 +34,7 @@ export const FIRST_DRAFT = {
 };
 
 /**
- * Quote a script argument if it contains spaces or special characters.
- * @param {string} word
- */
-export function quoted(word) {
-  return /^[\w.+-]+$/.test(word) ? word : `"${word.replace(/[\\"]/g, "\\$&")}"`;
-}
-
-/**
- * Return the key that the form names. The buttons of the card use it too.
+ * Return the key that the form names. The buttons of the card and the servers' menus use it too.
  * @param {Draft} draft
  */
 export const keyOf = ({ key }) => key.trim() || "x";

@@ -255,10 +255,6 @@ export function createSetup(root, send) {
             )}"
         @input="${withValue(setScript)}"></textarea>
             <p class="faint">${tip}</p>
-            <div class="sideacts">
-              ${button(t("Copy script"), () => send({ type: "copy", text: script }))}
-              ${button(t("Open a file"), () => send({ type: "pick_file" }), { look: "ghost" })}
-            </div>
       <div class="sideacts start">
       <p class="wrong" role="alert">${error || null}</p>
               ${button(t("Start it"), start, { look: "primary", icon: "play", disabled: isStarting })}

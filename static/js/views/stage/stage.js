@@ -29,6 +29,7 @@ import { Losses } from "./losses.js";
 import { Messages } from "./messages.js";
 import { isFlow } from "./motion.js";
 import { createEmptyRun, createLoading } from "./placeholders.js";
+import { OneWayButton } from "./one_way.js";
 import { Preview } from "./preview.js";
 import { Regions } from "./regions.js";
 import { Servers } from "./servers.js";
@@ -45,6 +46,7 @@ const LAYERS = /** @type {const} */ ([
   "links",
   "flows",
   "groups",
+  "oneway",
   "dots",
   "losses",
   "messages",
@@ -73,6 +75,7 @@ class Stage {
   #empty;
   #header;
   #seat;
+  #oneWay;
   #space;
   #zoom;
   #send;
@@ -109,6 +112,7 @@ class Stage {
     this.#empty = createEmptyRun(send);
     this.#header = createHeader(send, this.#configurations.key, () => this.#redraw());
     this.#seat = createEmptySeat(send);
+    this.#oneWay = new OneWayButton(this.#layers.oneway, send);
     root.prepend(this.#drawing, this.#empty.node, this.#header.node, this.#seat.node, this.#loading, this.#description);
     this.#zoom = new Zoom(root, this.#drawing);
     this.#space = new StageSpace(root, () => this.#redraw());
@@ -172,6 +176,7 @@ class Stage {
    * @param {Anchor} at
    */
   #act(text, at) {
+    this.#oneWay.noteGesture(text);
     this.#send({ type: "directive", text, at, ...this.#preview.expect(text, () => this.#redraw()) });
   }
 
@@ -191,7 +196,7 @@ class Stage {
       setAttribute(link, "data-offer", link.getAttribute("data-link") === id ? verb : null);
     }
     if (!at || !this.#drawn) return this.#hint.hide();
-    const [says, icon] = verb === "cut" ? [t("Cut"), "scissors"] : [t("Heal"), "heal"];
+    const [says, icon] = verb === "cut" ? [t("Cut. Right-click for one way"), "scissors"] : [t("Heal"), "heal"];
     this.#hint.show(says, icon, { x: at.x, y: at.y - 2 * this.#drawn.fonts.label }, this.#drawn);
   }
 
@@ -315,6 +320,7 @@ class Stage {
     const { client } = this.#space;
     const texts = labels.filter((box) => !client || !overlaps(box, client));
     this.#configurations.avoid([...texts, ...tags, ...this.#losses.labels], ring);
+    this.#oneWay.update(vm, state, ring, [...labels, ...tags, ...this.#losses.labels]);
     const flow = isFlow(state, vm.playing, vm.speed);
     if (flow) this.#messages.clear();
     else this.#messages.update(vm, state, ring, [...labels, ...tags, ...this.#losses.labels]);

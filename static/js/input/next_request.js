@@ -1,8 +1,9 @@
-// Chooses the client and the value of a request that takes one press.
+// Chooses the client and the value of a request that takes one press, and writes its script.
 
-/** @import { State } from "../../types/state.js" */
+/** @import { State } from "../types/state.js" */
+/** @import { Request } from "../types/view.js" */
 
-import { foregroundClients, nextValue } from "../../raft/outcomes.js";
+import { foregroundClients, nextValue } from "../raft/outcomes.js";
 
 const USUAL_CLIENTS = ["c1", "c2", "c3"];
 /** The number of requests that can wait at once. */
@@ -26,6 +27,25 @@ export const isWaiting = (state, client) => state.clients[client]?.last === "pen
 export function freeClient(state, chosen, busy = []) {
   const spare = Array.from({ length: MAX_CLIENTS }, (_, at) => `c${at + 1}`);
   return [chosen, ...clientNames(state), ...spare].find((id) => !isWaiting(state, id) && !busy.includes(id)) ?? chosen;
+}
+
+/**
+ * Quote a script argument if it contains spaces or special characters.
+ * @param {string} word
+ */
+export function quoted(word) {
+  return /^[\w.+-]+$/.test(word) ? word : `"${word.replace(/[\\"]/g, "\\$&")}"`;
+}
+
+/**
+ * Return a request in Raft script, without its client.
+ * @param {Request} request
+ * @param {string} key
+ * @param {number|string} value
+ */
+export function requestScript({ op, to, isLocal }, key, value) {
+  const words = op === "put" ? ["put", quoted(key), value] : ["get", quoted(key), ...isLocal ? ["read=local"] : []];
+  return [...words, ...to ? [`to=${to}`] : []].join(" ");
 }
 
 /**

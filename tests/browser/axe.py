@@ -26,7 +26,8 @@ LOOKS: Final = """async () => {
 """Computes a digest of each panel of the page. Most states of the lab change only one panel."""
 RUN: Final = """async (known) => {
   const where = { include: [['html']], exclude: known.map((id) => [`#${id}`]) };
-  const rules = { 'color-contrast': { enabled: false } };
+  // The rule for WCAG 2.5.3, Label in Name, is off by default.
+  const rules = { 'color-contrast': { enabled: false }, 'label-content-name-mismatch': { enabled: true } };
   return (await axe.run(where, { resultTypes: ['violations'], preload: false, rules })).violations;
 }"""
 NEW_COLOURS: Final = """(known) => {

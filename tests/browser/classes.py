@@ -33,7 +33,7 @@ class Dashboard:
     def code(self) -> str:
         """The join code."""
         shown = self.page.get_by_role("button", name=re.compile("^Show the code"))
-        found = CODE.search(shown.get_attribute("aria-label") or "")
+        found = CODE.search(shown.locator(".code").inner_text())
         assert found is not None
         return found[0]
 

@@ -89,9 +89,17 @@ Deno.test("entries that the leader has compacted never conflict", () => {
 
 Deno.test("a cell has a one-line label", () => {
   const cell = cellAt(S3, S2, 50);
-  assert.equal(cell && cellLabel(cell, "S2"), "index 50, term 3, a7 equals 54, committed, not applied");
+  const caption = (/** @type {string} */ text, detail = "") => ({ text, detail, meaning: "" });
+  assert.equal(cell && cellLabel(cell, "S2", caption("a7=54")), "index 50, term 3, a7=54, committed, not applied");
   const stray = cellAt(S5, S2, 49);
-  assert.equal(stray && cellLabel(stray, "S2"), "index 49, term 2, e3 equals 71, stored, conflicts with S2");
+  assert.equal(
+    stray && cellLabel(stray, "S2", caption("")),
+    "index 49, term 2, e3 equals 71, stored, conflicts with S2",
+  );
+  assert.equal(
+    cell && cellLabel(cell, "S2", caption("a7=54", "repeat")),
+    "index 50, term 3, a7=54 repeat, committed, not applied",
+  );
 });
 
 Deno.test("commands are abbreviated in narrow cells and complete in wide ones", () => {

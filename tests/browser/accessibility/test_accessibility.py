@@ -21,6 +21,7 @@ PHONE_TOURS: Final = PHONE | CLASS_ON_A_PHONE | COURSE_ON_A_PHONE
 SPOIL: Final = """
 document.querySelector('h1').style.color = '#ccc';
 document.querySelector('main').append(document.createElement('button'));
+document.querySelector('main').insertAdjacentHTML('beforeend', '<a href="/" aria-label="Start">Home</a>');
 """
 
 
@@ -62,6 +63,7 @@ def test_injected_violations_are_detected(page: Page, server: Server) -> None:
     page.goto(server.url)
     page.evaluate(SPOIL)
     found = violations(page)
-    assert len(found) == 2
+    assert len(found) == 3
+    assert any(each.startswith("label-content-name-mismatch (serious)") for each in found)
     assert any(each.startswith("button-name (critical): main > button") for each in found)
     assert any(each.startswith("color-contrast (serious): h1") for each in found)

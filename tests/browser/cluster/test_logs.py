@@ -24,7 +24,7 @@ timeout S3; settle
 
 def test_the_band_stays_when_every_server_crashes_and_follows_a_rewind(page, server):
     lab = Lab(page).enter(server.url, LEADING + "crash S1; crash S2; crash S3; crash S4; crash S5")
-    forgotten = lab.cell("S3", "x equals 1", "stored, committed in fact")
+    forgotten = lab.cell("S3", "x=1", "stored, committed in fact")
     expect(forgotten).to_be_visible()
     expect(lab.logs.locator(".mx-band:visible")).to_have_count(6)
     expect(lab.logs.get_by_role("rowheader").filter(has_text="down")).to_have_count(5)
@@ -37,7 +37,7 @@ def test_the_band_stays_when_every_server_crashes_and_follows_a_rewind(page, ser
 def test_the_band_leaves_out_an_entry_that_will_be_overwritten(page, server):
     split = "isolate S1; client c2 put x 2 to=S1; timeout S2; run until S2.commit = 3; crash S2"
     lab = Lab(page).enter(server.url, LEADING + split)
-    expect(lab.cell("S1", "x equals 2", "stored, will be overwritten")).to_be_visible()
+    expect(lab.cell("S1", "x=2", "stored, will be overwritten")).to_be_visible()
     expect(lab.logs.locator('.mx-row[data-server="S1"]').get_by_text("will be overwritten")).to_be_in_viewport(ratio=1)
     # The only leader is now the outdated S1, and the committed entry does not give way to it.
     expect(lab.logs.locator(".conflict")).to_have_count(1)
@@ -45,7 +45,7 @@ def test_the_band_leaves_out_an_entry_that_will_be_overwritten(page, server):
 
 def test_a_repeated_request_is_marked_and_the_client_names_the_first_index(page, server):
     lab = Lab(page).enter(server.url, RETRIED)
-    expect(lab.cell("S2", "x equals 1", "applied, a repeat of the request at index 2")).to_contain_text("repeat")
+    expect(lab.cell("S2", "x=1 repeat", "applied, a repeat of the request at index 2")).to_contain_text("repeat")
     expect(lab.outcome("x = 1")).to_contain_text("index 2")
 
 
@@ -56,8 +56,8 @@ def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):
         page.get_by_role("menuitem", name="Offline page").click()
     lab.open(lab.save(download.value, tmp_path).as_uri())
     page.keyboard.press("End")
-    expect(lab.cell("S1", "x equals 1", "stored, committed in fact")).to_be_visible()
-    expect(lab.cell("S2", "x equals 1", "applied, a repeat")).to_be_visible()
+    expect(lab.cell("S1", "x=1", "stored, committed in fact")).to_be_visible()
+    expect(lab.cell("S2", "x=1 repeat", "applied, a repeat")).to_be_visible()
 
 
 def test_match_index_and_next_index_appear_only_for_a_selected_leader(page, server):
@@ -146,5 +146,5 @@ def test_the_entry_of_a_removed_server_is_not_said_to_be_overwritten(page, serve
     timeout S3; settle; remove S1
     {then}"""
     lab = Lab(page).enter(server.url, script)
-    expect(lab.cell("S1", "x equals 1", "stored, .*another entry was committed there")).to_be_visible()
-    expect(lab.cell("S2", "x equals 1", "stored, .*will be overwritten")).to_be_visible()
+    expect(lab.cell("S1", "x=1", "stored, .*another entry was committed there")).to_be_visible()
+    expect(lab.cell("S2", "x=1", "stored, .*will be overwritten")).to_be_visible()

@@ -114,7 +114,7 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
     expect(alone.slider).not_to_have_attribute("aria-valuenow", re.compile(r"^0\."))
     alone.to_the_end()
     for one in ("S1", "S2", "S3", "S4", "S5"):
-        expect(lab.cell(one, "x equals 1", "applied")).to_be_attached()
+        expect(lab.cell(one, "x=1", "applied")).to_be_attached()
     keys.press("Home")
     lab.expect_event(0)
 

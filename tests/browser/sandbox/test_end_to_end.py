@@ -31,7 +31,7 @@ def test_by_mouse(page: Page, server: Server, tmp_path: Path) -> None:
     Stage(lab).write()
     expect(lab.outcome(r"x = 1.*index \d+")).to_be_visible()
     for one in ("S1", "S2", "S3", "S4", "S5"):
-        expect(lab.cell(one, "x equals 1", "applied")).to_be_attached()
+        expect(lab.cell(one, "x=1", "applied")).to_be_attached()
     expect(lab.leaders()).to_have_count(1)
 
     lab.pause.click()
@@ -84,7 +84,7 @@ def test_by_keyboard_alone(page: Page, server: Server, tmp_path: Path) -> None:
     keys.type("1")
     keys.press("Enter")
     expect(lab.outcome(r"x = 1.*index \d+")).to_be_visible()
-    expect(lab.cell(second.id, "x equals 1", "applied")).to_be_attached()
+    expect(lab.cell(second.id, "x=1", "applied")).to_be_attached()
 
     keys.press("Escape")
     keys.press("Space")

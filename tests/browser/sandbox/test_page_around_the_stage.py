@@ -103,7 +103,7 @@ def test_pointing_at_a_server_highlights_it_in_both_views(page: Page, server: Se
     lab = Lab(page).enter(server.url, LED)
     lab.server("S3").hover()
     expect(lab.logs.locator(".mx-row.hovered")).to_have_attribute("data-server", "S3")
-    lab.cell("S4", "x equals 1", "applied").hover()
+    lab.cell("S4", "x=1", "applied").hover()
     expect(lab.logs.locator(".mx-row.hovered")).to_have_attribute("data-server", "S4")
     expect(lab.stage.locator(".node.pointed")).to_have_attribute("data-server", "S4")
 

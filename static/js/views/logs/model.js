@@ -211,21 +211,24 @@ function stageLabels(stage, writing) {
 }
 
 /**
- * Return the accessible label of a cell.
+ * Return the accessible label of a cell. It contains the cell's visible text, by which voice control finds the cell
+ * (WCAG 2.5.3), and spells out a command that this text abbreviates.
  * @param {Cell} cell
  * @param {string|null} leader
- * @param {string} [meaning] the description of a configuration or a repeated request
+ * @param {{text: string, detail: string, meaning: string}} caption
  */
-export function cellLabel(cell, leader, meaning = "") {
+export function cellLabel(cell, leader, { text, detail, meaning }) {
   const { entry } = cell;
   const asked = entry.kind === "command" ? /** @type {Command} */ (entry.data) : null;
   const command = asked && !asked.text ? SPOKEN_COMMANDS[asked.op](asked) : fullText(entry);
+  const isClear = text === command || (asked?.op === "put" && text === fullText(entry));
   const parts = [
     t("index {index}, term {term}", { index: entry.index, term: entry.term }),
-    command,
+    `${text} ${detail}`.trim(),
+    isClear ? "" : command,
     ...stageLabels(cell.stage, cell.writing),
-  ];
-  if (meaning) parts.push(meaning);
+    meaning,
+  ].filter(Boolean);
   if (cell.isKept) parts.push(t("kept behind the snapshot"));
   if (cell.conflict && leader) parts.push(t("conflicts with {leader}", { leader }));
   return parts.join(", ");

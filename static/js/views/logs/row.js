@@ -265,7 +265,9 @@ function updateCells(node, cells, props, shown) {
     const picked = pick !== undefined && (pick ? t("your pick") : t("may be picked"));
     const isUnaware = index <= (props.band?.end ?? 0) && cell.stage === "stored";
     const fate = broken ? BROKEN_NOTES[broken] : outdated ? outdatedNote(props) : isUnaware && t("committed in fact");
-    const label = [cellLabel(cell, columns.leader, caption.meaning), fate, picked, describeVotes(votes)].filter(Boolean)
+    const label = [cellLabel(cell, columns.leader, { ...caption, text }), fate, picked, describeVotes(votes)].filter(
+      Boolean,
+    )
       .join(", ");
     fillCell(built, cell.entry.term, look, { text, detail: caption.detail }, label);
     setProperty(built.node, "--i", String(index - columns.base - 1));
@@ -294,12 +296,15 @@ export function columnOf(columns, index) {
  * @returns {RenderedCell}
  */
 function buildCell(id, index) {
+  // The parts are words in the order of the label, so that it contains whichever of them the style sheet shows.
   const node = el(
     "span",
     { role: "gridcell", id: `cell-${id}-${index}`, "data-index": index },
     el("b", { "data-word": t("term") }),
-    el("small"),
+    " ",
     el("i"),
+    " ",
+    el("small"),
   );
   return { node, term: 0, look: "", text: "" };
 }
@@ -316,9 +321,7 @@ function fillCell(built, term, look, { text, detail }, label) {
   built.look = look;
   built.text = text;
   built.node.className = look;
-  setText(/** @type {Element} */ (built.node.firstChild), String(term));
-  setText(built.node.children[1], detail);
-  setText(/** @type {Element} */ (built.node.lastChild), text);
+  [String(term), text, detail].forEach((part, at) => setText(built.node.children[at], part));
   setAttribute(built.node, "aria-label", label);
 }
 
@@ -338,12 +341,14 @@ function updateSnapshot(parts, props) {
   const word = title && html`<span class="snapword">${title}</span>`;
   const lastTerm = fits(`${range} ${term}`) &&
     [" ", html`<span class="snapterm ${termClass(snapshot.term)}">${term}</span>`];
-  render(html`${word}${fits(range) && html`<span>${range}${lastTerm}</span>`}`, parts.snap);
-  setAttribute(
-    parts.snap,
-    "aria-label",
-    t("snapshot of indices 1 to {index}, last term {term}", { index: snapshot.index, term: snapshot.term }),
-  );
+  render(html`${word}${" "}${fits(range) && html`<span>${range}${lastTerm}</span>`}`, parts.snap);
+  const meaning = t("snapshot of indices 1 to {index}, last term {term}", {
+    index: snapshot.index,
+    term: snapshot.term,
+  });
+  // As in a cell, the label contains the visible text.
+  const visible = parts.snap.textContent?.trim();
+  setAttribute(parts.snap, "aria-label", visible ? `${meaning} (${visible})` : meaning);
   setAttribute(parts.snap, "aria-colindex", "2");
 }
 

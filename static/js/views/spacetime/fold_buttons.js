@@ -38,7 +38,7 @@ export class FoldButtons {
     this.#join = createJoin(this.node, {
       key: (/** @type {Item} */ { name }) => String(name),
       enter: ({ name }) =>
-        el("button", { type: "button", on: { click: () => open(name) } }, el("span", {}, el("b"), el("i"))),
+        el("button", { type: "button", on: { click: () => open(name) } }, el("span", {}, el("b"), " ", el("i"))),
       update: (node, item) => this.#place(node, item),
     });
   }

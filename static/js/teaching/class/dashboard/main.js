@@ -75,8 +75,9 @@ function createCode() {
     update({ over, code, link, students: { length: n } }) {
       const label = `${t("Show the code {code} large", { code })}, ${t("{n:student|students} in the lecture", { n })}`;
       const content = html`
-        <button class="codeb" type="button" aria-label="${label}" @click="${() => showCode(id, code, link, say)}">
-          <span class="faint" aria-hidden="true">${t(
+        <button class="codeb" type="button" @click="${() => showCode(id, code, link, say)}">
+          <span class="vh">${label}</span>
+          <span class="faint">${t(
             "Join",
           )}</span><span class="code">${code}</span><b class="num">${n}</b>
         </button>

@@ -39,7 +39,9 @@ function badge(known, id, isProjected) {
     : null;
   const purpose = isProjected ? [t("Show the code {code} large", { code: head.code })] : [t("Dashboard"), head.code];
   const label = [...purpose, here, answered].filter(Boolean).join(", ");
+  // The label is hidden text, so that the name also contains what is visible (WCAG 2.5.3).
   const content = html`
+    <span class="vh">${label}</span>
     ${icon("users")}
     ${answered && html`<span class="polled num">${answered}</span>`}
     <span class="faint joinlbl">${t("Join")}</span>
@@ -49,8 +51,8 @@ function badge(known, id, isProjected) {
   const enlarge = () => showCode(id, head.code, `${location.origin}${at("/join")}#${head.code}`, () => {});
   // The dashboard has the presenter's notes and everyone's answers, so the projector must not link to it.
   return isProjected
-    ? html`<button class="codeb" type="button" aria-label="${label}" @click="${enlarge}">${content}</button>`
-    : html`<a class="codeb" href="${dashboardOf(id)}" title="${t("Dashboard")}" aria-label="${label}">${content}</a>`;
+    ? html`<button class="codeb" type="button" @click="${enlarge}">${content}</button>`
+    : html`<a class="codeb" href="${dashboardOf(id)}" title="${t("Dashboard")}">${content}</a>`;
 }
 
 /**

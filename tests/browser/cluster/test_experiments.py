@@ -1,4 +1,4 @@
-"""The classic experiments need no right-click and no typing: a one-way cut, requests to a stale leader, joint consensus."""
+"""The classic experiments need no right-click or typing: a one-way cut, a stale leader's answers, joint consensus."""
 
 from __future__ import annotations
 

@@ -78,11 +78,11 @@ def test_action_is_marked_up_in_html_and_kept_in_plain_text() -> None:
     text = "Then [crash the leader]{crash {leader};\nplay}, and see §5.2."
     assert html_of(text).startswith('<p>Then <span class="act" data-do="crash {leader}; play">crash the leader</span>,')
     assert plain(text) == "Then crash the leader, and see §5.2."
-    assert acts_in(text) == ["crash {leader}; play"]
+    assert acts_in(text) == ("crash {leader}; play",)
 
 
 def test_code_and_links_are_not_actions() -> None:
-    assert acts_in("`[a]{play}` and [a](b)") == []
+    assert acts_in("`[a]{play}` and [a](b)") == ()
 
 
 def test_action_label_and_script_are_html_escaped() -> None:

@@ -18,7 +18,7 @@ SCENARIOS = {scenario.id: scenario for lesson in built_in_lessons().working for 
 
 def test_an_action_by_hand_is_the_same_script_with_a_mark():
     text = "[Crash it]{by hand: crash S1; play 1s}"
-    assert acts_in(text) == ["crash S1; play 1s"]
+    assert acts_in(text) == ("crash S1; play 1s",)
     assert "data-by-hand" in html_of(text)
 
 

@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, Final
 
@@ -24,7 +25,7 @@ from app.learning.lessons.questions.base import Question
 from app.learning.lessons.render import html_of
 from app.learning.lessons.revision import Revision, revision_id, scenario_fingerprint
 from app.learning.lessons.translation import Document, check_texts_only, notes_of, read_notes, translated
-from raft_core.ids import server_name
+from raft_core.ids import ServerId, server_name
 from raft_core.script import Script, format_scenario, parse
 from raft_core.sim.intervention import ChangeMembership
 
@@ -50,6 +51,10 @@ FIXED, SIMULATED = "fixed", "simulated"
 
 TRANSLATION: Final = re.compile(r"(lesson|scenario|page|runs|questions)\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*)\.md")
 """Matches the file name of a translation, such as `scenario.zh-CN.md`. The other names are the handbook's."""
+CACHED_FILES: Final = 256
+"""The revisions and translations of a lesson share most of their files."""
+
+_parse_setup: Final = lru_cache(maxsize=CACHED_FILES)(parse)
 
 
 def load(folder: Path, *more: Path) -> Catalogue:
@@ -188,7 +193,7 @@ def _scenario(
     _, slug = _number_and_slug(folder.name)
     document = document if document is not None else read_document(folder / SCENARIO_FILE, files)
     setup, solution = (files.read(folder / name) for name in (SETUP_FILE, SOLUTION_FILE))
-    script = parse(setup, files.name(folder / SETUP_FILE))
+    script = _parse_setup(setup, files.name(folder / SETUP_FILE))
     if script.directives:
         first = script.directives[0]
         legal = "cluster, server and client lines; what is done is for the learner, and for solution.raft"
@@ -211,7 +216,7 @@ def with_answers(scenario: Scenario, *, is_fixed: bool) -> Scenario:
         replace(step, question=_with_answer(step.question, is_fixed=is_fixed)) if step.question is not None else step
         for step in scenario.steps
     )
-    setup = format_scenario(parse(scenario.setup, SETUP_FILE).scenario)
+    setup = format_scenario(_parse_setup(scenario.setup, SETUP_FILE).scenario)
     return replace(scenario, steps=steps, fingerprint=scenario_fingerprint(setup, steps))
 
 
@@ -222,15 +227,18 @@ def _with_answer(question: Question, *, is_fixed: bool) -> Question:
 
 def _members(setup: Script, whole: str) -> tuple[str, ...]:
     """Return the servers that a scenario may refer to: the initial ones and those that its solution adds."""
-    servers = {*setup.scenario.servers, *setup.scenario.learners}
-    try:
-        directives = parse(whole, SOLUTION_FILE).directives
-    except ScriptError:
-        directives = ()  # `lessons check` reports errors in the solution.
-    for directive in directives:
-        if isinstance(directive.action, ChangeMembership):
-            servers.update(directive.action.change.servers)
+    servers = {*setup.scenario.servers, *setup.scenario.learners, *_servers_in_changes(whole)}
     return tuple(server_name(server) for server in sorted(servers))
+
+
+@lru_cache(maxsize=CACHED_FILES)
+def _servers_in_changes(script: str) -> frozenset[ServerId]:
+    """Return the servers that the membership changes of a script name."""
+    try:
+        actions = [directive.action for directive in parse(script, SOLUTION_FILE).directives]
+    except ScriptError:
+        actions = []  # `lessons check` reports errors in the solution.
+    return frozenset(server for each in actions if isinstance(each, ChangeMembership) for server in each.change.servers)
 
 
 # Translations.
@@ -329,8 +337,12 @@ def note_translation(path: Path) -> list[str]:
 
 def read_document(path: Path, files: LessonFiles) -> Document:
     """Parse a file into its front matter and containers. Raises LessonError."""
-    name = files.name(path)
-    front = split(files.read(path), name)
+    return _parse_document(files.read(path), files.name(path))
+
+
+@lru_cache(maxsize=CACHED_FILES)
+def _parse_document(text: str, name: str) -> Document:
+    front = split(text, name)
     return Document(front, outline(front.rest, name, front.first_line))
 
 

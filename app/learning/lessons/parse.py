@@ -250,9 +250,8 @@ def _acts_of(part: Prose | Block, scope: Scope) -> Iterable[Act]:
             if isinstance(prose, Prose):
                 yield from _acts_of(prose, scope)
         return
-    shown_as_acts = acts_in(part.text)
     for found in ACT.finditer(part.text):
-        if " ".join(found["does"].split()) in shown_as_acts:
+        if " ".join(found["does"].split()) in acts_in(part.text):
             before = part.text[: found.start("does")]
             column = len(before) - (before.rfind("\n") + 1) + 1
             yield check_act(found["does"], Place(part.place.file, part.place.line + before.count("\n"), column), scope)

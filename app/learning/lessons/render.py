@@ -110,10 +110,11 @@ def html_of(markdown: str) -> str:
     return str(_MARKDOWN.renderer.render(_tokens(markdown), _MARKDOWN.options, {})).strip()
 
 
-def acts_in(markdown: str) -> list[str]:
+@lru_cache(maxsize=CACHED_TEXTS)
+def acts_in(markdown: str) -> tuple[str, ...]:
     """Return the script of each action in a text, in order."""
-    inlines = [token.children or [] for token in _tokens(markdown) if token.type == "inline"]
-    return [str(child.attrs["data-do"]) for children in inlines for child in children if child.type == "act_open"]
+    children = [child for token in _tokens(markdown) if token.type == "inline" for child in token.children or ()]
+    return tuple(str(child.attrs["data-do"]) for child in children if child.type == "act_open")
 
 
 @lru_cache(maxsize=CACHED_TEXTS)

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
-import json
+from types import SimpleNamespace
 from typing import Any
+
+import orjson
 
 from raft_core.ids import ServerId
 from raft_core.programs.answer import AnswerFormatError, read_answer
 from raft_core.programs.moment import Moment, ProgramError
 from raft_core.programs.program_cluster import ProgramCluster
+
+FAST_JSON = SimpleNamespace(loads=orjson.loads, dumps=lambda value: orjson.dumps(value).decode())
+"""The program's `json` module. With the standard library's, a run takes a fifth longer."""
 
 
 class InProcessCluster(ProgramCluster):
@@ -18,6 +23,7 @@ class InProcessCluster(ProgramCluster):
         super().__init__(use_cache=False)
         self._names: dict[str, Any] = {}
         exec(compile(source.removesuffix("main()\n"), "raft.py", "exec"), self._names)  # noqa: S102 - trusted input
+        self._names["json"] = FAST_JSON
         self._servers: dict[ServerId, Any] = {}
         self._lines: dict[ServerId, tuple[Moment | None, bytes]] = {}
 
@@ -27,7 +33,8 @@ class InProcessCluster(ProgramCluster):
                 for earlier in at.inputs:
                     self._react(server, earlier)
             self._lines[server] = at, line
-            text = self._react(server, line)
+            # Without its newline, `read_answer` would parse the line twice.
+            text = f"{self._react(server, line)}\n"
             return Moment(at, line, text.encode(), read_answer(text))
         except AnswerFormatError as error:
             return ProgramError(str(error))
@@ -35,7 +42,7 @@ class InProcessCluster(ProgramCluster):
             return ProgramError(f"it ended with {error!r}")
 
     def _react(self, server: ServerId, line: bytes) -> str:
-        told = json.loads(line)
+        told = orjson.loads(line)
         if "start" in told:
             self._servers[server] = self._names["Server"](told["start"])
         return self._names["react"](self._servers[server], told)

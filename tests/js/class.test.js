@@ -344,6 +344,7 @@ Deno.test("the dashboard shows the notes of the presenter's current step", () =>
     acted: null,
     failed: null,
     rewound: null,
+    why: null,
     turn: null,
   };
   assert.deepEqual([dashOf(known, "open", "").reading, dashOf(known, "open", "").notes], [2, ""]);

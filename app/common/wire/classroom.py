@@ -283,7 +283,7 @@ class View(Document):
 
     `opened` lists the panels that the presenter has opened in that step. `acted` has the lesson's actions that are
     done, `failed` one that did not work, and `rewound` the position at which the next one starts, if that is in the
-    past. `turn` grows whenever another of the presenter's windows takes the lead.
+    past. `turn` grows whenever another of the presenter's windows takes the lead. `why` names the open answer.
     """
 
     branch: str
@@ -297,6 +297,7 @@ class View(Document):
     failed: str | None = None
     rewound: int | None = None
     turn: int | None = None
+    why: str | None = None
 
 
 class ClassDocument(ServerFrame):
@@ -382,6 +383,7 @@ class Show(BrowserFrame):
     failed: str | None = Field(None, max_length=100, description="the action that was refused or had no effect")
     rewound: Position | None = Field(None, description="the earlier position at which the next action starts")
     turn: int | None = Field(None, ge=0, lt=2**53, description="the view is ignored after one with a higher turn")
+    why: str | None = Field(None, max_length=80, description="the open answer and its moment, as the lab names them")
 
 
 AnyClassFrame: TypeAlias = ClassDocument | ClassChanges | ClassView | ClassCall | ClassOver

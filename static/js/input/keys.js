@@ -70,24 +70,26 @@ function everywhere(lab) {
 }
 
 /**
- * Return the action for Escape: close the side panel, else clear the selection, else leave projector mode.
+ * Return the action for Escape: close the side panel or the diagnosis, else clear the selection, else leave projector mode.
  * @param {Lab} lab
  * @returns {Action}
  */
 function leave(lab) {
   const { side, projector, selection, viewpoint } = lab.uiState;
   if (side) return { type: "side", side: null };
+  if (lab.uiState.isDiagnosing) return { type: "show_diagnosis", on: false };
   if (viewpoint && !selection) return { type: "viewpoint", server: null };
   return projector && !selection ? { type: "projector" } : { type: "select", selection: null };
 }
 
 /**
- * Return the action that explains the selected event, or else the current step.
+ * Return the action that explains what is selected, or else the current step.
  * @param {Lab} lab
  * @returns {Action}
  */
 function why(lab) {
   const { selection } = lab.uiState;
+  if (selection && selection.kind !== "event" && selection.kind !== "link") return { type: "inspect" };
   const position = selection?.kind === "event" ? selection.position : lab.playhead.position;
   return { type: "select", selection: { kind: "event", id: String(position), position } };
 }

@@ -11,6 +11,7 @@ import { nextValue } from "../raft/outcomes.js";
 import { moveScript } from "../raft/partitions.js";
 import { isRemoved } from "../raft/status.js";
 import { roleName } from "../raft/roles.js";
+import { isFreePlay } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { formatDuration } from "../words/numbers.js";
 import { isOffered, offersRequests } from "./gestures.js";
@@ -364,6 +365,13 @@ function viewpointItems(id, { viewpoint, recorded }) {
 }
 
 /**
+ * @param {ViewModel} vm
+ * @returns {Item[]}
+ */
+const whyItems = (vm) =>
+  isFreePlay(vm) ? [{ icon: "help", says: t("Why?"), key: "Y", action: { type: "inspect" } }] : [];
+
+/**
  * Return the shortcuts of the two actions that fit a server's state best.
  * @param {string} id
  * @param {State} state
@@ -394,7 +402,7 @@ function serverMenu(id, vm, state) {
     maintenanceItems(id, server, state),
     [...moves, ...environmentItems(id, state)],
     membershipItems(id, state),
-    viewpointItems(id, vm),
+    [...viewpointItems(id, vm), ...whyItems(vm)],
   ];
   const withKeys = (/** @type {string[]} */ keys) =>
     keys.flatMap((key) => groups.flat().filter((item) => item.key === key));
@@ -417,7 +425,7 @@ function serverMenu(id, vm, state) {
       ...moves.slice(0, 2),
       ...possible(["S"]),
       ...removal,
-      ...withKeys(["O"]),
+      ...withKeys(["O", "Y"]),
     ],
   };
 }
@@ -575,7 +583,7 @@ function messageMenu(id, state, recorded) {
     name: "",
     note: t("{a} to {b}", { a: message.from, b: message.to }),
     tip: t("The run waits while this is open."),
-    groups: [moves, [{ icon: "eye", says: t("Explain it"), key: "", action: { type: "inspect" } }, {
+    groups: [moves, [{ icon: "help", says: t("Why?"), key: "", action: { type: "inspect" } }, {
       icon: "fork",
       says: recorded ? t("Go to before it was sent") : t("Go back to before it was sent"),
       key: "F",

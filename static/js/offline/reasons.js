@@ -93,7 +93,7 @@ export class Reasons {
       bare: said.verdicts === undefined,
       played: said.played ?? null,
       arrivals: null,
-      answer: null,
+      answers: null,
     };
   }
 }

@@ -4,12 +4,14 @@
 /** @import { Lab } from "./lab.js" */
 
 import { remember, showPanel } from "../page/shell.js";
+import { shownCause, subjectAt } from "../state/answers.js";
 import { openQuestion } from "../state/view_model.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
 import { openPanel, openTab, pinSubject, setFull, setOpened, showStep, toggleSide } from "./actions/layout.js";
 import { act, actByHand, answer, recall, showEnd, showExample, showMoment } from "./actions/lesson.js";
 import {
+  askAboutNewest,
   changeMotion,
   changeProjector,
   changeTheme,
@@ -17,6 +19,7 @@ import {
   download,
   openSide,
   select,
+  showDiagnosis,
   showView,
   showViewpoint,
 } from "./actions/page.js";
@@ -31,6 +34,7 @@ const MOVES_PLAYHEAD = new Set([
   "play_branch",
   "show_break",
   "show_cause",
+  "choose_question",
   "show_moment",
   "watch_again",
   ...PLAYBACK,
@@ -103,11 +107,16 @@ export function createSend(lab) {
     view: ({ view }) => showView(lab, view),
     viewpoint: ({ server }) => showViewpoint(lab, server),
     compare: ({ branch }) => compare(lab, branch),
-    explain: ({ position, server }) => explain(lab, position, server),
+    explain: ({ type: _, ...subject }) => explain(lab, { ...subjectAt(subject.position), ...subject }),
     what_if: ({ action }) => whatIf(lab, action),
-    open_diagnosis: () => {
-      if (uiState.role === "control") pause(lab);
-      openSide(lab, "diagnosis");
+    ask_why: () => askAboutNewest(lab),
+    choose_question: ({ question }) => {
+      if (shownCause(uiState, playhead)) showCause(lab, null);
+      Object.assign(uiState, { chosenQuestion: question, followedAnswer: null });
+    },
+    show_diagnosis: ({ on }) => {
+      if (on && uiState.role === "control") pause(lab);
+      showDiagnosis(lab, on);
     },
     diagnose: (frame) => sendOrNotify(lab, frame),
     draw_attempt: ({ attempt }) => void (uiState.diagnosis &&= { ...uiState.diagnosis, drawn: attempt }),

@@ -48,11 +48,11 @@ export function findLaggard(state) {
 }
 
 /**
- * Return the diagnosis if its panel is open and it describes the moment on the screen, or else null.
+ * Return the diagnosis if the Why tab shows it and it describes the moment on the screen, or else null.
  * @param {ViewModel} vm
  */
 export function currentDiagnosis(vm) {
-  const { diagnosis, side, playing, branch, position } = vm;
-  if (!diagnosis || side !== "diagnosis" || playing || !mayDiagnose(vm)) return null;
+  const { diagnosis, isDiagnosing, playing, branch, position } = vm;
+  if (!diagnosis || !isDiagnosing || playing || !mayDiagnose(vm)) return null;
   return diagnosis.branch === branch && diagnosis.position === position ? diagnosis : null;
 }

@@ -8,6 +8,7 @@
 
 import { pickingOf } from "../raft/picking.js";
 import { nameAuthorsIn } from "../raft/lamps.js";
+import { chosenAnswer, shownCause } from "./answers.js";
 import { layoutOf } from "./layout.js";
 import { speedAfter } from "./pacing.js";
 
@@ -55,6 +56,10 @@ import { speedAfter } from "./pacing.js";
  * @property {Standing|null} standing
  * @property {string} life identifies the server's current instance of the room, and changes on a restart
  * @property {Why|null} why
+ * @property {import("../types/view.js").WhySubject} [whySubject]
+ * @property {string} [chosenQuestion] the one of its questions that the user has chosen
+ * @property {import("./answers.js").FollowedAnswer|null} [followedAnswer]
+ * @property {boolean} [isDiagnosing]
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {Goal[]} goals
  * @property {ReadonlyMap<string, Question>} questions the latest state of each question, by ID
@@ -198,7 +203,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
   const steps = store.stepsOf(branch);
   const open = openQuestion(uiState, branch);
   const cause = shownCause(uiState, playhead);
-  const figure = uiState.needs?.figure ?? cause;
+  const figure = cause ?? uiState.needs?.figure ?? null;
   // The next step may begin with a question, which must not mark this step's figure.
   const picked = figure ? null : open;
   const layout = layoutOf(uiState, state);
@@ -265,6 +270,10 @@ export function viewModel(store, playhead, uiState, at_ms) {
     edition: uiState.edition,
     standing: uiState.standing,
     why: uiState.why,
+    whySubject: uiState.whySubject,
+    followedSubject: uiState.followedAnswer?.subject,
+    answer: chosenAnswer(uiState, branch),
+    isDiagnosing: Boolean(uiState.isDiagnosing) && uiState.tab === "why",
     diagnosis: uiState.diagnosis ?? null,
     goals: uiState.goals,
     judged: uiState.judged,
@@ -293,16 +302,6 @@ export function viewModel(store, playhead, uiState, at_ms) {
     prefersTerms: uiState.prefersTerms,
     behind: playhead.live || playhead.isHeldBack ? 0 : Math.max(0, edge.position - uiState.seen),
   };
-}
-
-/**
- * Return the figure of an answer's selected moment, for as long as the playhead rests there and the answer is open.
- * @param {UiState} uiState
- * @param {Playhead} playhead
- */
-export function shownCause({ cause, tab }, { branch, position, replaying }) {
-  const isHere = cause?.figure.branch === branch && cause.figure.position === position && !replaying;
-  return isHere && tab === "why" ? cause.figure : null;
 }
 
 /**

@@ -5,14 +5,14 @@
  * @import { State, Step, Violation } from "./state.js"
  */
 
-/** @typedef {"rules"|"setup"|"diagnosis"} Side a panel that replaces the lesson panel */
+/** @typedef {"rules"|"setup"} Side a panel that replaces the lesson panel */
 
 /**
  * The selected object. A link's ID has the form "S1-S2", with the lower server first.
  * @typedef {(
  *   {kind: "server", id: string} | {kind: "link", id: string} | {kind: "message", id: string} |
  *   {kind: "entry", id: string, server: string, index: number} |
- *   {kind: "event", id: string, position: number}
+ *   {kind: "event", id: string, position: number, server?: string}
  * )} Selection
  */
 
@@ -31,6 +31,11 @@
  */
 
 /** @typedef {"client"|"votes"|"disk"|"copies"|"values"|"members"|"snapshots"|"clocks"} Subject */
+
+/**
+ * What the Why tab asks about, with the fields of the frame `explain`.
+ * @typedef {{position: number, server: string|null, index: number, now: number, is_stall: boolean}} WhySubject
+ */
 
 /** @typedef {"seat"|"partition"} ClusterMenu a menu of the whole cluster */
 
@@ -167,6 +172,10 @@
  * @property {{own: number, newest: number}} edition the edition of the rules for this run, and for new runs
  * @property {Standing|null} [standing] the reason why the cluster accepts no actions
  * @property {Why|null} why
+ * @property {WhySubject} [followedSubject] what the presenter of the class asks about
+ * @property {WhySubject} [whySubject] what `why` was last requested for
+ * @property {import("./frames.js").CauseAnswer|null} [answer] the one of its answers that the Why tab shows
+ * @property {boolean} [isDiagnosing] the Why tab shows why there is no progress
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {Goal[]} goals
  * @property {string} [judged] the branch that `goals` refers to
@@ -249,8 +258,9 @@
  *   {type: "hold", message: string|null, stays?: boolean, time_us?: number} | {type: "inspect"} |
  *   {type: "viewpoint", server: string|null} | {type: "compare", branch: string|"previous"|null} |
  *   {type: "diagnose", branch: string, position: number} | {type: "draw_attempt", attempt: number} |
- *   {type: "open_diagnosis"} |
- *   {type: "explain", position: number, server: string|null} |
+ *   {type: "show_diagnosis", on: boolean} |
+ *   ({type: "explain", position: number} & Partial<WhySubject>) |
+ *   {type: "choose_question", question: string} | {type: "ask_why"} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "menu", target: MenuTarget, at: Anchor, isFull?: boolean} | {type: "export", format: FileFormat} |
  *   {type: "copy_link"} | {type: "embed"} |

@@ -42,7 +42,7 @@ def test_a_message_shows_its_fields_and_whether_it_would_be_accepted(page, serve
     box = lab.stage.get_by_role("button", name=re.compile("^AppendEntries, S1 to S3")).bounding_box()
     page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
     expect(page.get_by_role("menu", name="AppendEntries, S1 to S3")).to_contain_text("prevLogIndex 2")
-    page.get_by_role("menuitem", name="Explain it").click()
+    page.get_by_role("menuitem", name="Why?").click()
     card = lab.inspector.get_by_role("region", name="AppendEntries from S1 to S3")
     expect(card.locator("dl")).to_contain_text("prevLogIndex2prevLogTerm1")
     expect(card).to_contain_text("S3 has no entry there: its last index is 1.")

@@ -7,9 +7,14 @@ from playwright.sync_api import expect
 
 from tests.browser.axe import violations
 from tests.browser.lab import Lab
+from tests.browser.lecture_hall import LectureHall
 from tests.browser.legibility import illegible_at_rest
+from tests.catalogue import built_in_lessons
 
 CASES = Path(__file__).parents[2] / "cases" / "why"
+STUCK = """cluster S1 S2 S3 S4 S5 seed=1 timing=classroom; timeout S1; run 5s
+isolate S5; client c1 put x 1; run 20s; crash S2; crash S3; client c2 put x 2; run 1s
+"""
 
 
 def ask_why(page, server, case):
@@ -54,6 +59,69 @@ def test_a_figure_ends_when_the_learner_does_something_else(page, server):
     lab.logs.get_by_role("rowheader", name=re.compile("^S2, ")).click()
     expect(note).to_have_count(0)
     expect(why.get_by_role("heading", level=2)).to_contain_text("S2")
+
+
+def test_servers_entries_and_requests_offer_their_own_questions(page, server):
+    lab = Lab(page).enter(server.url, STUCK)
+    why = lab.inspector.get_by_role("tabpanel", name="Why")
+    question, moments = why.get_by_role("heading", level=2), why.get_by_role("list", name="What led here")
+    lab.server("S5").click()
+    page.get_by_role("menuitem", name="Why?").click()
+    expect(question).to_have_text("Why has S5 not won?")
+    why.get_by_role("button", name="Why did S5 start an election?").press("Enter")
+    expect(question).to_have_text("Why did S5 start an election?")
+    expect(question).to_be_focused()
+    lab.logs.get_by_role("gridcell").filter(has_text="x=2").first.click()
+    expect(question).to_have_text("Why is x = 2 not committed?")
+    expect(moments).to_contain_text(re.compile("S5 was cut off.*S2 crashed.*S3 crashed", re.DOTALL))
+    lab.client.get_by_role("button", name="waits for S1").click()
+    expect(question).to_have_text("Why has x = 2 not been answered?")
+    why.get_by_role("button", name="Why is x = 2 not committed?").click()
+    why.get_by_role("button", name="What if I had not? S3 crashed.").click()
+    expect(lab.notices).to_contain_text("Without that action, x = 2 is committed by")
+
+
+def test_a_moment_is_on_the_timeline_and_has_its_own_why(page, server):
+    lab, why, moments = ask_why(page, server, "discarded.raft")
+    marks, end = lab.time.locator(".cause-marks b"), lab.event()
+    expect(marks).to_have_text(["1", "2", "3", "4"])
+    marks.nth(2).click()
+    expect(moments.nth(2)).to_have_attribute("aria-pressed", "true")
+    lab.inspector.get_by_role("button", name="Close the inspector").click()
+    lab.expect_event(end)
+    expect(marks).to_have_count(0)
+    lab.inspect("Why")
+    why.get_by_role("button", name="And why that?").click()
+    expect(why.get_by_role("heading", level=2)).to_have_text("Why does S1 lead?")
+
+
+def test_a_stall_is_traced_to_its_faults_on_a_phone(new_context, server):
+    lab = Lab(new_context(390, 844, has_touch=True, is_mobile=True).new_page()).enter(server.url, STUCK)
+    lab.situation.get_by_role("button", name="Why no progress?").tap()
+    answer, end = lab.inspector.get_by_role("region", name="Diagnosis"), lab.event()
+    answer.get_by_role("button", name="S5 was cut off from all other servers.", exact=True).tap(position={"x": 9, "y": 9})
+    expect(lab.page.locator(".figure-note")).to_be_visible()
+    expect(answer).to_contain_text("cannot commit a write")
+    answer.get_by_role("button", name="Back to where I was").tap()
+    lab.expect_event(end)
+    expect(answer.get_by_role("button", name="Try that").first).to_be_visible()
+
+
+def test_the_projector_and_the_class_follow_the_presenters_question_and_moment(new_context, server):
+    scenario = built_in_lessons().lesson("first-steps").scenarios[0]
+    with LectureHall(new_context, server, "first-steps", scenario) as hall:
+        while hall.check(hall.lab)["step"] < 6 or hall.check(hall.lab)["move"] != "turn":
+            hall.press(hall.lab)
+        hall.lab.get_by_role("button", name="Ask why it has not won").click()
+        why = Lab(hall.lab).inspector
+        expect(why.get_by_role("list", name="What led here")).to_contain_text(re.compile("S1 crashed.*S. crashed", re.S))
+        why.get_by_role("button", name="start an election?").click()
+        why.get_by_role("button", name="S1 crashed.", exact=True).click()
+        for page in hall.pages:
+            expect(page.locator(".why-t")).to_contain_text("start an election?")
+            expect(page.locator(".figure-note")).to_have_text("S1 crashed.")
+        expect(hall.projector.locator(".why-t")).to_be_in_viewport()
+        expect(hall.lab.get_by_role("button", name="What if I had not?")).to_have_count(0)
 
 
 def test_what_if_repeats_the_run_without_the_action_and_compares_the_two(page, server):

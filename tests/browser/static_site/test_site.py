@@ -38,6 +38,7 @@ from tests.browser.site import (  # noqa: F401 - fixtures
     reaching_out,
     room_of,
 )
+from tests.browser.stage import Stage
 from tests.browser.walk import Walk
 from tools.bench.static_host import static_host
 
@@ -172,6 +173,15 @@ def test_a_broken_rule_is_demonstrated(page, host):
     expect(page.locator(".demonstration")).to_contain_text("A confirmed write is gone")
 
 
+def test_why_is_answered_and_the_run_is_repeated_without_an_action(page, host):
+    lab = Lab(page).open(f"{host.url}/lab.html")
+    for item in ("Crash", "Why?"):
+        lab.server("S2").click()
+        page.get_by_role("menuitem", name=item).first.click()
+    lab.inspector.get_by_role("button", name="What if I had not? S2 crashed.").click()
+    expect(lab.notices).to_contain_text("Without that action, this is not so")
+
+
 def test_a_puzzle_is_solved(page, host):
     open_problems_as_files(page)
     puzzle = PuzzlePage(page, host.url, "two-leaders")
@@ -204,6 +214,14 @@ def test_a_run_is_saved_in_every_form_and_shared_as_a_link(page, host, tmp_path)
     assert link.startswith(f"{host.url}/lab.html#")
     page.goto("about:blank")
     assert lab.open(link).leader() == leader
+
+    page.locator("#top").get_by_role("button", name="Save or share").click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("menuitem", name="Open a file").click()
+    chooser.value.set_files(trace)
+    expect(page.get_by_text("Replay verified")).to_be_visible()
+    Stage(lab).act(leader.id, "Write here")
+    expect(lab.outcome("x = 1")).to_contain_text(leader.id)
     lab.open(offline.as_uri())
 
 

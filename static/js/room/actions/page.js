@@ -7,6 +7,7 @@ import { isProjecting, mayProject, project } from "../../page/projector.js";
 import { foldLesson, isMotionReduced, remember, rememberTheme, showPanel } from "../../page/shell.js";
 import { describe } from "../../raft/describe.js";
 import { pickedBy, pickingOf } from "../../raft/picking.js";
+import { subjectOfEvent } from "../../state/answers.js";
 import { mayAnswer, openQuestion } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { openPanel, openTab } from "./layout.js";
@@ -19,7 +20,8 @@ import { explain } from "./requests.js";
 export function select(lab, selection) {
   const { uiState, playhead } = lab;
   uiState.selection = selection;
-  uiState.cause = null;
+  Object.assign(uiState, { cause: null, chosenQuestion: "", followedAnswer: null });
+  if (selection && uiState.isDiagnosing) showDiagnosis(lab, false);
   // Selecting a candidate also picks it as the answer to the open question.
   if (mayAnswer(uiState)) {
     uiState.pick = pickedBy(pickingOf(openQuestion(uiState, playhead.branch), uiState.pick), selection) ?? uiState.pick;
@@ -27,7 +29,34 @@ export function select(lab, selection) {
   if (selection?.kind === "message") uiState.tab = "why";
   if (selection?.kind !== "event") return;
   openTab(lab, "why");
-  explain(lab, selection.position, null);
+  explain(lab, subjectOfEvent(selection, lab.store.stepAt(playhead.branch, selection.position), playhead.position));
+}
+
+/**
+ * Open the Why tab for the running server with the newest term, and among those for a leader or a candidate.
+ * @param {Lab} lab
+ */
+export function askAboutNewest(lab) {
+  const { servers = {} } = lab.store.stateAt(lab.playhead.branch, lab.playhead.position) ?? {};
+  const isFollower = (/** @type {string} */ id) => Number(servers[id].role === "follower");
+  const [id] = Object.keys(servers).filter((each) => servers[each].up)
+    .sort((one, other) => servers[other].term - servers[one].term || isFollower(one) - isFollower(other));
+  select(lab, id ? { kind: "server", id } : null);
+  showPanel("why");
+  openTab(lab, "why");
+}
+
+/**
+ * Show in the Why tab why there is no progress, or stop showing it.
+ * @param {Lab} lab
+ * @param {boolean} on
+ */
+export function showDiagnosis(lab, on) {
+  Object.assign(lab.uiState, { isDiagnosing: on, why: null, cause: null });
+  if (!on) return;
+  lab.uiState.selection = null;
+  showPanel("why");
+  openTab(lab, "why");
 }
 
 /**

@@ -3,7 +3,8 @@
 /** @import { Lab } from "../lab.js" */
 
 import { ask } from "../lab.js";
-import { openQuestion, shownCause } from "../../state/view_model.js";
+import { shownCause } from "../../state/answers.js";
+import { openQuestion } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { mayAct, mayAdvance, notifyUnavailable, sendOrNotify } from "./guards.js";
 import { sync } from "./requests.js";
@@ -42,6 +43,7 @@ export function seek(lab, position, glide = false) {
 export function showCause(lab, figure) {
   const { playhead, uiState } = lab;
   const from = shownCause(uiState, playhead) && uiState.cause ? uiState.cause.from : playhead.position;
+  uiState.followedAnswer &&= { ...uiState.followedAnswer, moment: -1 };
   uiState.cause = figure && { figure, from };
   seek(lab, figure?.position ?? from);
 }

@@ -2,18 +2,19 @@
 
 /** @import { Lab } from "../lab.js" */
 
+import { chosenAnswer } from "../../state/answers.js";
 import { ask } from "../lab.js";
 import { mayAct, sendOrNotify } from "./guards.js";
 
 /**
  * @param {Lab} lab
- * @param {number} position
- * @param {string|null} server
+ * @param {import("../../types/view.js").WhySubject} subject
  */
-export function explain(lab, position, server) {
+export function explain(lab, subject) {
   // These requests are delayed, so the user may have moved to a shorter branch since.
-  if (position > lab.playhead.edge.position) return;
-  ask(lab, { type: "explain", branch: lab.playhead.branch, position, server });
+  if (Math.max(subject.position, subject.now) > lab.playhead.edge.position) return;
+  lab.uiState.whySubject = subject;
+  ask(lab, { type: "explain", branch: lab.playhead.branch, ...subject });
 }
 
 /**
@@ -22,16 +23,12 @@ export function explain(lab, position, server) {
  * @param {number} action its position
  */
 export function whatIf(lab, action) {
-  const { why } = lab.uiState;
-  if (!why || !mayAct(lab)) return;
-  lab.uiState.cause = null;
-  sendOrNotify(lab, {
-    type: "what_if",
-    branch: why.branch,
-    position: why.position,
-    server: why.answer?.server ?? null,
-    action,
-  });
+  const { uiState, playhead: { branch } } = lab;
+  const chosen = chosenAnswer(uiState, branch);
+  if (!chosen || !uiState.whySubject || !mayAct(lab)) return;
+  const answer = uiState.why?.answers?.indexOf(chosen) ?? 0;
+  Object.assign(uiState, { cause: null, isDiagnosing: false });
+  sendOrNotify(lab, { type: "what_if", branch, ...uiState.whySubject, answer, action });
 }
 
 /**

@@ -266,7 +266,7 @@
  *
  * `opened` lists the panels that the presenter has opened in that step. `acted` has the lesson's actions that are
  * done, `failed` one that did not work, and `rewound` the position at which the next one starts, if that is in the
- * past. `turn` grows whenever another of the presenter's windows takes the lead.
+ * past. `turn` grows whenever another of the presenter's windows takes the lead. `why` names the open answer.
  * @typedef {object} Looked
  * @property {string} branch
  * @property {number|null} position
@@ -279,6 +279,7 @@
  * @property {string|null} failed
  * @property {number|null} rewound
  * @property {number|null} turn
+ * @property {string|null} why
  */
 
 /**

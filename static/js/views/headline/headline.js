@@ -37,7 +37,7 @@ const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted
  */
 function headline({ says, hasWhy, viewpoint, verdict, question }, second, send, explain) {
   const showAll = () => send({ type: "viewpoint", server: null });
-  const diagnose = () => send({ type: "open_diagnosis" });
+  const diagnose = () => send({ type: "show_diagnosis", on: true });
   return html`
     <p>${says}</p>
     <button type="button" ?hidden="${!hasWhy}" @click="${explain}">${t("Why?")}</button>

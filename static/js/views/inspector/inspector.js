@@ -145,6 +145,8 @@ export function createInspector(root, send) {
       const isOpen = isOnPhone || !vm.layout?.folded.includes("inspector");
       const tabs = { chosen: vm.tab, isOpen, isComparing: Boolean(vm.compare), isOnPhone, isSafe: safetyOf(vm) };
       draw(tabs);
+      // Closing an answer returns from the figure of its moment.
+      if (vm.cause && !isOpen) queueMicrotask(() => send({ type: "show_cause", figure: null }));
       for (const tab of TABS) if (isShown(tab, tabs)) views[tab].update(vm);
       setData(root, "open", isOpen ? vm.tab : null);
     },

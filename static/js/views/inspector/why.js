@@ -5,8 +5,10 @@ import { withoutFullStop } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { guard, html, render, svg } from "../../page/html.js";
+import { fetchSheet } from "../../page/load_stylesheet.js";
 import { termClass } from "../../page/term_hues.js";
 import { stepAt } from "../fold.js";
+import { createLazyView } from "../lazy.js";
 import { drawMessage } from "./message_card.js";
 import { drawAnswer } from "./why_answer.js";
 import { drawPictures } from "./why_picture.js";
@@ -25,8 +27,9 @@ const LOG_POSITION = /(\(term \d+, index \d+\))/;
 
 export class WhyTab {
   #requester;
-  /** @type {Why|null} */
-  #shown = null;
+  #diagnosis;
+  /** The question or the event whose explanation is shown, so that only a new one scrolls to the top. */
+  #shown = "";
   /**
    * The explanation whose long chain the user has expanded.
    * @type {Why|null}
@@ -41,23 +44,36 @@ export class WhyTab {
     this.node = node;
     this.send = send;
     this.#requester = new ExplanationRequester(send);
+    this.#diagnosis = createLazyView(async () => {
+      const [module] = await Promise.all([import("./diagnosis.js"), fetchSheet("diagnosis"), fetchSheet("vote_table")]);
+      return module.createDiagnosis(node, send);
+    });
     render(noSelection(), this.node);
   }
 
   /** @param {ViewModel} vm */
   update(vm) {
     // An answer stays while one of its moments is shown.
-    if (!vm.cause) this.#requester.update(vm);
+    if (!vm.cause || vm.followedSubject) this.#requester.update(vm);
+    if (vm.isDiagnosing) {
+      this.#scrollUpFor("diagnosis");
+      return this.#diagnosis.update(vm);
+    }
     const why = vm.why?.branch === vm.branch ? vm.why : null;
     const message = selectedMessage(vm);
     if (message && vm.state) {
-      this.#shown = null;
+      this.#shown = "";
       render(this.#message(message, vm.state, vm, why?.position === vm.position ? why : null), this.node);
       return;
     }
     render(why ? this.#explanation(why, vm) : noSelection(), this.node);
-    if (why && why !== this.#shown) this.node.parentElement?.scrollTo({ top: 0 });
-    this.#shown = why;
+    if (why) this.#scrollUpFor(vm.answer?.question ?? `${why.position} ${why.server}`);
+  }
+
+  /** @param {string} subject */
+  #scrollUpFor(subject) {
+    if (subject !== this.#shown) this.node.parentElement?.scrollTo({ top: 0 });
+    this.#shown = subject;
   }
 
   /** @param {number} position */
@@ -111,13 +127,14 @@ export class WhyTab {
       ${why.bare ? html`<p class="why-bare muted">${bare}</p>` : null}
       ${guard([why, step], rules)}
     `;
+    const footer = !vm.recorded && this.#footer(why);
     const withAnswer = (/** @type {CauseAnswer} */ answer) =>
       html`
         ${drawAnswer(answer, vm, this.send)}
-        <details class="why-rule">
+        <details class="why-rule" ?open="${Boolean(vm.lesson) && vm.selection?.kind === "event"}">
           <summary>${t("The rules that decided")}</summary>
           <h3>${withoutFullStop(why.headline)}</h3>
-          ${decision}
+          ${decision}${footer}
         </details>
       `;
     const goBack = () => this.send({ type: "show_cause", figure: null });
@@ -126,18 +143,19 @@ export class WhyTab {
         <h2 class="why-t">${withoutFullStop(why.headline)}</h2>
         ${decision}
         ${why.chain.length > 1 && !isBystander(why.server, step) && this.#chain(why, vm)}
+        ${footer}
       `;
-    return html`
-      <div class="ev-h">
+    const place = () =>
+      html`
         <span class="num">${t("Event {position}", { position: count(why.position) })}</span>
         <span class="num">${t("{seconds} s", { seconds: seconds(why.time_us) })}</span>
         <span class="spacer"></span>
-        ${vm.cause && button(t("Back to where I was"), goBack, { look: "ghost sm" })}
         ${this.#arrow(why.position - 1, "chevl", t("Previous event"), vm)}
         ${this.#arrow(why.position + 1, "chevr", t("Next event"), vm)}
-      </div>
-      ${why.answer && vm.selection?.kind !== "entry" ? withAnswer(why.answer) : withChain()}
-      ${!vm.recorded && this.#footer(why)}
+      `;
+    return html`
+      <div class="ev-h">${vm.cause ? button(t("Back to where I was"), goBack, { look: "sm" }) : place()}</div>
+      ${vm.answer ? withAnswer(vm.answer) : withChain()}
     `;
   }
 
@@ -210,7 +228,7 @@ export class WhyTab {
 }
 
 const noSelection = () =>
-  html`<p class="why-none muted">${t("Select an event, a message or a log cell to see why it happened.")}</p>`;
+  html`<p class="why-none muted">${t("Select a server, an event, a message or a log cell to ask why.")}</p>`;
 
 /**
  * Return whether a server had no part in a step, whose causes then explain nothing about it.

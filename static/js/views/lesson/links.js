@@ -1,11 +1,15 @@
-// Links in lesson text, to recordings and to other scenarios. They open in a new tab, so that learners keep their place. Only Next
-// navigates in the same tab.
+// Links in lesson text, to recordings, to other scenarios and to the Why tab. Pages open in a new tab, so that learners
+// keep their place. Only Next navigates in the same tab.
+
+/** @import { Send } from "../../types/view.js" */
 
 import { at } from "../../page/base.js";
+import { button } from "../../page/buttons.js";
 import { html, icon, mount, render } from "../../page/html.js";
 
 const KEY = "orbital-raft.watched";
 const OWN_RAFT = "/own-raft";
+const WHY = "?why";
 
 /** Return the recordings opened from this tab, including before a reload. */
 function watched() {
@@ -17,6 +21,11 @@ function watched() {
 }
 
 export class LessonLinks {
+  /** @param {Send} send */
+  constructor(send) {
+    this.send = send;
+  }
+
   /**
    * Prepare the links under `root`. A relative link such as `[Watch etcd](cut-off.jsonl)` becomes a link to that
    * recording. An offline page has no server, so its links become plain text.
@@ -27,6 +36,7 @@ export class LessonLinks {
     for (const link of root.querySelectorAll("a[href]:not([class])")) {
       const href = link.getAttribute("href") ?? "";
       if (place === null) link.replaceWith(...link.childNodes);
+      else if (href === WHY) link.replaceWith(this.#question(link.textContent ?? ""));
       else if (href.endsWith(".jsonl")) {
         link.replaceWith(
           this.#recording(at(`/recordings/${place}/${href.replace(/\.jsonl$/, "")}`), link.textContent ?? ""),
@@ -37,6 +47,14 @@ export class LessonLinks {
         link.setAttribute("rel", "noopener");
       }
     }
+  }
+
+  /**
+   * Create a button that asks why the cluster is as it is.
+   * @param {string} says
+   */
+  #question(says) {
+    return mount(button(says, () => this.send({ type: "ask_why" }), { icon: "eye" }));
   }
 
   /**

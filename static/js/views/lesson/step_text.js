@@ -36,7 +36,7 @@ export class StepText {
    */
   hints = [];
   #acts;
-  #links = new LessonLinks();
+  #links;
   /**
    * The path of the scenario's recordings. It is null on an offline page, which cannot run actions or link to the
    * glossary.
@@ -52,6 +52,7 @@ export class StepText {
   /** @param {LessonActs} acts */
   constructor(acts) {
     this.#acts = acts;
+    this.#links = new LessonLinks(acts.send);
   }
 
   /**

@@ -16,7 +16,7 @@ import { bandOf, bandWordings, committedEnd, createBandHead, firstDoubleCommit, 
 import { createBar } from "./bar.js";
 import { createBrokenEntries } from "./broken.js";
 import { createMap } from "./map.js";
-import { columnsOf, committedAt, entryAt, firstIndex, isCommitted, lastIndex, writtenAt } from "./model.js";
+import { columnsOf, committedAt, entryAt, firstIndex, isCommitted, lastIndex } from "./model.js";
 import { carried, hoveredServer, incoming, moveBy, preview, progressShown } from "./places.js";
 import { pickableIn } from "../../raft/picking.js";
 import { notesOf, placeNotes } from "./notes.js";
@@ -527,7 +527,7 @@ class LogMatrix {
   }
 
   /**
-   * Select an entry and request the explanation of the step that wrote it.
+   * Select an entry, which the Why tab then explains.
    * @param {Place} place
    */
   #choose({ server, index }) {
@@ -536,8 +536,6 @@ class LogMatrix {
     this.send({ type: "select", selection: { kind: "entry", id: `${server}:${index}`, server, index } });
     // While the learner is picking an answer, the inspector would move the cells aside.
     if (!this.#vm.picking) this.send({ type: "tab", tab: "why" });
-    const position = writtenAt(this.#vm.steps, server, index, this.#vm.position);
-    if (position !== null) this.send({ type: "explain", position, server });
   }
 
   /**

@@ -24,15 +24,6 @@ const PANELS = {
     title: t("A cluster of your own"),
     load: async () => (await import("./setup.js")).createSetup,
   },
-  diagnosis: {
-    label: t("Diagnosis"),
-    eyebrow: t("Diagnosis"),
-    title: t("Why is there no progress?"),
-    load: async () => {
-      const [module] = await Promise.all([import("./diagnosis.js"), fetchSheet("diagnosis"), fetchSheet("vote_table")]);
-      return module.createDiagnosis;
-    },
-  },
 };
 
 /**

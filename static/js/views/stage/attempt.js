@@ -38,7 +38,7 @@ function arrow(from, to, result, { timer, fonts }) {
 }
 
 /**
- * Draw the attempt that is chosen in the panel “Why is there no progress?”, if there is one.
+ * Draw the attempt that is chosen in the answer to “Why is there no progress?”, if there is one.
  * @param {SVGElement} layer
  * @param {ViewModel} vm
  * @param {Ring} ring

@@ -158,7 +158,7 @@ export function createSuggestions(stage, send) {
       const isSandbox = state !== null && !vm.lesson && !vm.recorded && !vm.failedTest && !vm.inClass &&
         vm.role === "control";
       // The suggestions rely on timers that run, and speak of what a single server cannot see.
-      const isStudying = Boolean(vm.viewpoint) || vm.side === "diagnosis";
+      const isStudying = Boolean(vm.viewpoint) || vm.isDiagnosing;
       root.toggleAttribute("hidden", !isSandbox || state.settings.timers === "manual" || isStudying);
       if (!isSandbox) return;
       last = { vm, ...findTried(vm) };

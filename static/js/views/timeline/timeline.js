@@ -11,6 +11,7 @@ import { emptyLanes, takeStep } from "./lane_model.js";
 import { LinearAnimation } from "../stage/message_animation.js";
 import { Axis } from "./axis.js";
 import { BranchLane, Forks } from "./branches.js";
+import { createCauseMarks } from "./cause_marks.js";
 import { LookAhead } from "./future.js";
 import { LaneDrawing } from "./lanes.js";
 import { createTransport } from "./transport.js";
@@ -43,6 +44,7 @@ class Timeline {
   #drawing = new LaneDrawing();
   #branches = new BranchLane();
   #transport;
+  #causeMarks;
   #playhead = el("span", { class: "playhead" });
   #animation = new LinearAnimation(this.#playhead);
   /** @type {Waypoint[]} */
@@ -63,7 +65,8 @@ class Timeline {
   constructor(root, send) {
     this.send = send;
     this.#transport = createTransport(send);
-    this.#slider.append(...this.#drawing.nodes, this.#branches.node, this.#playhead);
+    this.#causeMarks = createCauseMarks(send);
+    this.#slider.append(...this.#drawing.nodes, this.#branches.node, this.#playhead, this.#causeMarks.node);
     const { start, end } = this.#transport;
     root.prepend(start, this.#slider, end);
     this.#listen();
@@ -149,6 +152,7 @@ class Timeline {
     setHidden(this.#branches.future.node, !alone);
     this.#branches.future.update(vm, ahead, edge);
     this.#drawPlayhead(vm, axis, way);
+    this.#causeMarks.draw(vm, axis, this.#textPx);
     this.#updateAria(vm);
   }
 

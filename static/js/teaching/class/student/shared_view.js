@@ -5,6 +5,7 @@
 /** @import { Selection, Tab, ViewModel } from "../../../types/view.js" */
 
 import { lastIntervention } from "../../../room/actions/branches.js";
+import { isShown } from "../../../state/answers.js";
 import { setOpened } from "../../../room/actions/layout.js";
 
 const TABS = ["compare", "state", "why", "safety", "metrics"];
@@ -34,11 +35,39 @@ export function selectionOf(name) {
 }
 
 /**
+ * Name the open answer and its moment by numbers, because followers can have other languages.
+ * @param {ViewModel} vm
+ */
+function nameAnswer(vm) {
+  const { answer, why, whySubject, playing, isDiagnosing } = vm;
+  if (!answer || !whySubject || playing || isDiagnosing) return null;
+  const { position, server, index, now } = whySubject;
+  const moment = answer.moments.findIndex((each) => isShown(each, vm));
+  return [position, server ?? "-", index, now, why?.answers?.indexOf(answer), moment].join(" ");
+}
+
+/**
+ * @param {string|null} name
+ * @returns {import("../../../state/answers.js").FollowedAnswer|null}
+ */
+function parseAnswer(name) {
+  const found = /^(\d+) (S\d|-) (\d+) (\d+) (\d+) (-?\d+)$/.exec(name ?? "");
+  if (!found) return null;
+  const [position, , index, now, answer, moment] = found.slice(1).map(Number);
+  return {
+    subject: { position, server: found[2] === "-" ? null : found[2], index, now, is_stall: false },
+    answer,
+    moment,
+  };
+}
+
+/**
  * @param {Lab} lab
  * @param {ViewModel} vm
  * @returns {Omit<Looked, "turn"|"failed">}
  */
-export function currentView({ uiState, rewound }, { branch, position, live, selection, tab, view, opened = [] }) {
+export function currentView({ uiState, rewound }, vm) {
+  const { branch, position, live, selection, tab, view, opened = [] } = vm;
   return {
     branch,
     position: live ? null : position,
@@ -49,6 +78,7 @@ export function currentView({ uiState, rewound }, { branch, position, live, sele
     opened: opened.filter((panel) => !CONTROLS.includes(panel)),
     acted: [...uiState.acted],
     rewound: rewound?.branch === branch ? rewound.position : null,
+    why: nameAnswer(vm),
   };
 }
 
@@ -96,6 +126,7 @@ export function applyView(lab, send, looked) {
   if (nameOf(uiState.selection) !== looked.selection) {
     send({ type: "select", selection: selectionOf(looked.selection) });
   }
+  uiState.followedAnswer = parseAnswer(looked.why);
   if (looked.tab && TABS.includes(looked.tab) && looked.tab !== "compare" && looked.tab !== uiState.tab) {
     send({ type: "tab", tab: /** @type {Tab} */ (looked.tab) });
   }

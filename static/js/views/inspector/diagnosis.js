@@ -1,15 +1,16 @@
-// The panel “Why is there no progress?”. It asks the room about each moment at which playback rests.
+// The answer to “Why is there no progress?” in the Why tab. It asks the room about each moment at which playback rests.
 
 /** @import { Cure, QuorumAttempt } from "../../types/frames.js" */
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 
-import { button } from "../../page/buttons.js";
+import { button, iconButton } from "../../page/buttons.js";
 import { html, icon, render } from "../../page/html.js";
 import { currentDiagnosis, mayDiagnose } from "../../state/diagnosis.js";
 import { isFreePlay } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { RESULT_ICONS } from "../stage/attempt.js";
 import { voteTable } from "../vote_table.js";
+import { drawMoments } from "./why_answer.js";
 
 /** The wait before a request, so that scrubbing asks only about its final position. */
 const DEBOUNCE_MS = 150;
@@ -40,7 +41,7 @@ function attemptTemplate({ says, responses, notes }, control) {
 function cureTemplate({ says, script }, vm, send) {
   const play = () => send({ type: "play" });
   function apply() {
-    send({ type: "side", side: null });
+    send({ type: "show_diagnosis", on: false });
     if (script) send({ type: "directive", text: script, accepted: play });
     else play();
   }
@@ -70,7 +71,7 @@ function detailsTemplate({ attempts, drawn, chances, caveats, cures }, vm, send)
       <div class="diagnosis-table" tabindex="0">${voteTable(chances, { caption, later: t("out of reach") })}</div>
       <ul>${chances.map(({ says }) => html`<li>${says}</li>`)}</ul>
     </details>
-    <h2>${t("What would help?")}</h2>
+    <h3>${t("What would help?")}</h3>
     ${caveats.map((caveat) => html`<p>${caveat}</p>`)}
     <ul class="diagnosis-cures">${cures.map((cure) => cureTemplate(cure, vm, send))}</ul>
     ${cures.length > 0 && html`<p class="muted">${t("Each was tried on a copy of the cluster.")}</p>`}
@@ -93,10 +94,13 @@ export function createDiagnosis(root, send) {
   let awaited = "";
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
+  const close = () => send({ type: "show_diagnosis", on: false });
   return {
     update(vm) {
       const { branch, position, playing, connection } = vm;
-      const diagnosis = currentDiagnosis(vm);
+      // The answer stays while one of its moments is shown.
+      const diagnosis = vm.cause ? vm.diagnosis : currentDiagnosis(vm);
+      const goBack = () => send({ type: "show_cause", figure: null });
       const isNeeded = !diagnosis && !playing && connection.state === "open" && mayDiagnose(vm);
       const moment = isNeeded ? `${branch} ${position}` : "";
       if (moment !== awaited) {
@@ -105,12 +109,18 @@ export function createDiagnosis(root, send) {
         if (isNeeded) timer = setTimeout(() => send({ type: "diagnose", branch, position }), DEBOUNCE_MS);
       }
       const template = html`
-        <div class="diagnosis">
+        <section class="diagnosis" aria-label="${t("Diagnosis")}">
+          <div class="diagnosis-head">
+            <h2 class="why-t">${t("Why is there no progress?")}</h2>
+            ${!vm.cause && iconButton("cross", t("Close this panel"), close, { look: "sm" })}
+          </div>
+          ${vm.cause && button(t("Back to where I was"), goBack, { look: "ghost sm" })}
           <p role="status">${diagnosis
             ? html`<b>${diagnosis.summary[0]}</b> ${diagnosis.summary.slice(1).join(" ")}`
             : describeWait(vm)}</p>
+          ${diagnosis && vm.answer && (vm.cause || vm.why?.position === position) && drawMoments(vm.answer, vm, send)}
           ${diagnosis && diagnosis.cures.length + diagnosis.caveats.length > 0 && detailsTemplate(diagnosis, vm, send)}
-        </div>
+        </section>
       `;
       render(template, root);
     },

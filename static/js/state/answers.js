@@ -1,0 +1,75 @@
+// The answer that the Why tab shows, and the figures of its moments.
+
+/** @import { CauseMoment, StepFigure } from "../types/frames.js" */
+/** @import { Step } from "../types/state.js" */
+/** @import { ViewModel, WhySubject } from "../types/view.js" */
+/** @import { UiState } from "./view_model.js" */
+
+/**
+ * The answer that a class's presenter shows: its place among those about the subject, and that of its moment or -1.
+ * @typedef {{subject: WhySubject, answer: number, moment: number}} FollowedAnswer
+ */
+
+/**
+ * Return the answer to the question that the user chose, or else to the first one. Return null if there is none.
+ * @param {UiState} uiState
+ * @param {string} branch
+ */
+export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab }, branch) {
+  const answers = (tab === "why" && why?.branch === branch && why.answers) || [];
+  if (followedAnswer) return answers[followedAnswer.answer] ?? null;
+  return answers.find(({ question }) => question === chosenQuestion) ?? answers[0] ?? null;
+}
+
+/**
+ * Return the subject of a step, or of a server there.
+ * @param {number} position
+ * @param {string|null} server
+ * @returns {WhySubject}
+ */
+export const subjectAt = (position, server = null) => ({ position, server, index: 0, now: 0, is_stall: false });
+
+/**
+ * Return what to ask about a selected event. What has become of a client's request depends on the playhead's position.
+ * @param {{position: number, server?: string}} event
+ * @param {Step|null} step
+ * @param {number} now
+ * @returns {WhySubject}
+ */
+export function subjectOfEvent({ position, server }, step, now) {
+  const isRequest = step?.events.some(({ kind }) => kind === "ClientInvoked" || kind === "ClientCompleted");
+  return { ...subjectAt(position, server), now: isRequest && !server ? now : 0 };
+}
+
+/**
+ * @param {CauseMoment} moment
+ * @param {string} branch
+ * @returns {StepFigure}
+ */
+export const figureOf = ({ position, says, targets }, branch) => ({
+  step: "",
+  branch,
+  position,
+  focus: targets,
+  notes: targets.length > 0 ? [{ says, targets: targets.slice(0, 1) }] : [],
+});
+
+/**
+ * Return the figure of an answer's selected moment, for as long as the playhead rests there and the answer is open.
+ * @param {UiState} uiState
+ * @param {{branch: string, position: number, replaying: boolean}} playhead
+ */
+export function shownCause(uiState, { branch, position, replaying }) {
+  const { cause, followedAnswer, tab } = uiState;
+  const followed = followedAnswer && chosenAnswer(uiState, branch)?.moments[followedAnswer.moment];
+  const figure = followed ? figureOf(followed, branch) : cause?.figure;
+  return figure?.branch === branch && figure.position === position && !replaying && tab === "why" ? figure : null;
+}
+
+/**
+ * Return whether a moment's figure is on the stage.
+ * @param {CauseMoment} moment
+ * @param {ViewModel} vm
+ */
+export const isShown = (moment, { branch, cause }) =>
+  JSON.stringify(figureOf(moment, branch)) === JSON.stringify(cause);

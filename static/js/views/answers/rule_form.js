@@ -107,10 +107,10 @@ function drawCase(state, blank) {
   const look = classes("rule-case", isMarked && "marked");
   if (!change || rule === null) return html`<div class="${look}" data-blank="${blank.id}">${content}</div>`;
   const toggle = () => change(withOption(form, rule, blank, (chosen === on ? off : on).id));
-  const label = [blank.says.replace(GAP, on.says), isMarked && MARKED].filter(Boolean).join(" ");
+  const label = html`<span class="vh">${blank.says.replace(GAP, on.says)}</span>`;
   return html`
     <button type="button" class="${look}" data-blank="${blank.id}" role="switch" aria-checked="${String(chosen === on)}"
-      value="${on.id}" aria-label="${label}" @click="${toggle}">${content}</button>
+      value="${on.id}" @click="${toggle}">${label}${content}</button>
   `;
 }
 

@@ -150,7 +150,7 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
     wall.page.bring_to_front()
     expect(wall.page.locator(".slide").get_by_text("2 of 4 answered")).to_be_visible()
     expect(wall.page.get_by_text(NOTE)).to_have_count(0)
-    expect(wall.page.get_by_role("banner").get_by_text(link.rpartition("#")[2])).to_be_visible()
+    expect(wall.page.get_by_role("banner").get_by_text(link.rpartition("#")[2], exact=True)).to_be_visible()
     expect(wall.page.locator(".slide-prompt")).to_have_css("font-size", "30px")
     presenter.page.bring_to_front()
     counts_down(presenter, chidi)

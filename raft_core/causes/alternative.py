@@ -1,6 +1,7 @@
 """*What if I had not?*: a run without one action, and what becomes of the thing that was asked about."""
 
 from dataclasses import replace
+from typing import Final
 
 from raft_core.causes.answer import ask_why
 from raft_core.causes.entries import find_entry
@@ -19,6 +20,9 @@ from raft_core.sim.client import Operation
 from raft_core.sim.intervention import Isolate, Partition
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch, Recorded
+
+LATER_TIMEOUTS: Final = 3
+"""The number of election timeouts after which the same event probably has another cause."""
 
 
 class Alternative:
@@ -46,10 +50,17 @@ class Alternative:
             self._outcome = self._describe_end(branch, step, about)
         elif event := next((each for each in step.events if type(each) is type(about)), None):
             subject = Subject(step.position, getattr(about, "server", NOBODY))
-            again = ask_why(self._session, branch, subject, limit=1)
-            if again and again[0].question == self._answer.question:
-                says = tell(event) or again[0].says
-                self._outcome = Alternatives.happens(time=format_time(step.time_us), event=says)
+            timeout_us = self._session.timeline.start.settings.election_timeout[1]
+            delay_us = step.time_us - self._answer.moments[-1].time_us
+            answers = ask_why(self._session, branch, subject) if delay_us > -timeout_us else []
+            if any(type(each.about) is type(about) and each.question == self._answer.question for each in answers):
+                time, says = format_time(step.time_us), tell(event) or self._answer.says
+                is_later = delay_us > LATER_TIMEOUTS * timeout_us
+                self._outcome = (
+                    Alternatives.happens_later(time=time, event=says)
+                    if is_later
+                    else Alternatives.happens(time=time, event=says)
+                )
 
     def describe(self, branch: Branch) -> Phrase:
         """Say what has become of the question's subject by the end of the new branch."""

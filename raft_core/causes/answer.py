@@ -52,9 +52,10 @@ def _explain(history: History, subject: Subject) -> Iterator[Answer | None]:
     elif subject.index:
         yield from explain_entry(history, server, subject.index)
     elif server != NOBODY:
-        yield explain_step(then, server)
+        yield from explain_step(then, server)
         yield from explain_server(then, server)
     else:
-        yield explain_step(then, NOBODY)
-        if request := find_request(then):
+        if not subject.client:
+            yield from explain_step(then, NOBODY)
+        if request := find_request(then, subject.client):
             yield from explain_request(history, *request)

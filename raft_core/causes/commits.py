@@ -28,7 +28,7 @@ from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import NOOP, Log
 from raft_core.node import Node
 from raft_core.phrase import Phrase
-from raft_core.sim.intervention import Crash
+from raft_core.sim.intervention import Crash, Restart
 
 
 def explain_entry(history: History, server: ServerId, index: int) -> Iterator[Answer | None]:
@@ -89,8 +89,10 @@ def explain_uncommitted(history: History, log: Log, index: int) -> Answer:
     newest = history.newest_period(position)
     if newest is None:
         says, moments = Answers.never_led(), trace_append(history, index, term)
-    elif history.node(newest.leader, (newest.ended or position + 1) - 1).log.term_at(index) != term:
-        says = Answers.leader_lacks(server_name(newest.leader))
+    elif (leader := history.node(newest.leader, (newest.ended or position + 1) - 1)).log.term_at(index) != term:
+        says = Answers.leader_lacks(leader.name)
+        if index <= leader.log.last_index:
+            says = Answers.leader_has_other(term=term, leader=leader.name, index=index)
         moments = trace_overtaking(history, term, index, entry)
     else:
         says, moments = _trace_waiting(history, newest, index, term)
@@ -140,6 +142,12 @@ def _explain_absence(history: History, holder: Node, other: Node, index: int) ->
     says = Answers.not_copied(other.name)
     if moments[0].position in history.find_wipes(other.id):
         says = Answers.wiped(other.name)
+    elif (author := find_author(history, index, term)) and author.leader == other.id and author.ended:
+        # A leader never deletes its own entries, so only the crash can have taken one that is gone by then.
+        restarts = (each.position for each in history.records if each.intervention == Restart(other.id))
+        restarted = next((at for at in restarts if at > author.ended), author.ended)
+        if history.step(author.ended).cause.intervention and history.node(other.id, restarted).log.last_index < index:
+            says = Answers.lost_in_crash(other.name)
     elif moments[:1] == find_removal(history, holder.id, other.id, history.position):
         says = Answers.not_sent(other.name)
     return Answer(question, says, moments, about)

@@ -83,6 +83,11 @@ def trace_end(history: History, period: LeaderPeriod, position: int, depth: int 
         causes = find_unanswered(history, leader, began, position - 1)
     elif history.node(leader, position).current_term > period.term:
         causes = trace_term(history, leader, period.term, position, depth)
+        # The first election has the cause, but the leader may have heard only of a later one.
+        if (seen := history.node(leader, position).current_term) > period.term + 1:
+            candidate, stood = history.find_candidate(leader, seen - 1, position)
+            if candidate != NOBODY:
+                causes = [*(each for each in causes if each.kind != "event"), *candidacy_at(history, candidate, stood)]
         if (flight := step.cause.flight) is not None:
             since = max(moment.position for moment in causes)
             causes += find_heal(history, flight.message.source, leader, since, position)
@@ -155,10 +160,11 @@ def _trace_failures(history: History, server: ServerId, led_term: int, armed: in
     """Return why the elections since the last leader's have had no winner, if there were any."""
     node = history.node(server, position - 1)
     given_term = max(one.node.current_term for one in history.world(0).members())
-    failed = node.current_term - max(led_term, given_term)
-    if failed <= 0:
+    first, last = max(led_term, given_term) + 1, node.current_term
+    if first > last:
         return []
     is_candidate = node.voted_for == server
     faults = find_unanswered(history, server, armed, position - 1) if is_candidate else []
     faults = faults or find_missing_majority(history, server, position - 1)
-    return [*faults, moment_at(history, position - 1, Moments.no_winner(failed), server)]
+    says = Moments.no_winner(first) if first == last else Moments.no_winners(first=first, last=last)
+    return [*faults, moment_at(history, position - 1, says, server)]

@@ -47,6 +47,8 @@ def trace_lack(history: History, server: ServerId, holder: ServerId, position: i
     if not (index := index or next(differing, 0)):
         return [evidence_ends(history, position, server, holder)]
     lacks = Moments.lacks(server=server_name(server), entry=name_entry(other, index), holder=server_name(holder))
+    if own.base_index < index <= own.last_index:
+        lacks = Moments.differs(index=index, server=server_name(server), holder=server_name(holder))
     last = moment_at(history, position, lacks, server, holder, index=index)
     # A snapshot has only the term of its last entry.
     known = max(index, other.base_index)
@@ -59,12 +61,17 @@ def trace_lack(history: History, server: ServerId, holder: ServerId, position: i
     return [*_trace_missed(history, author, server, appended, position), last]
 
 
-def explain_deletion(history: History, event: EntriesTruncated) -> Answer:
-    """Explain why a follower has deleted entries at the history's position."""
+def list_deleted(history: History, event: EntriesTruncated) -> list[int]:
+    """Return the indices of the commands that a follower has deleted in the last step, or else the first index."""
+    before = history.node(event.server, history.position - 1).log
+    indices = range(event.first_index, event.last_index + 1)
+    return [index for index in indices if before.entry(index).kind == COMMAND] or [event.first_index]
+
+
+def explain_deletion(history: History, event: EntriesTruncated, index: int) -> Answer:
+    """Explain why a follower has deleted an entry in the last step."""
     position, server = history.position, event.server
     before = history.node(server, position - 1).log
-    deleted = range(event.first_index, event.last_index + 1)
-    index = next((each for each in deleted if before.entry(each).kind == COMMAND), event.first_index)
     entry, term, name = name_entry(before, index), before.term_at(index), server_name(server)
     question = Questions.deleted(server=name, entry=entry)
     flight = history.step(position).cause.flight
@@ -72,6 +79,11 @@ def explain_deletion(history: History, event: EntriesTruncated) -> Answer:
         return Answer(question, Answers.unknown(), [evidence_ends(history, position, server)])
     sender = flight.message.source
     says = Answers.replaced(leader=server_name(sender), index=event.first_index)
+    command = command_at(before, index)
+    if command and command.client_id and find_entry(history.node(sender, position).log, lambda each: each == command):
+        says = Answers.replaced_by_twin(leader=server_name(sender), index=event.first_index, entry=entry)
+    elif index > event.first_index:
+        says = Answers.replaced_after(index=event.first_index, leader=server_name(sender))
     moments = trace_overtaking(history, term, index, entry)
     since = max(moment.position for moment in moments)
     replaced = Moments.replaced(server=name, leader=server_name(sender), index=event.first_index)

@@ -1,11 +1,12 @@
 """The question about the most important thing that happened in a step."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
 from raft_core import event as happened
 from raft_core.causes.commits import explain_commit
-from raft_core.causes.entries import explain_deletion, explain_snapshot
+from raft_core.causes.entries import explain_deletion, explain_snapshot, list_deleted
 from raft_core.causes.faults import explain_loss
 from raft_core.causes.history import History, find_event, leads
 from raft_core.causes.model import Answer
@@ -17,7 +18,6 @@ from raft_core.event import Event
 from raft_core.ids import ServerId, server_name
 
 SUBJECTS: Final[tuple[type[Event], ...]] = (
-    happened.EntriesTruncated,
     happened.SnapshotInstalled,
     happened.BecameLeader,
     happened.SteppedDown,
@@ -31,28 +31,30 @@ SUBJECTS: Final[tuple[type[Event], ...]] = (
     happened.ClientRedirected,
     happened.MessageDropped,
 )
-"""The events that have a question, the most important first."""
+"""The events that have a question, the most important first. Only a deletion of entries matters more."""
 
 
-def explain_step(history: History, server: ServerId) -> Answer | None:
-    """Explain the step that ends a history. Unless `server` is NOBODY, only its events count."""
+def explain_step(history: History, server: ServerId) -> Iterator[Answer]:
+    """Yield the answers about the step that ends a history. Unless `server` is NOBODY, only its events count."""
     if history.position == 0:
-        return None
+        return
     step = history.step(history.position)
+    if deletion := find_event(step, happened.EntriesTruncated, server):
+        for index in list_deleted(history, deletion):
+            yield replace(explain_deletion(history, deletion, index), about=deletion)
+        return
     for kind in SUBJECTS:
         # A message that is lost beside others that are sent is routine.
         is_routine = kind is happened.MessageDropped and len(step.events) > 1
         event = None if is_routine else find_event(step, kind, server)
         if event and (answer := _explain_event(history, event)):
-            return replace(answer, about=answer.about or event)
-    return None
+            yield replace(answer, about=answer.about or event)
+            return
 
 
 def _explain_event(history: History, event: Event) -> Answer | None:
     position = history.position
     match event:
-        case happened.EntriesTruncated():
-            return explain_deletion(history, event)
         case happened.SnapshotInstalled():
             return explain_snapshot(history, event)
         case happened.BecameLeader() if (period := history.period_of(event.term)) and period.leader == event.server:

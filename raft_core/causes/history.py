@@ -126,9 +126,13 @@ class History:
         """Return the positions after `first` at which a server lost its disk."""
         return [each.position for each in self.records if each.position > first and each.intervention == Wipe(server)]
 
-    def list_led_terms(self, last: int) -> list[int]:
-        """Return the terms up to `last` that have a leader at any time of the branch, in order."""
-        return sorted(term for term in self._leaders if term <= last)
+    def find_term(self, server: ServerId, term: int) -> int:
+        """Return the position at which a server reached a term that it has at the end."""
+        return self.find_start(_is_above(server, term - 1), self.position)
+
+    def list_led_terms(self, last: int, leader: ServerId = NOBODY) -> list[int]:
+        """Return the terms up to `last` that have any leader, or a given one, at some time of the branch, in order."""
+        return sorted(term for term, each in self._leaders.items() if term <= last and leader in (NOBODY, each))
 
     def period_of(self, term: int) -> LeaderPeriod | None:
         """Return the period of a term's leader, if it has had one."""

@@ -18,7 +18,7 @@ Kind: TypeAlias = Literal["action", "setting", "draw", "unknown", "event"]
 
 @dataclass(slots=True, frozen=True)
 class Subject:
-    """The step at a position, a `server` there, or that server's entry at `index`.
+    """The step at a position, a `server` there, that server's entry at `index`, or a `client`'s request.
 
     Questions about an entry, or about a request that begins or ends in the step, are answered as of `now` if that is
     later. With `is_stall`, the question is why the whole cluster makes no progress.
@@ -29,6 +29,7 @@ class Subject:
     index: int = 0
     now: int = 0
     is_stall: bool = False
+    client: str = ""
 
 
 @dataclass(slots=True, frozen=True)

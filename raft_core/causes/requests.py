@@ -11,6 +11,7 @@ from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import action_at, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
+from raft_core.descriptions.texts import Events
 from raft_core.diagnosis.reach import most_up_to_date
 from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, ClientRetried
 from raft_core.ids import NOBODY, ServerId, server_name
@@ -20,15 +21,13 @@ from raft_core.sim.client import Operation
 from raft_core.sim.world import World
 
 
-def find_request(history: History) -> tuple[str, int] | None:
-    """Return the client and the serial number of the request that begins or ends in the last step."""
-    if history.position == 0:
-        return None
-    step = history.step(history.position)
-    if invoked := find_event(step, ClientInvoked):
-        return invoked.client, invoked.serial
-    if ended := find_event(step, ClientCompleted):
-        return ended.client, history.world(history.position).clients[ended.client].recent[0].command.serial_number
+def find_request(history: History, client: str) -> tuple[str, int] | None:
+    """Return the client and the serial number of a request that begins or ends in the last step. "" is any client."""
+    for event in history.step(history.position).events if history.position else ():
+        if isinstance(event, ClientInvoked) and client in ("", event.client):
+            return event.client, event.serial
+        if isinstance(event, ClientCompleted) and client in ("", event.client):
+            return event.client, history.world(history.position).clients[event.client].recent[0].command.serial_number
     return None
 
 
@@ -43,8 +42,9 @@ def explain_request(history: History, client: str, serial: int) -> Iterator[Answ
     if has_ended(history.world(last)):
         last = history.find_start(has_ended, last)
         operation = history.world(last).clients[client].recent[0]
-        if event := find_event(history.step(last), ClientCompleted):
-            yield explain_end(history.until(last), event) if event.client == client else None
+        for event in history.step(last).events:
+            if isinstance(event, ClientCompleted) and event.client == client:
+                yield explain_end(history.until(last), event)
     elif pending := history.world(last).clients[client].pending:
         operation = pending
         says, moments = _trace_wait(history, operation, last)
@@ -53,6 +53,7 @@ def explain_request(history: History, client: str, serial: int) -> Iterator[Answ
     else:
         return
     yield _explain_write(history, operation, last)
+    yield _explain_slow_read(history, operation, last)
     for step in history.steps(_find_invocation(history, operation), last):
         if (retried := find_event(step, ClientRetried)) and retried.client == client:
             yield explain_retry(history.until(step.position), retried)
@@ -82,7 +83,10 @@ def explain_end(history: History, event: ClientCompleted) -> Answer | None:
         own, other = history.node(server, position).log, history.node(newest.leader, position).log
         if own.term_at(other.last_index) != other.last_term:
             rules = [] if operation.read == "local" else trace_variant(history, position)
-            moments = [*rules, *trace_lack(history, server, newest.leader, position), ended]
+            key = operation.command.key
+            missed = find_entry(other, lambda each: each.key == key and each.op != "get", operation.newest[0])
+            index = missed if missed > own.base_index and own.term_at(missed) != other.term_at(missed) else 0
+            moments = [*rules, *trace_lack(history, server, newest.leader, position, index), ended]
             return Answer(Questions.stale(event.client), Answers.old_state(name), moments, operation)
     return _explain_value(history, operation, server, ended)
 
@@ -153,6 +157,15 @@ def _explain_value(history: History, read: Operation, server: ServerId, ended: M
         return Answer(question, says, [_find_origin(history, read), ended], read)
     says = Answers.last_write(entry=name_entry(log, written), key=key, server=node.name)
     return Answer(question, says, [*trace_append(history, written, log.term_at(written)), ended], read)
+
+
+def _explain_slow_read(history: History, read: Operation, last: int) -> Answer | None:
+    is_slow = read.command.op == "get" and read.outcome == "ok" and read.completed_at_us > read.invoked_at_us
+    if not is_slow or read.read in ("local", "lease") or history.world(last).settings.variant:
+        return None
+    says = Answers.read_confirmed() if read.read == "index" else Answers.read_logged()
+    ended = moment_at(history, last, Events.answered(client=read.command.client_id, server=server_name(read.server)))
+    return Answer(Questions.slow_read(in_short(read.command)), says, [_find_origin(history, read), ended], read)
 
 
 def _explain_write(history: History, operation: Operation, last: int) -> Answer | None:

@@ -13,6 +13,8 @@ class Questions(Texts):
     asks_for_pre_votes = Text("Why did {server} ask whether it could win an election?")
     leads = Text("Why does {server} lead?")
     still_leads = Text("Why does {server} still believe that it leads?")
+    leads_alone = Text("Why does {server} still lead without a majority?")
+    quorum = Text("Why does {server} need {count} servers?")
     stepped_down = Text("Why did {server} step down?")
     no_longer_leads = Text("Why does {server} no longer lead?")
     term = Text("Why is {server} in term {term}?")
@@ -35,6 +37,7 @@ class Questions(Texts):
     waiting = Text("Why has {request} not been answered?")
     redirected = Text("Why was {request} redirected?")
     retried = Text("Why did {client} get no answer from {server}?")
+    slow_read = Text("Why was {request} not answered at once?")
     write_lost = Text("Why was {entry} lost?")
     read = Text("Why did {client} read that value of {key}?")
     unanswered = Text("Why did {request} get no answer?")
@@ -76,6 +79,8 @@ class Answers(Texts):
     elections_failed = Text("Each election begins a new term, and nobody has won those of terms {first} to {last}.")
     restarted_as_follower = Text("{server} crashed, and every server restarts as a follower.")
     removed = Text("{server} was taken out of the configuration that the leader {leader} uses.")
+    removed_aware = Text("{server} was removed and knows that this is committed, so it does not stand for election.")
+    removed_unaware = Text("{server} was removed, but that entry has not reached it, so it goes on as a member would.")
     is_learner = Text("{server} is a learner, which gets the log but does not vote until it is promoted.")
     change_pending = Text("The previous change is not committed yet.")
     own_term_uncommitted = Text("{server} has not committed an entry of its own term yet.")
@@ -83,22 +88,36 @@ class Answers(Texts):
     no_quorum_heard = Text("{server} had not heard from enough voters for an election timeout.")
     removed_itself = Text("{server} has committed a configuration in which it has no vote.")
     unaware = Text("{server} has not heard that {leader} leads term {term}.")
+    keeps_leading = Text("Without CheckQuorum, a leader steps down only when a message tells it of a newer term.")
+    checks_quorum_later = Text("{server} checks only once in each election timeout whether it still hears a majority.")
+    log_too_old = Text("{server}'s log is behind those of too many voters, and they must refuse it.")
+    majority_of = Text("Its configuration has {voters} voters, and {count} are the smallest majority of them.")
     no_majority = Text("{server} cannot reach enough voters that work.")
     no_joint_majority = Text(
         "Joint consensus needs a majority of the old voters and one of the new, and {server} cannot reach both."
     )
     entries_missing = Text("Entries that {leader} has committed have not reached {server}.")
     replaced = Text("It was not committed, and the newer leader {leader} has another entry at index {index}.")
+    replaced_after = Text(
+        "It was not committed, and it came after index {index}, where the newer leader {leader} has another entry."
+    )
+    replaced_by_twin = Text(
+        "It was not committed, and {leader}'s log differs from index {index} on. The client's retry has added "
+        "{entry} again, as a new entry."
+    )
     replaced_although_committed = Text(
         "It was committed, and yet the leader {leader} has another entry at index {index}."
     )
     compacted = Text("{leader} had replaced the entries that {server} lacked with a snapshot.")
     compacted_unconfirmed = Text("{leader} replaced entries with a snapshot before it learned that {server} had them.")
-    enough_copies = Text("{leader} has learned that enough servers have stored it.")
+    enough_copies = Text("{leader} committed it when it learned that enough servers had stored it.")
     committed_with_later = Text("{leader} committed the later entry {index}, and with it all entries before it.")
     committed_before = Text("It was committed before {leader} was elected.")
     never_led = Text("Only a leader can commit it, and none has been elected.")
     leader_ended = Text("Only a leader can commit it, and {leader} no longer leads.")
+    leader_has_other = Text(
+        "It is of term {term}, and the newest leader, {leader}, has another entry at index {index}."
+    )
     leader_lacks = Text("The newest leader, {leader}, does not have it.")
     only_own_term = Text("{leader} counts the copies only of entries from its own term, and has no such entry yet.")
     confirmations_missing = Text("Not enough servers have confirmed it to {leader}.")
@@ -106,6 +125,10 @@ class Answers(Texts):
     commit_not_announced = Text("{server} learns that from a leader's later messages, and none has told it yet.")
     other_entry = Text("{server} has another entry at index {index}, from the newer term {term}.")
     wiped = Text("{server} lost its disk, and no leader has copied the entry to it since.")
+    believes_copied = Text(
+        "{leader} remembers that {server} had the entries up to index {index}, and does not send them again."
+    )
+    lost_in_crash = Text("{server} added it, but crashed before its disk had it.")
     not_sent = Text("A leader sends entries only to members, and {server} was removed.")
     not_copied = Text("No leader has managed to copy it to {server}.")
     no_op = Text(
@@ -116,6 +139,8 @@ class Answers(Texts):
     leader_ended_first = Text("{leader} stopped leading before it could answer.")
     no_reply = Text("{server}, which was asked, does not lead and has not replied.")
     takes_no_requests = Text("{leader} leads, but could not take the request at that moment.")
+    read_confirmed = Text("A newer leader could exist, so a majority first had to confirm that the leader still leads.")
+    read_logged = Text("This read is an entry in the log, and had to be committed like a write.")
     last_write = Text("{entry} was the last write of {key} that {server} had applied.")
     no_value = Text("{server} had applied no write that gave {key} a value.")
     own_state = Text("That was the value in {server}'s state machine.")
@@ -151,7 +176,9 @@ class Moments(Texts):
     drew_timeout = Text("{server} drew its election timeout at random.")
     unheard = Text("{leader}'s heartbeats did not reach {server} in time.")
     sends_nothing = Text("{leader} sent {server} no heartbeats, because {server} is not a member.")
-    no_winner = Text("There had been {count:election|elections} without a winner.")
+    no_winner = Text("Nobody had won the election of term {first}.")
+    no_winners = Text("Nobody had won the elections of terms {first} to {last}.")
+    request_waited = Text("{candidate}'s request had waited until {server} ran again.")
     still_asks = Text("{server} still asks for votes.")
     still_waits = Text("{client} still waits.")
     no_leader_yet = Text("No leader had been elected yet.")
@@ -164,6 +191,7 @@ class Moments(Texts):
     on_its_way = Text("{leader} added the entry, and it takes time to reach {server}.")
     committed = Text("{leader} committed {entry}.")
     lacks = Text("{server} lacks {entry}, which {holder} has.")
+    differs = Text("At index {index}, {server} has another entry than {holder}.")
     only_on = Text("Only {servers} had {entry}.")
     stored = Text("The logs of {servers} have {entry}.")
     elected_without = Text("{leader}, which lacks {entry}, was elected.")
@@ -174,6 +202,7 @@ class Alternatives(Texts):
     """The results of a run without one action."""
 
     happens = Text("Without that action, it happens anyway, at {time}: {event}")
+    happens_later = Text("Without that action, this does not happen then, but only at {time}: {event}")
     does_not_happen = Text("Without that action, this has not happened by {time}: {event}")
     still_so = Text("Without that action, this is still so at {time}: {says}")
     not_so = Text("Without that action, this is not so at {time}: {says}")

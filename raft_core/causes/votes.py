@@ -11,6 +11,7 @@ from raft_core.causes.elections import (
     trace_victory,
 )
 from raft_core.causes.entries import trace_lack
+from raft_core.causes.faults import find_stop
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import evidence_ends, moment_at, victory_of
@@ -21,6 +22,7 @@ from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
 from raft_core.protocol.reasons import Because
 from raft_core.rules.objections import Objections
+from raft_core.sim.intervention import Resume
 from raft_core.sim.step import BY_TIMER
 
 
@@ -67,7 +69,13 @@ def explain_vote(history: History, event: VoteGranted) -> Answer | None:
     return Answer(
         Questions.voted(server=voter, candidate=candidate),
         Answers.vote_was_free(server=voter, candidate=candidate, term=event.term),
-        [*trace_term(history, event.candidate, event.term - 1, _find_sending(history)), voted],
+        [
+            *(
+                _trace_pause(history, event)
+                or trace_term(history, event.candidate, event.term - 1, _find_sending(history))
+            ),
+            voted,
+        ],
     )
 
 
@@ -82,9 +90,10 @@ def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered) -> A
         moments = trace_lack(history, candidate, voter, position)
     elif says.key == Objections.voted.key:
         rivals = Moments.rivals(one=server_name(node.voted_for), other=server_name(candidate), term=node.current_term)
+        stood = max(sent, history.find_candidate(node.voted_for, node.current_term - 1, position)[1])
         moments = [
             *trace_term(history, node.voted_for, node.current_term - 1, position),
-            moment_at(history, position, rivals, node.voted_for, candidate),
+            moment_at(history, stood, rivals, node.voted_for, candidate),
         ]
     elif says.key == Objections.old_term.key:
         moments = trace_term(history, voter, node.current_term - 1, position)
@@ -98,6 +107,17 @@ def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered) -> A
 def _without_last_why(*moments: Moment) -> list[Moment]:
     """Return some moments, of which the last is the very thing that was asked about."""
     return [*moments[:-1], replace(moments[-1], has_why=False)]
+
+
+def _trace_pause(history: History, event: VoteGranted) -> list[Moment]:
+    """Return the pause of a voter during which the request of the last step had to wait, if there was one."""
+    sent, voter = _find_sending(history), event.server
+    resumes = [each.position for each in history.records if each.position > sent and each.intervention == Resume(voter)]
+    if not resumes or history.world(resumes[-1]).time_us != history.world(history.position).time_us:
+        return []
+    waited = Moments.request_waited(candidate=server_name(event.candidate), server=server_name(voter))
+    pause = find_stop(history, voter, resumes[-1] - 1)
+    return [*pause, *candidacy_at(history, event.candidate, sent), moment_at(history, resumes[-1], waited, voter)]
 
 
 def _find_sending(history: History) -> int:

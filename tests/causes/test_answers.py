@@ -43,7 +43,10 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
     session = play((CASES / "discarded.raft").read_text())
     assert lines_of(ask(session, last_position_of(session, EntriesTruncated))) == [
         "Why did S4 delete x = 2?",
-        "It was not committed, and the newer leader S1 has another entry at index 3.",
+        (
+            "It was not committed, and S1's log differs from index 3 on. "
+            "The client's retry has added x = 2 again, as a new entry."
+        ),
         "A partition separated S4 and S5 from S1, S2 and S3.",
         "Only S4 and S5 had x = 2.",
         "S1, which lacks x = 2, was elected.",
@@ -89,19 +92,40 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
         ("crash S1; run 1s; restart S1; run 1s", 1, 0, "no longer lead", "as a follower", ["crash S1", "restart S1"]),
         ("timeout S2; run 1s", 1, 0, "did S1 step down", "term 2 had begun", ["timeout S2"]),
         ("cut S2>S3; timeout S2; run 50ms", 3, 0, "S3 not vote for S2", "did not reach S3", ["cut S2>S3"]),
-        (f"{BEHIND}; heal; timeout S3; run 50ms", 3, 0, "has S3 not won", "refused: S3's log ends", ["isolate S3"]),
-        ("remove S3; run 50ms", 3, 0, "no longer a member", "taken out of the configuration", ["remove S3"]),
+        (f"{BEHIND}; heal; timeout S3; run 50ms", 3, 0, "has S3 not won", "behind those of too many", ["isolate S3"]),
+        ("remove S3; run 50ms", 3, 0, "no longer a member", "has not reached it", ["remove S3"]),
         ("add S4 as=learner; run 50ms", 4, 0, "have no vote", "is a learner", ["add S4 as=learner"]),
         ("crash S2; remove S3; run 50ms", 1, 0, "members not finished", "cannot reach enough", ["crash S2"]),
         ("crash S2; remove S3; run 50ms", 1, 0, "accept no change", "previous change", ["crash S2"]),
         ("crash S2; reconfigure S1 S2; run 50ms", 1, 0, "members not finished", "Joint consensus", ["crash S2"]),
+        ("isolate S1", 1, 0, "still lead without a majority", "Without CheckQuorum", ["isolate S1"]),
+        ("remove S1; run 1s", 1, 0, "no longer a member", "does not stand", ["remove S1"]),
+        ("add S4; run 100ms", 1, 0, "need 3 servers", "has 4 voters", ["add S4"]),
+        ("pause S3; timeout S2; run 1s; resume S3; run 1ms", 3, 0, "S3 vote for S2", "had not voted", ["pause S3"]),
+        ("crash S3; wipe S3; restart S3; run 100ms", 3, 0, "not caught up", "does not send them again", ["wipe S3"]),
+        (f"{BEHIND}; snapshot S1; heal; run 100ms", 3, 0, "get a snapshot", "had replaced the", ["isolate S3"]),
+        (
+            "disk S1 fsync=9ms; client c1 put x 1; crash S1; run 20ms",
+            2,
+            2,
+            "not on S1",
+            "before its disk",
+            ["crash S1"],
+        ),
         ("", 2, 1, "add a no-op", "one of its own term", ["timeout S1"]),
-        (BEHIND, 1, 2, "is x = 1 committed", "enough servers have stored it", ["client c1 put x 1"]),
+        (BEHIND, 1, 2, "is x = 1 committed", "enough servers had stored it", ["client c1 put x 1"]),
         (BEHIND, 1, 2, "is x = 1 not on S3", "No leader has managed", ["isolate S3"]),
         (f"{BEHIND}; crash S2; restart S2", 2, 2, "S2 not know", "not stored on disk", ["crash S2"]),
         ("client c1 put x 1", 1, 2, "x = 1 not committed", "Not enough servers", ["client c1 put x 1"]),
         ("isolate S1; client c1 put x 1 to=S1", 1, 2, "x = 1 not committed", "cannot reach", ["isolate S1"]),
-        ("isolate S1; client c1 put x 1 to=S1; run 1s", 1, 2, "not committed", "does not have it", ["isolate S1"]),
+        (
+            "isolate S1; client c1 put x 1 to=S1; run 1s",
+            1,
+            2,
+            "not committed",
+            "has another entry at index 2",
+            ["isolate S1"],
+        ),
         ("clock S2 rate=9; clock S3 rate=9; client c1 put x 1", 1, 2, "not committed", "Not", ["client c1 put x 1"]),
     ],
 )
@@ -121,6 +145,7 @@ def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, se
         ("crash S2; crash S3; crash S1; client c1 put x 1", "not been answered", "found no leader", ["crash S1"]),
         ("transfer S2; run 100ms; client c1 put x 1; run 1s", "redirected", "S1 is not the leader", ["transfer S2"]),
         ("pause S1; client c1 put x 1; run 3s", "get no answer from S1", "S1 is paused", ["pause S1"]),
+        ("client c1 get x read=index; run 1s", "at once", "had to confirm", ["client c1 get x read=index"]),
         (f"{BEHIND}; client c2 get x; run 50ms", "that value of x", "x = 1 was the last", ["client c1 put x 1"]),
         (
             f"{BEHIND}; crash S1; crash S2; wipe S2; restart S2; heal; timeout S3; run 1s",
@@ -134,6 +159,14 @@ def test_a_request_is_explained_as_it_stands_now(script, question, says, actions
     (answer,) = [each for each in ask_why(session, session.main, subject) if question in each.question]
     assert says in answer.says
     assert [moment.directive for moment in answer.moments if moment.directive] == actions
+
+
+def test_each_deleted_write_has_its_question_and_a_retried_one_is_told_from_its_twin():
+    session = play(f"{LED}; isolate S1; client c1 put x 1 to=S1; client c2 put x 2; run 3s; heal; run 1s")
+    first, second = ask_why(session, session.main, Subject(last_position_of(session, EntriesTruncated)))[:2]
+    assert (first.question, second.question) == ("Why did S1 delete x = 1?", "Why did S1 delete x = 2?")
+    assert "has another entry at index 2" in first.says
+    assert "has added x = 2 again" in second.says
 
 
 def test_without_a_fault_the_answer_is_a_random_draw():

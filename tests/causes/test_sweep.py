@@ -58,10 +58,12 @@ def check_moment(session, moment):
             assert world.clients[values["client"]].pending
         case "moments.no_leader_yet":
             assert not session.checks_at(session.main, moment.position).leaders
-        case "moments.no_winner":
-            (term,) = [world.server(each).node.current_term for each in moment.servers]
-            led = {each.node.current_term for each in world.members() if each.node.role.kind == LEADER}
-            assert not led & set(range(term - values["count"] + 1, term + 1))
+        case "moments.differs":
+            assert server.node.log.term_at(moment.index) != named["holder"][0].node.log.term_at(moment.index)
+            assert server.node.log.last_index >= moment.index
+        case "moments.no_winner" | "moments.no_winners":
+            led = session.checks_at(session.main, moment.position).leaders
+            assert not set(led) & set(range(values["first"], values.get("last", values["first"]) + 1))
 
 
 def check_state(session, subject, answer):

@@ -147,9 +147,9 @@ class Resume(BrowserFrame):
 class Explain(BrowserFrame):
     """Ask why a step happened as it did, or, with `server`, why that server did nothing.
 
-    With `index`, the answers are about that server's entry. Those about an entry, or about a request that begins or
-    ends in the step, describe the position `now` if it is later. With `is_stall`, the answer has the faults behind a
-    lack of progress.
+    With `index`, the answers are about that server's entry. With `client`, they are about its request, which begins or
+    ends in the step. Both describe the position `now` if it is later. With `is_stall`, the answer has the faults behind
+    a lack of progress.
     """
 
     type: Literal["explain"]
@@ -160,6 +160,7 @@ class Explain(BrowserFrame):
     index: Position = 0
     now: Position = 0
     is_stall: bool = False
+    client: str = Field("", max_length=40)
 
 
 class WhatIf(BrowserFrame):
@@ -176,6 +177,7 @@ class WhatIf(BrowserFrame):
     index: Position = 0
     now: Position = 0
     is_stall: bool = False
+    client: str = Field("", max_length=40)
     answer: Position = 0
     action: Position
 

@@ -12,7 +12,7 @@ from raft_core.ids import NOBODY, server_name, server_number
 def subject_of(frame: Explain | WhatIf) -> Subject:
     """Return what a request asks about."""
     server = server_number(frame.server) if frame.server else NOBODY
-    return Subject(frame.position, server, frame.index, frame.now, frame.is_stall)
+    return Subject(frame.position, server, frame.index, frame.now, frame.is_stall, frame.client)
 
 
 def answer_document(answer: Answer, t: Words) -> CauseAnswer:

@@ -27,18 +27,25 @@ export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab }, branc
  * @param {string|null} server
  * @returns {WhySubject}
  */
-export const subjectAt = (position, server = null) => ({ position, server, index: 0, now: 0, is_stall: false });
+export const subjectAt = (position, server = null) => ({
+  position,
+  server,
+  index: 0,
+  now: 0,
+  is_stall: false,
+  client: "",
+});
 
 /**
  * Return what to ask about a selected event. What has become of a client's request depends on the playhead's position.
- * @param {{position: number, server?: string}} event
+ * @param {{position: number, server?: string, client?: string}} event
  * @param {Step|null} step
  * @param {number} now
  * @returns {WhySubject}
  */
-export function subjectOfEvent({ position, server }, step, now) {
+export function subjectOfEvent({ position, server, client = "" }, step, now) {
   const isRequest = step?.events.some(({ kind }) => kind === "ClientInvoked" || kind === "ClientCompleted");
-  return { ...subjectAt(position, server), now: isRequest && !server ? now : 0 };
+  return { ...subjectAt(position, server), client, now: isRequest && !server ? now : 0 };
 }
 
 /**

@@ -661,8 +661,8 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "rename_branch", branch: string, name: string} |
  *   {type: "seek", branch: string, position: number} |
  *   {type: "resume", branch: string, position: number} |
- *   {type: "explain", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean} |
- *   {type: "what_if", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, answer: number, action: number} |
+ *   {type: "explain", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string} |
+ *   {type: "what_if", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number} |
  *   {type: "diagnose", branch: string, position: number} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |

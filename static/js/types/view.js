@@ -12,7 +12,7 @@
  * @typedef {(
  *   {kind: "server", id: string} | {kind: "link", id: string} | {kind: "message", id: string} |
  *   {kind: "entry", id: string, server: string, index: number} |
- *   {kind: "event", id: string, position: number, server?: string}
+ *   {kind: "event", id: string, position: number, server?: string, client?: string}
  * )} Selection
  */
 
@@ -34,7 +34,7 @@
 
 /**
  * What the Why tab asks about, with the fields of the frame `explain`.
- * @typedef {{position: number, server: string|null, index: number, now: number, is_stall: boolean}} WhySubject
+ * @typedef {{position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string}} WhySubject
  */
 
 /** @typedef {"seat"|"partition"} ClusterMenu a menu of the whole cluster */

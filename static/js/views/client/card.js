@@ -138,7 +138,8 @@ class ClientCard {
   #showStep(outcome) {
     const step = this.#last && stepOf(outcome, this.#last.steps);
     if (!step) return this.send({ type: "toast", says: t("This part of the run is still loading.") });
-    this.send({ type: "select", selection: { kind: "event", id: String(step.position), position: step.position } });
+    const { position } = step;
+    this.send({ type: "select", selection: { kind: "event", id: String(position), position, client: outcome.client } });
   }
 
   /** @param {ViewModel} vm */

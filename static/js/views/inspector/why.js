@@ -213,7 +213,6 @@ export class WhyTab {
 
   /** @param {Why} why */
   #footer({ position }) {
-    const fork = () => this.send({ type: "fork", position });
     const showCause = () => {
       this.send({ type: "view", view: "spacetime" });
       this.#show(position);
@@ -221,7 +220,6 @@ export class WhyTab {
     return html`
       <div class="why-f">
         ${button(t("Show cause"), showCause, { icon: "st" })}
-        ${button(t("Fork here"), fork, { look: "ghost", icon: "fork" })}
       </div>
     `;
   }

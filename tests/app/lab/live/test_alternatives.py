@@ -46,6 +46,13 @@ def directives_of(room):
         ("cut S1>S2; run 1ms; isolate S2; run 1s", "S2 start an election", None, "cut S1>S2", "it happens anyway, at"),
         ("crash S1; crash S2; run 1s", "S3 not won", "S3", "crash S2", "this is not so at 1.2s: S3 cannot reach"),
         ("pause S1; timeout S2; settle", "S2 lead", None, "timeout S2", "this has not happened"),
+        (
+            "pause S1; run 1s; resume S1; run 5s; timeout S3; run 1s",
+            "S1 step down",
+            "S1",
+            "pause S1",
+            "but only at 6.2",
+        ),
         ("isolate S3; run 2s", "term so high", "S3", "isolate S3", "this is not so at 2.2s"),
         (
             f"isolate S1; {WRITE}",
@@ -68,7 +75,7 @@ async def test_a_run_is_repeated_without_an_action(make_settings, script, questi
     assert says in reply["says"]
     assert (reply["original"], reply["branch"]) == (original.id, room.branch.id)
     assert room.branch.now_us >= original.now_us
-    assert directives_of(room) == [each for each in before if each not in (action, "restart S1", "settle")]
+    assert directives_of(room) == [each for each in before if each not in (action, "restart S1", "resume S1", "settle")]
     restored = await restore()
     assert (directives_of(restored), restored.branch.last_position) == (directives_of(room), room.branch.last_position)
 

@@ -41,9 +41,9 @@ export function selectionOf(name) {
 function nameAnswer(vm) {
   const { answer, why, whySubject, playing, isDiagnosing } = vm;
   if (!answer || !whySubject || playing || isDiagnosing) return null;
-  const { position, server, index, now } = whySubject;
+  const { position, server, index, now, client } = whySubject;
   const moment = answer.moments.findIndex((each) => isShown(each, vm));
-  return [position, server ?? "-", index, now, why?.answers?.indexOf(answer), moment].join(" ");
+  return [position, server ?? "-", index, now, why?.answers?.indexOf(answer), moment, client].join(" ");
 }
 
 /**
@@ -51,11 +51,11 @@ function nameAnswer(vm) {
  * @returns {import("../../../state/answers.js").FollowedAnswer|null}
  */
 function parseAnswer(name) {
-  const found = /^(\d+) (S\d|-) (\d+) (\d+) (\d+) (-?\d+)$/.exec(name ?? "");
+  const found = /^(\d+) (S\d|-) (\d+) (\d+) (\d+) (-?\d+) (\S*)$/.exec(name ?? "");
   if (!found) return null;
   const [position, , index, now, answer, moment] = found.slice(1).map(Number);
   return {
-    subject: { position, server: found[2] === "-" ? null : found[2], index, now, is_stall: false },
+    subject: { position, server: found[2] === "-" ? null : found[2], index, now, is_stall: false, client: found[7] },
     answer,
     moment,
   };

@@ -1,0 +1,98 @@
+"""The questions about a candidate, and about the votes that a server has or has not given."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from raft_core.causes.elections import candidacy_at, trace_election
+from raft_core.causes.entries import trace_lack
+from raft_core.causes.faults import (
+    describe_missing_majority,
+    find_missing_majority,
+    find_obstacles,
+    find_unanswered,
+)
+from raft_core.causes.history import History, find_event
+from raft_core.causes.model import Answer
+from raft_core.causes.moments import moment_at
+from raft_core.causes.texts import Answers, Moments, Questions
+from raft_core.causes.votes import explain_candidacy, explain_refusal, explain_vote
+from raft_core.diagnosis.reach import count, most_up_to_date
+from raft_core.event import (
+    PreVoteAnswered,
+    VoteGranted,
+    VoteRefused,
+)
+from raft_core.ids import NOBODY, ServerId, server_name
+from raft_core.node import Node
+from raft_core.role import Candidate, PreCandidate
+
+
+def explain_candidate(history: History, node: Node, role: Candidate | PreCandidate) -> Iterator[Answer | None]:
+    """Yield why a server that asks for votes or pre-votes has not won, and why it asks."""
+    position, question = history.position, Questions.not_won(node.name)
+    # Asking for votes restarts the election timer.
+    stood = node.timer_armed_at_position
+    has_stood = stood > 0 and candidacy_at(history, node.id, stood)
+    asks = moment_at(history, position, Moments.still_asks(node.name), node.id)
+    if faults := find_missing_majority(history, node.id, position):
+        yield Answer(question, describe_missing_majority(history, node.id, position), [*faults, asks])
+    elif newer := _find_newer_log(history, node):
+        yield Answer(question, Answers.log_too_old(node.name), trace_lack(history, node.id, newer.id, position))
+    elif role.refusals and (refusal := _find_refusal(history, role.refusals[0], node.id, stood)):
+        says = Answers.was_refused(voter=server_name(role.refusals[0]), reason=refusal.says)
+        yield Answer(question, says, refusal.moments)
+    elif has_stood:
+        moments = find_unanswered(history, node.id, stood, position) or trace_election(history, node.id, stood)[1]
+        yield Answer(question, Answers.votes_missing(node.name), [*moments, asks])
+    if has_stood:
+        yield explain_candidacy(history.until(stood), node.id)
+
+
+def explain_missing_vote(history: History, node: Node, candidate: Node) -> Answer | None:
+    """Explain why a voter has not voted for a candidate of the latest term."""
+    term, position = candidate.current_term, history.position
+    has_voted = (node.current_term, node.voted_for) == (term, candidate.id)
+    if has_voted or term < node.current_term or not candidate.configuration.is_voter(node.id):
+        return None
+    first, stood = history.find_candidate(candidate.id, term - 1, position)
+    if first != candidate.id or history.world(stood).servers[node.id] is None:
+        return None
+    if refusal := _find_refusal(history, node.id, candidate.id, stood):
+        return refusal
+    period = history.period_of(term)
+    obstacles = find_obstacles(history, candidate.id, node.id, stood, period.elected if period else position)
+    if not obstacles or history.find_wipes(node.id, stood):
+        return None
+    question = Questions.refused(server=node.name, candidate=candidate.name)
+    says = Answers.not_asked(candidate=candidate.name, server=node.name)
+    return Answer(question, says, [*obstacles, *candidacy_at(history, candidate.id, stood)])
+
+
+def explain_last_vote(history: History, node: Node) -> Answer | None:
+    """Explain a server's vote for another in its current term."""
+    if node.voted_for in (NOBODY, node.id):
+        return None
+    for step in history.steps(history.find_term(node.id, node.current_term), history.position):
+        if (event := find_event(step, VoteGranted, node.id)) and event.term == node.current_term:
+            answer = explain_vote(history.until(step.position), event)
+            return answer and replace(answer, about=event)
+    return None
+
+
+def _find_newer_log(history: History, candidate: Node) -> Node | None:
+    """Return the voter with the newest log, if too few voters could accept a candidate's."""
+    world = history.world(history.position)
+    voters = [one for one in world.members() if candidate.configuration.is_voter(one.id)]
+    own = candidate.log.last_term, candidate.log.last_index
+    willing = [one.id for one in voters if (one.node.log.last_term, one.node.log.last_index) <= own]
+    is_hopeless = len(willing) < len(voters) and not count(world, candidate, willing).is_reached
+    return most_up_to_date(voters) if is_hopeless and not world.settings.variant else None
+
+
+def _find_refusal(history: History, voter: ServerId, candidate: ServerId, first: int) -> Answer | None:
+    """Explain the first refusal of a candidate by a voter since a position."""
+    for step in history.steps(first, history.position):
+        event = find_event(step, VoteRefused, voter) or find_event(step, PreVoteAnswered, voter)
+        if event and event.candidate == candidate and not getattr(event, "granted", False):
+            return replace(explain_refusal(history.until(step.position), event), about=event)
+    return None

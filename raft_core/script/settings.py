@@ -6,7 +6,7 @@ from raft_core.script import arguments as read
 from raft_core.script.error import ScriptError, reason, shown
 from raft_core.script.texts import Expected
 from raft_core.script.words import Word
-from raft_core.sim.settings import MAX_LOAD, SETTING_KINDS, Settings, changed, format_setting
+from raft_core.sim.settings import MAX_LOAD, SETTING_KINDS, Settings, changed, format_setting, parse_setting
 from raft_core.variant import VARIANTS, find
 
 SETTABLE: Final = tuple(key for key in SETTING_KINDS if key not in ("seed", "parallel_vote"))
@@ -33,6 +33,9 @@ def setting_text(key: str, word: Word) -> str:
     """Return the canonical text of a setting's value. Raises ScriptError if it is invalid."""
     kind = SETTING_KINDS[key]
     try:
+        if key != "variant":
+            parse_setting(key, word.text)
+            return word.text
         names = changed(Settings(), ((key, word.text),)).variant
         return ",".join(find(name).name for name in names) if names else word.text
     except ValueError as error:

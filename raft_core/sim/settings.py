@@ -136,12 +136,12 @@ def changed(settings: Settings, pairs: tuple[tuple[str, str], ...]) -> Settings:
 
     `timing` applies a whole preset, which later keys override. Raises ValueError for an invalid key or value.
     """
+    fields: dict[str, Any] = {}
     for key, text in pairs:
-        fields: dict[str, Any] = {key: parse_setting(key, text)}
+        fields[key] = parse_setting(key, text)
         if key == "timing":
             fields |= TIMINGS[text]
-        settings = replace(settings, **fields)
-    return settings
+    return replace(settings, **fields) if fields else settings
 
 
 def parse_setting(key: str, text: str) -> "int | bool | str | Range | tuple[str, ...]":

@@ -21,6 +21,9 @@ from app.cli.new import languages
 from tools.environment import ROOT
 
 MANUAL: Final = (ROOT / "docs/students/your-own-raft.md").read_text(encoding="utf-8")
+JAVAC: Final = "javac -J-XX:TieredStopAtLevel=1 -XDstringConcat=inline"
+JAVA: Final = ("java", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=10")
+"""Tests start hundreds of short processes, so these commands compile and link less at run time."""
 
 
 class Project(NamedTuple):
@@ -32,9 +35,9 @@ class Project(NamedTuple):
 
 
 PROJECTS: Final = {
-    "cpp": Project("g++", "make CXXFLAGS=-O0", ("./my-raft",)),
+    "cpp": Project("g++", "make CXXFLAGS=-Og", ("./my-raft",)),
     "go": Project("go", "go build", ("./my-raft",)),
-    "java": Project("javac", "javac -d build Main.java", ("java", "-XX:TieredStopAtLevel=1", "-cp", "build", "Main")),
+    "java": Project("javac", f"{JAVAC} -d build Main.java", (*JAVA, "-cp", "build", "Main")),
     "python": Project("python3", "true", (sys.executable, "my_raft.py")),
     "rust": Project("cargo", "cargo build --offline --quiet", ("target/debug/my-raft",)),
 }

@@ -230,10 +230,10 @@ def _find_delays(
     if world.servers[target] is None or not is_late(world):
         return []
     at = history.find_action(TIMINGS, is_late, position)
+    if not by_timers:
+        return [action_at(history, at)] if at else []
     # The times can also become unsuitable when a server joins.
     cause = action_at(history, at) if at or is_late(history.world(0)) else evidence_ends(history, position)
-    if not by_timers:
-        return [cause]
     timing = timing_of(world, (source, target))
     says = Moments.too_slow(
         one=server_name(source),

@@ -15,7 +15,9 @@
  * @param {UiState} uiState
  * @param {string} branch
  */
-export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab }, branch) {
+export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab, selection }, branch) {
+  // Only the rules say why a message was sent.
+  if (selection?.kind === "event" && selection.isSending) return null;
   const answers = (tab === "why" && why?.branch === branch && why.answers) || [];
   if (followedAnswer) return answers[followedAnswer.answer] ?? null;
   return answers.find(({ question }) => question === chosenQuestion) ?? answers[0] ?? null;

@@ -12,7 +12,7 @@
  * @typedef {(
  *   {kind: "server", id: string} | {kind: "link", id: string} | {kind: "message", id: string} |
  *   {kind: "entry", id: string, server: string, index: number} |
- *   {kind: "event", id: string, position: number, server?: string, client?: string}
+ *   {kind: "event", id: string, position: number, server?: string, client?: string, isSending?: boolean}
  * )} Selection
  */
 

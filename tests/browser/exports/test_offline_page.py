@@ -198,7 +198,7 @@ def test_a_recording_is_read_only(story: Path, alone: OfflinePage) -> None:
     alone.to_the_end()
     leader = lab.leader()
     before = alone.servers()
-    for name in (re.compile("^Write "), "Other requests", "Add a server", "Heal all", "Fork here"):
+    for name in (re.compile("^Write "), "Other requests", "Add a server", "Heal all", "Show cause"):
         expect(page.get_by_role("button", name=name)).to_have_count(0)
     expect(lab.client.get_by_role("textbox")).to_have_count(0)
     expect(lab.outcome("x = 1")).to_be_visible()

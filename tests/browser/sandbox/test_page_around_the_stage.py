@@ -61,11 +61,13 @@ def test_the_headline_tells_what_mattered_and_why_explains_it(page: Page, server
     page.get_by_role("button", name="Why?", exact=True).click()
     why = lab.inspector.get_by_role("tabpanel", name="Why")
     expect(why.get_by_role("heading", name="Why does S2 lead?")).to_be_visible()
-    # A server that had no part in the last event is not explained by that event's causes.
     expect(why.get_by_role("list", name="What led here")).to_contain_text("S2 won the election of term 2")
     lab.logs.get_by_role("rowheader", name=re.compile("^S4, ")).click()
+    # A server that had no part in the last event is not explained by that event's causes.
+    expect(why.get_by_role("button", name="Why did S4 vote for S2?")).to_be_visible()
+    why.get_by_text("The rules that decided").click()
     expect(why.get_by_role("heading", name="S4 did nothing")).to_be_visible()
-    expect(why.locator(".chain, .moments")).to_have_count(0)
+    expect(why.locator(".chain")).to_have_count(0)
 
 
 def test_a_broken_property_announces_itself(page: Page, server: Server) -> None:

@@ -76,10 +76,13 @@ export class WhyTab {
     this.#shown = subject;
   }
 
-  /** @param {number} position */
-  #show(position) {
+  /**
+   * @param {number} position
+   * @param {boolean} isSending
+   */
+  #show(position, isSending = false) {
     this.send({ type: "seek", position, evidence: true });
-    this.send({ type: "select", selection: { kind: "event", id: String(position), position } });
+    this.send({ type: "select", selection: { kind: "event", id: String(position), position, isSending } });
   }
 
   /**
@@ -93,7 +96,7 @@ export class WhyTab {
     const [sender, receiver] = [servers[message.from].log, servers[message.to].log];
     const check = why?.arrivals?.find((arrival) => arrival.message === message.id)?.verdict ?? null;
     const isExternal = Boolean(vm.played || vm.recorded?.imported);
-    const showSending = () => this.#show(message.sent_at_position);
+    const showSending = () => this.#show(message.sent_at_position, true);
     return html`
       <h2 class="why-t">${t("{type} from {from} to {to}", {
         type: message.type,

@@ -9,7 +9,7 @@ import { html, icon, mount, render } from "../../page/html.js";
 
 const KEY = "orbital-raft.watched";
 const OWN_RAFT = "/own-raft";
-const WHY = "?why";
+export const WHY = "?why";
 
 /** Return the recordings opened from this tab, including before a reload. */
 function watched() {

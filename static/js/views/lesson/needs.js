@@ -11,16 +11,20 @@ import { gesturesFor } from "./moves.js";
 
 /** @import { StepStatus } from "./status.js" */
 
+import { WHY } from "./links.js";
+
 /**
  * Return the parts of the lab that the steps so far have introduced, or null for all parts. Parts stay when going back.
  * Recordings have all parts. So do classes and projector mode if the lesson uses the inspector, because the presenter's
- * view of it is shared.
+ * view of it is shared. A step with a button that asks why has the inspector for as long as it is shown.
  * @param {StepStatus} status
  */
-export function partsOf({ vm, scenario: { steps }, farthest }) {
+export function partsOf({ vm, scenario: { steps }, step, farthest }) {
   const hasAll = vm.recorded ||
     ((vm.inClass || isProjecting()) && steps.some(({ shows }) => shows?.includes("inspector")));
-  return steps[0].shows?.length && !hasAll ? steps.slice(0, farthest + 1).flatMap(({ shows }) => shows ?? []) : null;
+  if (!steps[0].shows?.length || hasAll) return null;
+  const parts = steps.slice(0, farthest + 1).flatMap(({ shows }) => shows ?? []);
+  return [step.html, step.reveal].some((text) => text?.includes(`href="${WHY}"`)) ? [...parts, "inspector"] : parts;
 }
 
 /**

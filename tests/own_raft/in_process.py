@@ -13,7 +13,7 @@ from raft_core.programs.moment import Moment, ProgramError
 from raft_core.programs.program_cluster import ProgramCluster
 
 FAST_JSON = SimpleNamespace(loads=orjson.loads, dumps=lambda value: orjson.dumps(value).decode())
-"""The program's `json` module. With the standard library's, a run takes a fifth longer."""
+"""The program's `json` module, which is faster than the standard library's."""
 
 
 class InProcessCluster(ProgramCluster):

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from raft_core.causes.elections import candidacy_at, trace_election
+from raft_core.causes.elections import candidacy_at, list_candidates, trace_election
 from raft_core.causes.entries import trace_lack
 from raft_core.causes.faults import (
     describe_missing_majority,
@@ -22,7 +22,7 @@ from raft_core.event import (
     VoteGranted,
     VoteRefused,
 )
-from raft_core.ids import NOBODY, ServerId, server_name
+from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.node import Node
 from raft_core.role import Candidate, PreCandidate
 
@@ -40,6 +40,9 @@ def explain_candidate(history: History, node: Node, role: Candidate | PreCandida
         yield Answer(question, Answers.log_too_old(node.name), trace_lack(history, node.id, newer.id, position))
     elif role.refusals and (refusal := _find_refusal(history, role.refusals[0], node.id, stood)):
         says = Answers.was_refused(voter=server_name(role.refusals[0]), reason=refusal.says)
+        rivals = list_candidates(history.world(position), node.current_term)
+        if isinstance(role, Candidate) and len(rivals) > 1:
+            says = Answers.split(rivals=server_names(rivals), term=node.current_term)
         yield Answer(question, says, refusal.moments)
     elif has_stood:
         moments = find_unanswered(history, node.id, stood, position) or trace_election(history, node.id, stood)[1]

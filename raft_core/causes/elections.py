@@ -16,13 +16,15 @@ from raft_core.causes.moments import action_at, evidence_ends, moment_at, victor
 from raft_core.causes.texts import Answers, Moments
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events
+from raft_core.diagnosis.timing import format_time
 from raft_core.event import ElectionStarted, PreVoteStarted, SteppedDown
-from raft_core.ids import NOBODY, ServerId, server_name
+from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.messages import PreVoteReply, TimeoutNow
 from raft_core.phrase import Phrase
 from raft_core.protocol.reasons import Because
 from raft_core.sim.intervention import SetSetting, TransferLeadership
 from raft_core.sim.step import BY_TIMER
+from raft_core.sim.world import World
 
 MAX_DEPTH: Final = 6
 """The number of leaders that an explanation goes back through."""
@@ -54,6 +56,11 @@ def candidacy_at(history: History, server: ServerId, position: int) -> list[Mome
     event = find_event(step, ElectionStarted, server) or find_event(step, PreVoteStarted, server)
     says = tell(event) if event else None
     return [replace(moment_at(history, position, says, server), has_why=True)] if says else []
+
+
+def list_candidates(world: World, term: int) -> list[ServerId]:
+    """Return the servers that have stood in a term, and are still in it."""
+    return [one.id for one in world.members() if (one.node.current_term, one.node.voted_for) == (term, one.id)]
 
 
 def trace_term(history: History, server: ServerId, term: int, position: int, depth: int = 0) -> list[Moment]:
@@ -132,7 +139,8 @@ def _trace_timeout(
         return Answers.led_itself(node.name), moments
     if newest.ended is not None and newest.ended < position:
         return Answers.leader_gone(leader=server_name(newest.leader), server=node.name), moments
-    return Answers.leader_unheard(leader=server_name(newest.leader), server=node.name), moments
+    waited = format_time(history.world(position).time_us - node.timer_armed_at_us)
+    return Answers.leader_unheard(leader=server_name(newest.leader), server=node.name, time=waited), moments
 
 
 def _trace_silence(
@@ -167,4 +175,6 @@ def _trace_failures(history: History, server: ServerId, led_term: int, armed: in
     faults = find_unanswered(history, server, armed, position - 1) if is_candidate else []
     faults = faults or find_missing_majority(history, server, position - 1)
     says = Moments.no_winner(first) if first == last else Moments.no_winners(first=first, last=last)
+    if not faults and first == last and len(rivals := list_candidates(history.world(position - 1), last)) > 1:
+        return [moment_at(history, position - 1, Moments.split(rivals=server_names(rivals), term=last), *rivals)]
     return [*faults, moment_at(history, position - 1, says, server)]

@@ -53,7 +53,10 @@ def explain_request(history: History, client: str, serial: int) -> Iterator[Answ
     else:
         return
     yield _explain_write(history, operation, last)
-    yield _explain_slow_read(history, operation, last)
+    yield _explain_duration(history, operation, last)
+    if operation.to != NOBODY and operation.outcome in ("timeout", "refused"):
+        says = Answers.one_target(server_name(operation.to))
+        yield Answer(Questions.not_retried(client), says, [_find_origin(history, operation)], operation)
     for step in history.steps(_find_invocation(history, operation), last):
         if (retried := find_event(step, ClientRetried)) and retried.client == client:
             yield explain_retry(history.until(step.position), retried)
@@ -98,7 +101,9 @@ def explain_redirect(history: History, event: ClientRedirected) -> Answer | None
         return None
     says, moments = _trace_leadership(history, operation, event.server)
     redirected = moment_at(history, history.position, tell(event) or says, event.server)
-    return Answer(Questions.redirected(in_short(operation.command)), says, [*moments, redirected], operation)
+    request, name = in_short(operation.command), server_name(event.server)
+    question = Questions.redirected(request) if event.leader else Questions.turned_away(server=name, request=request)
+    return Answer(question, says, [*moments, redirected], operation)
 
 
 def explain_retry(history: History, event: ClientRetried) -> Answer | None:
@@ -159,7 +164,11 @@ def _explain_value(history: History, read: Operation, server: ServerId, ended: M
     return Answer(question, says, [*trace_append(history, written, log.term_at(written)), ended], read)
 
 
-def _explain_slow_read(history: History, read: Operation, last: int) -> Answer | None:
+def _explain_duration(history: History, read: Operation, last: int) -> Answer | None:
+    """Explain why a read had to wait for other servers, or did not."""
+    if read.read == "local" and read.outcome == "ok" and read.completed_at_us == read.invoked_at_us:
+        question = Questions.quick_read(in_short(read.command))
+        return Answer(question, Answers.read_locally(), [_find_origin(history, read)], read)
     is_slow = read.command.op == "get" and read.outcome == "ok" and read.completed_at_us > read.invoked_at_us
     if not is_slow or read.read in ("local", "lease") or history.world(last).settings.variant:
         return None

@@ -6,7 +6,7 @@ from itertools import pairwise
 from typing import Final
 
 from raft_core.causes.candidates import explain_candidate, explain_last_vote, explain_missing_vote
-from raft_core.causes.elections import trace_term
+from raft_core.causes.elections import trace_end, trace_term
 from raft_core.causes.entries import explain_snapshot, trace_lack
 from raft_core.causes.faults import (
     describe_missing_majority,
@@ -52,7 +52,6 @@ def explain_server(history: History, server: ServerId) -> Iterator[Answer | None
     if leader is not None and leader.id != server:
         yield _explain_outsider(history, node, leader)
         yield _explain_lag(history, node, leader)
-    yield _explain_high_term(history, node)
     since_us = world.time_us - RECENT_TIMEOUTS * world.settings.election_timeout[1]
     older = []
     for answer in filter(None, _explain_past(history, node)):
@@ -60,6 +59,7 @@ def explain_server(history: History, server: ServerId) -> Iterator[Answer | None
             yield answer
         else:
             older.append(answer)
+    yield _explain_high_term(history, node)
     if (period := history.period_of(node.current_term)) and period.ended is None:
         yield explain_victory(history, period)
     yield from older
@@ -95,7 +95,11 @@ def explain_stall(history: History) -> Answer | None:
         return next(filter(None, (_explain_lag(history, one.node, node) for one in members if one.runs)), None)
     if latest.current_term == 0:
         return None
-    moments = trace_term(history, latest.id, latest.current_term - 1, position)
+    period = history.period_of(latest.current_term)
+    if period is not None and period.ended is not None:
+        moments = trace_end(history, period, period.ended)
+    else:
+        moments = trace_term(history, latest.id, latest.current_term - 1, position)
     return Answer(question, Answers.term_without_leader(latest.current_term), moments)
 
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from raft_core.causes.elections import (
     candidacy_at,
+    list_candidates,
     trace_election,
     trace_end,
     trace_term,
@@ -95,6 +96,8 @@ def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered) -> A
             *trace_term(history, node.voted_for, node.current_term - 1, position),
             moment_at(history, stood, rivals, node.voted_for, candidate),
         ]
+        if node.voted_for == voter:
+            says = Answers.own_vote(server=node.name, term=node.current_term)
     elif says.key == Objections.old_term.key:
         moments = trace_term(history, voter, node.current_term - 1, position)
     elif says.key in (Objections.has_leader.key, Objections.leads.key) and candidacy_at(history, candidate, sent):
@@ -131,11 +134,12 @@ def _describe_victory(history: History, period: LeaderPeriod) -> Phrase:
     if won is None:
         return Moments.set_up()
     name, voters = server_name(period.leader), server_names(won.votes)
-    others = [one.node for one in history.world(period.elected).members() if one.id != period.leader]
-    if rivals := [node.id for node in others if (node.current_term, node.voted_for) == (period.term, node.id)]:
+    if rivals := [
+        each for each in list_candidates(history.world(period.elected), period.term) if each != period.leader
+    ]:
         return Answers.beat_rivals(rivals=server_names(rivals), server=name, servers=voters)
     stood = history.find_candidate(period.leader, period.term - 1, period.elected)[1]
     latest = max((one.node.current_term for one in history.world(max(0, stood - 1)).members()), default=0)
-    if others and stood and latest < period.term and history.step(stood).cause.kind == BY_TIMER:
+    if len(won.votes) > 1 and stood and latest < period.term and history.step(stood).cause.kind == BY_TIMER:
         return Answers.timed_out_first(server=name, term=period.term, servers=voters)
     return Answers.voted_for(servers=voters, server=name)

@@ -71,7 +71,7 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
         ("set pre_vote=on; cut S1-S3; client c1 put x 1; run 100ms", "Why has S3 not caught up", ["cut S1-S3"]),
         ("client c1 put x 1; run 100ms", "Why is x = 1 committed", ["client c1 put x 1"]),
         ("crash S3; client c1 put x 1; run 100ms; snapshot S1; restart S3; run 200ms", "get a snapshot", ["crash S3"]),
-        ("crash S2; crash S3; client c1 put x 1 to=S1; run 2s", "get no answer", ["crash S2", "crash S3"]),
+        ("crash S2; crash S3; client c1 put x 1 to=S1; run 2s", "was x = 1 not answered", ["crash S2", "crash S3"]),
         ("isolate S3; client c1 put x 1; run 100ms; client c2 get x read=local to=S3", "old value", ["isolate S3"]),
     ],
 )
@@ -98,6 +98,7 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
         ("crash S2; remove S3; run 50ms", 1, 0, "members not finished", "cannot reach enough", ["crash S2"]),
         ("crash S2; remove S3; run 50ms", 1, 0, "accept no change", "previous change", ["crash S2"]),
         ("crash S2; reconfigure S1 S2; run 50ms", 1, 0, "members not finished", "Joint consensus", ["crash S2"]),
+        ("crash S1; timeout S2; timeout S3; run 50ms", 2, 0, "S2 not won", "S2 and S3 all stand", ["timeout S3"]),
         ("isolate S1", 1, 0, "still lead without a majority", "Without CheckQuorum", ["isolate S1"]),
         ("remove S1; run 1s", 1, 0, "no longer a member", "does not stand", ["remove S1"]),
         ("add S4; run 100ms", 1, 0, "need 3 servers", "has 4 voters", ["add S4"]),
@@ -145,6 +146,8 @@ def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, se
         ("crash S2; crash S3; crash S1; client c1 put x 1", "not been answered", "found no leader", ["crash S1"]),
         ("transfer S2; run 100ms; client c1 put x 1; run 1s", "redirected", "S1 is not the leader", ["transfer S2"]),
         ("pause S1; client c1 put x 1; run 3s", "get no answer from S1", "S1 is paused", ["pause S1"]),
+        ("client c1 get x read=local", "at once", "asks no other server", ["client c1 get x read=local"]),
+        ("client c1 put x 1 to=S2", "no other server", "only for S2", ["client c1 put x 1 to=S2"]),
         ("client c1 get x read=index; run 1s", "at once", "had to confirm", ["client c1 get x read=index"]),
         (f"{BEHIND}; client c2 get x; run 50ms", "that value of x", "x = 1 was the last", ["client c1 put x 1"]),
         (
@@ -167,6 +170,12 @@ def test_each_deleted_write_has_its_question_and_a_retried_one_is_told_from_its_
     assert (first.question, second.question) == ("Why did S1 delete x = 1?", "Why did S1 delete x = 2?")
     assert "has another entry at index 2" in first.says
     assert "has added x = 2 again" in second.says
+
+
+def test_a_stall_before_the_next_election_is_traced_to_the_end_of_the_leader():
+    session = play(f"{LED}; crash S1; run 1ms")
+    (answer,) = ask_why(session, session.main, Subject(session.main.last_position, is_stall=True))
+    assert [moment.directive for moment in answer.moments] == ["crash S1"]
 
 
 def test_without_a_fault_the_answer_is_a_random_draw():

@@ -58,6 +58,10 @@ def check_moment(session, moment):
             assert world.clients[values["client"]].pending
         case "moments.no_leader_yet":
             assert not session.checks_at(session.main, moment.position).leaders
+        case "moments.split":
+            assert all(
+                (each.node.current_term, each.node.voted_for) == (values["term"], each.id) for each in named["rivals"]
+            )
         case "moments.differs":
             assert server.node.log.term_at(moment.index) != named["holder"][0].node.log.term_at(moment.index)
             assert server.node.log.last_index >= moment.index
@@ -87,7 +91,7 @@ def check_state(session, subject, answer):
             assert not set(leaders) & set(range(values["first"], values["last"] + 1))
         case "questions.absent":
             assert servers_in(world, answer.question)[0].node not in holders
-        case "questions.committed":
+        case "questions.committed" if subject.index:
             assert session.checks_at(session.main, position).committed_log.term_at(subject.index) == term
         case "questions.uncommitted" if subject.index:
             assert all(each.commit_index < subject.index for each in holders)
@@ -140,7 +144,7 @@ def test_no_harmless_action_is_blamed(fault):
         start = f"cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom; timeout S1; run 5s"
         session = play("; ".join([start, *before, "run 2s", fault, "client c1 put x 1; run 1s", *after, "run 12s"]))
         # These are about a harmless action's own effect.
-        direct = {f"questions.{key}" for key in ("lost", "idle", "read", "unknown_commit")}
+        direct = {f"questions.{key}" for key in ("lost", "idle", "read", "quick_read", "unknown_commit")}
         answers = [answer for _, answer in list_answers(session) if answer.question.key not in direct]
         blamed = {moment.directive for answer in answers for moment in answer.moments}
         assert fault in blamed

@@ -171,7 +171,7 @@ Deno.test("a retry is announced when a leader takes it", () => {
   const steps = [{ position: 1, cause: { kind: "client", says: "" }, events, delta: {} }];
   assert.equal(
     news([], undefined, { steps, position: 1 }).says,
-    "The client got no answer, and sends x=3 again, to S2.",
+    "The client tries again, and sends x=3 to S2.",
   );
   assert.equal(news([WINS, events[0]]).position, 1);
 });

@@ -218,7 +218,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       const appended = step.events.find((one) => one.kind === "EntriesAppended");
       const entry = appended && commandsIn(state, appended.server, appended.first_index, appended.last_index).at(-1);
       if (!entry) return null;
-      return t("The client got no answer, and sends {command} again, to {id}.", {
+      return t("The client tries again, and sends {command} to {id}.", {
         command: fullText(entry),
         id: appended.server,
       });

@@ -66,7 +66,8 @@ export class WhyTab {
       render(this.#message(message, vm.state, vm, why?.position === vm.position ? why : null), this.node);
       return;
     }
-    render(why ? this.#explanation(why, vm) : noSelection(), this.node);
+    const isAwaited = vm.selection?.kind === "server" && !vm.playing;
+    render(why ? this.#explanation(why, vm) : isAwaited ? null : noSelection(), this.node);
     if (why) this.#scrollUpFor(vm.answer?.question ?? `${why.position} ${why.server}`);
   }
 

@@ -28,6 +28,8 @@ function drawMoment(moment, vm, send) {
   const whatIf = () => send({ type: "what_if", action: position });
   const why = () => {
     const selection = { kind: /** @type {const} */ ("event"), id: String(position), position, server: targets[0] };
+    // The answers are in the present tense, so the stage must show their moment.
+    send({ type: "seek", position });
     send({ type: "select", selection });
   };
   // A lesson would judge the new branch as the learner's own work.

@@ -39,7 +39,7 @@ Frame = tuple[float, bytes]
 
 
 def record_repair(page: Page, path: Path) -> None:
-    """Drag the leader away and back in a lab that has `SCRIPT` open, and save that as a GIF."""
+    """Drag the leader away and back in a lab that has `SCRIPT` open, ask why, and save that as a GIF."""
     _save(_record_repair(page), path)
 
 
@@ -141,7 +141,19 @@ def _play(page: Page) -> None:
     page.wait_for_timeout(400)
     page.mouse.up()
     server("S1, follower").wait_for()
-    page.wait_for_timeout(3_000)
+    headline = page.locator("#headline")
+    headline.get_by_text("discard").wait_for()
+    page.keyboard.press("Space")
+    page.wait_for_timeout(1_200)
+    why = headline.get_by_role("button", name="Why?", exact=True)
+    _glide(page, _centre(server("S1, ")), _centre(why))
+    why.click()
+    moments = page.locator(".cause")
+    moments.first.wait_for()
+    page.wait_for_timeout(1_800)
+    _glide(page, _centre(why), _centre(moments.nth(1)))
+    moments.nth(1).click()
+    page.wait_for_timeout(1_500)
 
 
 def _centre(thing: Locator) -> Point:

@@ -59,7 +59,7 @@ def candidacy_at(history: History, server: ServerId, position: int) -> list[Mome
 
 
 def list_candidates(world: World, term: int) -> list[ServerId]:
-    """Return the servers that have stood in a term, and are still in it."""
+    """Return the servers that are in a term and have voted for themselves in it."""
     return [one.id for one in world.members() if (one.node.current_term, one.node.voted_for) == (term, one.id)]
 
 

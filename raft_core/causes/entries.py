@@ -1,4 +1,4 @@
-"""How an entry came into a log, why a log lacks it, and why it is deleted."""
+"""The causes of an entry in a log, of its absence and of its deletion."""
 
 from collections.abc import Callable
 from dataclasses import replace

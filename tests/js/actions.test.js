@@ -1,6 +1,7 @@
 // The effects of view actions on the playhead and on the room.
 
 import assert from "node:assert/strict";
+import { subjectAt } from "../../static/js/state/answers.js";
 import { createSend } from "../../static/js/room/actions.js";
 import { VIOLATION } from "../../static/js/room/lab.js";
 import { Playhead } from "../../static/js/state/playhead.js";
@@ -204,7 +205,7 @@ Deno.test("an event of the old branch is neither selected nor explained after a 
   receive({ type: "branches", branches: [branch, fork], branch: "A", because: null });
   assert.equal(lab.uiState.selection, null);
   for (const position of [8, 4]) send({ type: "explain", position, server: null });
-  assert.deepEqual(sent, [{ type: "explain", branch: "A", position: 4, server: null }]);
+  assert.deepEqual(sent, [{ type: "explain", branch: "A", ...subjectAt(4) }]);
 });
 
 Deno.test("a fork switches to the new branch and can be undone", () => {

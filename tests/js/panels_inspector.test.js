@@ -1,6 +1,7 @@
 // The models behind the inspector and the lesson panel.
 
 import assert from "node:assert/strict";
+import { subjectAt } from "../../static/js/state/answers.js";
 import { serverOf } from "../../static/js/views/inspector/state.js";
 import { ExplanationRequester, targetOf } from "../../static/js/views/inspector/why_target.js";
 import { partOf } from "../../static/js/views/lesson/goals.js";
@@ -15,20 +16,24 @@ const moment = (changes) => ({ ...sampleMoment(), ...changes });
 
 Deno.test("Why explains the selected event, or the selected server's part in the step", () => {
   assert.deepEqual(targetOf(moment({ selection: { kind: "event", id: "7", position: 7 } })), {
-    position: 7,
-    server: null,
+    ...subjectAt(7),
+    // The step has a client's request, whose outcome may come later.
+    now: 412,
   });
-  assert.deepEqual(targetOf(moment({ selection: { kind: "server", id: "S4" } })), { position: 412, server: "S4" });
-  assert.deepEqual(targetOf(moment({ selection: null })), { position: 412, server: null });
+  assert.deepEqual(targetOf(moment({ selection: { kind: "server", id: "S4" } })), subjectAt(412, "S4"));
+  assert.deepEqual(targetOf(moment({ selection: null })), subjectAt(412));
 });
 
 Deno.test("during playback, Why explains the last interesting event", () => {
   const steps = sampleSteps().map((step) => ({ ...step, interesting: step.position === 400 }));
-  assert.deepEqual(targetOf(moment({ selection: null, playing: true, steps })), { position: 400, server: null });
+  assert.deepEqual(targetOf(moment({ selection: null, playing: true, steps })), subjectAt(400));
 });
 
-Deno.test("Why leaves the request for a selected log entry to the logs view", () => {
-  assert.equal(targetOf(moment({ selection: { kind: "entry", id: "S3:50", server: "S3", index: 50 } })), null);
+Deno.test("Why asks about a selected entry as it is now, but a watcher does not keep asking during playback", () => {
+  const selection = { kind: /** @type {const} */ ("entry"), id: "S3:50", server: "S3", index: 50 };
+  const { server, index, now } = targetOf(moment({ selection })) ?? {};
+  assert.deepEqual([server, index, now], ["S3", 50, 412]);
+  assert.equal(targetOf(moment({ selection, playing: true, role: "watch", why: sampleWhy() })), null);
 });
 
 Deno.test("explanations are requested once after scrubbing, and only while Why is visible", async () => {
@@ -39,7 +44,7 @@ Deno.test("explanations are requested once after scrubbing, and only while Why i
   for (const position of [100, 200, 300]) asker.update(moment({ selection: null, why: null, position }));
   asker.update(moment({ selection: null, why: null, position: 300 }));
   await new Promise((resolve) => setTimeout(resolve, 220));
-  assert.deepEqual(sent, [{ type: "explain", position: 300, server: null }]);
+  assert.deepEqual(sent, [{ type: "explain", ...subjectAt(300) }]);
   asker.update(moment({ selection: null, why: { ...sampleWhy(), position: 300 }, position: 300 }));
   await new Promise((resolve) => setTimeout(resolve, 220));
   assert.equal(sent.length, 1);

@@ -22,6 +22,7 @@ from raft_core.trace.events import step_document
 
 LIMIT = 4_096
 
+SUBJECT = {"server": None, "index": 0, "now": 0, "is_stall": False, "client": ""}
 LEGAL: list[dict[str, Any]] = [
     {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "main", "position": None, "shown_us": None},
     {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "A", "position": 12, "shown_us": 1_500},
@@ -47,10 +48,10 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "rename_branch", "branch": "A", "name": "PreVote on"},
     {"type": "seek", "request": 4, "branch": "main", "position": 0},
     {"type": "resume", "branch": "main", "position": 412},
-    {"type": "what_if", "request": 5, "branch": "main", "position": 3, "server": None, "action": 1},
+    {"type": "what_if", "request": 5, "branch": "main", "position": 3, **SUBJECT, "answer": 0, "action": 1},
     {"type": "diagnose", "request": 5, "branch": "main", "position": 3},
-    {"type": "explain", "request": 5, "branch": "main", "position": 3, "server": None},
-    {"type": "explain", "request": 5, "branch": "main", "position": 3, "server": "S4"},
+    {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT},
+    {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT, "server": "S4", "index": 2},
     {"type": "answer", "request": 6, "question": "who", "choice": "a"},
     {"type": "answer", "request": 6, "question": "who", "choice": None},
     {"type": "find_break", "request": 7, "variant": "forgets_vote", "seed": 1, "any_cluster": True},
@@ -62,6 +63,11 @@ LEGAL: list[dict[str, Any]] = [
 @pytest.mark.parametrize("frame", LEGAL, ids=lambda frame: str(frame["type"]))
 def test_valid_frame_is_parsed(frame: dict[str, Any]) -> None:
     assert read_frame(json.dumps(frame), LIMIT).model_dump() == frame
+
+
+def test_explain_needs_only_the_fields_of_earlier_releases() -> None:
+    frame = {"type": "explain", "request": 5, "branch": "main", "position": 3, "server": None}
+    assert read_frame(json.dumps(frame), LIMIT).model_dump() == frame | SUBJECT
 
 
 def test_every_frame_type_has_an_example() -> None:

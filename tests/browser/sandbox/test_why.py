@@ -99,7 +99,9 @@ def test_a_stall_is_traced_to_its_faults_on_a_phone(new_context, server):
     lab = Lab(new_context(390, 844, has_touch=True, is_mobile=True).new_page()).enter(server.url, STUCK)
     lab.situation.get_by_role("button", name="Why no progress?").tap()
     answer, end = lab.inspector.get_by_role("region", name="Diagnosis"), lab.event()
-    answer.get_by_role("button", name="S5 was cut off from all other servers.", exact=True).tap(position={"x": 9, "y": 9})
+    answer.get_by_role("button", name="S5 was cut off from all other servers.", exact=True).tap(
+        position={"x": 9, "y": 9}
+    )
     expect(lab.page.locator(".figure-note")).to_be_visible()
     expect(answer).to_contain_text("cannot commit a write")
     answer.get_by_role("button", name="Back to where I was").tap()
@@ -114,7 +116,9 @@ def test_the_projector_and_the_class_follow_the_presenters_question_and_moment(n
             hall.press(hall.lab)
         hall.lab.get_by_role("button", name="Ask why it has not won").click()
         why = Lab(hall.lab).inspector
-        expect(why.get_by_role("list", name="What led here")).to_contain_text(re.compile("S1 crashed.*S. crashed", re.S))
+        expect(why.get_by_role("list", name="What led here")).to_contain_text(
+            re.compile("S1 crashed.*S. crashed", re.DOTALL)
+        )
         why.get_by_role("button", name="start an election?").click()
         why.get_by_role("button", name="S1 crashed.", exact=True).click()
         for page in hall.pages:

@@ -15,7 +15,9 @@
  * @param {UiState} uiState
  * @param {string} branch
  */
-export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab, selection }, branch) {
+export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab, selection, lesson, isDiagnosing }, branch) {
+  // A step that opens the tab by itself is about the rules.
+  if (lesson && !selection && !isDiagnosing) return null;
   // Only the rules say why a message was sent.
   if (selection?.kind === "event" && selection.isSending) return null;
   const answers = (tab === "why" && why?.branch === branch && why.answers) || [];

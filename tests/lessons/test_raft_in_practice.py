@@ -136,7 +136,7 @@ def test_a_prediction_does_not_ask_for_the_cause_of_what_has_happened(scenario: 
 
 @pytest.mark.slow
 @each_scenario
-@pytest.mark.parametrize("seed", range(1, 9))
+@pytest.mark.parametrize("seed", [1, 2, *(pytest.param(each, marks=pytest.mark.exhaustive) for each in range(3, 9))])
 def test_correct_answers_hold_for_other_seeds(scenario: Scenario, seed: int) -> None:
     """Another seed may change the run, but must not make the author's answer wrong."""
     setup = re.sub(r"seed=\d+", f"seed={seed}", scenario.setup)

@@ -156,7 +156,7 @@ def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, se
         ),
     ],
 )
-def test_a_request_is_explained_as_it_stands_now(script, question, says, actions):
+def test_a_request_is_explained_as_of_the_latest_position(script, question, says, actions):
     session = play(f"{LED}; {script}")
     subject = Subject(last_position_of(session, ClientInvoked), now=session.main.last_position)
     (answer,) = [each for each in ask_why(session, session.main, subject) if question in each.question]

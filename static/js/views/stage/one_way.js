@@ -98,7 +98,7 @@ export class OneWayButton {
   }
 
   /**
-   * Return the selected link, or else the one that was cut last, until it is healed or the network is split anew.
+   * Return the selected link, or else the one that was cut last, until it is healed or the network is split again.
    * @param {ViewModel} vm
    * @param {State} state
    */

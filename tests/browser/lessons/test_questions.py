@@ -82,6 +82,16 @@ def test_a_server_is_picked_by_its_number(page: Page, kinds: Server) -> None:
     expect(lab.lesson.get_by_text("You were right")).to_be_visible()
 
 
+def test_space_plays_while_a_locked_answer_still_has_the_focus(page: Page, kinds: Server) -> None:
+    lab = open_scenario(page, kinds, "pick-a-server")
+    page.keyboard.press("1")
+    lock_in(lab)
+    expire(lab, "3")
+    # A real key reaches the disabled button only on a busy machine, before the browser has moved the focus.
+    lab.lesson.get_by_role("radio", name="S1").dispatch_event("keydown", {"key": " ", "bubbles": True})
+    expect(lab.lesson.get_by_text("You were right")).to_be_visible()
+
+
 def test_an_entry_is_picked_in_the_logs(page: Page, kinds: Server, tmp_path: Path) -> None:
     lab = open_scenario(page, kinds, "pick-an-entry")
     expire(lab, "1")

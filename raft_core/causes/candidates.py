@@ -17,11 +17,7 @@ from raft_core.causes.moments import moment_at
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.causes.votes import explain_candidacy, explain_refusal, explain_vote
 from raft_core.diagnosis.reach import count, most_up_to_date
-from raft_core.event import (
-    PreVoteAnswered,
-    VoteGranted,
-    VoteRefused,
-)
+from raft_core.event import CandidateIgnored, PreVoteAnswered, VoteGranted, VoteRefused
 from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.node import Node
 from raft_core.role import Candidate, PreCandidate
@@ -29,26 +25,36 @@ from raft_core.role import Candidate, PreCandidate
 
 def explain_candidate(history: History, node: Node, role: Candidate | PreCandidate) -> Iterator[Answer | None]:
     """Yield why a server that asks for votes or pre-votes has not won, and why it asks."""
-    position, question = history.position, Questions.not_won(node.name)
+    yield explain_missing_votes(history, node, role)
+    if stood := find_candidacy(history, node):
+        yield explain_candidacy(history.until(stood), node.id)
+
+
+def find_candidacy(history: History, node: Node) -> int:
+    """Return the position at which a server that asks for votes or pre-votes began to, or 0."""
     # Asking for votes restarts the election timer.
     stood = node.timer_armed_at_position
-    has_stood = stood > 0 and candidacy_at(history, node.id, stood)
+    return stood if stood > 0 and candidacy_at(history, node.id, stood) else 0
+
+
+def explain_missing_votes(history: History, node: Node, role: Candidate | PreCandidate) -> Answer | None:
+    """Explain why a server that asks for votes or pre-votes has not won."""
+    position, question, armed = history.position, Questions.not_won(node.name), node.timer_armed_at_position
     asks = moment_at(history, position, Moments.still_asks(node.name), node.id)
     if faults := find_missing_majority(history, node.id, position):
-        yield Answer(question, describe_missing_majority(history, node.id, position), [*faults, asks])
-    elif newer := _find_newer_log(history, node):
-        yield Answer(question, Answers.log_too_old(node.name), trace_lack(history, node.id, newer.id, position))
-    elif role.refusals and (refusal := _find_refusal(history, role.refusals[0], node.id, stood)):
+        return Answer(question, describe_missing_majority(history, node.id, position), [*faults, asks])
+    if newer := _find_newer_log(history, node):
+        return Answer(question, Answers.log_too_old(node.name), trace_lack(history, node.id, newer.id, position))
+    if role.refusals and (refusal := _find_refusal(history, role.refusals[0], node.id, armed)):
         says = Answers.was_refused(voter=server_name(role.refusals[0]), reason=refusal.says)
         rivals = list_candidates(history.world(position), node.current_term)
         if isinstance(role, Candidate) and len(rivals) > 1:
             says = Answers.split(rivals=server_names(rivals), term=node.current_term)
-        yield Answer(question, says, refusal.moments)
-    elif has_stood:
-        moments = find_unanswered(history, node.id, stood, position) or trace_election(history, node.id, stood)[1]
-        yield Answer(question, Answers.votes_missing(node.name), [*moments, asks])
-    if has_stood:
-        yield explain_candidacy(history.until(stood), node.id)
+        return Answer(question, says, refusal.moments)
+    if not (stood := find_candidacy(history, node)):
+        return None
+    moments = find_unanswered(history, node.id, stood, position) or trace_election(history, node.id, stood)[1]
+    return Answer(question, Answers.votes_missing(node.name), [*moments, asks])
 
 
 def explain_missing_vote(history: History, node: Node, candidate: Node) -> Answer | None:
@@ -95,7 +101,11 @@ def _find_newer_log(history: History, candidate: Node) -> Node | None:
 def _find_refusal(history: History, voter: ServerId, candidate: ServerId, first: int) -> Answer | None:
     """Explain the first refusal of a candidate by a voter since a position."""
     for step in history.steps(first, history.position):
-        event = find_event(step, VoteRefused, voter) or find_event(step, PreVoteAnswered, voter)
+        event = (
+            find_event(step, VoteRefused, voter)
+            or find_event(step, PreVoteAnswered, voter)
+            or find_event(step, CandidateIgnored, voter)
+        )
         if event and event.candidate == candidate and not getattr(event, "granted", False):
             return replace(explain_refusal(history.until(step.position), event), about=event)
     return None

@@ -175,6 +175,10 @@ def _trace_failures(history: History, server: ServerId, led_term: int, armed: in
     faults = find_unanswered(history, server, armed, position - 1) if is_candidate else []
     faults = faults or find_missing_majority(history, server, position - 1)
     says = Moments.no_winner(first) if first == last else Moments.no_winners(first=first, last=last)
-    if not faults and first == last and len(rivals := list_candidates(history.world(position - 1), last)) > 1:
-        return [moment_at(history, position - 1, Moments.split(rivals=server_names(rivals), term=last), *rivals)]
-    return [*faults, moment_at(history, position - 1, says, server)]
+    rivals = list_candidates(history.world(position - 1), last)
+    if not faults and first == last and len(rivals) > 1:
+        says = Moments.split(rivals=server_names(rivals), term=last)
+    elif is_candidate:
+        rivals = [server]
+    failure = moment_at(history, position - 1, says, *(rivals or [server]))
+    return [*faults, replace(failure, has_why=bool(rivals))]

@@ -4,17 +4,19 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
-from raft_core.causes.elections import trace_end, trace_variant, trace_victory
+from raft_core.causes.elections import trace_end, trace_term, trace_variant, trace_victory
 from raft_core.causes.faults import find_heal, find_obstacles
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
-from raft_core.event import EntriesTruncated, ServerAdded, SnapshotInstalled
+from raft_core.event import EntriesRejected, EntriesTruncated, ServerAdded, SnapshotInstalled
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import COMMAND, Log
 from raft_core.machine import Command, in_short
+from raft_core.phrase import Phrase
+from raft_core.rules.objections import Objections
 from raft_core.sim.intervention import ChangeMembership, ForceNewCluster, InvokeClient, Wipe
 from raft_core.sim.world import World
 
@@ -94,6 +96,19 @@ def explain_deletion(history: History, event: EntriesTruncated, index: int) -> A
         moments += trace_unsafe(history)
         says = Answers.replaced_although_committed(leader=server_name(sender), index=event.first_index)
     return Answer(question, says, moments)
+
+
+def explain_rejection(history: History, event: EntriesRejected) -> Answer | None:
+    """Explain why a server has refused an AppendEntries request in the last step."""
+    position, server, says = history.position, event.server, getattr(event, "objection", None)
+    if not isinstance(says, Phrase):
+        return None
+    if says.key == Objections.old_term.key:
+        moments = trace_term(history, server, history.node(server, position).current_term - 1, position)
+    else:
+        moments = trace_lack(history, server, event.leader, position)
+    question = Questions.rejected(server=server_name(server), leader=server_name(event.leader))
+    return Answer(question, says, [*moments, moment_at(history, position, tell(event) or says, server, event.leader)])
 
 
 def explain_snapshot(history: History, event: SnapshotInstalled) -> Answer:

@@ -6,7 +6,7 @@ from typing import Final
 
 from raft_core import event as happened
 from raft_core.causes.commits import explain_commit
-from raft_core.causes.entries import explain_deletion, explain_snapshot, list_deleted
+from raft_core.causes.entries import explain_deletion, explain_rejection, explain_snapshot, list_deleted
 from raft_core.causes.faults import explain_loss
 from raft_core.causes.history import History, find_event, leads
 from raft_core.causes.model import Answer
@@ -24,7 +24,9 @@ SUBJECTS: Final[tuple[type[Event], ...]] = (
     happened.ElectionStarted,
     happened.PreVoteStarted,
     happened.VoteRefused,
+    happened.CandidateIgnored,
     happened.VoteGranted,
+    happened.EntriesRejected,
     happened.CommitAdvanced,
     happened.ClientCompleted,
     happened.ClientRetried,
@@ -63,10 +65,12 @@ def _explain_event(history: History, event: Event) -> Answer | None:
             return explain_step_down(history, event.server)
         case happened.ElectionStarted() | happened.PreVoteStarted():
             return explain_candidacy(history, event.server)
-        case happened.VoteRefused():
+        case happened.VoteRefused() | happened.CandidateIgnored():
             return explain_refusal(history, event)
         case happened.VoteGranted():
             return explain_vote(history, event)
+        case happened.EntriesRejected():
+            return explain_rejection(history, event)
         case happened.CommitAdvanced(server=server, new=index):
             node = history.node(server, position)
             is_leader = leads(history.world(position), server, node.current_term)

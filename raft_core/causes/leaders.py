@@ -3,27 +3,23 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from raft_core.causes.candidates import find_candidacy
 from raft_core.causes.commits import explain_uncommitted
-from raft_core.causes.elections import trace_victory
-from raft_core.causes.faults import (
-    find_missing_majority,
-    find_obstacles,
-)
+from raft_core.causes.elections import candidacy_at, trace_election, trace_victory
+from raft_core.causes.faults import find_cut, find_missing_majority, find_obstacles
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer
 from raft_core.causes.moments import action_at, victory_of
 from raft_core.causes.texts import Answers, Questions
 from raft_core.causes.votes import explain_step_down, explain_victory
 from raft_core.configuration import REMOVE, Change
-from raft_core.event import (
-    ConfigurationAppended,
-    SteppedDown,
-)
-from raft_core.ids import server_name
+from raft_core.event import CandidateIgnored, ConfigurationAppended, SteppedDown
+from raft_core.ids import NOBODY, server_name
 from raft_core.log import COMMAND
 from raft_core.node import Node
 from raft_core.quorum import majority
-from raft_core.sim.intervention import ChangeMembership, Restart
+from raft_core.role import CANDIDATE, PRE_CANDIDATE
+from raft_core.sim.intervention import ChangeMembership, ExpireElectionTimer, Restart
 
 
 def explain_leader(history: History, node: Node) -> Iterator[Answer | None]:
@@ -36,6 +32,8 @@ def explain_leader(history: History, node: Node) -> Iterator[Answer | None]:
     trouble = _explain_lone_leader(history, node) if is_newest else _explain_old_leader(history, period, newest)
     yield trouble or explain_victory(history, period)
     yield from _explain_waiting_entries(history, node)
+    if is_newest:
+        yield _explain_challenge(history, period)
     yield _explain_quorum(history, node)
 
 
@@ -73,6 +71,38 @@ def _explain_lone_leader(history: History, node: Node) -> Answer | None:
         return None
     says = Answers.checks_quorum_later(node.name) if world.settings.check_quorum else Answers.keeps_leading()
     return Answer(Questions.leads_alone(node.name), says, faults)
+
+
+def _explain_challenge(history: History, period: LeaderPeriod) -> Answer | None:
+    """Explain why a leader has outlasted the latest timeout of a server that still stands, or was timed out by hand."""
+    position, name = history.position, server_name(period.leader)
+    world = history.world(position)
+    standing = [one.node for one in world.members() if one.up and one.node.role.kind in (CANDIDATE, PRE_CANDIDATE)]
+    timeouts = [(find_candidacy(history, node), node.id) for node in standing]
+    timeouts += [
+        (each.position, each.intervention.server)
+        for each in history.records
+        if isinstance(each.intervention, ExpireElectionTimer)
+    ]
+    stood, server = max(timeouts, default=(0, NOBODY))
+    if stood <= period.elected or not (candidacy := candidacy_at(history, server, stood)):
+        return None
+    rival, moments = history.node(server, stood), [*trace_election(history, server, stood)[1], *candidacy]
+    if rival.role.kind == PRE_CANDIDATE:
+        if history.node(server, position).current_term > max(rival.current_term, period.term):
+            return None
+        says = Answers.only_pre_votes(rival.name)
+    elif rival.current_term <= period.term:
+        says = Answers.term_not_newer(candidate=rival.name, term=rival.current_term)
+    elif any(find_event(step, CandidateIgnored, period.leader) for step in history.steps(stood, position)):
+        says = Answers.sticks()
+    elif world.settings.variant:
+        return None
+    else:
+        says = Answers.term_unheard(server=name, term=rival.current_term)
+        cut = find_cut(history, server, period.leader, position)
+        moments += cut or find_obstacles(history, server, period.leader, stood, position, by_timers=False)
+    return Answer(Questions.not_deposed(candidate=rival.name, server=name), says, moments)
 
 
 def _explain_waiting_entries(history: History, node: Node) -> Iterator[Answer]:

@@ -1,15 +1,17 @@
 """The questions about the state of a server."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import pairwise
 from typing import Final
 
 from raft_core.causes.candidates import explain_candidate, explain_last_vote, explain_missing_vote
+from raft_core.causes.defeats import explain_last_defeat
 from raft_core.causes.elections import trace_end, trace_term
 from raft_core.causes.entries import explain_snapshot, trace_lack
 from raft_core.causes.faults import (
     describe_missing_majority,
+    find_cut,
     find_missing_majority,
     find_obstacles,
     find_removal,
@@ -18,17 +20,16 @@ from raft_core.causes.faults import (
 from raft_core.causes.history import History, find_event
 from raft_core.causes.leaders import explain_former_leader, explain_leader
 from raft_core.causes.model import Answer
-from raft_core.causes.moments import action_at, victory_of
-from raft_core.causes.texts import Answers, Questions
+from raft_core.causes.moments import action_at, moment_at, victory_of
+from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.causes.votes import explain_victory
 from raft_core.configuration import ADD_LEARNER, Change
 from raft_core.diagnosis.reach import leaders_of, most_up_to_date, reaches_quorum
-from raft_core.event import (
-    SnapshotInstalled,
-)
+from raft_core.diagnosis.timing import format_time
+from raft_core.event import SnapshotInstalled
 from raft_core.ids import NOBODY, ServerId, server_name
 from raft_core.node import Node
-from raft_core.role import LEADER, Candidate, Leader, PreCandidate
+from raft_core.role import LEADER, NEVER, Candidate, Leader, PreCandidate
 from raft_core.sim.intervention import ChangeMembership
 from raft_core.sim.world import World
 
@@ -49,17 +50,24 @@ def explain_server(history: History, server: ServerId) -> Iterator[Answer | None
         yield from explain_leader(history, node)
     elif found.up and isinstance(node.role, (Candidate, PreCandidate)):
         yield from explain_candidate(history, node, node.role)
+    elif found.runs:
+        yield _explain_patience(history, node)
     if leader is not None and leader.id != server:
         yield _explain_outsider(history, node, leader)
         yield _explain_lag(history, node, leader)
     since_us = world.time_us - RECENT_TIMEOUTS * world.settings.election_timeout[1]
-    older = []
-    for answer in filter(None, _explain_past(history, node)):
-        if max(moment.time_us for moment in answer.moments) >= since_us:
-            yield answer
-        else:
-            older.append(answer)
+    older: list[Answer] = []
+
+    def take_recent(answers: Iterable[Answer | None]) -> Iterator[Answer]:
+        for answer in filter(None, answers):
+            if max(moment.time_us for moment in answer.moments) >= since_us:
+                yield answer
+            else:
+                older.append(answer)
+
+    yield from take_recent(_explain_past(history, node))
     yield _explain_high_term(history, node)
+    yield from take_recent([explain_last_defeat(history, node)])
     if (period := history.period_of(node.current_term)) and period.ended is None:
         yield explain_victory(history, period)
     yield from older
@@ -101,6 +109,26 @@ def explain_stall(history: History) -> Answer | None:
     else:
         moments = trace_term(history, latest.id, latest.current_term - 1, position)
     return Answer(question, Answers.term_without_leader(latest.current_term), moments)
+
+
+def _explain_patience(history: History, node: Node) -> Answer | None:
+    """Explain why a follower has not stood for election, although no more heartbeats can come from its leader."""
+    position, period = history.position, history.period_of(node.current_term)
+    if period is None or node.election_deadline_us == NEVER or not node.configuration.is_voter(node.id):
+        return None
+    if period.ended is not None:
+        moments = trace_end(history, period, period.ended)
+    else:
+        moments = find_stop(history, period.leader, position) or find_cut(history, period.leader, node.id, position)
+    if not moments or history.next_period(period.term):
+        return None
+    world = history.world(position)
+    deadline_us = world.server(node.id).world_us(node.election_deadline_us)
+    says = Answers.timer_runs(server=node.name, time=format_time(deadline_us))
+    if world.settings.timers == "manual":
+        says = Answers.timers_by_hand()
+    follows = moment_at(history, position, Moments.still_follows(node.name), node.id)
+    return Answer(Questions.not_standing(node.name), says, [*moments, follows])
 
 
 def _explain_installation(history: History, node: Node) -> Answer | None:

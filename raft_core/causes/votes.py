@@ -18,7 +18,7 @@ from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
-from raft_core.event import BecameLeader, ElectionStarted, PreVoteAnswered, VoteGranted, VoteRefused
+from raft_core.event import BecameLeader, CandidateIgnored, ElectionStarted, PreVoteAnswered, VoteGranted, VoteRefused
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
 from raft_core.protocol.reasons import Because
@@ -80,14 +80,16 @@ def explain_vote(history: History, event: VoteGranted) -> Answer | None:
     )
 
 
-def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered) -> Answer:
+def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered | CandidateIgnored) -> Answer:
     """Explain why a server has refused its vote or pre-vote in the last step."""
     position, voter, candidate = history.position, event.server, event.candidate
     question = Questions.refused(server=server_name(voter), candidate=server_name(candidate))
     objection = getattr(event, "objection", None)
     says = objection if isinstance(objection, Phrase) else Answers.unknown()
     node, sent = history.node(voter, position), _find_sending(history)
-    if says.key in (Objections.older_log.key, Objections.shorter_log.key):
+    if isinstance(event, CandidateIgnored):
+        says, moments = Answers.sticks(), trace_term(history, candidate, event.term - 1, sent)
+    elif says.key in (Objections.older_log.key, Objections.shorter_log.key):
         moments = trace_lack(history, candidate, voter, position)
     elif says.key == Objections.voted.key:
         rivals = Moments.rivals(one=server_name(node.voted_for), other=server_name(candidate), term=node.current_term)

@@ -1,73 +1,17 @@
 """In random runs, answers lead back to a cause, their moments are true, and they blame no harmless action."""
 
-import re
 from collections import Counter
 from random import Random
 
 import pytest
 
 from raft_core.causes.model import MAX_MOMENTS
-from raft_core.ids import server_number
 from raft_core.role import CANDIDATE, LEADER, PRE_CANDIDATE
+from tests.causes.claims import check_moment, servers_in
 from tests.causes.random_runs import list_answers, play, random_script
 
 RUNS_PER_CASE = 25
 MAX_WORDS = 80
-
-
-def servers_in(world, names):
-    return [world.server(server_number(name)) for name in re.findall(r"S\d", names)]
-
-
-def check_moment(session, moment):
-    """Compare what a moment says with the world at its position."""
-    world, step = (
-        session.timeline.world(session.main, moment.position),
-        session.timeline.step(session.main, moment.position),
-    )
-    values = moment.says.values
-    named = {key: servers_in(world, value) for key, value in values.items() if isinstance(value, str)}
-    server, leader = (named[key][0] if named.get(key) else None for key in ("server", "leader"))
-    assert moment.time_us == world.time_us
-    assert moment.directive == (step.cause.directive if moment.kind == "action" else "")
-    assert bool(moment.directive) == (moment.kind == "action")
-    match moment.says.key:
-        case "events.leads":
-            assert (server.node.role.kind, server.node.current_term) == (LEADER, values["term"])
-        case "events.stands":
-            assert (server.node.voted_for, server.node.current_term) == (server.id, values["term"])
-        case "events.stepped_down":
-            assert server.node.role.kind != LEADER
-        case "events.crashed":
-            assert not server.up
-        case "moments.unheard" | "moments.appended" | "moments.appended_late" | "moments.elected_without":
-            assert leader.node.role.kind == LEADER
-        case "moments.sends_nothing":
-            assert server.id not in leader.node.configuration.members
-        case "moments.lacks":
-            (holder,) = named["holder"]
-            assert holder.node.log.last_index >= moment.index > server.node.log.base_index
-            own = server.node.log.term_at(moment.index)
-            assert own != holder.node.log.term_at(moment.index) or moment.index > server.node.log.last_index
-        case "moments.only_on" | "moments.stored":
-            (term,) = {each.node.log.term_at(moment.index) for each in named["servers"]}
-            assert named["servers"] == [each for each in world.members() if each.node.log.term_at(moment.index) == term]
-        case "moments.committed":
-            assert leader.node.commit_index > 0
-        case "moments.still_waits":
-            assert world.clients[values["client"]].pending
-        case "moments.no_leader_yet":
-            assert not session.checks_at(session.main, moment.position).leaders
-        case "moments.split":
-            assert all(
-                (each.node.current_term, each.node.voted_for) == (values["term"], each.id) for each in named["rivals"]
-            )
-        case "moments.differs":
-            assert server.node.log.term_at(moment.index) != named["holder"][0].node.log.term_at(moment.index)
-            assert server.node.log.last_index >= moment.index
-        case "moments.no_winner" | "moments.no_winners":
-            led = session.checks_at(session.main, moment.position).leaders
-            assert not set(led) & set(range(values["first"], values.get("last", values["first"]) + 1))
 
 
 def check_state(session, subject, answer):

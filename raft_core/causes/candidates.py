@@ -16,11 +16,12 @@ from raft_core.causes.model import Answer
 from raft_core.causes.moments import moment_at
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.causes.votes import explain_candidacy, explain_refusal, explain_vote
-from raft_core.diagnosis.reach import count, most_up_to_date
+from raft_core.diagnosis.reach import count, leaders_of, most_up_to_date
 from raft_core.event import CandidateIgnored, PreVoteAnswered, VoteGranted, VoteRefused
 from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.node import Node
-from raft_core.role import Candidate, PreCandidate
+from raft_core.role import Candidate, Leader, PreCandidate
+from raft_core.sim.server import Server
 
 
 def explain_candidate(history: History, node: Node, role: Candidate | PreCandidate) -> Iterator[Answer | None]:
@@ -43,6 +44,9 @@ def explain_missing_votes(history: History, node: Node, role: Candidate | PreCan
     asks = moment_at(history, position, Moments.still_asks(node.name), node.id)
     if faults := find_missing_majority(history, node.id, position):
         return Answer(question, describe_missing_majority(history, node.id, position), [*faults, asks])
+    if (stood := find_candidacy(history, node)) and (leader := _find_heard_leader(history, node)):
+        says = Answers.leader_still_heard(server_name(leader))
+        return Answer(question, says, [*trace_election(history, node.id, stood)[1], asks])
     if newer := _find_newer_log(history, node):
         return Answer(question, Answers.log_too_old(node.name), trace_lack(history, node.id, newer.id, position))
     if role.refusals and (refusal := _find_refusal(history, role.refusals[0], node.id, armed)):
@@ -51,7 +55,7 @@ def explain_missing_votes(history: History, node: Node, role: Candidate | PreCan
         if isinstance(role, Candidate) and len(rivals) > 1:
             says = Answers.split(rivals=server_names(rivals), term=node.current_term)
         return Answer(question, says, refusal.moments)
-    if not (stood := find_candidacy(history, node)):
+    if not stood:
         return None
     moments = find_unanswered(history, node.id, stood, position) or trace_election(history, node.id, stood)[1]
     return Answer(question, Answers.votes_missing(node.name), [*moments, asks])
@@ -86,6 +90,25 @@ def explain_last_vote(history: History, node: Node) -> Answer | None:
             answer = explain_vote(history.until(step.position), event)
             return answer and replace(answer, about=event)
     return None
+
+
+def _find_heard_leader(history: History, candidate: Node) -> ServerId:
+    """Return the leader that too many voters have just heard for a server to get their pre-votes or votes."""
+    world = history.world(history.position)
+    settings, leader = world.settings, next((one.id for one in leaders_of(world)), NOBODY)
+    is_protected = isinstance(candidate.role, PreCandidate) or settings.leader_stickiness
+    if leader == NOBODY or not is_protected or settings.variant:
+        return NOBODY
+    # A leader asks its successor to stand, and the others give way then.
+    if isinstance(role := world.server(leader).node.role, Leader) and role.transfer_to != NOBODY:
+        return NOBODY
+
+    def hears_leader(one: Server) -> bool:
+        silence_us = one.local_us(world.time_us) - one.node.leader_heard_at_us
+        return one.id == leader or (one.node.leader_id == leader and silence_us < settings.election_timeout[0])
+
+    willing = [one.id for one in world.members() if one.runs and not hears_leader(one)]
+    return NOBODY if count(world, candidate, willing).is_reached else leader
 
 
 def _find_newer_log(history: History, candidate: Node) -> Node | None:

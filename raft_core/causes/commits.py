@@ -7,6 +7,7 @@ from raft_core.causes.entries import (
     command_at,
     find_append,
     find_author,
+    find_entry,
     list_holders,
     name_entry,
     trace_append,
@@ -23,7 +24,9 @@ from raft_core.causes.faults import (
 from raft_core.causes.history import History, LeaderPeriod
 from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import action_at, moment_at, victory_of
+from raft_core.causes.snapshots import explain_snapshot
 from raft_core.causes.texts import Answers, Moments, Questions
+from raft_core.event import CommitAdvanced
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import NOOP, Log
 from raft_core.node import Node
@@ -36,8 +39,11 @@ def explain_entry(history: History, server: ServerId, index: int) -> Iterator[An
     world = history.world(history.position)
     node = world.server(server).node
     log, term = node.log, node.log.term_at(index)
+    if 0 < index <= node.snapshot.index:
+        yield explain_snapshot(history, node)
     if not log.base_index < index <= log.last_index:
         return
+    yield _explain_repetition(history, node, index)
     if log.entry(index).kind == NOOP and (author := find_author(history, index, term)):
         question = Questions.no_op(leader=server_name(author.leader), index=index)
         yield Answer(question, Answers.no_op(), trace_append(history, index, term))
@@ -83,6 +89,22 @@ def explain_commit(history: History, leader: ServerId, log: Log, index: int) -> 
     return Answer(Questions.committed(entry), says, moments, command_at(log, index))
 
 
+def explain_late_commit(history: History, event: CommitAdvanced) -> Answer | None:
+    """Explain why a leader's commit index has only now, in the last step, passed what an earlier leader committed."""
+    position, node = history.position, history.node(event.server, history.position)
+    indices = range(event.new, max(event.old, node.log.base_index), -1)
+    index = next((each for each in indices if node.log.term_at(each) < node.current_term), 0)
+    commit = find_commit(history, index, node.log.term_at(index)) if index else None
+    period = history.period_of(node.current_term)
+    if commit is None or period is None or commit[1] >= period.elected or history.world(position).settings.variant:
+        return None
+    entry, earlier = name_entry(node.log, index), server_name(commit[0])
+    committed = moment_at(history, commit[1], Moments.committed(leader=earlier, entry=entry), commit[0])
+    says = Answers.commit_unknown_to_leader(earlier=earlier, leader=node.name)
+    moments = [*trace_victory(history, period), committed, victory_of(history, period)]
+    return Answer(Questions.committed_again(leader=node.name, entry=entry), says, moments)
+
+
 def explain_uncommitted(history: History, log: Log, index: int) -> Answer:
     """Explain why a log's entry is not committed at the end of a history."""
     position, entry, term = history.position, name_entry(log, index), log.term_at(index)
@@ -115,6 +137,16 @@ def _trace_waiting(history: History, period: LeaderPeriod, index: int, term: int
     return Answers.confirmations_missing(name), faults or trace_append(history, index, term)
 
 
+def _explain_repetition(history: History, node: Node, index: int) -> Answer | None:
+    """Explain why a log has an entry's request at an earlier index too."""
+    log, command = node.log, command_at(node.log, index)
+    if not command or not command.client_id or not (first := find_entry(log, lambda each: each == command, index - 1)):
+        return None
+    moments = [*trace_append(history, first, log.term_at(first)), *trace_append(history, index, log.term_at(index))]
+    says = Answers.sent_again(client=command.client_id, index=first)
+    return Answer(Questions.repeated(name_entry(log, index)), says, moments, command)
+
+
 def _explain_unknown_commit(history: History, node: Node, index: int, leader: ServerId, committed: int) -> Answer:
     position, entry = history.position, name_entry(node.log, index)
     question = Questions.unknown_commit(server=node.name, entry=entry)
@@ -134,7 +166,10 @@ def _explain_unknown_commit(history: History, node: Node, index: int, leader: Se
 
 def _explain_absence(history: History, holder: Node, other: Node, index: int) -> Answer:
     entry, term = name_entry(holder.log, index), holder.log.term_at(index)
-    question, about = Questions.absent(entry=entry, server=other.name), command_at(holder.log, index)
+    about = command_at(holder.log, index)
+    # After a retry, the other server can have the same request at another index.
+    has_twin = about is not None and about.client_id and find_entry(other.log, lambda each: each == about)
+    question = Questions.absent(entry=Moments.entry(index) if has_twin else entry, server=other.name)
     if (other_term := other.log.term_at(index)) > term:
         says = Answers.other_entry(server=other.name, index=index, term=other_term)
         return Answer(question, says, trace_overtaking(history, term, index, entry), about)

@@ -81,4 +81,6 @@ def _trace_defeat(
         return Answers.log_was_too_old(node.name), moments
     if reason == Answers.split.key:
         return Answers.votes_were_split(**then.says.values), moments
+    if reason == Answers.leader_still_heard.key:
+        return Answers.sticks(), moments
     return then.says if reason == Answers.was_refused.key else Answers.votes_missed(node.name), moments

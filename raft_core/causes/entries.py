@@ -11,7 +11,7 @@ from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
-from raft_core.event import EntriesRejected, EntriesTruncated, ServerAdded, SnapshotInstalled
+from raft_core.event import EntriesRejected, EntriesTruncated, ServerAdded
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import COMMAND, Log
 from raft_core.machine import Command, in_short
@@ -109,23 +109,6 @@ def explain_rejection(history: History, event: EntriesRejected) -> Answer | None
         moments = trace_lack(history, server, event.leader, position)
     question = Questions.rejected(server=server_name(server), leader=server_name(event.leader))
     return Answer(question, says, [*moments, moment_at(history, position, tell(event) or says, server, event.leader)])
-
-
-def explain_snapshot(history: History, event: SnapshotInstalled) -> Answer:
-    """Explain why a follower has got a snapshot instead of entries."""
-    name, leader = server_name(event.server), server_name(event.leader)
-    installed = tell(event) or Answers.unknown()
-    before = history.position - 1
-    if history.node(event.server, before).log.term_at(event.index) == event.term:
-        since = history.node(event.server, before).timer_armed_at_position
-        late = find_obstacles(history, event.server, event.leader, since, before)
-        says = Answers.compacted_unconfirmed(leader=leader, server=name)
-        moments = late or [evidence_ends(history, before, event.server)]
-    else:
-        says = Answers.compacted(leader=leader, server=name)
-        moments = trace_lack(history, event.server, event.leader, before)
-    last = moment_at(history, history.position, installed, event.server)
-    return Answer(Questions.snapshot(name), says, [*moments, last])
 
 
 def trace_unsafe(history: History) -> list[Moment]:

@@ -5,17 +5,18 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core import event as happened
-from raft_core.causes.commits import explain_commit
-from raft_core.causes.entries import explain_deletion, explain_rejection, explain_snapshot, list_deleted
+from raft_core.causes.commits import explain_commit, explain_late_commit
+from raft_core.causes.entries import explain_deletion, explain_rejection, list_deleted
 from raft_core.causes.faults import explain_loss
 from raft_core.causes.history import History, find_event, leads
 from raft_core.causes.model import Answer
 from raft_core.causes.requests import explain_end, explain_redirect, explain_retry
+from raft_core.causes.snapshots import explain_compaction, explain_installation
 from raft_core.causes.texts import Answers, Questions
 from raft_core.causes.votes import explain_candidacy, explain_refusal, explain_step_down, explain_victory, explain_vote
 from raft_core.descriptions.table import tell
 from raft_core.event import Event
-from raft_core.ids import ServerId, server_name
+from raft_core.ids import NOBODY, ServerId, server_name
 
 SUBJECTS: Final[tuple[type[Event], ...]] = (
     happened.SnapshotInstalled,
@@ -31,6 +32,7 @@ SUBJECTS: Final[tuple[type[Event], ...]] = (
     happened.ClientCompleted,
     happened.ClientRetried,
     happened.ClientRedirected,
+    happened.SnapshotTaken,
     happened.MessageDropped,
 )
 """The events that have a question, the most important first. Only a deletion of entries matters more."""
@@ -48,8 +50,12 @@ def explain_step(history: History, server: ServerId) -> Iterator[Answer]:
     for kind in SUBJECTS:
         # A message that is lost beside others that are sent is routine.
         is_routine = kind is happened.MessageDropped and len(step.events) > 1
-        event = None if is_routine else find_event(step, kind, server)
+        # The server in a retry is only its target.
+        is_foreign = kind is happened.ClientRetried and server != NOBODY
+        event = None if is_routine or is_foreign else find_event(step, kind, server)
         if event and (answer := _explain_event(history, event)):
+            if isinstance(event, happened.CommitAdvanced) and (late := explain_late_commit(history, event)):
+                yield replace(late, about=event)
             yield replace(answer, about=answer.about or event)
             return
 
@@ -58,7 +64,9 @@ def _explain_event(history: History, event: Event) -> Answer | None:
     position = history.position
     match event:
         case happened.SnapshotInstalled():
-            return explain_snapshot(history, event)
+            return explain_installation(history, event)
+        case happened.SnapshotTaken():
+            return explain_compaction(history, event)
         case happened.BecameLeader() if (period := history.period_of(event.term)) and period.leader == event.server:
             return explain_victory(history, period)
         case happened.SteppedDown():

@@ -6,7 +6,7 @@ from dataclasses import replace
 from raft_core.causes.candidates import find_candidacy
 from raft_core.causes.commits import explain_uncommitted
 from raft_core.causes.elections import candidacy_at, trace_election, trace_victory
-from raft_core.causes.faults import find_cut, find_missing_majority, find_obstacles
+from raft_core.causes.faults import find_cut, find_missing_majority, find_obstacles, find_removal
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer
 from raft_core.causes.moments import action_at, victory_of
@@ -30,10 +30,9 @@ def explain_leader(history: History, node: Node) -> Iterator[Answer | None]:
         return
     is_newest = newest.term == period.term
     trouble = _explain_lone_leader(history, node) if is_newest else _explain_old_leader(history, period, newest)
-    yield trouble or explain_victory(history, period)
+    yield trouble or _explain_leaving(history, node) or explain_victory(history, period)
     yield from _explain_waiting_entries(history, node)
-    if is_newest:
-        yield _explain_challenge(history, period)
+    yield _explain_challenge(history, period) if is_newest else _explain_lone_leader(history, node)
     yield _explain_quorum(history, node)
 
 
@@ -71,6 +70,14 @@ def _explain_lone_leader(history: History, node: Node) -> Answer | None:
         return None
     says = Answers.checks_quorum_later(node.name) if world.settings.check_quorum else Answers.keeps_leading()
     return Answer(Questions.leads_alone(node.name), says, faults)
+
+
+def _explain_leaving(history: History, node: Node) -> Answer | None:
+    """Explain why a server leads that its own configuration does not contain."""
+    is_pending = node.configuration_index > node.commit_index
+    if not is_pending or not (removal := find_removal(history, node.id, node.id, history.position)):
+        return None
+    return Answer(Questions.leads_from_outside(node.name), Answers.leads_until_committed(), removal)
 
 
 def _explain_challenge(history: History, period: LeaderPeriod) -> Answer | None:

@@ -9,10 +9,12 @@ from raft_core.causes.faults import describe_missing_majority, find_missing_majo
 from raft_core.causes.history import History, find_event, leads
 from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import action_at, moment_at, victory_of
+from raft_core.causes.servers import explain_stall
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events
-from raft_core.diagnosis.reach import most_up_to_date
+from raft_core.diagnosis.reach import has_connected_majority, most_up_to_date
+from raft_core.diagnosis.timing import format_time
 from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, ClientRetried
 from raft_core.ids import NOBODY, ServerId, server_name
 from raft_core.machine import in_short
@@ -77,6 +79,8 @@ def explain_end(history: History, event: ClientCompleted) -> Answer | None:
         return Answer(Questions.unanswered(request), says, [*moments, ended], operation)
     if event.outcome == "refused":
         question = Questions.request_refused(server=name, request=request)
+        if end := _trace_lost_leadership(history, operation, position):
+            return Answer(question, Answers.leader_ended_first(name), [*end, ended], operation)
         says, moments = _trace_leadership(history, operation, server)
         return Answer(question, says, [*moments, ended], operation)
     if operation.command.op != "get":
@@ -125,15 +129,30 @@ def _trace_wait(history: History, operation: Operation, position: int) -> tuple[
         moments = _trace_leadership(history.until(position), operation, NOBODY)[1]
         return Answers.no_leader_found(operation.command.client_id), moments
     if faults := find_missing_majority(history, server, position):
-        return describe_missing_majority(history, server, position), faults
+        says, client = describe_missing_majority(history, server, position), world.clients[operation.command.client_id]
+        if operation.to != NOBODY or not client.retry:
+            return says, faults
+        # Another server would not help either.
+        if not has_connected_majority(world):
+            stall = None if world.server(server).runs else explain_stall(history.until(position))
+            return (stall.says, list(stall.moments)) if stall else (says, faults)
+        return Answers.client_waits(reason=says, client=client.name, time=format_time(client.timeout_us)), faults
     node, asked = world.server(server).node, min(operation.attempt_at_position, position)
-    period = history.period_of(history.node(server, asked).current_term)
-    if period and period.leader == server and period.ended and asked < period.ended <= position:
-        return Answers.leader_ended_first(node.name), trace_end(history, period, period.ended)
+    if end := _trace_lost_leadership(history, operation, position):
+        return Answers.leader_ended_first(node.name), end
     faults = find_unanswered(history, server, asked, position, by_timers=False)
     moments = faults or [_find_origin(history, operation)]
     is_leader = leads(world, server, node.current_term)
     return Answers.confirmations_missing(node.name) if is_leader else Answers.no_reply(node.name), moments
+
+
+def _trace_lost_leadership(history: History, operation: Operation, position: int) -> list[Moment]:
+    """Return why the server that was asked last has stopped leading between the request and a position, if it has."""
+    server, asked = operation.server, min(operation.attempt_at_position, position)
+    period = history.period_of(history.node(server, asked).current_term)
+    if period and period.leader == server and period.ended and asked < period.ended <= position:
+        return trace_end(history, period, period.ended)
+    return []
 
 
 def _trace_leadership(history: History, operation: Operation, server: ServerId) -> tuple[Phrase, list[Moment]]:

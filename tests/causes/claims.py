@@ -261,7 +261,7 @@ def check_entry(claim):
         case "moments.replaced":
             assert claim.earlier(server).node.log.term_at(index) != server.node.log.term_at(index)
             assert claim.step.cause.flight.message.source == leader.id
-        case "events.snapshot_installed":
+        case "events.snapshot_installed" | "events.snapshot_taken":
             assert server.node.snapshot.index == claim.values["index"]
         case _:
             return NotImplemented
@@ -272,6 +272,8 @@ def check_origin(claim):
     match claim.key:
         case "moments.drew_timeout":
             assert claim.server.node.timer_armed_at_position == claim.moment.position
+        case "moments.snapshots_on":
+            assert (claim.moment.position, bool(claim.world.settings.snapshot_every)) == (0, True)
         case "moments.set_up":
             assert claim.moment.position == 0
         case "moments.unknown":

@@ -13,7 +13,9 @@ from tests.causes.random_runs import list_answers, play
 
 CASES = Path(__file__).parents[1] / "cases" / "why"
 LED = "cluster S1 S2 S3 seed=1; timeout S1; run 200ms"
-BEHIND = "isolate S3; client c1 put x 1; run 100ms"
+PUT = "client c1 put x 1"
+WRITE = f"{PUT}; run 100ms"
+BEHIND = f"isolate S3; {WRITE}"
 
 
 def last_position_of(session, kind):
@@ -71,6 +73,7 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
         ("set pre_vote=on; cut S1-S3; client c1 put x 1; run 100ms", "Why has S3 not caught up", ["cut S1-S3"]),
         ("isolate S3; client c1 put x 1; run 60ms; heal; run 99ms", "S3 refuse S1's entries", ["isolate S3"]),
         ("set leader_stickiness=on; timeout S2; run 20ms", "S3 not vote for S2", ["timeout S2"]),
+        ("remove S1; run 1s", "commit entry 2 again", ["remove S1"]),
         ("client c1 put x 1; run 100ms", "Why is x = 1 committed", ["client c1 put x 1"]),
         ("crash S3; client c1 put x 1; run 100ms; snapshot S1; restart S3; run 200ms", "get a snapshot", ["crash S3"]),
         ("crash S2; crash S3; client c1 put x 1 to=S1; run 2s", "was x = 1 not answered", ["crash S2", "crash S3"]),
@@ -123,9 +126,17 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
         (f"{BEHIND}; heal; timeout S3; run 400ms", 3, 0, "S3 not win term 2", "log was behind", ["isolate S3"]),
         ("timeout S2; run 9ms; timeout S3; run 99ms", 3, 0, "not win term 2", "S2 won", ["timeout S2", "timeout S3"]),
         ("isolate S2; timeout S2; run 20ms; crash S2", 2, 0, "not win term 2", "in time", ["isolate S2", "crash S2"]),
+        ("isolate S3; cut S2>S1", 2, 0, "S2 not started an election", "still restart", ["isolate S3", "cut S2>S1"]),
+        (f"set pre_vote=on; cut S1-S3; {WRITE}; run 1s", 3, 0, "S3 not won", "still hear their leader", ["cut S1-S3"]),
+        ("remove S1", 1, 0, "although it is no member", "until that change is committed", ["remove S1"]),
+        (f"remove S3; {WRITE}", 3, 0, "not caught up", "only to members", ["remove S3"]),
+        ("crash S2; restart S2", 2, 0, "commit index back at 0", "not stored on disk", ["crash S2"]),
+        ("snapshot S2", 2, 1, "up to index 1 with a snapshot", "told to", ["snapshot S2"]),
+        (f"set snapshot_every=2; {WRITE}", 2, 2, "with a snapshot", "2 more entries", ["set snapshot_every=2"]),
+        (f"set noop=off; cut S2>S1; cut S3>S1; {WRITE}; crash S1; run 3s", 2, 3, "again", "index 2", [PUT]),
         ("", 2, 1, "add a no-op", "one of its own term", ["timeout S1"]),
         (BEHIND, 1, 2, "is x = 1 committed", "enough servers had stored it", ["client c1 put x 1"]),
-        (BEHIND, 1, 2, "is x = 1 not on S3", "No leader has managed", ["isolate S3"]),
+        (BEHIND, 1, 2, "is x = 1 not on S3", "none has managed", ["isolate S3"]),
         (f"{BEHIND}; crash S2; restart S2", 2, 2, "S2 not know", "not stored on disk", ["crash S2"]),
         ("client c1 put x 1", 1, 2, "x = 1 not committed", "Not enough servers", ["client c1 put x 1"]),
         ("isolate S1; client c1 put x 1 to=S1", 1, 2, "x = 1 not committed", "cannot reach", ["isolate S1"]),
@@ -156,6 +167,12 @@ def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, se
         ("crash S2; crash S3; crash S1; client c1 put x 1", "not been answered", "found no leader", ["crash S1"]),
         ("transfer S2; run 100ms; client c1 put x 1; run 1s", "redirected", "S1 is not the leader", ["transfer S2"]),
         ("pause S1; client c1 put x 1; run 3s", "get no answer from S1", "S1 is paused", ["pause S1"]),
+        ("pause S1; client c1 put x 1; run 400ms", "not been answered", "c1 waits 500ms", ["pause S1"]),
+        (f"crash S1; crash S2; {PUT}; run 10ms", "not been answered", "No server can reach", ["crash S1", "crash S2"]),
+        (
+            "isolate S1; run 400ms; client c1 get x read=index to=S1; heal; run 99ms",
+            *("S1 refuse", "stopped leading", ["isolate S1", "heal"]),
+        ),
         ("client c1 get x read=local", "at once", "asks no other server", ["client c1 get x read=local"]),
         ("client c1 put x 1 to=S2", "no other server", "only for S2", ["client c1 put x 1 to=S2"]),
         ("client c1 get x read=index; run 1s", "at once", "had to confirm", ["client c1 get x read=index"]),

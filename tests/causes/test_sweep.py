@@ -46,7 +46,7 @@ def check_state(session, subject, answer):
 
 
 def check_run(seed):
-    session, seen = play(random_script(seed)), Counter()
+    session, seen, checked = play(random_script(seed)), Counter(), set()
     for subject, answer in list_answers(session):
         position = max(subject.position, subject.now)
         positions = [moment.position for moment in answer.moments]
@@ -57,8 +57,9 @@ def check_run(seed):
             assert set(kinds) - {"event"}
             assert len(kinds) <= MAX_MOMENTS or "event" not in kinds[:-1]
             assert len(kinds) > MAX_MOMENTS or len(" ".join(one.says for one in answer.moments).split()) <= MAX_WORDS
-            for moment in answer.moments:
+            for moment in set(answer.moments) - checked:
                 check_moment(session, moment)
+                checked.add(moment)
             check_state(session, subject, answer)
         except AssertionError as error:
             error.add_note(f"seed {seed}, {subject}: {answer}")

@@ -12,6 +12,8 @@ import { place, SUBJECT_COST } from "../page/placement.js";
 const COSTS = {
   "#stage .node": 100,
   "#headline > *, .cbuttons, .request": 0.5,
+  // A server's menu opens together with the answer about that server.
+  "#inspector .tabp:not([hidden]):has(.why-t)": 0.02,
   "#stage g:has(> [data-link])": 0.004,
   "#top, #time, #stage [data-keep-clear], #logs [role=grid]": 0.001,
 };

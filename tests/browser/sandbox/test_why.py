@@ -81,6 +81,26 @@ def test_servers_entries_and_requests_offer_their_own_questions(page, server):
     expect(lab.notices).to_contain_text("Without that action, x = 2 is committed by")
 
 
+def test_a_snapshot_is_asked_about_and_a_servers_menu_leaves_the_answer_free(page, server):
+    lab = Lab(page).enter(
+        server.url, "cluster S1 S2 S3 S4 snapshot_every=2; timeout S2; run 1s; client c1 put x 1; run 1s"
+    )
+    why = lab.inspector.get_by_role("tabpanel", name="Why")
+    lab.logs.locator('[data-server="S3"] .snap').click()
+    expect(why.locator("h2")).to_have_text("Why has S3 replaced its entries up to index 2 with a snapshot?")
+    lab.server("S2").click()
+    expect(why.locator("h2")).to_have_text("Why does S2 lead?")
+    menu = page.get_by_role("menu", name="S2").bounding_box()
+    assert menu["x"] + menu["width"] <= why.bounding_box()["x"]
+
+
+def test_a_new_leader_only_learns_of_what_its_predecessor_committed(page, server):
+    lab = Lab(page).enter(server.url, "cluster S1 S2 S3 seed=1; timeout S1; run 200ms; remove S1; run 1s")
+    expect(lab.headline).to_contain_text("has learned that the removal of S1 is committed.")
+    page.get_by_role("button", name="Why?", exact=True).click()
+    expect(lab.inspector.locator(".why-answer")).to_contain_text("S1 had committed it")
+
+
 def test_a_moment_is_on_the_timeline_and_has_its_own_why(page, server):
     lab, why, moments = ask_why(page, server, "discarded.raft")
     marks, end = lab.time.locator(".cause-marks b"), lab.event()

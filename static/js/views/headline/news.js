@@ -176,7 +176,9 @@ function describe({ step, drag, followsFailure }, event, run) {
         kind === "configuration" && index > Math.max(1, event.old) && index <= event.new
       );
       if (previous && change && hasTerms) {
-        return sentenceOf(event, { indices: describeChange(previous, id, change.index) });
+        const what = describeChange(previous, id, change.index);
+        if (change.index <= known) return t("{id} has learned that {change} is committed.", { id, change: what });
+        return sentenceOf(event, { indices: what });
       }
       if (entries.length > 0 && !hasTerms) {
         return t("{id} confirmed {what}.", { id, what: list(entries.map(fullText)) });

@@ -28,14 +28,15 @@ export class LessonLinks {
 
   /**
    * Prepare the links under `root`. A relative link such as `[Watch etcd](cut-off.jsonl)` becomes a link to that
-   * recording. An offline page has no server, so its links become plain text.
+   * recording. An offline page has no server, so its links become plain text, and it cannot ask why.
    * @param {Element} root
    * @param {string|null} place the lesson and the scenario, such as "capstone/write-it"; null in an offline page
    */
   open(root, place) {
     for (const link of root.querySelectorAll("a[href]:not([class])")) {
       const href = link.getAttribute("href") ?? "";
-      if (place === null) link.replaceWith(...link.childNodes);
+      if (place === null && href === WHY) link.remove();
+      else if (place === null) link.replaceWith(...link.childNodes);
       else if (href === WHY) link.replaceWith(this.#question(link.textContent ?? ""));
       else if (href.endsWith(".jsonl")) {
         link.replaceWith(

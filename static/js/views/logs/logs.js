@@ -514,7 +514,9 @@ class LogMatrix {
   #clicked(event) {
     const header = event.target instanceof Element ? event.target.closest(".mx-g[data-server]") : null;
     const cell = this.#cellOf(event.target);
+    const compacted = event.target instanceof Element ? event.target.closest(".snap")?.parentElement : null;
     if (cell) this.#choose(cell);
+    else if (compacted instanceof HTMLElement) this.#chooseSnapshot(compacted.dataset.server ?? "");
     else if (header instanceof HTMLElement) {
       this.send({ type: "select", selection: { kind: "server", id: header.dataset.server ?? "" } });
     }
@@ -536,6 +538,15 @@ class LogMatrix {
     this.send({ type: "select", selection: { kind: "entry", id: `${server}:${index}`, server, index } });
     // While the learner is picking an answer, the inspector would move the cells aside.
     if (!this.#vm.picking) this.send({ type: "tab", tab: "why" });
+  }
+
+  /**
+   * Select a snapshot, as the last entry that it covers.
+   * @param {string} server
+   */
+  #chooseSnapshot(server) {
+    const index = this.#vm?.state?.servers[server]?.log.snapshot.index;
+    if (index && !this.#vm?.picking) this.#choose({ server, index });
   }
 
   /**

@@ -12,6 +12,16 @@ from tests.causes.random_runs import list_answers, play, random_script
 
 RUNS_PER_CASE = 25
 MAX_WORDS = 80
+OWN_EFFECTS = {
+    "questions.lost": ("cut S3-S4", "crash S4"),
+    "questions.idle": ("pause S5", "crash S4"),
+    "questions.read": ("client c2 get y read=local",),
+    "questions.quick_read": ("client c2 get y read=local",),
+    "questions.unknown_commit": ("crash S4",),
+    "questions.commit_index_fell": ("crash S4",),
+    "questions.compacted": ("snapshot S3",),
+}
+"""The questions about what a harmless action itself did, whose answers must name it."""
 
 
 def check_state(session, subject, answer):
@@ -88,9 +98,11 @@ def test_no_harmless_action_is_blamed(fault):
         before, after = (Random(seed + shift).sample(harmless, 3) for shift in (0, 100))  # noqa: S311
         start = f"cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom; timeout S1; run 5s"
         session = play("; ".join([start, *before, "run 2s", fault, "client c1 put x 1; run 1s", *after, "run 12s"]))
-        # These are about a harmless action's own effect.
-        direct = {f"questions.{key}" for key in ("lost", "idle", "read", "quick_read", "unknown_commit")}
-        answers = [answer for _, answer in list_answers(session) if answer.question.key not in direct]
-        blamed = {moment.directive for answer in answers for moment in answer.moments}
+        blamed = {
+            moment.directive
+            for _, answer in list_answers(session)
+            for moment in answer.moments
+            if moment.directive not in OWN_EFFECTS.get(answer.question.key, ())
+        }
         assert fault in blamed
         assert blamed <= {"", "timeout S1", fault, "client c1 put x 1"}, seed

@@ -99,7 +99,7 @@ def _find_heard_leader(history: History, candidate: Node) -> ServerId:
     is_protected = isinstance(candidate.role, PreCandidate) or settings.leader_stickiness
     if leader == NOBODY or not is_protected or settings.variant:
         return NOBODY
-    # A leader asks its successor to stand, and the others give way then.
+    # During a transfer of leadership, voters do support another server.
     if isinstance(role := world.server(leader).node.role, Leader) and role.transfer_to != NOBODY:
         return NOBODY
 

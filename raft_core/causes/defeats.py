@@ -35,7 +35,7 @@ def explain_last_defeat(history: History, node: Node) -> Answer | None:
 
 
 def _explain_defeat(history: History, server: ServerId, term: int) -> Answer | None:
-    """Explain why a server has not won a term, if it stood in it and no longer does."""
+    """Explain why a server has not won a term, if it was a candidate in it and no longer is."""
 
     def stands(world: World) -> bool:
         found = world.server(server)

@@ -2,12 +2,7 @@
 
 from raft_core.causes.elections import trace_end
 from raft_core.causes.entries import trace_lack
-from raft_core.causes.faults import (
-    find_cut,
-    find_missing_majority,
-    find_removal,
-    find_stop,
-)
+from raft_core.causes.faults import find_cut, find_missing_majority, find_removal, find_stop
 from raft_core.causes.history import History
 from raft_core.causes.model import Answer
 from raft_core.causes.moments import action_at, moment_at
@@ -20,7 +15,7 @@ from raft_core.role import NEVER, Leader
 from raft_core.sim.intervention import ChangeMembership, Crash
 
 
-def explain_patience(history: History, node: Node) -> Answer | None:
+def explain_waiting(history: History, node: Node) -> Answer | None:
     """Explain why a follower has not stood for election, although its leader is gone, cut off or without a majority."""
     position, period = history.position, history.period_of(node.current_term)
     if period is None or node.election_deadline_us == NEVER or not node.configuration.is_voter(node.id):

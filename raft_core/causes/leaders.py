@@ -81,7 +81,7 @@ def _explain_leaving(history: History, node: Node) -> Answer | None:
 
 
 def _explain_challenge(history: History, period: LeaderPeriod) -> Answer | None:
-    """Explain why a leader has outlasted the latest timeout of a server that still stands, or was timed out by hand."""
+    """Explain why a leader has outlasted the latest timeout of a current candidate, or the latest one by hand."""
     position, name = history.position, server_name(period.leader)
     world = history.world(position)
     standing = [one.node for one in world.members() if one.up and one.node.role.kind in (CANDIDATE, PRE_CANDIDATE)]

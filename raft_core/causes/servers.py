@@ -13,7 +13,7 @@ from raft_core.causes.faults import (
     find_obstacles,
     find_stop,
 )
-from raft_core.causes.followers import explain_lag, explain_lost_commit_index, explain_outsider, explain_patience
+from raft_core.causes.followers import explain_lag, explain_lost_commit_index, explain_outsider, explain_waiting
 from raft_core.causes.history import History
 from raft_core.causes.leaders import explain_former_leader, explain_leader
 from raft_core.causes.model import Answer
@@ -45,7 +45,7 @@ def explain_server(history: History, server: ServerId) -> Iterator[Answer | None
     elif found.up and isinstance(node.role, (Candidate, PreCandidate)):
         yield from explain_candidate(history, node, node.role)
     elif found.runs:
-        yield explain_patience(history, node)
+        yield explain_waiting(history, node)
     if leader is not None and leader.id != server:
         yield explain_outsider(history, node, leader)
         yield explain_lag(history, node, leader)

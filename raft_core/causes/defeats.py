@@ -80,7 +80,8 @@ def _trace_defeat(
     if reason == Answers.log_too_old.key:
         return Answers.log_was_too_old(node.name), moments
     if reason == Answers.split.key:
-        return Answers.votes_were_split(**then.says.values), moments
+        rivals = server_names(list_candidates(history.world(last), node.current_term))
+        return Answers.votes_were_split(rivals=rivals, term=node.current_term), moments
     if reason == Answers.leader_still_heard.key:
         return Answers.sticks(), moments
     return then.says if reason == Answers.was_refused.key else Answers.votes_missed(node.name), moments

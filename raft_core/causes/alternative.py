@@ -40,10 +40,16 @@ class Alternative:
         self.impossible: list[str] = []
         self._session, self._answer, self._subject = session, answer, subject
         self._outcome: Phrase | None = None
+        asked = max(subject.position, subject.now) if subject.index else subject.position
+        is_latest = asked == branch.last_position
+        self._asked_us = branch.now_us if is_latest else session.timeline.world(branch, asked).time_us
+        self._asked_position = self.fork_position
 
     def observe(self, branch: Branch, step: Step) -> None:
         """Note whether the event that was asked about happens, or the request ends, in the new branch's newest step."""
         about = self._answer.about
+        if step.time_us <= self._asked_us:
+            self._asked_position = step.position
         if self._outcome is not None:
             return
         if isinstance(about, Operation):
@@ -89,11 +95,16 @@ class Alternative:
             return self._describe_entry(branch, about)
         if about is not None:
             return Alternatives.does_not_happen(time=time, event=tell(about) or answer.says)
-        subject = replace(self._subject, position=branch.last_position, now=0)
+        return self._ask_again(branch)
+
+    def _ask_again(self, branch: Branch) -> Phrase:
+        """Ask a question about a server's state in the new branch, at the time at which it was first asked."""
+        answer, time = self._answer, format_time(self._asked_us)
+        subject = replace(self._subject, position=self._asked_position, now=0)
         for again in ask_why(self._session, branch, subject, limit=None):
             if again.question == answer.question:
-                return Alternatives.still_so(time=time, says=again.says)
-        return Alternatives.not_so(time=time, says=answer.says)
+                return Alternatives.still_arises(time=time, says=again.says)
+        return Alternatives.does_not_arise(time=time, question=answer.question)
 
     def _describe_entry(self, branch: Branch, command: Command) -> Phrase:
         def find_index(log: Log) -> int:

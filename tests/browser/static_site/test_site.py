@@ -179,7 +179,7 @@ def test_why_is_answered_and_the_run_is_repeated_without_an_action(page, host):
         lab.server("S2").click()
         page.get_by_role("menuitem", name=item).first.click()
     lab.inspector.get_by_role("button", name="What if I had not? S2 crashed.").click()
-    expect(lab.notices).to_contain_text("Without that action, this is not so")
+    expect(lab.notices).to_contain_text("Without that action, this question does not arise")
 
 
 def test_a_puzzle_is_solved(page, host):

@@ -44,7 +44,7 @@ def directives_of(room):
         ("crash S1; run 1s", "start an election", None, "crash S1", "this has not happened by 1.2s: S"),
         ("crash S1; run 1s; restart S1", "start an election", None, "crash S1", "no longer possible: restart S1."),
         ("cut S1>S2; run 1ms; isolate S2; run 1s", "S2 start an election", None, "cut S1>S2", "it happens anyway, at"),
-        ("crash S1; crash S2; run 1s", "S3 not won", "S3", "crash S2", "this is not so at 1.2s: S3 cannot reach"),
+        ("crash S1; crash S2; run 1s", "S3 not won", "S3", "crash S2", "does not arise at 1.2s: Why has S3 not won?"),
         ("pause S1; timeout S2; settle", "S2 lead", None, "timeout S2", "this has not happened"),
         (
             "pause S1; run 1s; resume S1; run 5s; timeout S3; run 1s",
@@ -53,7 +53,8 @@ def directives_of(room):
             "pause S1",
             "but only at 6.2",
         ),
-        ("isolate S3; run 2s", "term so high", "S3", "isolate S3", "this is not so at 2.2s"),
+        ("isolate S3; run 2s", "term so high", "S3", "isolate S3", "does not arise at 2.2s"),
+        ("cut S1>S2; crash S1; run 1s", "S2 not started", "S2", "crash S1", "still arises at"),
         (
             f"isolate S1; {WRITE}",
             "x = 1 not committed",

@@ -104,6 +104,8 @@ class Alternative:
         for again in ask_why(self._session, branch, subject, limit=None):
             if again.question == answer.question:
                 return Alternatives.still_arises(time=time, says=again.says)
+            if again.says.key == Answers.too_far_back.key:
+                return Alternatives.cannot_tell(answer.question)
         return Alternatives.does_not_arise(time=time, question=answer.question)
 
     def _describe_entry(self, branch: Branch, command: Command) -> Phrase:

@@ -22,15 +22,16 @@ MAX_QUESTIONS: Final = 3
 def ask_why(session: Session, branch: Branch, subject: Subject, limit: int | None = MAX_QUESTIONS) -> list[Answer]:
     """Answer the questions that fit a subject, the most important first.
 
-    There are none if nothing but routine happened, or if the servers do not run the built-in protocol.
+    There are none if nothing but routine happened, or if the servers do not run the built-in protocol. If the
+    search gives up, the last answer says so. With a `limit`, that happens only if there is no other answer.
     """
     if session.timeline.start.external is not None:
         return []
     history = History(session, branch, max(subject.position, subject.now))
-    return list(islice(_list_answers(history, subject), limit))
+    return list(islice(_list_answers(history, subject, is_complete=limit is None), limit))
 
 
-def _list_answers(history: History, subject: Subject) -> Iterator[Answer]:
+def _list_answers(history: History, subject: Subject, *, is_complete: bool) -> Iterator[Answer]:
     time_us, asked = history.world(history.position).time_us, set()
     try:
         for answer in _explain(history, subject):
@@ -38,7 +39,7 @@ def _list_answers(history: History, subject: Subject) -> Iterator[Answer]:
                 asked.add(answer.question)
                 yield replace(answer, moments=select_moments(answer.moments))
     except SearchLimitError:
-        if not asked:
+        if is_complete or not asked:
             end = Moment(history.position, time_us, "unknown", Moments.unknown())
             yield Answer(Questions.anything(), Answers.too_far_back(), [end])
 

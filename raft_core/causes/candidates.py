@@ -26,7 +26,7 @@ from raft_core.sim.server import Server
 
 def explain_candidate(history: History, node: Node, role: Candidate | PreCandidate) -> Iterator[Answer | None]:
     """Yield why a server that asks for votes or pre-votes has not won, and why it asks."""
-    yield explain_missing_votes(history, node, role)
+    yield explain_not_won(history, node, role)
     if stood := find_candidacy(history, node):
         yield explain_candidacy(history.until(stood), node.id)
 
@@ -38,7 +38,7 @@ def find_candidacy(history: History, node: Node) -> int:
     return stood if stood > 0 and candidacy_at(history, node.id, stood) else 0
 
 
-def explain_missing_votes(history: History, node: Node, role: Candidate | PreCandidate) -> Answer | None:
+def explain_not_won(history: History, node: Node, role: Candidate | PreCandidate) -> Answer | None:
     """Explain why a server that asks for votes or pre-votes has not won."""
     position, question, armed = history.position, Questions.not_won(node.name), node.timer_armed_at_position
     asks = moment_at(history, position, Moments.still_asks(node.name), node.id)

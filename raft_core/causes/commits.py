@@ -31,7 +31,7 @@ from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import NOOP, Log
 from raft_core.node import Node
 from raft_core.phrase import Phrase
-from raft_core.sim.intervention import Crash, Restart
+from raft_core.sim.intervention import Restart
 
 
 def explain_entry(history: History, server: ServerId, index: int) -> Iterator[Answer | None]:
@@ -151,7 +151,7 @@ def _explain_unknown_commit(history: History, node: Node, index: int, leader: Se
     position, entry = history.position, name_entry(node.log, index)
     question = Questions.unknown_commit(server=node.name, entry=entry)
     commit = moment_at(history, committed, Moments.committed(leader=server_name(leader), entry=entry), leader)
-    crashed = max((each.position for each in history.records if each.intervention == Crash(node.id)), default=0)
+    crashed = history.find_last_crash(node.id)
     if crashed > committed and history.node(node.id, crashed - 1).commit_index >= index:
         return Answer(question, Answers.commit_index_lost(node.name), [commit, action_at(history, crashed, node.id)])
     period = history.newest_period(position)

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from raft_core.causes.candidates import explain_missing_votes
+from raft_core.causes.candidates import explain_not_won
 from raft_core.causes.elections import list_candidates, trace_victory
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer, Moment
@@ -68,7 +68,7 @@ def _trace_defeat(
 ) -> tuple[Phrase, list[Moment]]:
     """Return why a candidate lacked votes at the last position at which it could still have won."""
     node = history.node(server, last)
-    then = explain_missing_votes(history.until(last), node, node.role) if isinstance(node.role, Candidate) else None
+    then = explain_not_won(history.until(last), node, node.role) if isinstance(node.role, Candidate) else None
     if then is None:
         return Answers.unknown(), [evidence_ends(history, last, server)]
     reason = then.says.key
@@ -84,4 +84,4 @@ def _trace_defeat(
         return Answers.votes_were_split(rivals=rivals, term=node.current_term), moments
     if reason == Answers.leader_still_heard.key:
         return Answers.sticks(), moments
-    return then.says if reason == Answers.was_refused.key else Answers.votes_missed(node.name), moments
+    return then.says if reason == Answers.was_refused.key else Answers.too_few_votes_in_time(node.name), moments

@@ -12,7 +12,7 @@ from raft_core.diagnosis.timing import format_time
 from raft_core.ids import server_name
 from raft_core.node import Node
 from raft_core.role import NEVER, Leader
-from raft_core.sim.intervention import ChangeMembership, Crash
+from raft_core.sim.intervention import ChangeMembership
 
 
 def explain_waiting(history: History, node: Node) -> Answer | None:
@@ -73,7 +73,7 @@ def explain_lag(history: History, node: Node, leader: Node) -> Answer | None:
 
 def explain_lost_commit_index(history: History, node: Node) -> Answer | None:
     """Explain why a server's commit index is lower than before its last crash."""
-    crashed = max((each.position for each in history.records if each.intervention == Crash(node.id)), default=0)
+    crashed = history.find_last_crash(node.id)
     if not crashed or history.node(node.id, crashed - 1).commit_index <= node.commit_index:
         return None
     question = Questions.commit_index_fell(server=node.name, index=node.commit_index)

@@ -15,7 +15,7 @@ from raft_core.ids import NOBODY, ServerId
 from raft_core.node import Node
 from raft_core.role import LEADER
 from raft_core.session import Session
-from raft_core.sim.intervention import Intervention, Wipe
+from raft_core.sim.intervention import Crash, Intervention, Wipe
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import KEEP_EVERY, Branch
 from raft_core.sim.world import World
@@ -121,6 +121,10 @@ class History:
     def find_commit(self, leader: ServerId, index: int, first: int, last: int) -> int:
         """Return the position within a leader's period at which its commit index reached an index."""
         return self.find_start(lambda world: world.server(leader).node.commit_index >= index, last, first)
+
+    def find_last_crash(self, server: ServerId) -> int:
+        """Return the position of a server's latest crash, or 0."""
+        return max((each.position for each in self.records if each.intervention == Crash(server)), default=0)
 
     def find_wipes(self, server: ServerId, first: int = 0) -> list[int]:
         """Return the positions after `first` at which a server lost its disk."""

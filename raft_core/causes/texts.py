@@ -88,7 +88,7 @@ class Answers(Texts):
     split = Text("{rivals} all stand in term {term}, and each server has only one vote.")
     own_vote = Text("{server} stood in term {term} too, and had voted for itself.")
     votes_missing = Text("Not enough votes have reached {server} yet.")
-    votes_missed = Text("Not enough votes reached {server} in time.")
+    too_few_votes_in_time = Text("Not enough votes reached {server} in time.")
     rival_won = Text("{leader} won that term with the votes of {servers}, and each server has only one vote.")
     votes_were_split = Text("{rivals} all stood in term {term}, and each server has only one vote.")
     log_was_too_old = Text("{server}'s log was behind those of too many voters, and they had to refuse it.")
@@ -142,7 +142,7 @@ class Answers(Texts):
     commit_unknown_to_leader = Text(
         "{earlier} had committed it, but {leader} did not know, and found out by committing an entry of its own term."
     )
-    sent_again = Text("{client} had got no answer for index {index}, and sent the same request again.")
+    sent_again = Text("{client} had no confirmation of index {index}, and sent the same request again.")
     enough_copies = Text("{leader} committed it when it learned that enough servers had stored it.")
     committed_with_later = Text("{leader} committed the later entry {index}, and with it all entries before it.")
     committed_before = Text("It was committed before {leader} was elected.")
@@ -245,6 +245,7 @@ class Alternatives(Texts):
     happens_later = Text("Without that action, this does not happen then, but only at {time}: {event}")
     does_not_happen = Text("Without that action, this has not happened by {time}: {event}")
     still_arises = Text("Without that action, the question still arises at {time}, and has this answer: {says}")
+    cannot_tell = Text("The run is too long to tell whether this question arises without that action: {question}")
     does_not_arise = Text("Without that action, this question does not arise at {time}: {question}")
     committed = Text("Without that action, {entry} is committed by {time}. It is on {servers}.")
     uncommitted = Text("Without that action, {entry} is not committed by {time}. It is on {servers}.")

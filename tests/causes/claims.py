@@ -1,4 +1,4 @@
-"""What each kind of moment claims, as assertions about the recorded worlds. A kind that is missing here fails."""
+"""Checks that compare each kind of moment with the recorded run. A kind without a check fails the test."""
 
 import re
 

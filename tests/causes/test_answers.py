@@ -191,7 +191,7 @@ def test_a_request_is_explained_as_of_the_latest_position(script, question, says
     assert [moment.directive for moment in answer.moments if moment.directive] == actions
 
 
-def test_each_deleted_write_has_its_question_and_a_retried_one_is_told_from_its_twin():
+def test_each_deleted_write_has_a_question_and_the_answer_mentions_a_retry():
     session = play(f"{LED}; isolate S1; client c1 put x 1 to=S1; client c2 put x 2; run 3s; heal; run 1s")
     first, second = ask_why(session, session.main, Subject(last_position_of(session, EntriesTruncated)))[:2]
     assert (first.question, second.question) == ("Why did S1 delete x = 1?", "Why did S1 delete x = 2?")

@@ -148,7 +148,7 @@ def test_the_projector_and_the_class_follow_the_presenters_question_and_moment(n
         expect(hall.lab.get_by_role("button", name="What if I had not?")).to_have_count(0)
 
 
-def test_what_if_repeats_the_run_without_the_action_and_compares_the_two(page, server):
+def test_a_run_is_repeated_without_an_action_and_compared_with_the_original(page, server):
     lab, why, _ = ask_why(page, server, "discarded.raft")
     why.get_by_role("button", name="What if I had not?").first.click()
     expect(lab.notices).to_contain_text("Without that action, this has not happened by")

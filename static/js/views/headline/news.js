@@ -93,7 +93,7 @@ function describe({ step, drag, followsFailure }, event, run) {
   if (event.kind === "SettingChanged" && [...run.questions?.values() ?? []].some(({ repair }) => repair?.test)) {
     return t("The repair is in force.");
   }
-  // These only move a count. A refusal would hide it, and is told only if the run has stopped there.
+  // These events only change a count. A refusal would replace that count, so it is shown only when paused at its step.
   if (["VoteCounted", "MatchAdvanced", "ReadRegistered"].includes(event.kind)) return null;
   if (event.kind === "VoteRefused" && (run.playing || run.position !== step.position)) return null;
   const [state, previous] = [step.position, step.position - 1].map((position) => run.stateAt?.(position) ?? null);

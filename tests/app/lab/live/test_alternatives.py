@@ -82,6 +82,16 @@ async def test_a_run_is_repeated_without_an_action(make_settings, script, questi
 
 
 @story
+async def test_a_search_that_gives_up_does_not_claim_that_the_question_is_gone(make_settings, monkeypatch):
+    room, viewer, _ = await open_room(make_settings, "crash S1; crash S2; run 1s")
+    asked, actions = await find_answer(room, viewer, "S3 not won", "S3")
+    # The original answer is cached, so only the search in the new branch reaches this limit.
+    monkeypatch.setattr("raft_core.causes.history.MAX_LOOKUPS", 2)
+    reply = await ask(room, viewer, type="what_if", **asked, action=actions["crash S2"])
+    assert "too long to tell" in reply["says"]
+
+
+@story
 async def test_a_drag_of_two_servers_is_left_out_as_a_whole(make_settings):
     room, viewer, _ = await open_room(make_settings, "isolate S3; partition S1 | S2 S3; run 400ms")
     asked, actions = await find_answer(room, viewer, "start an election")

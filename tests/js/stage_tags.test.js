@@ -80,19 +80,19 @@ Deno.test("a beginner does not see a replaced leader's old votes when another en
 Deno.test("the meter counts the copies that the leader knows of, and goes when everyone has heard of the commit", () => {
   const waiting = led([2, 1, 1, 1]);
   waiting.servers.S3.log = logOf(2);
-  assert.equal(countAt(waiting), "S1 has heard from 2 of 5, needs 3");
+  assert.equal(countAt(waiting), "S1 counts 2 of 5 copies, needs 3");
   const committed = led([2, 2, 1, 1], { commit_index: 2 });
-  assert.equal(countAt(committed), "S1 has heard from 3 of 5: a majority");
+  assert.equal(countAt(committed), "S1 counts 3 of 5 copies: a majority");
   for (const server of Object.values(committed.servers)) server.commit_index = 2;
   assert.equal(countAt(committed), "");
-  assert.equal(countAt(committed, { targets: ["majority"] }), "S1 has heard from 3 of 5: a majority");
+  assert.equal(countAt(committed, { targets: ["majority"] }), "S1 counts 3 of 5 copies: a majority");
 });
 
 Deno.test("an entry of an older term passes the mark and says why it does not count, unless that is the question", () => {
   const state = led([2, 2, 1, 1], { log: logOf(1, 2), blocked_entries: 1 });
   const warnings = tagOf("S1", vm, state).lines.flatMap((line) => line.look === "fault" ? line.wordings[0] : []);
   assert.deepEqual([countAt(state), ...warnings], ["", "old term: not counted yet"]);
-  assert.equal(countAt(state, { awaitsAnswer: true }), "S1 has heard from 3 of 5");
+  assert.equal(countAt(state, { awaitsAnswer: true }), "S1 counts 3 of 5 copies");
   assert.equal(countAt(state, { awaitsAnswer: true, held: true }), "");
 });
 
@@ -102,13 +102,13 @@ Deno.test("a student who has answered sees no count until the lecture's vote is 
       awaitsAnswer: vote !== null,
       inClass: /** @type {ViewModel["inClass"]} */ ({ vote }),
     });
-  assert.deepEqual([{ question: "copies" }, null].map(countDuring), ["", "S1 has heard from 2 of 5, needs 3"]);
+  assert.deepEqual([{ question: "copies" }, null].map(countDuring), ["", "S1 counts 2 of 5 copies, needs 3"]);
 });
 
-Deno.test("even the shortest count of an entry says that it is what the leader has heard", () => {
+Deno.test("even the shortest count of an entry says that it is the leader's count", () => {
   for (const state of [led([2, 1, 1, 1]), led([2, 2, 1, 1], { commit_index: 2 })]) {
     const count = tagOf("S1", vm, state).lines.find(({ look }) => look === "count");
-    assert.ok(count && "wordings" in count && count.wordings.every((wording) => wording.includes("heard")));
+    assert.ok(count && "wordings" in count && count.wordings.every((wording) => wording.includes("counts")));
   }
 });
 

@@ -54,7 +54,7 @@ def test_candidate_has_its_own_vote_at_once_and_a_refusal_is_named(page, server)
 def test_a_write_and_a_read_can_be_followed_in_the_picture_alone(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "client c1 put x 2\nrun 150ms\n")
     leader, words = lab.stage.locator('[data-server="S1"] .tag'), lab.stage.locator(".msg .words")
-    expect(leader).to_contain_text("S1 has heard from 1 of 5")
+    expect(leader).to_contain_text("S1 counts 1 of 5 copies")
     expect(leader.locator('.strip-cell[data-look="stored"]')).to_have_text("x=2")
     assert sorted(words.all_text_contents()) == ["Store x=2", "x=2", "x=2", "x=2"]
 
@@ -67,6 +67,13 @@ def test_a_write_and_a_read_can_be_followed_in_the_picture_alone(page, server):
         expect(leader).to_contain_text(re.compile(count.replace(" confirm", "( confirm)?")))
         expect(leader.locator(".meter")).to_have_attribute("data-kind", "read")
         expect(lab.stage.locator(".loss")).to_have_text([re.compile(r"\d+ .*lost")] if faults else [])
+
+
+def test_the_tally_of_a_read_goes_when_its_client_has_given_up(page, server):
+    script = WRITTEN + "partition S1 S2 | S3 S4 S5\nclient c1 get x read=index\nrun 60s\n"
+    leader = Lab(page).enter(server.url, script).stage.locator('[data-server="S1"] .tag')
+    expect(leader).to_contain_text("Leader")
+    expect(leader.locator('.meter[data-kind="read"]')).to_have_count(0)
 
 
 def test_servers_that_disagree_about_the_membership_get_a_named_majority_each(page, server):

@@ -57,7 +57,7 @@ def test_a_new_sandbox_is_mostly_stage_with_few_controls_and_all_logs(
 def test_the_headline_tells_what_mattered_and_why_explains_it(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, TWO_LEADERS)
     expect(lab.headline).to_have_text("S2 won the election of term 2. S1 has not heard of it.")
-    expect(lab.stage.locator('[data-server="S1"] .count')).to_have_text("S1 has heard from 1 of 5")
+    expect(lab.stage.locator('[data-server="S1"] .count')).to_have_text("S1 counts 1 of 5 copies")
     page.get_by_role("button", name="Why?", exact=True).click()
     why = lab.inspector.get_by_role("tabpanel", name="Why")
     expect(why.get_by_role("heading", name="Why does S2 lead?")).to_be_visible()

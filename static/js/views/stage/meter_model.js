@@ -95,14 +95,16 @@ function decidedTally(id, followers, vm, state) {
 }
 
 /**
- * Return whether a server shows only local reads, to which the tally of an abandoned read would seem to belong.
+ * Return whether the tally of a leader's waiting read belongs in the picture. A leader keeps a read long after its
+ * client has given up, and the tally would then seem to belong to another request.
  * @param {string} id
  * @param {ViewModel} vm
  * @param {State} state
  */
-function isAfterLocalRead(id, vm, state) {
-  const clients = clientsOnShow(vm, state).filter(({ server }) => server === id);
-  return clients.length > 0 && clients.every((client) => state.clients[client.id].operation?.read === "local");
+function showsRead(id, vm, state) {
+  const reads = clientsOnShow(vm, state).filter(({ server }) => server === id)
+    .map((client) => state.clients[client.id].operation?.read);
+  return reads.length > 0 ? reads.some((read) => read && read !== "local") : pointsAtMeter(id, vm);
 }
 
 /**
@@ -114,13 +116,13 @@ function leaderTally(id, vm, state) {
   const leader = state.servers[id];
   const followers = reachOf(state, id).filter((other) => other in leader.progress && other !== id)
     .map((other) => state.servers[other]).filter(({ up, paused }) => up && !paused);
-  const read = confirming(state, id);
+  const read = showsRead(id, vm, state) ? confirming(state, id) : null;
   const isAboutVotes = vm.figure && pointsAtMeter(id, vm) && vm.subjects?.[0] === "votes";
   if (isAboutVotes) return electionResult(id, state);
   if (!read && hasJustWon(leader, followers)) return election(state, id);
   // Many questions ask what a leader waits for, or whom it counts.
   if (isAsking(vm)) return null;
-  if (read) return isAfterLocalRead(id, vm, state) ? null : read;
+  if (read) return read;
   if (lastIndex(leader) <= leader.commit_index) return decidedTally(id, followers, vm, state);
   // A beginner sees only that every entry is committed, and not that a new leader has yet to learn it.
   const isBeginner = vm.shown && !vm.shown.has("tools");
@@ -172,9 +174,9 @@ function bareCounts({ kind, asker: id, circles: [{ yes, stands }] }) {
   const values = { id, yes, voters: stands.size };
   if (kind === "index") {
     return [
-      t("{id} has heard from {yes} of {voters}", values),
-      t("heard from {yes} of {voters}", values),
-      t("heard {yes}/{voters}", values),
+      t("{id} counts {yes} of {voters} copies", values),
+      t("counts {yes} of {voters} copies", values),
+      t("counts {yes}/{voters}", values),
     ];
   }
   const long = {
@@ -205,5 +207,5 @@ export function countWordings(tally, isBare) {
       : t("{count}: enough", { count });
   if (tally.kind !== "index") return [...counts.map(verdict), counts[1]];
   // The meter's mark shows what is needed, so the server's name is worth more than that.
-  return [verdict(counts[0]), ...tally.decided && isMajority(circle) ? [t("heard from a majority")] : [], ...counts];
+  return [verdict(counts[0]), ...tally.decided && isMajority(circle) ? [t("counts a majority")] : [], ...counts];
 }

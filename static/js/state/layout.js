@@ -97,7 +97,7 @@ export function layoutOf(uiState, state) {
   const { needs, opened, closed } = uiState;
   const views = needs?.views.map((view) => state && isEmpty(view, state) ? "stage" : view) ?? SANDBOX;
   // The cluster would take the charts' room, and show a fault that the audience has to find.
-  if (needs?.hasDashboard && (uiState.projector || uiState.recorded)) {
+  if (needs?.dashboard && (uiState.projector || uiState.recorded)) {
     const folded = PANELS.filter((panel) => panel !== "inspector" && !opened.includes(panel));
     return {
       optional: PANELS.filter((panel) => panel !== "inspector"),

@@ -234,6 +234,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     full: uiState.full && !uiState.projector,
     stepping: uiState.stepping,
     lessonStep: uiState.needs?.step,
+    dashboard: uiState.needs?.dashboard,
     targets: cause ? cause.focus : uiState.needs?.targets,
     subjects: uiState.needs?.subjects,
     pinned: uiState.pinned,

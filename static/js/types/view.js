@@ -61,11 +61,23 @@
  */
 
 /**
- * @typedef {{step: string, views: string[], targets: string[], awaitsAnswer?: boolean, hasTurns?: boolean,
- *   pick?: string|null, gestures?: Gesture[]|null, viewpoint?: string|null, subjects?: Subject[],
- *   hasDashboard?: boolean, figure?: import("./frames.js").StepFigure|null}} Needs a lesson
- *   step's views and targets, and whether its question is still unanswered. `pick` is its question, while the picture
- *   can show the class's picks
+ * What a picture shows of the run.
+ * @typedef {object} StepPicture
+ * @property {string} step
+ * @property {string[]} views the most important one first
+ * @property {string[]} [evidence] the views that notes point at, or in which an answer is picked. They get room first
+ * @property {string[]} targets
+ * @property {Subject[]} [subjects]
+ * @property {string|null} [viewpoint]
+ * @property {StepDashboard} [dashboard]
+ * @property {import("./frames.js").StepFigure|null} [figure] the branch and position, with the focus and the notes
+ */
+
+/**
+ * What a lesson step needs from the lab. `awaitsAnswer` says that its question is still unanswered. `pick` is that
+ * question, while the picture can show the class's picks.
+ * @typedef {StepPicture & {awaitsAnswer?: boolean, hasTurns?: boolean, pick?: string|null,
+ *   gestures?: Gesture[]|null}} Needs
  */
 
 /**
@@ -135,6 +147,7 @@
  * @property {import("./frames.js").StepFigure|null} [figure] the figure that the picture shows
  * @property {import("./frames.js").StepFigure|null} [cause] that figure, if it is a moment of the answer in the Why tab
  * @property {string} [lessonStep] the ID of the lesson step on screen
+ * @property {StepDashboard} [dashboard] that step's charts
  * @property {readonly string[]} [targets] the things that the lesson points at
  * @property {Subject[]} [subjects] the subjects of the lesson step
  * @property {Subject[]} [pinned] the subjects that the user has pinned

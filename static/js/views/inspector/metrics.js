@@ -9,7 +9,6 @@ import { measuredCharts, SCALE } from "../dashboard/charts.js";
 import { Dashboard } from "../dashboard/dashboard.js";
 import { annotate } from "../dashboard/figure.js";
 import { countUpTo, createFold } from "../fold.js";
-import { scenarioOf } from "../lesson/scenario.js";
 import { describeAction, emptyHistory, markersOf, spanOf, takeStep, visibleRange } from "./metric_history.js";
 
 /**
@@ -48,10 +47,6 @@ function healthyTimes({ cluster, server }) {
   const times = { latency: cluster.commit_p50_ms, disk: server.fsync_ms, network: server.round_trip_ms };
   return Object.fromEntries(Object.entries(times).flatMap(([chart, ms]) => ms === null ? [] : [[chart, ms * SCALE]]));
 }
-
-/** @param {ViewModel} vm */
-const dashboardOf = ({ lesson, lessonStep }) =>
-  scenarioOf(lesson)?.steps.find(({ id }) => id === lessonStep)?.dashboard;
 
 /**
  * @param {ViewModel} vm
@@ -94,7 +89,9 @@ export class MetricsTab {
   update(vm) {
     const before = this.#vm;
     this.#vm = vm;
-    this.#furthest = before?.branch === vm.branch ? Math.max(this.#furthest, vm.position) : vm.position;
+    // The picture of a lesson's step has nothing of later steps in it.
+    const isContinued = before?.branch === vm.branch && before.lessonStep === vm.lessonStep && !vm.figure;
+    this.#furthest = isContinued ? Math.max(this.#furthest, vm.position) : vm.position;
     const now = performance.now();
     if (vm.playing && now - this.#drawn_ms < REFRESH_MS && vm.state?.settings.load === before?.state?.settings.load) {
       return;
@@ -109,7 +106,7 @@ export class MetricsTab {
    * @param {ViewModel} vm
    */
   #show(vm) {
-    const setup = dashboardOf(vm);
+    const setup = vm.dashboard;
     setData(document.body, "hidesFaults", setup?.hides.length ? "" : null);
     if (setup?.samples) {
       const { samples, charts } = setup;
@@ -154,7 +151,7 @@ export class MetricsTab {
    * @param {number} time_us
    */
   #seek(time_us) {
-    if (!this.#vm || dashboardOf(this.#vm)?.samples) return;
+    if (!this.#vm || this.#vm.dashboard?.samples) return;
     const { taken } = this.#fold.sync(this.#vm.branch, this.#vm.steps);
     const { position } = taken[countUpTo(taken, time_us, ({ sample }) => sample.time_us) - 1];
     this.#send({ type: "seek", position, evidence: true });

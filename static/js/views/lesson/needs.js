@@ -4,14 +4,13 @@ import { isProjecting } from "../../page/projector.js";
 import { onPhone } from "../../page/shell.js";
 import { panelOf } from "../../state/layout.js";
 import { isVoting } from "../../state/view_model.js";
-import { pointedAt } from "../figure/targets.js";
+import { pictureOf } from "../figure/step_picture.js";
 import { serversNamedIn } from "../pointing.js";
+import { WHY } from "./links.js";
 import { ifLeft, verdictMoment } from "./moments.js";
 import { gesturesFor } from "./moves.js";
 
 /** @import { StepStatus } from "./status.js" */
-
-import { WHY } from "./links.js";
 
 /**
  * Return the parts of the lab that the steps so far have introduced, or null for all parts. Parts stay when going back.
@@ -50,48 +49,34 @@ function keptViews({ scenario, step, at }) {
 }
 
 /**
- * Return the view that a phone must show for a figure, because its notes point there.
- * @param {import("../../types/frames.js").StepFigure} figure
- * @param {string[]} views
- */
-function mainView({ notes }, views) {
-  const targets = notes.flatMap((note) => note.targets);
-  const named = targets.map((target) => target.split(".")[0]).find((name) => views.includes(name));
-  return named ?? (targets.some((target) => /^(S\d+($|[.>-])|c\d|majority)/.test(target)) && "stage");
-}
-
-/**
  * @param {StepStatus} status
  * @param {import("./step_text.js").StepText} text
  */
 export function needsOf(status, text) {
   const { vm, step, question, ending } = status;
   const figure = ending?.isShown ? ending.figure : null;
-  // The sheet of rules is part of the lesson panel.
-  const listed = [...step.views.filter((view) => view !== "sheet"), ...keptViews(status)];
-  const named = onPhone() && needsStageFirst(status) ? ["stage", ...listed] : listed;
-  const picks = question?.picks && (question.picks === "entries" ? "logs" : "stage");
-  const first = figure ? onPhone() && mainView(figure, listed) : picks;
-  const views = first ? [first, ...named] : named;
+  const picture = pictureOf(step, figure, question?.picks);
+  const first = !onPhone()
+    ? []
+    : picture.evidence?.length
+    ? picture.evidence
+    : needsStageFirst(status)
+    ? ["stage"]
+    : [];
+  const views = [...new Set([...first, ...picture.views, ...keptViews(status)])];
   const isOpen = question?.state === "open" || (isVoting(vm) && vm.inClass?.vote?.question === step.question);
   return {
-    step: step.id,
+    ...picture,
     // On a phone, the logs and the whole timeline together would leave only a few lines for the text.
-    views: views.includes("logs") && onPhone() ? views.filter((view) => view !== "timeline") : views,
-    figure,
-    targets: figure
-      ? pointedAt(figure)
-      : step.targets.length > 0
-      ? step.targets
-      : serversNamedIn(textBeingRead(status, text)),
+    views: views.includes("logs") && onPhone() && !first.includes("timeline")
+      ? views.filter((view) => view !== "timeline")
+      : views,
+    targets: figure || picture.targets.length > 0 ? picture.targets : serversNamedIn(textBeingRead(status, text)),
     // The harm that a repair must prevent gives nothing away.
     awaitsAnswer: !vm.recorded && !question?.repair && (question ? isOpen : step.question !== null),
     pick: question?.picks && !ifLeft(verdictMoment(question, vm), vm) ? question.id : null,
     hasTurns: status.hasTurns,
     gestures: status.moves ? gesturesFor(status.moves) : step.moves?.length ? [] : step.gestures,
-    subjects: figure ? step.figure?.subjects : step.subjects,
-    viewpoint: step.viewpoint,
-    hasDashboard: Boolean(step.dashboard),
   };
 }
 

@@ -1,0 +1,46 @@
+// The description of a lesson step's picture. The lab, the projector, the phone and the pages with figures all draw it.
+
+import { isSubject } from "../stage/subjects.js";
+import { pointedAt } from "./targets.js";
+
+/**
+ * @import { StepFigure } from "../../types/frames.js"
+ * @import { StepPicture } from "../../types/view.js"
+ * @import { LessonStep } from "../lesson/scenario.js"
+ */
+
+/**
+ * Return the view that draws a target.
+ * @param {string} target
+ */
+function viewOf(target) {
+  if (/:|\.commit$|removed$|^(band|commit|progress)$/.test(target)) return "logs";
+  if (/^c\d+$/.test(target)) return "clients";
+  if (target === "leadership") return "timeline";
+  return /^(S\d|leader|majority|losses)/.test(target) ? "stage" : target.split(".")[0];
+}
+
+/**
+ * Describe the picture of a step: its figure, or else the cluster while the step is read or its question is open.
+ * @param {LessonStep} step
+ * @param {StepFigure|null} figure
+ * @param {"servers"|"entries"|null} [picks] what the step's question lets the learner pick in the picture
+ * @returns {StepPicture}
+ */
+export function pictureOf(step, figure, picks = null) {
+  // The sheet of rules is part of the lesson's text.
+  const listed = step.views.filter((view) => view !== "sheet");
+  const picked = picks && !figure ? [picks === "entries" ? "logs" : "stage"] : [];
+  const noted = figure?.notes.flatMap(({ targets }) => targets.map(viewOf)) ?? [];
+  const evidence = [...new Set([...picked, ...noted])];
+  return {
+    step: step.id,
+    views: [...new Set([...picked, ...listed, ...evidence])],
+    evidence,
+    targets: figure ? pointedAt(figure) : step.targets,
+    subjects: (figure ? step.figure?.subjects : step.subjects)?.filter(isSubject),
+    viewpoint: step.viewpoint,
+    dashboard: step.dashboard,
+    figure,
+  };
+}

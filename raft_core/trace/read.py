@@ -12,7 +12,16 @@ from raft_core.phrase import Text, Texts
 from raft_core.script import Scenario, ScriptError, Settle, parse, parse_directive
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.timeline import Recorded
-from raft_core.trace.record import TRACE_FORMAT, TRACE_VERSION, Answered, Declined, Header, Line
+from raft_core.trace.record import (
+    NOTHING_SKIPPED,
+    TRACE_FORMAT,
+    TRACE_VERSION,
+    Answered,
+    Declined,
+    Header,
+    Line,
+    Skipped,
+)
 
 MAX_TRACE_BYTES: Final = 100 * 1024 * 1024
 _REVISION: Final = re.compile(r"[0-9a-f]{0,64}")
@@ -92,6 +101,7 @@ class Trace:
     events: tuple[Line, ...]
     end: Line
     declined: tuple[Declined, ...] = ()
+    skipped: Skipped = NOTHING_SKIPPED
 
 
 def read_trace(text: str) -> Trace:
@@ -133,6 +143,7 @@ def read_trace(text: str) -> Trace:
         tuple(line for _, line in body if line["type"] == "event"),
         body[-1][1],
         _declined(*body[-1]),
+        _skipped(*body[-1]),
     )
 
 
@@ -243,6 +254,16 @@ def _declined(number: int, end: Line) -> tuple[Declined, ...]:
         _action(number, fields["directive"])
         found.append(Declined(**{key: fields[key] for key in ("position", "time_us", "directive", "rule", "who")}))
     return tuple(found)
+
+
+def _skipped(number: int, end: Line) -> Skipped:
+    """Read the skipped goals and questions from the end line."""
+    match end.get("skipped", NOTHING_SKIPPED.document()):
+        case {"goals": list(goals), "questions": list(questions)} if all(
+            type(each) is str for each in goals + questions
+        ):
+            return Skipped(frozenset(goals), frozenset(questions))
+    raise TraceError(number, TraceProblems.invalid_field(kind="end", field="skipped"))
 
 
 def _action(number: int, directive: str) -> Intervention | Settle:

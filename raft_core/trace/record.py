@@ -73,12 +73,34 @@ class Declined:
 
 
 @dataclass(slots=True, frozen=True)
+class Skipped:
+    """The IDs of the goals and questions in lesson steps that the lab played for the learner. They earn no points."""
+
+    goals: frozenset[str] = frozenset()
+    questions: frozenset[str] = frozenset()
+
+    def __bool__(self) -> bool:
+        return bool(self.goals or self.questions)
+
+    def __or__(self, other: "Skipped") -> "Skipped":
+        return Skipped(self.goals | other.goals, self.questions | other.questions)
+
+    def document(self) -> dict[str, list[str]]:
+        """Serialize the IDs."""
+        return {"goals": sorted(self.goals), "questions": sorted(self.questions)}
+
+
+NOTHING_SKIPPED: Final = Skipped()
+
+
+@dataclass(slots=True, frozen=True)
 class Extras:
-    """A lesson's additions to a trace: answers, goals with their positions, and relevant refusals."""
+    """A lesson's additions to a trace: answers, goals with their positions, relevant refusals, and what was skipped."""
 
     answers: tuple[Answered, ...] = ()
     goals: dict[str, int] = field(default_factory=dict)
     declined: tuple[Declined, ...] = ()
+    skipped: Skipped = NOTHING_SKIPPED
 
 
 def write_trace(
@@ -187,7 +209,7 @@ def event_lines(step: Step) -> list[Line]:
 
 
 def end_line(position: int, time_us: int, digest: str, findings: list[Finding], extras: Extras) -> Line:
-    """Return the last line of a trace. It has `refused` only if there were refusals; readers may ignore that field."""
+    """Return the last line of a trace. It has `refused` and `skipped` only if they are not empty."""
     refused = {"refused": [asdict(declined) for declined in extras.declined]} if extras.declined else {}
     return {
         "type": "end",
@@ -197,6 +219,7 @@ def end_line(position: int, time_us: int, digest: str, findings: list[Finding], 
         "findings": [finding_document(finding) for finding in findings],
         "goals": extras.goals,
         **refused,
+        **({"skipped": extras.skipped.document()} if extras.skipped else {}),
     }
 
 

@@ -46,6 +46,10 @@ class Learner:
         self.rewound = None
         await ask(self.room, self.viewer, type="restart_step", request=1, step=step)
 
+    async def open_step(self, step):
+        self.rewound = None
+        return await ask(self.room, self.viewer, type="open_step", request=1, step=self.guide.scenario.steps[step].id)
+
     async def answer_if_asked(self):
         """Answer the open question."""
         while (held := self.progress.held) is not None:

@@ -31,7 +31,7 @@ EXPECT: Final = """async ([wanted, timeout]) => {
   }
   const control = () => all("button").find((each) => isDrawn(each) && plain(each.textContent) === wanted.control);
   function* problems() {
-    const step = one(".steps[role=img]");
+    const step = one(".steps[role=group]");
     if (!isDrawn(step) || step.ariaLabel !== wanted.step) return yield `the panel is at "${step?.ariaLabel}"`;
     if (one("[aria-busy]")) yield "a request is pending";
     const box = one(".predict[role=group][aria-labelledby=question]");
@@ -42,7 +42,7 @@ EXPECT: Final = """async ([wanted, timeout]) => {
     const feedback = one(".predict > .feedback");
     if (wanted.verdict && isDrawn(feedback)) yield* inView("the feedback", feedback);
     if (wanted.figure) {
-      const notes = [...document.querySelectorAll(".figure-note, .dash-notes p")];
+      const notes = [...document.querySelectorAll(".figure-note")];
       if (!notes.some(isDrawn)) yield "the figure has no note";
       for (const note of notes) if (note.hasAttribute("data-lost")) yield `"${note.textContent}" points at nothing`;
     }

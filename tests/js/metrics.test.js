@@ -82,9 +82,9 @@ Deno.test("a figure's note stands at its first place in a chart, and its other p
   assert.deepEqual(annotate(figure, samplesOf([3, 9, 1, 4])), {
     focus: ["leader", "disk", "lag", "commits"],
     notes: [
-      { chart: "disk", server: "S1", time_us: 1, says: "Here." },
-      { chart: "lag", server: undefined, time_us: 2 },
-      { chart: "commits", server: "S1", time_us: 2e6 },
+      { chart: "disk", server: "S1", time_us: 1, says: "Here.", target: "disk.S1.peak" },
+      { chart: "lag", server: undefined, time_us: 2, target: "lag.dip" },
+      { chart: "commits", server: "S1", time_us: 2e6, target: "commits.S1.2s" },
     ],
   });
 });

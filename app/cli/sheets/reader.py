@@ -18,7 +18,7 @@ NEXT_INPUT: Final = """() => {
   if (has(".predict.open .predict-f")) return "answer";
   if (has("button.act.next")) return "action";
   if (has(":is(.btn.resume:not([hidden]), .tested.chosen .primary)")) return "resume";
-  if (has(".btn.next.ready")) return has(".steps i.c:last-child") ? "end" : "next";
+  if (has(".btn.next.ready")) return has(".steps > .c:last-child") ? "end" : "next";
   if (has(":is(.move-count:not([hidden]), .moves)") &&
     has(":is(.hints, .lesson-nav) > .hintb:not([hidden])")) return "hint";
   return null;

@@ -68,6 +68,28 @@ class RestartStep(BrowserFrame):
     step: int = Field(ge=0, le=1_000)
 
 
+class OpenStep(BrowserFrame):
+    """Like `restart_step`, but for any step of the lesson, by its ID. The steps that it skips earn no points."""
+
+    type: Literal["open_step"]
+    request: Request
+    step: str = Field(min_length=1, max_length=200)
+
+
+class SkipQuestion(BrowserFrame):
+    """Let the run pass the open question. Unlike after an `answer` without a choice, it can be answered later."""
+
+    type: Literal["skip_question"]
+    request: Request
+    question: str = Field(min_length=1, max_length=200)
+
+
+class Finish(BrowserFrame):
+    """Play the rest of the running lesson action at once."""
+
+    type: Literal["finish"]
+
+
 class Play(BrowserFrame):
     """Run simulated time at the live edge of the active branch. If `starts` is false, only change the speed.
 
@@ -234,6 +256,9 @@ AnyBrowserFrame: TypeAlias = (
     Intervene
     | Act
     | RestartStep
+    | OpenStep
+    | SkipQuestion
+    | Finish
     | Play
     | Pause
     | StepOn

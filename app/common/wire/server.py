@@ -374,7 +374,8 @@ class Alternative(ServerFrame):
 class Goal(Document):
     """A goal of the lesson and its progress. A step needs only its `required` goals.
 
-    `late` explains why the branch can no longer reach it, as of `missed_at_position`.
+    `late` explains why the branch can no longer reach it, as of `missed_at_position`. If it `is_skipped`, the lab has
+    met it for the learner.
     """
 
     id: str
@@ -388,6 +389,7 @@ class Goal(Document):
     late: str | None = None
     missed_at_position: int | None = None
     missed_at_us: int | None = None
+    is_skipped: bool = OPTIONAL
 
 
 class FigureNote(Document):
@@ -407,12 +409,27 @@ class StepFigure(Document):
     notes: list[FigureNote]
 
 
+class StepOpening(Document):
+    """The latest step that was opened or restarted. `number` counts these openings."""
+
+    number: int
+    step: int
+
+
+class LatestBranch(Document):
+    """The branch on which the lesson goes on, and the first step whose figure is still to come there."""
+
+    branch: str
+    step: int
+
+
 class Goals(ServerFrame):
     """All goals of the scenario, sent when one changes. `step` is the current one, or the number of steps at the end.
 
     `points` are for met goals and right answers, out of `possible_points`. `began` lists the position at which each
     step of the lesson has begun on the branch. `unexpected` has the latest interventions on the branch that the lesson
-    did not ask for. `figures` has those that the branch has reached, and those of the detours that it has left.
+    did not ask for. `figures` has those that the branch has reached, or the learner's own on other branches. `skipped`
+    has the IDs of the steps that are left to play. `latest` is set while another branch is the active one.
     """
 
     type: Literal["goals"] = "goals"
@@ -424,6 +441,9 @@ class Goals(ServerFrame):
     began: list[int] = []
     unexpected: list[str] = []
     figures: list[StepFigure] = []
+    skipped: list[str] = OPTIONAL
+    opening: StepOpening = OPTIONAL
+    latest: LatestBranch = OPTIONAL
 
 
 class Option(Document):
@@ -564,6 +584,7 @@ class Question(ServerFrame):
     `branch` is the branch of a design, or the one on which an open question waits while the run continues elsewhere.
     The run decided the question at `position` on the branch `decided_on`. It is `disturbed` if the learner has changed
     what it assumes. The lab then asks them to restart the step, because the active branch may give no verdict.
+    If it `is_skipped`, the active branch has gone on without the learner's answer.
 
     A verdict describes the run at `position`. If a line of an action decided it, the action's other lines follow at the
     same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is
@@ -595,6 +616,7 @@ class Question(ServerFrame):
     stopped_at: int | None = None
     because: str = OPTIONAL
     disturbed: bool = False
+    is_skipped: bool = OPTIONAL
     repair: RepairStatus = OPTIONAL
     details: dict[str, Any] = OPTIONAL
 

@@ -21,9 +21,7 @@ def activate(room: Room, branch: Branch, because: str | None = None) -> None:
 
 def fork(room: Room, branch: Branch, position: int, says: Text | None = Parts.forked) -> Branch:
     """Fork a branch at a position, activate the fork and notify the viewers. The caller must hold the write lock."""
-    limit = room.settings.max_branches
-    if len(room.broadcast.streams) - len(room.broadcast.replacements) >= limit:
-        raise RequestError("branches_limit", Errors.branches_limit(limit), legal=Legal.most_branches(limit))
+    check_branches(room)
     new_branch = _create(room, branch, position)
     because = (
         room.words(says(name=new_branch.name, seconds=f"{new_branch.now_us / 1_000_000:.1f}"))
@@ -32,6 +30,13 @@ def fork(room: Room, branch: Branch, position: int, says: Text | None = Parts.fo
     )
     _activate(room, new_branch, because)
     return new_branch
+
+
+def check_branches(room: Room) -> None:
+    """Raise RequestError if the room may have no more branches."""
+    limit = room.settings.max_branches
+    if len(room.broadcast.streams) - len(room.broadcast.replacements) >= limit:
+        raise RequestError("branches_limit", Errors.branches_limit(limit), legal=Legal.most_branches(limit))
 
 
 def can_replace(room: Room, branch: Branch, position: int) -> bool:

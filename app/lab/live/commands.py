@@ -14,9 +14,11 @@ from app.common.wire.browser import (
     Diagnose,
     Explain,
     FindBreak,
+    Finish,
     Fork,
     Intervene,
     NextInteresting,
+    OpenStep,
     Pause,
     Play,
     RenameBranch,
@@ -24,6 +26,7 @@ from app.common.wire.browser import (
     Resume,
     Seek,
     SelectBranch,
+    SkipQuestion,
     StepOn,
     WhatIf,
 )
@@ -34,12 +37,21 @@ from app.lab.live.alternatives import find_answers, play_without
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
-from app.lab.live.lesson_actions import act_of, end_of_test, line_now, moment_of, play_turn, schedule_lab_moves
+from app.lab.live.lesson_actions import (
+    act_of,
+    end_of_test,
+    finish_action,
+    line_now,
+    moment_of,
+    play_turn,
+    schedule_lab_moves,
+)
 from app.lab.live.questions import check_question, submit_answer
 from app.lab.live.read_only import check_writable
 from app.lab.live.refusal_texts import refused_frame
 from app.lab.live.room import Room
-from app.lab.live.step_restart import Restarts, restart_step
+from app.lab.live.skipping import skip_question
+from app.lab.live.step_opening import Openings, find_step, open_step
 from app.lab.live.viewer import Viewer
 from app.lab.saving.notes import NAMED
 from app.learning.explain.causes import answer_document, subject_of
@@ -62,6 +74,8 @@ Asking: TypeAlias = (
     Intervene
     | Act
     | RestartStep
+    | OpenStep
+    | SkipQuestion
     | StepOn
     | NextInteresting
     | Fork
@@ -95,6 +109,8 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
             cancel_search(room)
         case Play():
             play(room, frame)
+        case Finish():
+            await finish_action(room)
         case Pause():
             room.clock.pause()
             room.rest()
@@ -118,8 +134,10 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
             return reply
         case Act():
             return await act(room, viewer, frame)
-        case RestartStep():
-            return await restart(room, frame)
+        case RestartStep() | OpenStep():
+            return await go_to_step(room, viewer, frame)
+        case SkipQuestion():
+            return await skip(room, frame)
         case StepOn():
             return await advance_steps(room, frame.request, frame.count)
         case NextInteresting():
@@ -249,14 +267,28 @@ async def _let_lab_move(room: Room, viewer: Viewer, branch: Branch, position: in
         await schedule_lab_moves(room, line.removeprefix(EXAMPLE), EXAMPLE.strip() if is_example else WHO)
 
 
-async def restart(room: Room, frame: RestartStep) -> ServerFrame:
-    """Restart a step of the lesson on a new branch."""
-    if room.guide is None:
-        raise RequestError("no_lesson", Restarts.no_lesson(), where="step")
+async def go_to_step(room: Room, viewer: Viewer, frame: RestartStep | OpenStep) -> ServerFrame:
+    """Open a step of the lesson on a new branch. A restart goes no further than the learner has come."""
+    guide = room.guide
+    if guide is None:
+        raise RequestError("no_lesson", Openings.no_lesson(), where="step")
+    step = find_step(guide, frame.step) if isinstance(frame, OpenStep) else min(frame.step, guide.farthest_step)
+    _check_rate(room, viewer)
     room.check_steps()
     room.clock.pause()
     async with room.writing():
-        await restart_step(room, room.guide, frame.step)
+        await open_step(room, guide, step, may_skip=isinstance(frame, OpenStep))
+        return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
+
+
+async def skip(room: Room, frame: SkipQuestion) -> ServerFrame:
+    """Let the run go on without an answer to the open question. That is not possible for a design."""
+    async with room.writing():
+        held = room.guide.held(room.branch) if room.guide is not None else None
+        if held is None or held.id != frame.question or held.is_per_branch:
+            raise RequestError("bad_answer", Errors.question_not_open(), where="question")
+        await skip_question(room, held)
+        room.clock.go_on()
         return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
 
 

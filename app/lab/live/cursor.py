@@ -98,11 +98,15 @@ class Cursor:
         known = self._left_at.get(branch.id)
         if known is not None:
             self._move_to(stream, known)
-        elif is_first or branch.parent is None:
+        elif is_first or branch.parent is None or self._has_missed(branch.parent.id, branch.fork_position):
             self._join(stream)
         else:
             self._backlog.append(self._broadcast.keyframe(branch, branch.fork_position))
             self._move_to(stream, 0)
+
+    def _has_missed(self, branch: str, position: int) -> bool:
+        """Return whether the viewer lacks a branch's steps before a position. Opening a lesson step can fork twice."""
+        return self._left_at.get(branch, 0) < self._broadcast.stream(branch).index_after(position)
 
     def _join(self, stream: Stream) -> None:
         """Queue a keyframe about `WINDOW` steps back, followed by the frames since then."""

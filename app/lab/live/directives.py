@@ -22,7 +22,7 @@ SETTLE_SLICE: Final = 32
 WHO: Final = "learner"
 
 
-async def run_directive(room: Room, branch: Branch, action: Action) -> None:
+async def run_directive(room: Room, branch: Branch, action: Action, who: str = WHO) -> None:
     """Run one directive on the active branch. The caller must hold the write lock.
 
     A refused directive changes nothing.
@@ -30,15 +30,15 @@ async def run_directive(room: Room, branch: Branch, action: Action) -> None:
     session = room.session
     match action:
         case Intervention():
-            await room.log.act(branch, DID, directive=action.directive, who=WHO)
-            done = session.intervene(branch, action, WHO)
+            await room.log.act(branch, DID, directive=action.directive, who=who)
+            done = session.intervene(branch, action, who)
             if isinstance(done, Step):
                 room.take(done)
             if room.clock.playing:
                 # The durable note determines this step, and the clock logs its digest within a second.
                 room.log.needs_no_mark(branch)
         case Settle(count=count):
-            await room.log.act(branch, DID, directive=action.directive, who=WHO)
+            await room.log.act(branch, DID, directive=action.directive, who=who)
             await _settle(room, branch, count)
         case StepDirective(count=count):
             await count_steps(room, count)

@@ -10,6 +10,7 @@ from app.common.languages import ENGLISH, Words
 from app.common.wire.server import Decided, Goal, Goals, RepairTest, StepFigure
 from app.common.wire.server import Question as QuestionFrame
 from app.lab.live.repair_tests import RepairTests, annotated, survived_attacks, verdict_document
+from app.lab.live.visited_steps import VisitedSteps
 from app.learning.explain.evidence import evidence, refusal_evidence
 from app.learning.lessons import AnswerRefused, Answers, Changes, Lesson, Progress, Question, Scenario
 from app.learning.lessons.answers import Answer, deciding_condition
@@ -18,7 +19,6 @@ from app.learning.lessons.designing import WHO, Plan, plan_of, rest_of
 from app.learning.lessons.document import (
     asked_questions,
     feedback,
-    figures_document,
     goals_document,
     lesson_document,
     question_document,
@@ -47,6 +47,7 @@ class Guide:
         self._words = words
         self.repairs: Final = RepairTests(scenario, session, words)
         self._progress = {session.main.id: Progress(scenario, Answers())}
+        self.visited: Final = VisitedSteps(scenario, self._progress, session.main.id)
         # The explanation of the step that decided each question. Designs have one per branch.
         self._decided: dict[tuple[str, str], Decided] = {}
         # The branch whose run decided each question.
@@ -81,6 +82,7 @@ class Guide:
         view = View(world, session.checks(branch), refused_by)
         step = session.timeline.step(branch, world.position)
         changes = progress.observe(view, world.position, world.time_us, step, who if refused else None)
+        self.visited.observe(branch.id, changes)
         for question in changes.questions:
             answer = progress.answer_to(question.id)
             if answer is not None:
@@ -129,6 +131,7 @@ class Guide:
         """Initialize a new branch with its parent's progress at the fork position."""
         if branch.parent is not None:
             self._progress[branch.id] = self._progress[branch.parent.id].fork(branch.fork_position)
+            self.visited.fork(branch.id)
             known = self._declined[branch.parent.id]
             self._declined[branch.id] = tuple(each for each in known if each.position <= branch.fork_position)
             answered = self._answered_at[branch.parent.id]
@@ -192,7 +195,7 @@ class Guide:
     def answer(self, branch: Branch, question: str, choice: str | None, answered_s: int | None = None) -> Question:
         """Record an answer given at the Unix time `answered_s`. Raises RequestError if the answer is invalid."""
         try:
-            answered = self._progress[branch.id].answer(question, choice).question
+            answered = self.visited.answer(branch.id, question, choice).question
         except AnswerRefused as error:
             raise _not_taken(error) from None
         self._note_answer(answered)
@@ -290,18 +293,17 @@ class Guide:
             began=progress.began,
             unexpected=[record.directive for record in self._unexpected(branch)[-MAX_UNEXPECTED:]],
             figures=self._figures(branch),
+            **self.visited.frame_fields(branch.id),
         )
 
     def _figures(self, branch: Branch) -> list[StepFigure]:
-        """Return the figures of a branch, and those of the detours that it has left by going back."""
-        progress = self._progress[branch.id]
-        figures = {each["step"]: each for each in figures_document(progress, branch.id)}
-        # Until the step after a detour is complete, the learner may be taking the detour again.
-        left = {step.id for step in self.scenario.steps[: max(0, progress.step - 1)] if step.is_detour} - figures.keys()
-        for identity, other in self._progress.items() if left else ():
-            figures |= {each["step"]: each for each in figures_document(other, identity) if each["step"] in left}
-        tests = {self.scenario.steps[each.step].id: self._test(branch, each) for each in self.scenario.repairs.values()}
-        return [annotated(StepFigure.model_validate(each), tests.get(step)) for step, each in figures.items()]
+        """Return the figures to show while a branch is active. That of a repair has the notes of its test."""
+        branches, figures = self._session.timeline.branches, []
+        for at, (owner, document) in self.visited.figures(branch.id).items():
+            question = self.scenario.steps[at].question
+            test = self._test(branches[owner], question) if question is not None and question.rewinds else None
+            figures.append(annotated(StepFigure.model_validate(document), test))
+        return figures
 
     def stops_for_verdict(self, branch: Branch, question: Question) -> bool:
         """Return whether a decided question is shown at once. Otherwise its verdict waits for the step's figure."""
@@ -346,7 +348,8 @@ class Guide:
 
     def answers(self, branch: Branch) -> dict[str, tuple[str | None, bool | None]]:
         """Return each answer's choice and whether it was correct, by question ID."""
-        return {answer.question.id: (answer.choice, answer.correct) for answer in self._progress[branch.id].given}
+        given = self._progress[branch.id].given
+        return {answer.question.id: (answer.choice, answer.correct) for answer in given if not answer.is_skipped}
 
     def enter(self, branch: Branch) -> list[Question]:
         """Switch to a branch, and return the questions whose state may differ there.
@@ -372,11 +375,12 @@ class Guide:
                 self._answered_s.get(answer.question.id),
             )
             for answer in progress.given
-            if answer.position <= branch.last_position or progress.asked(answer.question.id) is not None
+            if progress.asked(answer.question.id) is not None
+            or (answer.position <= branch.last_position and answer.question.step < progress.step)
         ]
         marks = {goal.id: progress.mark(goal.id).met_at for goal in self.scenario.goals}
         goals = {goal: position for goal, position in marks.items() if position is not None}
-        return Extras(tuple(answers), goals, self._declined[branch.id])
+        return Extras(tuple(answers), goals, self._declined[branch.id], progress.skipped)
 
     def _given_at(self, branch: Branch, answer: Answer) -> int | None:
         """Return the position at which an answer became known on this branch, if that is after the question."""

@@ -23,6 +23,8 @@ from raft_core.sim.timeline import Branch
 
 CONDITION_TIMEOUT_US: Final = 20_000_000
 """The timeout for an action's condition, scaled by the lesson step's pace. The built-in lessons need at most 12 s."""
+FINISH_SLICE_US: Final = 200_000
+"""The simulated time that `finish_action` plays before other rooms get their turn."""
 _UNTIL_IDLE: Final = read_act("play until idle")
 
 
@@ -93,6 +95,15 @@ def play_turn(room: Room) -> None:
         room.clock.play_until(Moment(time_us=branch.now_us + step.turn_us))
     elif step.moves or guide.running_test(branch) is not None:
         room.clock.play_until(moment_of(room, _UNTIL_IDLE))
+
+
+async def finish_action(room: Room) -> None:
+    """Play up to the next stop at once, if the playback has a stopping point."""
+    clock = room.clock
+    while clock.playing and clock.moment is not None and not room.is_busy and not room.is_over:
+        clock.fast_forward(room.branch.now_us + FINISH_SLICE_US)
+        room.announce()
+        await room.give_way()
 
 
 def end_of_test(room: Room) -> Moment | None:

@@ -34,15 +34,19 @@ class Entry:
 
 
 def entries_of_private_room(room: Room, fork: Fork | None) -> list[Entry]:
-    """Return the branch with the most points, followed by each branch that adds a goal."""
+    """Return the branch with the most points, followed by each branch that adds a goal or a skipped question."""
     guide, entries = room.guide, list[Entry]()
     if guide is None:
         # The room's lesson cannot be found. Its run is still listed, so that the grades can explain that.
         return [Entry(room.branch, Extras())]
     points = {each: own_points(guide, each, fork) for each in room.session.timeline.branches.values()}
     known: set[str] = set()
+    skipped = {question for each in points for question in guide.progress(each).skipped.questions}
     for branch in sorted(points, key=lambda each: (points[each], each is room.branch), reverse=True):
         goals = own_goals(guide, branch, fork) - guide.progress(branch).skipped_goals
+        # Only a branch that asks a question can grade its answer.
+        answered = skipped & guide.answers(branch).keys()
+        goals |= {f"question {each}" for each in answered if guide.progress(branch).asked(each)}
         if not entries or goals - known:
             known |= goals
             given = given_until(branch, fork) if fork is not None else None
@@ -63,7 +67,7 @@ def own_goals(guide: Guide, branch: Branch, fork: Fork | None) -> set[str]:
     """Return the IDs of the goals that were met after the presenter's part of a branch."""
     until = given_until(branch, fork) if fork is not None else -1
     marks = {goal.id: guide.progress(branch).mark(goal.id) for goal in guide.scenario.goals}
-    return {goal for goal, mark in marks.items() if mark.met and not mark.is_given(until)}
+    return {goal for goal, mark in marks.items() if mark.is_earned(until)}
 
 
 def tested_rules(room: Room) -> Iterator[tuple[str, str]]:
@@ -71,7 +75,7 @@ def tested_rules(room: Room) -> Iterator[tuple[str, str]]:
     if room.guide is not None and room.guide.scenario.is_round:
         for branch in room.session.timeline.branches.values():
             for answer in room.guide.progress(branch).given:
-                if answer.question.rewinds and answer.choice:
+                if answer.question.rewinds and answer.choice and not answer.is_skipped:
                     yield answer.question.id, rule_of(answer.choice)
 
 

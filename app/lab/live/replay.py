@@ -11,6 +11,7 @@ from app.common.errors import RequestError
 from app.common.texts import Errors, Legal, Locations
 from app.common.wire.server import Replay
 from app.lab.live.room import Room
+from app.lab.live.skipping import begin_skipping, end_skipping
 from app.learning.judging.matching import best_version
 from app.learning.lessons import Scenario
 from app.learning.lessons.marks import LEARNER
@@ -49,9 +50,13 @@ async def replay(room: Room, trace: Trace, verification: Verification) -> None:
     """Replay a trace in a room, stopping before the first position at which verification failed."""
     end = verification.position - 1 if verification.position is not None else trace.end["position"]
     async with room.writing():
+        if trace.skipped:
+            begin_skipping(room, trace.skipped)
         # The verification result already reports the error.
         with contextlib.suppress(ReplayError):
             await _replay_steps(room, trace, end)
+        if trace.skipped:
+            end_skipping(room, None)
         if verification.position is not None:
             # The trace's end time belongs to steps that were not replayed.
             room.branch.now_us = room.session.world(room.branch).time_us

@@ -443,7 +443,7 @@ class Room:
 
     def tell_question(self, question: Question) -> None:
         """Send the state of a question to all viewers and to the owner."""
-        if self.guide is not None:
+        if self.guide is not None and not self.guide.visited.is_chosen_by_lab(self.branch.id, question):
             frame = self.guide.question(self.branch, question)
             self.broadcast.post(frame, f"question {question.id}", for_newcomers=True)
             if self.owner is not None:

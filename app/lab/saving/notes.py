@@ -24,11 +24,13 @@ REACHED: Final = "reached"
 FORKED: Final = "forked"
 BRANCH_SELECTED: Final = "turned"
 NAMED: Final = "named"
+SKIPPING: Final = "skipping"
+SKIPPED: Final = "skipped"
 DESIGNS: Final = "designs"
 RESTORED: Final = "woken"
 PACKED: Final = "packed"
 
-AT_THE_EDGE: Final = {DID, REFUSED, ANSWERED, PLANNED, REACHED}
+AT_THE_EDGE: Final = {DID, REFUSED, ANSWERED, PLANNED, REACHED, SKIPPING}
 """The kinds of notes that record the active branch's position and time."""
 
 Data = dict[str, Any]

@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import Final
 
 from app.learning.lessons.designing import WHO as LESSON
+from app.learning.lessons.marks import LAB
 from raft_core.sim.world import World
 from raft_core.trace.read import Trace
 
@@ -25,7 +26,7 @@ class TimedActionCounter:
         own = [
             record
             for record in trace.records
-            if record.who != LESSON and (given_until is None or record.position > given_until)
+            if record.who not in (LESSON, LAB) and (given_until is None or record.position > given_until)
         ]
         # All students who leave a class start at the moment at which the presenter paused it.
         self._times = {record.position: record.time_us for record in (own if given_until is None else own[1:])}

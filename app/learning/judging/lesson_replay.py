@@ -56,6 +56,7 @@ class LessonReplay:
 
     def __init__(self, scenario: Scenario, trace: Trace, detailed: bool = False) -> None:
         self.progress: Final = Progress(scenario, Answers())
+        self.progress.skip(trace.skipped)
         # Predicates occur in many fields of goals and questions. A match in a text only costs time.
         self.needs_metrics: Final = _METRIC.search(repr(scenario.steps)) is not None
         self.given: Final = {answer.question: answer for answer in trace.answers}

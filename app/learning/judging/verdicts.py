@@ -47,6 +47,9 @@ def _goal(
         mark.lost_at,
         mark.is_given(last_given),
     )
+    if mark.is_skipped:
+        says = "The step was skipped."
+        return GoalResult(goal.id, goal.title, result.worth, False, goal.required, says=says)
     if goal.id in replay.progress.skipped_goals:
         return replace(result, position=None, time_us=None, says="Met in the attack before this run.")
     if mark.met and any(each.first_step <= goal.step < each.step for each in scenario.repairs.values()):
@@ -69,6 +72,9 @@ def _answer(
     worth = rubric.question_points(scenario.id, question.id, question.points)
     asked, answer = replay.progress.asked(question.id), _answer_in(replay, question.id)
     values = asked.values if asked is not None else {}
+    if answer is not None and answer.is_skipped:
+        # The learner has not seen the outcome, so an answer in another run still counts.
+        return AnswerResult(question.id, readable(question.prompt, values), worth, 0, "skipped", aim=question.aim)
     state = _state(question, answer, replay, header) if asked is not None else "not_asked"
     earned = worth if state == "right" else min(worth, rubric.kept_when_wrong) if state == "wrong" else 0
     came_true = answer.came_true if answer is not None else None

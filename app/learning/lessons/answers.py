@@ -28,6 +28,7 @@ class Answer:
 
     `position` is where the question was asked. `given_at` may be later, since a learner can act before answering.
     `came_true` is the outcome, determined at `decided_at`. `told` has the placeholder values for the feedback.
+    If it `is_skipped`, the lab has passed the question on one branch, and the learner can still answer it on another.
     """
 
     question: Question
@@ -38,6 +39,12 @@ class Answer:
     decided_us: int | None = None
     told: Mapping[str, str] = field(default_factory=dict)
     given_at: int | None = None
+    is_skipped: bool = False
+
+    @property
+    def is_passed(self) -> bool:
+        """Whether the run has gone past the question without any choice, by the learner or by the lab."""
+        return self.is_skipped and self.choice is None
 
     @property
     def correct(self) -> bool | None:

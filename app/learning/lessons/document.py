@@ -167,6 +167,7 @@ def _goal(goal: Goal, progress: Progress) -> dict[str, Any]:
         "late": goal.late if mark.missed_at is not None and not mark.met else None,
         "missed_at_position": mark.missed_at,
         "missed_at_us": mark.missed_at_us,
+        **({"is_skipped": True} if mark.is_skipped else {}),
     }
 
 
@@ -212,6 +213,7 @@ def question_document(question: Question, progress: Progress) -> dict[str, Any]:
         "position": answer.decided_at if answer is not None else None,
         "again": question.is_per_branch and answer is not None and progress.asked(question.id) is not None,
         **question.frame_fields(choice),
+        **({"is_skipped": True} if answer is not None and answer.is_skipped else {}),
     }
 
 

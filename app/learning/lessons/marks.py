@@ -16,6 +16,8 @@ Values = Mapping[str, str]
 LEARNER: Final = "learner"
 PRESENTER: Final = "presenter"
 """Who asked for a refused action: the learner, or the presenter whose run the learner has continued or followed."""
+LAB: Final = "lab"
+"""The author of the interventions in a step that the learner has skipped."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -25,6 +27,7 @@ class GoalMark:
     `values` has its remembered values, or is None until the goal is active. `holding` counts the parts that are true.
     `missed_since` is the (position, time) at which it became unreachable while waiting for the preceding goal.
     `is_own_refusal` is true if the learner met it with a refused action, which does not advance the position.
+    `is_skipped` is true if the lab met it in a step that the learner has skipped.
     """
 
     values: Values | None = None
@@ -36,6 +39,7 @@ class GoalMark:
     missed_at_us: int | None = None
     missed_since: tuple[int, int] | None = None
     is_own_refusal: bool = False
+    is_skipped: bool = False
 
     def is_given(self, until: int) -> bool:
         """Return whether the goal was met in somebody else's part of the run, which ends at the position `until`."""
@@ -45,6 +49,10 @@ class GoalMark:
     def met(self) -> bool:
         """Whether the goal has been met."""
         return self.met_at is not None
+
+    def is_earned(self, given_until: int | None = None) -> bool:
+        """Return whether the learner met the goal. Up to the position `given_until`, the run is somebody else's."""
+        return self.met and not self.is_skipped and not self.is_given(-1 if given_until is None else given_until)
 
     @property
     def is_settled(self) -> bool:
@@ -74,8 +82,9 @@ class Changes:
 
 @dataclass(slots=True)
 class Marks:
-    """The state of a branch: its current step, remembered values, goals, asked questions and chosen designs.
+    """The state of a branch: its current step, remembered values, goals and asked questions.
 
+    `answers` has those that count on this branch only: its designs, and the questions that it has skipped.
     `disturbed` has the questions with a fixed answer that the branch has contradicted. `began_us` is the time at which
     the current step began. `figures` has those that were taken, by step, and `awaited` the completed steps whose
     figures are still to come.
@@ -85,12 +94,12 @@ class Marks:
     values: list[Values | None]
     goals: list[GoalMark]
     asked: dict[str, Asked]
-    designs: dict[str, Answer]
+    answers: dict[str, Answer]
     disturbed: frozenset[str] = frozenset()
     began_us: int = 0
     figures: Mapping[int, TakenFigure] = field(default_factory=dict)
     awaited: tuple[int, ...] = ()
 
     def copy(self) -> Marks:
-        asked, designs = dict(self.asked), dict(self.designs)
-        return replace(self, values=self.values[:], goals=self.goals[:], asked=asked, designs=designs)
+        asked, answers = dict(self.asked), dict(self.answers)
+        return replace(self, values=self.values[:], goals=self.goals[:], asked=asked, answers=answers)

@@ -11,6 +11,9 @@ before it began, so choosing one there skips that step.
 
 A run that contradicts a fixed answer gives no verdict, and reveals nothing. An answer that was already given stays, so
 that nobody can watch a disturbed run and then answer again. Another branch decides it.
+
+While the lab plays steps that the learner has skipped, their goals are met and their questions are decided as usual, so
+that the next step begins at the same moment. But they earn nothing, and other branches can still ask the questions.
 """
 
 from __future__ import annotations
@@ -29,6 +32,7 @@ from app.learning.lessons.model import Goal, Scenario
 from app.learning.lessons.questions.base import START, Question
 from raft_core.script import View
 from raft_core.sim.step import Step
+from raft_core.trace.record import NOTHING_SKIPPED, Skipped
 
 __all__ = ["Answer", "AnswerRefused", "Answers", "GoalMark", "Progress"]
 
@@ -58,6 +62,7 @@ class Progress:
         self._judge = Judge()
         self._position = 0
         self._is_own_refusal = False
+        self.skipping = NOTHING_SKIPPED
         self.is_over = False
 
     def copy(self) -> Progress:
@@ -75,6 +80,12 @@ class Progress:
         twin._history = self._history[:known]
         if known:
             twin._marks = self._history[known - 1][1]
+        # The current step's question is open again if it was passed at this very position.
+        for answer in list(twin._marks.answers.values()):
+            if answer.is_passed and answer.position == position and answer.question.step == twin._marks.step:
+                del twin._change().answers[answer.question.id]
+        if not twin._is_noted:
+            twin._note(position)
         twin._judge = self._judge
         twin._position = position
         twin.enter()
@@ -88,6 +99,40 @@ class Progress:
             if self.asked(question.id) and self.answer_to(question.id) is None
         ]
         self.answers.open = waiting[0] if waiting else None
+        for question in waiting:
+            self.answers.asked.setdefault(question.id, self._marks.asked[question.id])
+
+    def skip(self, skipping: Skipped) -> list[Question]:
+        """Skip these goals and questions from now on, and return the questions among them that were waiting.
+
+        A design is still asked, because the run depends on it.
+        """
+        self.skipping = skipping
+        asked = (self._questions[question] for question in self._marks.asked)
+        waiting = [question for question in asked if self._passes(question)]
+        for question in waiting:
+            self._pass(question)
+        if waiting:
+            self._note(self._position)
+            self.enter()
+        return waiting
+
+    def _passes(self, question: Question) -> bool:
+        is_open = self.answer_to(question.id) is None and not question.is_per_branch
+        return is_open and question.id in self.skipping.questions
+
+    def _pass(self, question: Question) -> None:
+        position = self._marks.asked[question.id].position
+        self._change().answers[question.id] = Answer(question, None, position, is_skipped=True)
+        self.answers.asked.pop(question.id, None)
+
+    def _choose_design(self, design: Question, choice: str | None, position: int) -> Answer:
+        is_skipped = choice is not None and design.id in self.skipping.questions
+        answer = Answer(design, choice, position, given_at=self._position, is_skipped=is_skipped)
+        self._change().answers[design.id] = answer
+        if is_skipped:
+            self.answers.asked.pop(design.id, None)
+        return answer
 
     # Following a run.
 
@@ -107,9 +152,11 @@ class Progress:
             self._ask(self._marks.step - 1, moment, changes)
         while self._marks.step < len(self.scenario.steps):
             self._follow(moment)
-            self._ask(self._marks.step, moment, changes)
-            if not self._is_done(self._marks.step):
+            # Like an answer, passing a question takes effect with the next observation.
+            if self._ask(self._marks.step, moment, changes) or not self._is_done(self._marks.step):
                 break
+            if not self.skipping:
+                self._earn_initial_goals(self._marks.step)
             self._change().step += 1
             self._change().began_us = time_us
             if self._marks.step < len(self.scenario.steps):
@@ -140,7 +187,7 @@ class Progress:
             return given
         self.answers.open = None
         self.is_over = False
-        answer = self._change().designs[question] = Answer(design, choice, asked.position, given_at=self._position)
+        answer = self._choose_design(design, choice, asked.position)
         self._note(asked.position)
         return answer
 
@@ -148,10 +195,11 @@ class Progress:
         """Skip the attack, which the learner has made on another branch, and ask and answer the repair here."""
         marks, position, time_us = self._change(), self._position, self._marks.began_us
         for goal in (goal for step in self.scenario.steps[marks.step : repair.step] for goal in step.goals):
-            marks.goals[self._index[goal.id]] = GoalMark({}, len(goal.parts), position, time_us)
+            is_skipped = goal.id in self.skipping.goals
+            marks.goals[self._index[goal.id]] = GoalMark({}, len(goal.parts), position, time_us, is_skipped=is_skipped)
         marks.step = repair.step
         marks.asked[repair.id] = self.answers.asked[repair.id] = Asked({}, position, time_us)
-        answer = marks.designs[repair.id] = Answer(repair, choice, position, given_at=position)
+        answer = self._choose_design(repair, choice, position)
         # The repair takes effect with the next step, so a fork from this position starts without it.
         self._note(position + 1)
         return answer
@@ -196,6 +244,13 @@ class Progress:
             for step in self.scenario.steps[first : repair.step]
             for goal in step.goals
         }
+
+    @property
+    def skipped(self) -> Skipped:
+        """The goals and questions that the lab has passed on this branch."""
+        goals = (goal for goal, at in self._index.items() if self._marks.goals[at].is_skipped)
+        questions = (question for question, answer in self._marks.answers.items() if answer.is_skipped)
+        return Skipped(frozenset(goals), frozenset(questions))
 
     @property
     def is_complete(self) -> bool:
@@ -246,7 +301,7 @@ class Progress:
 
     def answer_to(self, question: str) -> Answer | None:
         """Return the answer to a question, if any. For a design, return the choice made on this branch."""
-        return self._marks.designs.get(question) or self.answers.given.get(question)
+        return self._marks.answers.get(question) or self.answers.given.get(question)
 
     def as_if(self, question: str, choice: str | None) -> Answer | None:
         """Return the answer that a different choice would have produced, or None if that is unknown.
@@ -263,9 +318,9 @@ class Progress:
 
     @property
     def given(self) -> list[Answer]:
-        """Every answer, in the order of the questions."""
+        """Every answer, in the order of the questions. It includes the designs that the lab has chosen."""
         answers = (self.answer_to(question.id) for question in self.scenario.questions)
-        return [answer for answer in answers if answer is not None]
+        return [answer for answer in answers if answer is not None and not answer.is_passed]
 
     def showing(self, question: Question, moment: Moment) -> list[str]:
         """Return the answers to an asked question whose conditions hold at `moment`."""
@@ -278,8 +333,8 @@ class Progress:
     @property
     def points(self) -> int:
         """The points earned for met goals and correct answers."""
-        goals = sum(goal.points for goal in self.scenario.goals if self.mark(goal.id).met)
-        return goals + sum(answer.question.points for answer in self.given if answer.correct)
+        goals = sum(goal.points for goal in self.scenario.goals if self.mark(goal.id).is_earned())
+        return goals + sum(answer.question.points for answer in self.given if answer.correct and not answer.is_skipped)
 
     @property
     def possible_points(self) -> int:
@@ -376,8 +431,19 @@ class Progress:
 
     def _meet(self, goal: Goal, moment: Moment) -> None:
         at = self._index[goal.id]
-        met = replace(self._marks.goals[at], met_at=moment.position, met_at_us=moment.time_us)
-        self._change().goals[at] = replace(met, is_own_refusal=True) if self._is_own_refusal else met
+        self._change().goals[at] = replace(
+            self._marks.goals[at],
+            met_at=moment.position,
+            met_at_us=moment.time_us,
+            is_own_refusal=self._is_own_refusal,
+            is_skipped=goal.id in self.skipping.goals,
+        )
+
+    def _earn_initial_goals(self, step: int) -> None:
+        """Count the goals that were already met when the lab opened a step, which the learner has now completed."""
+        for at in (self._index[goal.id] for goal in self.scenario.steps[step].goals):
+            if self._marks.goals[at].is_skipped:
+                self._change().goals[at] = replace(self._marks.goals[at], is_skipped=False)
 
     def _is_done(self, step: int) -> bool:
         """Return whether the next step may begin."""
@@ -423,24 +489,28 @@ class Progress:
 
     # Questions.
 
-    def _ask(self, at: int, moment: Moment, changes: Changes) -> None:
-        """Ask a step's question if its trigger holds and no other question is open."""
+    def _ask(self, at: int, moment: Moment, changes: Changes) -> bool:
+        """Ask a step's question if its trigger holds and no other question is open. Return whether it is skipped."""
         question, outer = self.scenario.steps[at].question, self._marks.values[at]
         if question is None or question.id in self._marks.asked or self.answers.open is not None or outer is None:
-            return
+            return False
         if question.ask != START and not self._judge.holds(question.ask, outer, moment.view):
-            return
+            return False
         own = recall(question.remember, moment.view)
         if own is None:
-            return
+            return False
         asked = Asked({**outer, **own}, moment.position, moment.time_us, question.candidates(moment.view))
         self._change().asked[question.id] = asked
+        if self._passes(question):
+            self._pass(question)
+            return True
         answer = self.answer_to(question.id)
         if answer is None:
             self.answers.ask(question, asked)
             changes.questions.append(question)
         elif answer.came_true is None:
             changes.asked_again.append(question)
+        return False
 
     def _decide(self, moment: Moment, changes: Changes) -> None:
         """Decide the questions asked on this branch. One that is still open when decided counts as skipped."""
@@ -462,14 +532,15 @@ class Progress:
                 continue
             if question.is_fixed and not question.is_expected(answer.choice if answer else None, came_true):
                 self._change().disturbed |= {question_id}
-                changes.disturbed.append(question)
+                changes.disturbed += [] if answer is not None and answer.is_passed else [question]
                 continue
             answer = answer if answer is not None else self.answers.close(question, None)
             self._settle(self._judged(answer, asked, came_true, moment))
-            changes.questions.append(question)
+            if not answer.is_passed:
+                changes.questions.append(question)
 
     def _settle(self, answer: Answer) -> None:
-        known = self._change().designs if answer.question.is_per_branch else self.answers.given
+        known = self._change().answers if answer.question.is_per_branch or answer.is_skipped else self.answers.given
         known[answer.question.id] = answer
 
     def _judged(self, answer: Answer, asked: Asked, came_true: str, moment: Moment) -> Answer:

@@ -156,7 +156,9 @@ def _followed(job: Job, room: Room, guide: Guide) -> list[Entry]:
     entries = []
     for branch, answers in ballots.items():
         declined = tuple(replace(each, who=PRESENTER) for each in guide.declined(branch))
-        extras = Extras((*_skips(guide, branch, answers), *answers), declined=declined)
+        skipped = guide.progress(branch).skipped
+        skipped = replace(skipped, questions=skipped.questions - {answer.question for answer in answers})
+        extras = Extras((*_skips(guide, branch, answers), *answers), declined=declined, skipped=skipped)
         entries.append(Entry(branch, extras, branch.last_position))
     return entries
 

@@ -13,6 +13,7 @@ from app.common.errors import RequestError
 from app.common.languages import Words
 from app.lab.live.guide import Guide
 from app.lab.live.room import Room
+from app.lab.live.skipping import begin_skipping, end_skipping
 from app.learning.lessons.marks import PRESENTER
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Declined
@@ -39,11 +40,14 @@ async def fork_room(source: Room, branch: Branch, position: int | None, answers:
         records = [record for record in session.timeline.recorded(branch) if record.position <= end]
         designs = _designs(source.guide, branch)
         declined = deque(source.guide.declined(branch) if source.guide is not None else ())
+        skipped = source.guide.progress(branch).skipped if source.guide is not None else None
     lesson = (source.guide.lesson, source.guide.scenario) if source.guide is not None else None
     scenario = session.timeline.scenario
     room = Room(scenario, source.settings, source.metrics, source.title, lesson, source.workers, words)
     async with room.writing():
         choices, began = {**_without_repairs(room.guide, answers), **designs}, monotonic()
+        if skipped:
+            begin_skipping(room, skipped)
         _replay_lesson(room, declined, choices)
         for step in replay(room.session, room.branch, records, end, time_us):
             room.take(step)
@@ -51,6 +55,8 @@ async def fork_room(source: Room, branch: Branch, position: int | None, answers:
             if monotonic() - began > SLICE_S:
                 await asyncio.sleep(0)
                 began = monotonic()
+        if skipped:
+            end_skipping(room, None)
         if room.guide is not None and source.guide is not None:
             room.guide.repairs.attacks = source.guide.repairs.attacks | room.guide.repairs.attacks
             room.guide.resume_planned_actions(room.branch)
@@ -69,9 +75,7 @@ def _designs(guide: Guide | None, branch: Branch) -> dict[str, str | None]:
     if guide is None:
         return {}
     return {
-        question: choice
-        for question, (choice, _) in guide.answers(branch).items()
-        if guide.scenario.question(question).is_per_branch
+        answer.question.id: answer.choice for answer in guide.progress(branch).given if answer.question.is_per_branch
     }
 
 

@@ -174,6 +174,9 @@ class ClassSession(LiveClass, Lecture):
             return
         poll = self.state.round.polls.get(question.id)
         is_open = question.state == "open"
+        if is_open and poll is not None and poll.came_true is not None and _is_looking_back(room):
+            # The attack before a repair ends on a branch of its own, where the repair stays open.
+            return
         before = (poll.closed, poll.is_held, poll.came_true) if poll is not None else None
         if poll is None or (is_open and poll.closed and not poll.is_held):
             self.log.note(
@@ -291,3 +294,7 @@ class ClassSession(LiveClass, Lecture):
             results = {"verdicts": {choice or "": guide.as_if(room.branch, poll.id, choice) for choice in choices}}
             results["outdated"] = outdated_moments(room, poll, poll.all_votes)
         self.log.note("decided", question=poll.id, came_true=came_true, **results)
+
+
+def _is_looking_back(room: Room) -> bool:
+    return room.guide is not None and room.guide.visited.latest != room.branch.id

@@ -15,6 +15,8 @@ from app.learning.judging.lesson_replay import TooLongError
 from app.learning.judging.matching import best_replay, possible_versions
 from app.learning.judging.results import ClusterAction, Result, Signature, Status
 from app.learning.judging.verdicts import answers_of, claims_of, goals_of
+from app.learning.lessons.designing import WHO
+from app.learning.lessons.marks import LAB
 from app.teaching.grading.signature import SAYS, check_signature
 from app.teaching.grading.texts import Grades
 from raft_core.phrase import Phrases
@@ -159,8 +161,14 @@ def _header(file: str, trace: Trace, signature: Signature) -> Result:
         length_us=end["time_us"],
         digest=end["digest"],
         findings=len(end["findings"]),
-        acts=sum(1 for record in trace.records if header.given_until is None or record.position > header.given_until),
+        acts=_count_own_acts(trace),
     )
+
+
+def _count_own_acts(trace: Trace) -> int:
+    """Count the interventions that neither a presenter has made, nor the lab in a skipped step."""
+    others, given_until = (LAB, WHO) if trace.skipped else (LAB,), trace.header.given_until or 0
+    return sum(record.position > given_until and record.who not in others for record in trace.records)
 
 
 def _unreadable(file: str, content: bytes, reason: str) -> Result:

@@ -120,7 +120,7 @@ export function createProgressSaver(lab, seat) {
     if (frame.type === "welcome") begin(frame);
     if (!scenario) return;
     if (frame.type === "goals") lastGoals = frame;
-    if (frame.type === "question") keep(frame);
+    if (frame.type === "question" && !frame.is_skipped) keep(frame);
     if (lastGoals && (frame.type === "goals" || frame.type === "question")) note(lastGoals);
     if (frame.type === "accepted" || frame.type === "goals") timer ??= setTimeout(fetchRun, FETCH_AFTER_MS);
   };

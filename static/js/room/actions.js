@@ -9,7 +9,18 @@ import { openQuestion } from "../state/view_model.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
 import { openPanel, openTab, pinSubject, setFull, setOpened, showStep, toggleSide } from "./actions/layout.js";
-import { act, actByHand, answer, recall, showEnd, showExample, showMoment } from "./actions/lesson.js";
+import {
+  act,
+  actByHand,
+  answer,
+  hurry,
+  openStep,
+  recall,
+  showEnd,
+  showExample,
+  showLatest,
+  showMoment,
+} from "./actions/lesson.js";
 import {
   askAboutNewest,
   changeMotion,
@@ -44,6 +55,8 @@ const MOVES_PLAYHEAD = new Set([
   "seek",
   "seek_time",
   "live",
+  "latest",
+  "open_step",
   "read",
 ]);
 
@@ -70,6 +83,10 @@ export function createSend(lab) {
     act_by_hand: (wanted) => actByHand(lab, wanted),
     recall: ({ step, acts }) => recall(lab, step, acts),
     show_end: ({ step }) => showEnd(lab, step),
+    open_step: ({ step }) => openStep(lab, step),
+    skip_question: (frame) => hurry(lab, frame),
+    finish: (frame) => hurry(lab, frame),
+    latest: () => showLatest(lab),
     watch_again: ({ from, to }) => void playhead.showAgain("figure", from, to),
     show_example: ({ text }) => showExample(lab, text),
     show_cause: ({ figure }) => showCause(lab, figure),

@@ -117,7 +117,7 @@ function better(before, now) {
  * @returns {Taken}
  */
 export function mergeProgress(before, { all, ...now }) {
-  const met = all.filter((goal) => goal.met).map((goal) => goal.id);
+  const met = all.filter((goal) => goal.met && !goal.is_skipped).map((goal) => goal.id);
   const known = (before?.met ?? []).filter((id) => all.some((goal) => goal.id === id) && !met.includes(id));
   return {
     ...now,

@@ -3,7 +3,7 @@
 /** @import { ServerFrame } from "../types/frames.js" */
 /** @import { Lab } from "./lab.js" */
 
-import { isBeginner } from "./actions/lesson.js";
+import { forgetActsFrom, isBeginner } from "./actions/lesson.js";
 import { continueIntervention, reportFailure, UNDO } from "./actions/interventions.js";
 import { adoptPace } from "./actions/playback.js";
 import { sync } from "./actions/requests.js";
@@ -312,6 +312,7 @@ function error(lab, frame) {
   const where = frame.code === "bad_directive" ? frame.where : null;
   // While a question is open, `legal` lists types of frames.
   const legal = frame.code === "question_open" ? null : frame.legal;
+  if (frame.code === "unknown_step") return lab.notify({ says: frame.says, stays: true });
   reportFailure(lab, frame.request, { says: frame.says, rule: [where, legalWords(legal)].filter(Boolean).join(" ") });
 }
 
@@ -367,6 +368,9 @@ export function createReceive(lab) {
     },
     diagnosis: (frame) => void (uiState.diagnosis = { ...frame, drawn: frame.attempts.length - 1 }),
     goals: (frame) => {
+      const { opening, skipped, latest } = frame;
+      if (opening && uiState.judged && opening.number !== uiState.opening?.number) forgetActsFrom(lab, opening.step);
+      Object.assign(uiState, { opening, skipped, latest });
       uiState.goals = frame.goals;
       uiState.judged = frame.branch;
       uiState.began = frame.began ?? [];
@@ -380,6 +384,7 @@ export function createReceive(lab) {
       if (before && frame.branch && before !== frame.branch) forgetActs(lab, frame.branch);
       uiState.questions = new Map(uiState.questions).set(frame.id, frame);
       uiState.told = frame.id;
+      if (frame.is_skipped) uiState.questions = new Map([...uiState.questions].filter(([id]) => id !== frame.id));
     },
     // The socket keeps heartbeats to itself.
     heartbeat: () => {},

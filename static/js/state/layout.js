@@ -58,21 +58,23 @@ function defaultPanels({ shown, full, projector, recorded, view }, needed) {
 
 /**
  * Return the layout of a lesson step on a class's projector. Below the slide, only one view fits beside the cluster:
- * the one that the presenter has opened, or else the step's most important one.
+ * the one that the presenter has opened, or else the step's most important one. The evidence is shown in any case.
  * @param {readonly string[]} stepViews
+ * @param {readonly string[]} evidence
  * @param {readonly string[]} opened
  * @returns {Layout}
  */
-function slideLayout(stepViews, opened) {
+function slideLayout(stepViews, evidence, opened) {
   // The picture of majorities has to be tried by hand, so a room gets it only in a step that is about it.
-  const views = stepViews.filter((view, rank) => view !== "majorities" || rank === 0);
+  const views = [...evidence, ...stepViews.filter((view, rank) => view !== "majorities" || rank === 0)];
   const needed = views.map(panelOf);
   const beside = [...opened, ...needed].find((panel) => ["logs", "inspector", "picture"].includes(panel));
+  const open = [beside, "stage", needed.find((each) => each === "timeline"), ...evidence.map(panelOf)];
   return {
     optional: [],
-    folded: PANELS.filter((panel) => ![beside, "stage", needed.find((each) => each === "timeline")].includes(panel)),
+    folded: PANELS.filter((panel) => !open.includes(panel)),
     main: beside ?? "stage",
-    picture: beside === "picture" ? views[needed.indexOf(beside)] : null,
+    picture: open.includes("picture") ? views[needed.indexOf("picture")] : null,
     full: false,
   };
 }
@@ -108,7 +110,7 @@ export function layoutOf(uiState, state) {
     };
   }
   if (uiState.projector && uiState.inClass?.hasSlide && uiState.needs) {
-    return slideLayout(views, opened);
+    return slideLayout(views, needs?.evidence ?? [], opened);
   }
   const needed = views.map(panelOf);
   const open = defaultPanels(uiState, needed);

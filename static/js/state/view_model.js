@@ -62,6 +62,9 @@ import { speedAfter } from "./pacing.js";
  * @property {boolean} [isDiagnosing]
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {Goal[]} goals
+ * @property {ViewModel["skipped"]} [skipped]
+ * @property {ViewModel["opening"]} [opening]
+ * @property {ViewModel["latest"]} [latest]
  * @property {ReadonlyMap<string, Question>} questions the latest state of each question, by ID
  * @property {string|null} told the ID of the last question received
  * @property {import("../raft/picking.js").Pick} pick
@@ -235,6 +238,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     stepping: uiState.stepping,
     lessonStep: uiState.needs?.step,
     dashboard: uiState.needs?.dashboard,
+    evidence: uiState.needs?.evidence,
     targets: cause ? cause.focus : uiState.needs?.targets,
     subjects: uiState.needs?.subjects,
     pinned: uiState.pinned,
@@ -250,6 +254,9 @@ export function viewModel(store, playhead, uiState, at_ms) {
     viewpoint: state?.servers[uiState.viewpoint ?? ""] ? uiState.viewpoint : null,
     began: uiState.began,
     figures: uiState.figures,
+    skipped: uiState.skipped,
+    opening: uiState.opening,
+    latest: uiState.latest,
     figure,
     cause,
     unexpected: uiState.unexpected,

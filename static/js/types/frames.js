@@ -365,7 +365,8 @@
 /**
  * A goal of the lesson and its progress. A step needs only its `required` goals.
  *
- * `late` explains why the branch can no longer reach it, as of `missed_at_position`.
+ * `late` explains why the branch can no longer reach it, as of `missed_at_position`. If it `is_skipped`, the lab has
+ * met it for the learner.
  * @typedef {object} Goal
  * @property {string} id
  * @property {string} title
@@ -378,6 +379,7 @@
  * @property {string|null} [late]
  * @property {number|null} [missed_at_position]
  * @property {number|null} [missed_at_us]
+ * @property {boolean} [is_skipped]
  */
 
 /**
@@ -398,11 +400,26 @@
  */
 
 /**
+ * The latest step that was opened or restarted. `number` counts these openings.
+ * @typedef {object} StepOpening
+ * @property {number} number
+ * @property {number} step
+ */
+
+/**
+ * The branch on which the lesson goes on, and the first step whose figure is still to come there.
+ * @typedef {object} LatestBranch
+ * @property {string} branch
+ * @property {number} step
+ */
+
+/**
  * All goals of the scenario, sent when one changes. `step` is the current one, or the number of steps at the end.
  *
  * `points` are for met goals and right answers, out of `possible_points`. `began` lists the position at which each
  * step of the lesson has begun on the branch. `unexpected` has the latest interventions on the branch that the lesson
- * did not ask for. `figures` has those that the branch has reached, and those of the detours that it has left.
+ * did not ask for. `figures` has those that the branch has reached, or the learner's own on other branches. `skipped`
+ * has the IDs of the steps that are left to play. `latest` is set while another branch is the active one.
  * @typedef {object} Goals
  * @property {string} branch
  * @property {Goal[]} goals
@@ -412,6 +429,9 @@
  * @property {number[]} began
  * @property {string[]} unexpected
  * @property {StepFigure[]} figures
+ * @property {string[]} [skipped]
+ * @property {StepOpening} [opening]
+ * @property {LatestBranch} [latest]
  */
 
 /**
@@ -548,6 +568,7 @@
  * `branch` is the branch of a design, or the one on which an open question waits while the run continues elsewhere.
  * The run decided the question at `position` on the branch `decided_on`. It is `disturbed` if the learner has changed
  * what it assumes. The lab then asks them to restart the step, because the active branch may give no verdict.
+ * If it `is_skipped`, the active branch has gone on without the learner's answer.
  *
  * A verdict describes the run at `position`. If a line of an action decided it, the action's other lines follow at the
  * same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is
@@ -577,6 +598,7 @@
  * @property {number|null} stopped_at
  * @property {string} [because]
  * @property {boolean} disturbed
+ * @property {boolean} [is_skipped]
  * @property {RepairStatus} [repair]
  * @property {{[key: string]: unknown}} [details]
  * @property {boolean} [missed] the class continued before this member answered
@@ -652,6 +674,9 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null} |
  *   {type: "act", text: string, speed: number, branch: string, position: number|null, auto: boolean, pauses: boolean, began?: number} |
  *   {type: "restart_step", step: number} |
+ *   {type: "open_step", step: string} |
+ *   {type: "skip_question", question: string} |
+ *   {type: "finish"} |
  *   {type: "play", speed: number, starts: boolean, auto: boolean, pauses: boolean} |
  *   {type: "pause"} |
  *   {type: "step", count: number} |
@@ -672,7 +697,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  */
 
 /** The types of the frames that need a `request` number, which the reply repeats. */
-export const NUMBERED = new Set(["intervene", "act", "restart_step", "step", "next_interesting", "fork", "seek", "explain", "what_if", "diagnose", "answer", "find_break", "sync"]);
+export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "what_if", "diagnose", "answer", "find_break", "sync"]);
 
 /** The verbs of Raft script that disturb no lesson and need no undo. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);

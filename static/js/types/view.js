@@ -148,6 +148,10 @@
  * @property {import("./frames.js").StepFigure|null} [cause] that figure, if it is a moment of the answer in the Why tab
  * @property {string} [lessonStep] the ID of the lesson step on screen
  * @property {StepDashboard} [dashboard] that step's charts
+ * @property {string[]} [evidence] the views that its picture is about
+ * @property {string[]} [skipped] the IDs of the lesson steps that were skipped
+ * @property {import("./frames.js").StepOpening} [opening]
+ * @property {import("./frames.js").LatestBranch} [latest] set while an earlier figure is shown on another branch
  * @property {readonly string[]} [targets] the things that the lesson points at
  * @property {Subject[]} [subjects] the subjects of the lesson step
  * @property {Subject[]} [pinned] the subjects that the user has pinned
@@ -258,6 +262,7 @@
  *   {type: "full", on: boolean} | {type: "pin", subject: Subject, on: boolean} |
  *   {type: "directive", text: string, at?: Anchor, accepted?: (step: {branch: string, position: number}) => void,
  *   refused?: () => void} | {type: "act", text: string, step: string, id: string} | {type: "show_end", step: string} |
+ *   {type: "open_step", step: string} | {type: "skip_question", question: string} | {type: "finish"} | {type: "latest"} |
  *   {type: "show_example", text: string} |
  *   {type: "act_by_hand", rest: string, id: string, from: number} |
  *   {type: "recall", step: string, acts: {id: string, text: string, ticked?: boolean}[]} |

@@ -5,6 +5,7 @@
 import { html, mount } from "../page/html.js";
 import { scale } from "../page/projector.js";
 import { setData, showLayout } from "../page/shell.js";
+import { panelOf } from "../state/layout.js";
 import { t } from "../words/translate.js";
 
 const MIN_COLUMN_PX = 320;
@@ -63,11 +64,12 @@ function createSplitter(column) {
 export function createColumn(column) {
   column.querySelector(".insp")?.append(createSplitter(column));
   return {
-    update({ layout, lesson, recorded, failedTest, state, targets, subjects }) {
+    update({ layout, lesson, recorded, failedTest, state, targets, subjects, evidence }) {
       // Until the step is known, keep the layout that the page was served with.
       if (!layout || !state || (lesson && !targets && document.body.id !== "compact")) return;
       showLayout(layout);
       setData(document.body, "subjects", subjects?.join(" ") || null);
+      setData(document.body, "evidence", evidence?.map(panelOf).join(" ") || null);
       setData(document.body, "lesson", lesson || recorded || failedTest ? null : "none");
     },
   };

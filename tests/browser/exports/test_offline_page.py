@@ -347,7 +347,7 @@ def test_a_recorded_lesson_can_be_read_but_not_answered(
     while lesson.get_by_role("button", name="Next").is_visible():
         lesson.get_by_role("button", name="Next").click()
         turned += 1
-    assert turned == lesson.locator(".steps i").count() - 1 > 0
+    assert turned == lesson.locator(".steps > *").count() - 1 > 0
     expect(lesson.get_by_role("button", name="All lessons")).to_have_count(0)
 
 

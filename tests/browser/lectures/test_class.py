@@ -142,7 +142,7 @@ def test_a_class_survives_a_server_kill_and_is_graded(
 def expect_step(number: int, *persons: Person) -> None:
     """Wait until each person's page shows this lesson step."""
     for each in persons:
-        expect(each.lab.lesson.get_by_role("img", name=re.compile(f"^Step {number} of"))).to_be_visible()
+        expect(each.lab.lesson.get_by_role("group", name=re.compile(f"^Step {number} of"))).to_be_visible()
 
 
 def turn(person: Person, button: str) -> None:

@@ -40,7 +40,7 @@ def test_the_first_scenario_can_be_completed_with_its_buttons(page: Page, server
     lab = Lab(page)
     lab.ready()
     expect(lab.leaders()).to_be_attached()
-    assert read_on(lab) == page.locator("#lesson .steps i").count()
+    assert read_on(lab) == page.locator("#lesson .steps > *").count()
     expect(lab.time).to_be_visible()
     lab.lesson.get_by_role("button", name="Take the challenge").click()
     expect(page.locator(".problem")).to_have_attribute("data-state", "open")
@@ -51,7 +51,7 @@ def test_the_first_scenario_can_be_completed_with_its_buttons(page: Page, server
 
 def test_pressing_every_action_twice_still_completes_the_scenario(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
-    assert read_on(lab, twice=True) == page.locator("#lesson .steps i").count()
+    assert read_on(lab, twice=True) == page.locator("#lesson .steps > *").count()
     expect(lab.picker).to_contain_text("A")
 
 

@@ -32,11 +32,11 @@ def lock_in(lab: Lab) -> None:
 
 def expect_offline(lab: Lab, folder: Path, text: str) -> Locator:
     """Check that the room's offline page shows a text in the current step's question, and return its lesson panel."""
-    step = lab.lesson.locator(".steps i").evaluate_all("all => all.findIndex((one) => one.matches('.c'))")
+    step = lab.lesson.locator(".steps > *").evaluate_all("all => all.findIndex((one) => one.matches('.c'))")
     lesson = lab.open_offline_page(folder).lesson
     for at in range(step):
         lesson.get_by_role("button", name="Next").click()
-        expect(lesson.locator(".steps i").nth(at + 1)).to_contain_class("c")
+        expect(lesson.locator(".steps > *").nth(at + 1)).to_contain_class("c")
     expect(lesson.locator(".predict")).to_contain_text(text)
     return lesson
 

@@ -22,14 +22,15 @@ def test_the_charts_respond_to_the_action_and_notes_mark_the_evidence(page, serv
     lag = problem.picture.locator('[data-chart="lag"]')
     expect(problem.picture.locator(".dash-chart")).to_have_count(11)
     expect(lag.locator(".dash-ends span").first).to_have_text(faulty)
-    expect(problem.picture.locator(".dash-markers, .dash-notes p, .dash-settings")).to_have_count(0)
+    expect(problem.picture.locator(".dash-markers, .dash-ring, .figure-note, .dash-settings")).to_have_count(0)
     problem.picture.get_by_role("button", name="Settings").click()
     expect(problem.picture).to_contain_text("Election timeout: 1s to 2s")
 
     problem.fill(problem.part.solution)
     assert problem.check() == "correct"
     expect(lag.locator(".dash-ends")).to_have_text("all")
-    expect(lag.locator(".dash-notes")).to_have_text(f"{faulty} falls ever further behind.")
+    expect(lag.locator(".dash-ring[data-noted]")).to_be_visible()
+    expect(problem.picture.locator(".figure-note", has_text=f"{faulty} falls ever further behind.")).to_be_visible()
     expect(problem.picture.locator(".dash-markers li")).to_contain_text(["The fault begins", f"links of {faulty}"])
     page.set_viewport_size({"width": 390, "height": 844})
     assert not illegible(page)

@@ -3,7 +3,20 @@
 from __future__ import annotations
 
 from app.lab.live.room import Room
-from app.lab.saving.notes import ANSWERED, BRANCH_SELECTED, DESIGNS, DID, FORKED, NAMED, OPENED, REACHED, REFUSED, Note
+from app.lab.saving.notes import (
+    ANSWERED,
+    BRANCH_SELECTED,
+    DESIGNS,
+    DID,
+    FORKED,
+    NAMED,
+    OPENED,
+    REACHED,
+    REFUSED,
+    SKIPPED,
+    SKIPPING,
+    Note,
+)
 from raft_core import ENGINE_VERSION
 from raft_core.sim.timeline import Branch
 
@@ -42,6 +55,9 @@ def history_of(room: Room) -> list[Note]:
         notes.append(Note(REACHED, {"branch": branch.id, "at": [branch.last_position, branch.now_us]}))
         if any(note.kind == ANSWERED for note in actions):
             notes.append(Note(DESIGNS, {"branch": branch.id}))
+    if room.guide is not None and (skipped := room.guide.progress(room.branch).skipped):
+        notes.insert(0, Note(SKIPPING, {"branch": room.session.main.id, "at": [0, 0], **skipped.document()}))
+        notes.append(Note(SKIPPED, {"branch": branch.id}))
     if room.branch is not branch:
         notes.append(Note(BRANCH_SELECTED, {"branch": room.branch.id}))
     return notes if len(notes) > 1 or room.branch.now_us else []

@@ -15,6 +15,7 @@ from app.lab.live.branching import activate, fork, replace
 from app.lab.live.lesson_actions import read_plan
 from app.lab.live.questions import answered
 from app.lab.live.room import Room
+from app.lab.live.skipping import begin_skipping, end_skipping
 from app.lab.live.turns import wait_for_turn
 from app.lab.saving import notes as kinds
 from app.lab.saving.digests import Digests
@@ -24,6 +25,7 @@ from raft_core.script import Settle, parse_directive
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
+from raft_core.trace.record import Skipped
 
 SLICE_S: Final = 0.004
 DIGEST_EVERY: Final = 200
@@ -61,6 +63,17 @@ class Rebuilding:
 
     async def run(self) -> ReplayDiverged | None:
         """Replay all notes. Stop at the first divergence and return it, or return None if there is none."""
+        try:
+            return await self._redo_all()
+        finally:
+            self._end_skipping()
+
+    def _end_skipping(self) -> None:
+        """Give the lesson back to the learner, in case the server stopped while the lab was playing it."""
+        if self._room.guide is not None and self._room.guide.visited.skipping is not None:
+            end_skipping(self._room, None)
+
+    async def _redo_all(self) -> ReplayDiverged | None:
         async with self._room.writing():
             for index, note in enumerate(self._notes):
                 try:
@@ -76,6 +89,7 @@ class Rebuilding:
 
     async def _redo(self, note: Note, index: int) -> None:
         if note.kind == kinds.RESTORED:
+            self._end_skipping()
             return
         room, data = self._room, note.data
         branch = room.broadcast.stream(data["branch"]).branch
@@ -90,6 +104,10 @@ class Rebuilding:
                 self._answer(branch, note)
             case kinds.PLANNED:
                 room.session.plan(branch, read_plan(data["moves"]), data["who"])
+            case kinds.SKIPPING if room.guide is not None:
+                begin_skipping(room, Skipped(frozenset(data["goals"]), frozenset(data["questions"])))
+            case kinds.SKIPPED if room.guide is not None:
+                end_skipping(room, data.get("step"))
             case kinds.FORKED:
                 at = data["position"]
                 new_branch = replace(room, branch, at) if data.get("replaces") else fork(room, branch, at, says=None)

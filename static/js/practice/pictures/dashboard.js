@@ -3,6 +3,7 @@
 import { html, mount } from "../../page/html.js";
 import { Dashboard } from "../../views/dashboard/dashboard.js";
 import { relativeClock } from "../../views/dashboard/numbers.js";
+import { Notes } from "../../views/figure/notes.js";
 
 /**
  * @import { Shown } from "../../views/dashboard/dashboard.js"
@@ -23,12 +24,16 @@ export function drawDashboard({ now_us, ...shown }) {
   const span = { from_us: samples[0].time_us, to_us: samples[samples.length - 1].time_us };
   const clock = relativeClock(now_us, span.to_us === now_us);
   const dashboard = new Dashboard();
-  const node = mount(html`<div class="incident">${dashboard.node}</div>`);
+  const below = mount(html`<div class="figure-notes"></div>`);
+  const node = mount(html`<div class="incident">${dashboard.node}${below}</div>`);
+  const rings = (shown.notes ?? []).map((note, i) => ({ ...note, target: `ring-${i}` }));
+  const find = (/** @type {string} */ target) => ({ nodes: [...node.querySelectorAll(`[data-target="${target}"]`)] });
+  const notes = new Notes(below, () => [dashboard.node], find);
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
 
   /** @param {number} count */
-  const show = (count) => dashboard.show({ ...shown, samples: samples.slice(0, count), span, clock });
+  const show = (count) => dashboard.show({ ...shown, notes: rings, samples: samples.slice(0, count), span, clock });
   /** @param {number} count */
   function playFrom(count) {
     show(count);
@@ -43,10 +48,12 @@ export function drawDashboard({ now_us, ...shown }) {
     playFrom(first);
   });
   show(first);
+  notes.show(rings.flatMap(({ says, target }) => says ? [{ says, targets: [target] }] : []));
   if (first < samples.length) observer.observe(node);
   return {
     draw: () => node,
     destroy() {
+      notes.show(null);
       observer.disconnect();
       clearTimeout(timer);
     },

@@ -225,9 +225,31 @@ function rewind(lab, step, id) {
  * @param {string} step
  */
 function restartStep(lab, step) {
-  const { uiState } = lab;
   const index = stepIndex(lab, step);
   if (!ask(lab, { type: "restart_step", step: index })) return notifyUnavailable(lab);
+  forgetActsFrom(lab, index);
+  sync(lab);
+}
+
+/**
+ * Ask the room to open any lesson step. The lesson turns to it when the room has got there.
+ * @param {Lab} lab
+ * @param {string} step
+ */
+export function openStep(lab, step) {
+  if (!mayAct(lab)) return;
+  lab.dismiss();
+  if (ask(lab, { type: "open_step", step })) sync(lab);
+  else notifyUnavailable(lab);
+}
+
+/**
+ * Show the start of a lesson step that the room has opened, with none of its actions done.
+ * @param {Lab} lab
+ * @param {number} index
+ */
+export function forgetActsFrom(lab, index) {
+  const { uiState } = lab;
   // The earlier steps are done again at other positions, which `recall` finds.
   lab.done.clear();
   lab.rewound = null;
@@ -235,7 +257,32 @@ function restartStep(lab, step) {
   uiState.actedAt = 0;
   uiState.paused = null;
   lab.playhead.toEdge();
+}
+
+/**
+ * Send a request that ends a wait, and show where the run then stops.
+ * @param {Lab} lab
+ * @param {Parameters<typeof ask>[1]} frame
+ */
+export function hurry(lab, frame) {
+  if (!mayAct(lab)) return;
+  if (!ask(lab, frame)) return notifyUnavailable(lab);
+  lab.deferred.push({ type: "live" });
   sync(lab);
+}
+
+/**
+ * Return from an earlier figure to the end of the branch on which the lesson goes on.
+ * @param {Lab} lab
+ */
+export function showLatest(lab) {
+  const { playhead, uiState: { latest, role } } = lab;
+  if (latest && role === "control") {
+    playhead.switchTo(latest.branch);
+    switchBranch(lab, latest.branch);
+    sync(lab);
+  }
+  playhead.toEdge();
 }
 
 /**
@@ -255,8 +302,11 @@ export function showEnd(lab, step) {
  * @param {number} position
  */
 export function showMoment(lab, branch, position) {
-  if (lab.store.isShared(lab.playhead.branch, branch, position)) seek(lab, position);
-  else if (mayAct(lab)) goTo(lab, branch, position);
+  if (lab.store.isShared(lab.playhead.branch, branch, position)) return seek(lab, position);
+  if (!lab.uiState.recorded && !mayAct(lab)) return;
+  leaveEdge(lab);
+  goTo(lab, branch, position);
+  if (!lab.uiState.recorded) sync(lab);
 }
 
 /**

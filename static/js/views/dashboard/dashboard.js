@@ -238,7 +238,7 @@ export class Dashboard {
     const onMove = (/** @type {MouseEvent} */ event) => this.point(this.#sampleAt(event).time_us);
     const onLeave = (/** @type {PointerEvent} */ { pointerType }) => pointerType !== "touch" && this.point(null);
     return html`
-      <div class="dash-notes">${placed.map(({ says, x }) => says && html`<p .style="--x: ${x}%">${says}</p>`)}</div>
+      <div class="dash-notes">${placed.map(({ says }) => says && html`<p></p>`)}</div>
       <div class="dash-scale" aria-hidden="true">${guard([plot], () => plot.scale)}</div>
       <div class="dash-plot" aria-hidden="true" @pointermove="${onMove}" @pointerleave="${onLeave}"
         @click="${(/** @type {MouseEvent} */ event) => this.#choose(this.#sampleAt(event))}">
@@ -246,8 +246,8 @@ export class Dashboard {
         ${markers.map(({ time_us }, i) =>
           html`<i class="dash-marker" data-number="${i + 1}" .style="${at(time_us)}"></i>`
         )}
-        ${placed.map(({ x, y, says }) =>
-          html`<i class="${classes("dash-ring", says && "noted")}" .style="--x: ${x}%; --y: ${y}%"></i>`
+        ${placed.map(({ x, y, target }) =>
+          html`<i class="dash-ring" data-target="${target}" .style="--x: ${x}%; --y: ${y}%"></i>`
         )}
         ${current && html`<i class="dash-cursor" .style="${at(current.time_us)}"></i>`}
       </div>

@@ -8,6 +8,8 @@ import { STATES } from "./charts.js";
  * @import { Note } from "./plot.js"
  */
 
+const PREFIX = "metrics.";
+
 /**
  * Return the time of the last sample in which a server's line, or the highest line, is at its peak or in its dip.
  * Among states, a peak is one in which a server neither leads nor follows.
@@ -47,13 +49,16 @@ function placeOf(target, samples) {
 }
 
 /**
- * Return the charts that a figure is about, and its notes. A note's text is shown at its first target.
+ * Return the charts that a figure is about, and the places that its notes point at. A note stands above its first.
  * @param {StepFigure|null|undefined} figure
  * @param {Sample[]} samples those up to the figure
  */
 export function annotate(figure, samples) {
   const notes = (figure?.notes ?? []).flatMap(({ says, targets }) =>
-    targets.flatMap((target) => placeOf(target, samples)).map((place, i) => i === 0 ? { ...place, says } : place)
+    targets.flatMap((target) =>
+      placeOf(target, samples).map((place) => ({ ...place, target: target.slice(PREFIX.length) }))
+    )
+      .map((place, i) => i === 0 ? { ...place, says } : place)
   );
   const focused = (figure?.focus ?? []).flatMap((target) => placeOf(target, samples));
   return { notes, focus: focused.length > 0 ? [...focused, ...notes].map(({ chart }) => chart) : [] };

@@ -11,8 +11,9 @@ import { groupEnds, lineOf, pathOf, periodsOf, topOf, xOf, yOf } from "./geometr
  * @import { Chart } from "./charts.js"
  * @import { Point, Span, TermAt } from "./geometry.js"
  * @typedef {{samples: Sample[], span: Span, servers: string[], termAt?: TermAt}} Data
- * @typedef {{chart: string, server?: string|null, time_us?: number|null, says?: string}} Note a remark on a server's
- *   line, or on the highest one. It points at the last value up to `time_us`, which is the end by default.
+ * @typedef {{chart: string, server?: string|null, time_us?: number|null, says?: string, target?: string}} Note a ring on
+ *   a server's line, or on the highest one, at the last value up to `time_us`, which is the end by default. The chart leaves
+ *   room for what it `says`, and `figure/notes.js` finds it by its `target`.
  * @typedef {object} Plot
  * @property {unknown} scale the labels of the vertical axis
  * @property {unknown} drawing

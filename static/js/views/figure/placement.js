@@ -14,7 +14,16 @@ import { clamp, crosses, overlaps } from "../stage/geometry.js";
  * @property {Box[]} panes the areas that a note may lie in
  * @property {Box[]} solid what a note must not cover, and its lines should not cross
  * @property {Box[]} faint what a note should rather not cover
+ * @property {Box[]} texts what a line must not cross
  */
+
+/**
+ * The place of a note with its lines, and the targets that get its number instead. Without a place, it stands under the
+ * picture.
+ * @typedef {{box: Box|null, lines: [Point, Point][], numbered: Box[]}} Arrangement
+ */
+
+/** @typedef {{width: number, height: number}} Size */
 
 const GRID = 8;
 /** The side of a square of grid points that the search can rule out together. */
@@ -22,32 +31,49 @@ const TILE = 6 * GRID;
 const MARGIN = 6;
 /** The shortest line that still reads as one. */
 const MIN_LINE = 20;
-/** What it costs to cover something faint, and to cross something solid or the edge of a pane, as the length of a line in pixels. */
-const [COVERING, CROSSING] = [160, 90];
+/** The longest line that the eye follows without effort. */
+const MAX_LINE = 240;
+/** What it costs to cover something faint, and to cross something solid, as the length of a line in pixels. */
+const [COVERING, CROSSING] = [400, 60];
+/** The cost above which a note is better off under the picture. */
+const MAX_COST = 900;
 
 /**
- * Return the shortest line between two boxes. Where they face each other, it starts at the middle of the overlap.
+ * Return the short lines between two boxes, the best one first. Where the boxes face each other, it ends at the middle of
+ * a side. The others end at the corners, so that they can pass between the cells of a log.
  * @param {Box} from
  * @param {Box} to
- * @returns {[Point, Point]}
+ * @returns {[Point, Point][]}
  */
-function shortestLine(from, to) {
-  const x = clamp((to.left + to.right) / 2, from.left + MARGIN, from.right - MARGIN);
-  const y = clamp((to.top + to.bottom) / 2, from.top + MARGIN, from.bottom - MARGIN);
-  return [{ x, y }, { x: clamp(x, to.left, to.right), y: clamp(y, to.top, to.bottom) }];
+function shortLines(from, { left, right, top, bottom }) {
+  const aims = [[(left + right) / 2, (top + bottom) / 2], [right - 1, bottom - 1], [left + 1, top + 1]];
+  return aims.map(([aimX, aimY]) => {
+    const x = clamp(aimX, from.left + MARGIN, from.right - MARGIN);
+    const y = clamp(aimY, from.top + MARGIN, from.bottom - MARGIN);
+    return [{ x, y }, { x: clamp(x, left, right), y: clamp(y, top, bottom) }];
+  });
 }
 
 /** @param {[Point, Point]} line */
 const lengthOf = ([a, b]) => Math.hypot(a.x - b.x, a.y - b.y);
 
 /**
- * Return the lines from a note to its targets.
+ * @param {[Point, Point]} line
+ * @param {Box[]} texts
+ */
+const isClear = ([a, b], texts) => !texts.some((text) => crosses(a, b, text));
+
+/**
+ * Return a line from a note to each target that it can reach without crossing a text.
  * @param {Box} note
  * @param {Targets} targets
+ * @param {Box[]} [texts]
  */
-export const linesTo = (note, targets) =>
-  targets.filter((boxes) => boxes.length > 0).map((boxes) =>
-    boxes.map((box) => shortestLine(note, box)).reduce((best, line) => lengthOf(line) < lengthOf(best) ? line : best)
+export const linesTo = (note, targets, texts = []) =>
+  targets.flatMap((boxes) =>
+    boxes.flatMap((box) =>
+      shortLines(note, box).filter((line) => lengthOf(line) <= MAX_LINE && isClear(line, texts)).slice(0, 1)
+    ).sort((a, b) => lengthOf(a) - lengthOf(b)).slice(0, 1)
   );
 
 /**
@@ -68,15 +94,14 @@ export function isFree(box, { panes, solid }) {
  * @param {[Point, Point][]} lines
  * @param {Scene} scene
  */
-function clutter(box, lines, { panes, solid, faint }) {
+function clutter(box, lines, { solid, faint }) {
   const crossings = lines.flatMap(([a, b]) => {
     // What the line ends on is its target.
     const end = { left: b.x - 3, right: b.x + 3, top: b.y - 3, bottom: b.y + 3 };
     return solid.filter((other) => !overlaps(other, end) && crosses(a, b, other));
   });
-  const straddled = panes.filter((pane) => overlaps(box, pane)).length - 1;
   const covered = faint.filter((other) => overlaps(box, other, MARGIN)).length;
-  return CROSSING * (crossings.length + straddled) + COVERING * covered;
+  return CROSSING * crossings.length + COVERING * covered;
 }
 
 /**
@@ -97,7 +122,7 @@ const gapBetween = (a, b) =>
 /**
  * Yield the boxes of a size whose corners are on a grid, and which lie in an area.
  * @param {Box} area
- * @param {{width: number, height: number}} size
+ * @param {Size} size
  * @param {number} step
  */
 function* boxesIn(area, { width, height }, step) {
@@ -110,27 +135,26 @@ function* boxesIn(area, { width, height }, step) {
 
 /**
  * Divide the places for a note into tiles, sorted by a lower bound of their cost.
- * @param {{width: number, height: number}[]} sizes
+ * @param {Size[]} sizes
  * @param {Targets} targets
  * @param {Box[]} panes
  */
 function tilesOf(sizes, targets, panes) {
   const [left, top] = [Math.min(...panes.map((p) => p.left)) + MARGIN, Math.min(...panes.map((p) => p.top)) + 2];
   const [right, bottom] = [Math.max(...panes.map((p) => p.right)), Math.max(...panes.map((p) => p.bottom))];
-  const shown = targets.filter((boxes) => boxes.length > 0);
   const tiles = sizes.flatMap((size, rank) =>
     Array.from(boxesIn({ left, top, right, bottom }, size, TILE), (box) => {
       const area = { ...box, right: Math.min(right, box.right + TILE), bottom: Math.min(bottom, box.bottom + TILE) };
-      const gaps = shown.map((boxes) => Math.min(...boxes.map((target) => gapBetween(area, target))));
-      return { area, rank, minCost: costOf(rank, gaps) };
+      const gaps = targets.map((boxes) => Math.min(...boxes.map((target) => gapBetween(area, target))));
+      return { area, rank, minCost: Math.max(...gaps) > MAX_LINE ? Infinity : costOf(rank, gaps) };
     })
   );
-  return tiles.sort((a, b) => a.minCost - b.minCost);
+  return tiles.filter(({ minCost }) => minCost < Infinity).sort((a, b) => a.minCost - b.minCost);
 }
 
 /**
- * Return the best free box for a note, or null if there is none.
- * @param {{width: number, height: number}[]} sizes the shapes that the note can have, the preferred one first
+ * Return the best free box from which a note reaches all its targets, or null if there is none.
+ * @param {Size[]} sizes the shapes that the note can have, the preferred one first
  * @param {Targets} targets
  * @param {Scene} scene
  * @returns {Box|null}
@@ -141,12 +165,14 @@ export function placeNote(sizes, targets, scene) {
   let lowest = Infinity;
   for (const { area, rank, minCost } of tilesOf(sizes, targets, scene.panes)) {
     if (minCost > lowest) break;
+    const nearby = { ...scene, solid: scene.solid.filter((other) => overlaps(area, other, MARGIN)) };
     for (const box of boxesIn(area, sizes[rank], GRID)) {
-      if (near.some((target) => overlaps(box, target, MIN_LINE / 2)) || !isFree(box, scene)) continue;
-      const lines = linesTo(box, targets);
+      if (near.some((target) => overlaps(box, target, MIN_LINE / 2)) || !isFree(box, nearby)) continue;
+      const lines = linesTo(box, targets, scene.texts);
       const cost = costOf(rank, lines.map(lengthOf));
-      if (cost > lowest) continue;
+      if (cost > lowest || lines.length < targets.length) continue;
       const total = cost + clutter(box, lines, scene);
+      if (total > MAX_COST) continue;
       if (total <= lowest) found.push({ box, rank, cost, total });
       lowest = Math.min(lowest, total);
     }
@@ -155,4 +181,76 @@ export function placeNote(sizes, targets, scene) {
     a.total - b.total || a.cost - b.cost || a.rank - b.rank || a.box.left - b.box.left || a.box.top - b.box.top
   );
   return found[0]?.box ?? null;
+}
+
+/**
+ * @param {Box} pane
+ * @param {Box} box
+ */
+const hasCentreOf = (pane, { left, right, top, bottom }) =>
+  overlaps(pane, {
+    left: (left + right) / 2,
+    right: (left + right) / 2,
+    top: (top + bottom) / 2,
+    bottom: (top + bottom) / 2,
+  });
+
+/**
+ * Place a note in the pane of one of its targets, with lines to as many of them as possible.
+ * @param {(isNumbered: boolean) => Size[]} measure returns the note's shapes, with or without its number
+ * @param {Targets} all
+ * @param {Scene} scene
+ * @returns {Arrangement}
+ */
+export function arrangeNote(measure, all, scene) {
+  const targets = all.filter((boxes) => boxes.length > 0);
+  const subsets = targets.length > 1 ? [targets, ...targets.map((boxes) => [boxes])] : targets.map((boxes) => [boxes]);
+  for (const lined of subsets) {
+    const pane = scene.panes.find((each) => lined.flat().every((box) => hasCentreOf(each, box)));
+    const numbered = targets.filter((boxes) => !lined.includes(boxes)).map(([box]) => box);
+    const box = pane && placeNote(measure(numbered.length > 0), lined, { ...scene, panes: [pane] });
+    if (box) return { box, lines: linesTo(box, lined, scene.texts), numbered };
+  }
+  return { box: null, lines: [], numbered: targets.map(([box]) => box) };
+}
+
+/**
+ * Return whether a note and its lines are still out of the way of everything.
+ * @param {Arrangement} arrangement
+ * @param {Scene} scene
+ */
+export const isUsable = ({ box, lines }, scene) =>
+  !box || (isFree(box, scene) && lines.every((line) => isClear(line, scene.texts)));
+
+/**
+ * Return the box on the edge of a target where a note's number hides least, and add it to the scene's texts.
+ * @param {Box} target
+ * @param {number} size
+ * @param {Scene} scene
+ */
+export function placeNumber({ left, right, top, bottom }, size, { texts, panes }) {
+  const places = [0, .25, .5].flatMap((outside) => {
+    const [gap, middleX, middleY] = [outside * size, (left + right) / 2, (top + bottom) / 2];
+    const centres = [top - gap, bottom + gap, middleY].flatMap((y) =>
+      [right + gap, left - gap, middleX].map((x) => ({ x, y }))
+    );
+    return centres.slice(0, -1).map(({ x, y }) => ({
+      left: x - size / 2,
+      right: x + size / 2,
+      top: y - size / 2,
+      bottom: y + size / 2,
+    }));
+  });
+  /** @param {Box} box */
+  const hidden = (box) =>
+    texts.reduce((sum, text) => {
+      // A line of text has space above and below its letters.
+      const space = (text.bottom - text.top) / 5;
+      const width = Math.min(box.right, text.right) - Math.max(box.left, text.left);
+      const height = Math.min(box.bottom, text.bottom - space) - Math.max(box.top, text.top + space);
+      return sum + Math.max(0, width) * Math.max(0, height);
+    }, panes.some((pane) => box.left >= pane.left && box.right <= pane.right) ? 0 : size * size);
+  const best = places.reduce((one, other) => hidden(other) < hidden(one) ? other : one);
+  texts.push(best);
+  return best;
 }

@@ -10,14 +10,14 @@ import { pointedAt } from "./targets.js";
  */
 
 /**
- * Return the view that draws a target.
+ * Return the views that must be open for a target to be drawn.
  * @param {string} target
  */
-function viewOf(target) {
-  if (/:|\.commit$|removed$|^(band|commit|progress)$/.test(target)) return "logs";
-  if (/^c\d+$/.test(target)) return "clients";
-  if (target === "leadership") return "timeline";
-  return /^(S\d|leader|majority|losses)/.test(target) ? "stage" : target.split(".")[0];
+function viewsFor(target) {
+  if (/:|\.commit$|removed$|^(band|commit|progress)$/.test(target)) return ["logs"];
+  if (/^c\d+$/.test(target)) return ["stage", "clients"];
+  if (target === "leadership") return ["timeline"];
+  return [/^(S\d|leader|majority|losses)/.test(target) ? "stage" : target.split(".")[0]];
 }
 
 /**
@@ -31,7 +31,7 @@ export function pictureOf(step, figure, picks = null) {
   // The sheet of rules is part of the lesson's text.
   const listed = step.views.filter((view) => view !== "sheet");
   const picked = picks && !figure ? [picks === "entries" ? "logs" : "stage"] : [];
-  const noted = figure?.notes.flatMap(({ targets }) => targets.map(viewOf)) ?? [];
+  const noted = figure?.notes.flatMap(({ targets }) => targets.flatMap(viewsFor)) ?? [];
   const evidence = [...new Set([...picked, ...noted])];
   return {
     step: step.id,

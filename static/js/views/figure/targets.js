@@ -1,6 +1,7 @@
 // Finds the elements that a figure names, and fades the others. lessons/README.md lists the targets.
 
 import { pointedEntries, selectorsOf } from "../pointing.js";
+import { isDrawn } from "./scene.js";
 
 /** @import { StepFigure } from "../../types/frames.js" */
 
@@ -15,9 +16,6 @@ const NAMED = {
   timeline: ".lanes",
   ...Object.fromEntries(["inspector", "state", "why", "safety", "metrics"].map((tab) => [tab, ".insp-f"])),
 };
-
-/** @param {Element} node */
-export const isDrawn = (node) => node.getClientRects().length > 0 && getComputedStyle(node).visibility !== "hidden";
 
 /** @param {string} selector */
 const drawn = (selector) => [...document.querySelectorAll(selector)].filter(isDrawn);
@@ -45,9 +43,10 @@ function alternatives(target) {
 }
 
 /**
- * Return the elements that stand for a target, and whether a note points at all of them together.
+ * Return the elements that stand for a target, whether a note points at all of them together, and whether they are only
+ * its server, because the target itself is not drawn.
  * @param {string} target
- * @returns {{nodes: Element[], isGroup: boolean}}
+ * @returns {import("./notes.js").Found}
  */
 export function findTarget(target) {
   const [owner] = target.split(":");
@@ -58,11 +57,14 @@ export function findTarget(target) {
       const [from, to] = (frame.getAttribute("data-range") ?? "").split(" ").map(Number);
       return from === first && to === last;
     });
-    return { nodes: frames.length > 0 ? frames : drawn(`.node[data-server="${owner}"] > .body`), isGroup: true };
+    if (frames.length > 0) return { nodes: frames, isGroup: true };
+    return { nodes: drawn(`.node[data-server="${owner}"] > .body`), isSubstitute: true };
   }
-  const nodes = alternatives(target).map(drawn).find((found) => found.length > 0) ?? [];
+  const found = alternatives(target).map(drawn);
+  const nodes = found.find((each) => each.length > 0) ?? [];
+  const isSubstitute = nodes !== found[0];
   // A client's latest request is its last row.
-  return { nodes: /^c\d+$/.test(target) ? nodes.slice(-1) : nodes, isGroup: target.endsWith("removed") };
+  return { nodes: /^c\d+$/.test(target) ? nodes.slice(-1) : nodes, isGroup: target.endsWith("removed"), isSubstitute };
 }
 
 /**

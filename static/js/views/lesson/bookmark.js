@@ -59,6 +59,9 @@ export class Bookmark {
    */
   #doneOn = new Map();
 
+  /** The number of the room's last opening of a step, or null until the goals have arrived. */
+  #openings = /** @type {number|null} */ (null);
+
   /** @param {Send} send */
   constructor(send) {
     this.#send = send;
@@ -70,6 +73,7 @@ export class Bookmark {
    */
   update(scenario, vm) {
     const before = this.at;
+    if (vm.judged) this.#followOpening(scenario, vm);
     for (const question of vm.questions?.values() ?? []) {
       this.#followQuestion(question, scenario, vm);
       this.#reportLateResult(question, scenario);
@@ -78,7 +82,7 @@ export class Bookmark {
     const hasJumped = this.at !== before;
     if (!this.#hasBegun && vm.goals.length > 0) this.#resume(scenario, vm);
     this.#followPresenter(scenario, hasJumped ? null : vm.reading ?? null);
-    this.farthest = Math.max(this.farthest, this.at);
+    this.farthest = Math.max(this.farthest, this.at, (vm.latest?.step ?? 0) - 1);
     this.#recordCompletion(scenario.steps[this.at], vm);
   }
 
@@ -123,6 +127,22 @@ export class Bookmark {
   }
 
   /**
+   * Turn to a step that the room has opened. Later steps have not been played on its branch.
+   * @param {Scenario} scenario
+   * @param {ViewModel} vm
+   */
+  #followOpening(scenario, { opening: { number, step } = { number: 0, step: 0 }, inClass, reading }) {
+    const known = this.#openings;
+    this.#openings = number;
+    if (number === known) return;
+    this.farthest = step;
+    if (known === null) return;
+    for (const { id } of scenario.steps.slice(step)) this.#doneOn.delete(id);
+    // A follower turns with the presenter's view, which may have come first.
+    if (!(inClass?.follows && reading)) this.go(scenario, step, false);
+  }
+
+  /**
    * Resume at the first incomplete step, or at the last step if all are complete, but not after the step shown before a
    * reload.
    * @param {Scenario} scenario
@@ -131,7 +151,7 @@ export class Bookmark {
   #resume(scenario, vm) {
     const open = firstIncomplete(scenario, vm);
     const isOver = open < 0 && !vm.recorded && hasRequired(vm.goals);
-    const next = isOver ? scenario.steps.length - 1 : open;
+    const next = isOver ? scenario.steps.length - 1 : Math.max(open, vm.opening?.step ?? -1);
     const saved = history.state?.step;
     const limit = saved?.scenario === scenario.id ? saved.at : next;
     this.#turnTo(scenario, next > 0 && vm.edge.position > 0 ? Math.min(next, limit) : this.at);

@@ -19,6 +19,23 @@ import { isUnderWay } from "./moments.js";
  */
 
 /**
+ * Return the figure on which a step has ended.
+ * @param {{id: string}|undefined} step
+ * @param {ViewModel} vm
+ */
+export const figureOf = (step, vm) => vm.figures?.find((each) => each.step === step?.id);
+
+/**
+ * Return whether a step has a figure from before the place where the lesson goes on.
+ * @param {number} at
+ * @param {{id: string}[]} steps
+ * @param {ViewModel} vm
+ */
+export const canLookBackAt = (at, steps, vm) =>
+  !vm.recorded && at < (vm.latest?.step ?? Infinity) && Boolean(figureOf(steps[at], vm)) &&
+  (Boolean(vm.latest) || !vm.live);
+
+/**
  * Return the ending of a complete step that has a figure, or null if the run has not got there yet.
  * @param {{id: string}} step
  * @param {ViewModel} vm
@@ -26,7 +43,7 @@ import { isUnderWay } from "./moments.js";
  * @returns {Ending|null}
  */
 export function endingOf(step, vm, isLeftToPlay) {
-  const figure = vm.figures?.find((each) => each.step === step.id);
+  const figure = figureOf(step, vm);
   const isMoving = vm.playing || isUnderWay(vm);
   if (!figure) return isLeftToPlay || isMoving ? null : { figure: null, isShown: false };
   const isHere = isPast(vm, figure.branch, figure.position);
@@ -78,7 +95,7 @@ export function figureButton({ ending, vm, at, scenario }, send) {
   const { figure, isShown } = ending ?? {};
   const { branch = "", position = 0 } = figure ?? {};
   // A step without goals begins before the previous step's figure.
-  const previous = vm.figures?.find(({ step }) => step === scenario.steps[at - 1]?.id);
+  const previous = figureOf(scenario.steps[at - 1], vm);
   const from = Math.max(vm.began?.[at] ?? 0, previous && !scenario.steps[at - 1].is_detour ? previous.position : 0);
   const replay = () => send({ type: "watch_again", from, to: position });
   const show = () => send({ type: "show_moment", branch, position });

@@ -16,15 +16,44 @@ function scenarioLabel({ title, sheet }, { number, of }) {
 }
 
 /**
+ * Draw a step's marker. It is a link for whoever can open the step.
+ * @param {import("./status.js").StepStatus} status
+ * @param {number} index
+ * @param {(at: number) => void} open
+ */
+function marker({ vm, lesson, scenario, at, farthest }, index, open) {
+  const { id, title } = scenario.steps[index];
+  const isSkipped = vm.skipped?.includes(id);
+  const look = classes(index === at ? "c" : index <= farthest && "d", isSkipped && "skipped");
+  if (vm.role !== "control" && !vm.recorded) return html`<i class="${look}"></i>`;
+  const values = { number: index + 1, title };
+  const label = isSkipped ? t("Step {number}: {title} (skipped)", values) : t("Step {number}: {title}", values);
+  // A class or homework has its own address, and an offline page has none.
+  const query = new URLSearchParams(vm.inClass ? location.search : { lesson: lesson.id, scenario: scenario.id });
+  query.set("step", id);
+  const follow = (/** @type {MouseEvent} */ event) => {
+    if (!vm.recorded && (event.ctrlKey || event.metaKey || event.shiftKey)) return;
+    event.preventDefault();
+    if (index !== at) open(index);
+  };
+  return html`
+    <a class="${look}" href="?${query}" title="${label}" aria-label="${label}" aria-current="${index === at && "step"}"
+      @click="${follow}"></a>
+  `;
+}
+
+/**
  * @param {import("./status.js").StepStatus} status
  * @param {import("../../types/view.js").Send} send
+ * @param {(at: number) => void} open
  */
-export function lessonHead({ vm, lesson, scenario, step, at }, send) {
+export function lessonHead(status, send, open) {
+  const { vm, lesson, scenario, step, at } = status;
   // A run opened from a file has no URL to restart from.
   const mayRestart = vm.role !== "watch" && new URLSearchParams(location.search).has("scenario");
   const restart = () => send({ type: "begin_anew" });
   const progress = t("Step {at} of {all}", { at: at + 1, all: scenario.steps.length });
-  const markers = scenario.steps.map((_, i) => html`<i class="${i < at ? "d" : i === at && "c"}"></i>`);
+  const markers = scenario.steps.map((_, index) => marker(status, index, open));
   return html`
     <div class="${classes("lesson-head taught", at === 0 && "first-step")}">
       <div class="eyebrow-row">
@@ -32,7 +61,7 @@ export function lessonHead({ vm, lesson, scenario, step, at }, send) {
         ${iconButton("restart", t("Start over"), restart, { look: "sm anew", hidden: !mayRestart })}
       </div>
       <h1 tabindex="-1">${scenario.title}</h1>
-      <div class="steps" role="img" aria-label="${progress}">${markers}</div>
+      <div class="steps" role="group" aria-label="${progress}">${markers}</div>
       <h2 class="step-title" tabindex="-1" ?hidden="${step.title === scenario.title}">${step.title}</h2>
     </div>
   `;

@@ -49,6 +49,12 @@ function keptViews({ scenario, step, at }) {
 }
 
 /**
+ * Sort the evidence for a phone, which shows the stage only if it comes first.
+ * @param {string[]} evidence
+ */
+const stageFirst = (evidence) => evidence.includes("stage") ? ["stage", ...evidence] : evidence;
+
+/**
  * @param {StepStatus} status
  * @param {import("./step_text.js").StepText} text
  */
@@ -59,7 +65,7 @@ export function needsOf(status, text) {
   const first = !onPhone()
     ? []
     : picture.evidence?.length
-    ? picture.evidence
+    ? stageFirst(picture.evidence)
     : needsStageFirst(status)
     ? ["stage"]
     : [];

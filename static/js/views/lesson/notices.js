@@ -23,12 +23,19 @@ function notice(content) {
 const aboutStep = (says, at, go) => ({ says, link: t("Go to step {step}", { step: at + 1 }), follow: () => go(at) });
 
 /**
- * Say that an earlier step is incomplete on this branch.
+ * Say that this step was skipped, or that an earlier step is incomplete on this branch.
  * @param {StepStatus} status
  * @param {(at: number) => void} go
+ * @param {(at: number) => void} open
  */
-export const skippedNotice = ({ skipped }, go) =>
-  notice(skipped >= 0 && aboutStep(t("Step {step} is not done on this branch.", { step: skipped + 1 }), skipped, go));
+export function skippedNotice({ vm, at, isSkipped, skipped }, go, open) {
+  if (isSkipped && vm.role === "control") {
+    return notice({ says: t("This step was skipped."), link: t("Play it now"), follow: () => open(at) });
+  }
+  return notice(
+    skipped >= 0 && aboutStep(t("Step {step} is not done on this branch.", { step: skipped + 1 }), skipped, go),
+  );
+}
 
 /**
  * Report the result of a prediction made in an earlier step.
@@ -76,7 +83,7 @@ export function timeNotice(status, send) {
     : {
       says: t("The picture shows an earlier moment."),
       link: t("Back to the latest one"),
-      follow: () => send({ type: "live" }),
+      follow: () => send({ type: "latest" }),
     };
   return notice(offersOtherTime(status) && content);
 }

@@ -11,7 +11,7 @@ import { LessonActs } from "./acts.js";
 import { Bookmark } from "./bookmark.js";
 import { Collapse } from "./collapse.js";
 import { Disturbance } from "./disturbance.js";
-import { figureButton } from "./ending.js";
+import { canLookBackAt, figureButton, figureOf } from "./ending.js";
 import { goalList } from "./goals.js";
 import { lessonHead } from "./head.js";
 import { Conclusions } from "./moments.js";
@@ -74,6 +74,7 @@ export function createLessonPanel(root, draw, send, region) {
   let [showsReason, hasMore] = [false, false];
   /** The playback speed and the needs that were last sent. */
   let [pace, sentNeeds] = [1, ""];
+  let requested = new URLSearchParams(location.search).get("step") || null;
 
   lightServers(body, send);
   showTooltips(body);
@@ -85,11 +86,15 @@ export function createLessonPanel(root, draw, send, region) {
     const scenario = scenarioOf(lesson);
     if (!lesson || !scenario) return;
     bookmark.update(scenario, vm);
+    if (status && vm.opening?.number !== status.vm.opening?.number) {
+      recall.schedule(scenario.steps.slice(0, bookmark.at));
+    }
     const step = scenario.steps[bookmark.at];
     const path = `${lesson.id}/${scenario.id}`;
     const isNew = shownStep !== `${path}/${step.id}`;
     shownStep = `${path}/${step.id}`;
-    if (isNew) beginStep(step, vm.recorded ? null : path, vm);
+    // A step that starts by itself must wait, if another one is about to be opened.
+    if (isNew) beginStep(requested ? { ...step, begins_ms: null } : step, vm.recorded ? null : path, vm);
     if (recall.take(step, scenario, vm)) acts.recall(step.id, vm.branch);
 
     const [goals, question] = [goalsOf(step, vm), questionOf(step, vm)];
@@ -117,6 +122,7 @@ export function createLessonPanel(root, draw, send, region) {
     if (!isNew) scrollToNews(before, isNewlyDisturbed, nextAction);
     if (nextAction || (hasMore && !toRead())) measureMore();
     sendNeeds();
+    if (vm.judged && vm.role === "control" && !vm.recorded) openRequestedStep();
     speech.update(shownStep, text.narrative, [questionBox.node.querySelector(".feedback"), text.conclusion]);
   }
 
@@ -140,7 +146,7 @@ export function createLessonPanel(root, draw, send, region) {
     const hints = html`<div class="hints">${text.hints}${!step.moves?.length && text.hintButton(step, openHint)}</div>`;
     const content = html`
       ${untranslatedNotice(status)}
-      ${skippedNotice(status, go)}
+      ${skippedNotice(status, go, open)}
       ${timeNotice(status, send)}
       ${collapse.node}
       ${text.narrative}
@@ -168,6 +174,8 @@ export function createLessonPanel(root, draw, send, region) {
     if (Boolean(body.ariaBusy) !== Boolean(vm.pending)) body.ariaBusy = vm.pending ? "true" : null;
     const lab = /** @type {HTMLElement} */ (root.closest(".lab"));
     setData(lab, "asks", questionBox.asks);
+    // The question is about this code, so it is the evidence until the figure.
+    lab.toggleAttribute("data-code", step.html.includes("<pre") && Boolean(status.question) && !status.ending);
     lab.toggleAttribute("data-own-vote", Boolean(status.question?.repair && status.question.ballot));
     markTargets(body, vm);
   }
@@ -181,14 +189,14 @@ export function createLessonPanel(root, draw, send, region) {
   }
 
   function drawFrame() {
-    const back = () => go(status.at - 1);
+    const back = () => lookBack(status.at - 1);
     const readOn = () => scrollTowards(body, toRead() ?? text.end, status.vm.calm);
     const resume = () => acts.paused ? acts.paused.click() : send({ type: "play" });
     // Below the growing list of moves, this button would be out of view.
     const hint = Boolean(status.step.moves?.length) && !status.isReached && text.hintButton(status.step, openHint);
     const controls = { showsReason, hasMore, hint, back, forward, resume, readOn, explain };
     const navigation = lessonNavigation(status, acts, controls);
-    draw(html`${lessonHead(status, send)}${body}${navigation}`);
+    draw(html`${lessonHead(status, send, open)}${body}${navigation}`);
     markEnglish(root, status);
   }
 
@@ -256,6 +264,39 @@ export function createLessonPanel(root, draw, send, region) {
     focusTitle();
   }
 
+  /** Open the step that the page's address names. A reload then stays where the learner is. */
+  function openRequestedStep() {
+    if (requested === null) return;
+    const [step, url] = [requested, new URL(location.href)];
+    requested = null;
+    url.searchParams.delete("step");
+    history.replaceState(history.state, "", url);
+    // Actions must not be sent in the middle of drawing.
+    queueMicrotask(() => send({ type: "open_step", step }));
+  }
+
+  /**
+   * Open a step at its start.
+   * @param {number} at
+   */
+  function open(at) {
+    if (status.vm.recorded) return lookBack(at);
+    send({ type: "open_step", step: status.scenario.steps[at].id });
+    if (at === status.at) shownStep = "";
+    focusTitle();
+  }
+
+  /**
+   * Turn to a step that has been played, and show its figure.
+   * @param {number} at
+   */
+  function lookBack(at) {
+    const { vm, scenario } = status;
+    const figure = figureOf(scenario.steps[at], vm);
+    if (figure && !vm.inClass?.follows) send({ type: "show_moment", branch: figure.branch, position: figure.position });
+    go(at);
+  }
+
   function forward() {
     const { vm, at, isLast, doneElsewhere } = status;
     if (blockingReason(status, acts)) {
@@ -264,8 +305,10 @@ export function createLessonPanel(root, draw, send, region) {
       return bringIntoView(acts.ready, vm.calm);
     }
     if (isLast) return afterLastStep(status).follow?.();
+    if (canLookBackAt(at + 1, status.scenario.steps, vm)) return lookBack(at + 1);
     // Start the next step at the live edge, on the branch where this step was completed.
-    if (doneElsewhere !== null) send({ type: "branch", branch: doneElsewhere });
+    if (vm.latest && at < status.farthest) send({ type: "latest" });
+    else if (doneElsewhere !== null) send({ type: "branch", branch: doneElsewhere });
     else if (!vm.recorded && !vm.live) send({ type: "live" });
     go(at + 1);
   }

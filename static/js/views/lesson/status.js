@@ -32,7 +32,8 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
   const isReached = areMet(goals) || doneElsewhere !== null;
   // A student who has answered or skipped may still vote again.
   const isVoting = vm.inClass?.vote?.question === step.question;
-  const awaitsVerdict = !vm.recorded && (isVoting || isUndecided(step, asked, goals));
+  const isSkipped = Boolean(vm.skipped?.includes(step.id));
+  const awaitsVerdict = !vm.recorded && !(isSkipped && !asked) && (isVoting || isUndecided(step, asked, goals));
   const incomplete = vm.recorded ? -1 : firstIncomplete(scenario, vm);
   const isComplete = Boolean(step.reveal) && !awaitsVerdict && !acts.unfinished;
   // Nothing completes a step without required goals or a question, so its conclusion describes no particular moment.
@@ -48,7 +49,7 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
     : isComplete && isReached && (isTimeless || concluded !== null);
   const leftConclusion = hasConclusion ? ifLeft(concluded, vm) : null;
   return {
-    ...{ vm, lesson, scenario, step, at, farthest, goals, question, lateResult, interventions },
+    ...{ vm, lesson, scenario, step, at, farthest, goals, question, lateResult, interventions, isSkipped },
     /** The end of a step that has a figure, once the run has got there. */
     ending,
     isLast: at === scenario.steps.length - 1,
@@ -78,7 +79,7 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
     /** The index of the step whose open question blocks playback, or -1. */
     waiting: vm.held && vm.question ? stepAsking(scenario, vm.question) : -1,
     /** The index of an earlier step that is incomplete on this branch, after rewinding and forking, or -1. */
-    skipped: incomplete < at ? incomplete : -1,
+    skipped: incomplete < at && !vm.latest ? incomplete : -1,
   };
 }
 

@@ -6,10 +6,11 @@
 /** @import { Move, Situation } from "./moves.js" */
 
 import { ApiError } from "../../../api/client.js";
+import { button } from "../../../page/buttons.js";
 import { html, mount, render } from "../../../page/html.js";
 import { viewModel } from "../../../state/view_model.js";
 import { t } from "../../../words/translate.js";
-import { backward, forward, wait } from "./moves.js";
+import { backward, forward, skip, wait } from "./moves.js";
 import { stepsOf } from "./script.js";
 
 /** A press this soon after another one is a stray double press. */
@@ -58,7 +59,10 @@ export class Clicker {
   update(vm) {
     this.node.toggleAttribute("hidden", !this.lecture.isPresenting() || !vm.lesson);
     const { kind, says } = this.#next(vm);
-    render(html`<kbd>${t("Page Down")}</kbd><span>${says}</span>`, this.node);
+    const skipping = skip(this.#situation(vm));
+    const options = { look: "sm ghost", title: t("Shift+Page Down") };
+    const skipButton = skipping && button(skipping.says, () => this.#press("skip"), options);
+    render(html`<kbd>${t("Page Down")}</kbd><span>${says}</span>${skipButton}`, this.node);
     if (this.node.dataset.move !== kind) this.node.dataset.move = kind;
   }
 
@@ -112,17 +116,18 @@ export class Clicker {
     event.stopImmediatePropagation();
     if (event.repeat || Date.now() - this.#pressed_ms < BOUNCE_MS) return;
     this.#pressed_ms = Date.now();
-    if (!move) this.#press(isForward);
+    if (!move) this.#press(!isForward ? "back" : event.shiftKey ? "skip" : "forward");
     else if (isForward) move.requestSubmit();
     else move.closest("dialog")?.close();
   }
 
-  /** @param {boolean} isForward */
-  #press(isForward) {
+  /** @param {"forward"|"back"|"skip"} direction */
+  #press(direction) {
     const { lab } = this;
     const vm = viewModel(lab.store, lab.playhead, lab.uiState, performance.now());
     const next = this.#next(vm);
-    const move = isForward ? next : this.lecture.sharing.isInStep ? backward(this.#situation(vm)) : null;
+    const other = direction === "back" ? backward : skip;
+    const move = direction === "forward" ? next : this.lecture.sharing.isInStep ? other(this.#situation(vm)) : null;
     if (!move || Date.now() - this.#due.since_ms < (DUE_MS[move.kind] ?? 0)) return;
     if (move.kind === "leave") this.lecture.chooseScenario();
     this.#restored = move.restores ?? this.#restored;

@@ -7,6 +7,7 @@
 
 import { nextRule } from "../../../raft/rule_forms.js";
 import { t } from "../../../words/translate.js";
+import { canLookBackAt, figureOf } from "../../../views/lesson/ending.js";
 import { isOver } from "../../../views/question/repair_status.js";
 import { isReached } from "./script.js";
 import { isPerBranch } from "../../../views/question/registry.js";
@@ -14,7 +15,7 @@ import { isPerBranch } from "../../../views/question/registry.js";
 /**
  * The effect of a key press: actions in the lab, requests to the class, or the move to another scenario.
  * @typedef {object} Move
- * @property {"wait"|"act"|"play"|"restart"|"turn"|"close"|"split"|"outcome"|"again"|"dismiss"|"leave"} kind
+ * @property {"wait"|"act"|"play"|"restart"|"turn"|"close"|"split"|"outcome"|"again"|"dismiss"|"leave"|"skip"} kind
  * @property {string} says
  * @property {Action[]} [actions]
  * @property {[path: string, body: Record<string, unknown>][]} [requests]
@@ -64,11 +65,22 @@ const again = (question) => ({ kind: "again", says: t("Vote again"), requests: [
  * @param {Action} [moment] what the cluster shows
  * @returns {Move}
  */
-const turnTo = (step, moment = { type: "live" }) => ({
+const turnTo = (step, moment = { type: "latest" }) => ({
   kind: "turn",
   says: t("Go to “{title}”", { title: step.title }),
   actions: [{ type: "read", step: step.id, turned: true }, moment],
 });
+
+/**
+ * Return the move to a step that has been played, with its figure or else its last moment.
+ * @param {Step} step
+ * @param {ViewModel} vm
+ */
+function lookBackAt(step, vm) {
+  const figure = figureOf(step, vm);
+  if (figure) return turnTo(step, { type: "show_moment", branch: figure.branch, position: figure.position });
+  return turnTo(step, vm.live ? undefined : { type: "show_end", step: step.id });
+}
 
 /**
  * @param {Step} step
@@ -124,12 +136,13 @@ function finishAside(known) {
 }
 
 /**
- * Return the index of the last step in which something was done, or whose question holds the run.
+ * Return the index of the last step that was opened or in which something was done, or whose question holds the run.
  * @param {Situation} situation
  */
 function latestStep({ vm, steps }) {
   const held = vm.held ? steps.findIndex(({ question }) => question === vm.question?.id) : -1;
-  return held >= 0 ? held : steps.findLastIndex(({ acts }) => acts.some(({ id }) => vm.acted?.has(id)));
+  const acted = steps.findLastIndex(({ acts }) => acts.some(({ id }) => vm.acted?.has(id)));
+  return held >= 0 ? held : Math.max(acted, vm.opening?.step ?? -1);
 }
 
 /**
@@ -146,9 +159,15 @@ export function forward(situation) {
   // After a restart of the server, the room sends its questions last. Until then, the run does not seem to be held.
   const { voting } = known.head;
   if (voting?.question === step.question && !vm.questions?.has(voting.question)) return wait();
-  const latest = latestStep(situation);
+  const [latest, next] = [latestStep(situation), steps[at + 1]];
+  if ((vm.latest || at < latest) && canLookBackAt(at + 1, steps, vm)) return lookBackAt(next, vm);
+  if (vm.latest) {
+    const isPast = next && at < vm.latest.step;
+    return isPast
+      ? turnTo(next)
+      : { kind: "turn", says: t("Return to the latest moment"), actions: [{ type: "latest" }] };
+  }
   if (at < latest) {
-    const next = steps[at + 1];
     if (at + 1 < latest) return turnTo(next, { type: "show_end", step: next.id });
     return (vm.held && restore(situation, next)) || turnTo(next);
   }
@@ -216,7 +235,7 @@ function runStep(situation, step) {
   const question = vm.questions?.get(step.question ?? "");
   const done = step.acts.findLastIndex(({ id }) => vm.acted?.has(id));
   const [last, next] = [step.acts[done]?.does ?? "", step.acts[done + 1]];
-  if (vm.playing && vm.rests) return wait();
+  if (vm.playing && vm.rests) return { kind: "wait", says: t("Finish the animation"), actions: [{ type: "finish" }] };
   if (question?.repair && question.branch === vm.branch && question.state !== "right") {
     return runRepair(situation, question);
   }
@@ -263,9 +282,24 @@ export function backward({ vm, known, steps, at }) {
   const isHeld = vm.held && vm.question?.id === step.question;
   if (isHeld && voting?.closed && voting.question === step.question && vm.live) return again(voting.question);
   const hasBegun = step.acts.some(({ id }) => vm.acted?.has(id));
-  if (vm.live && hasBegun) {
+  if (vm.live && hasBegun && !vm.latest && !vm.figure) {
     return { kind: "turn", says: "", actions: [{ type: "seek", position: vm.began?.[at] ?? 0 }] };
   }
   const previous = steps[at - 1];
-  return previous ? turnTo(previous, vm.live ? undefined : { type: "show_end", step: previous.id }) : null;
+  return previous ? lookBackAt(previous, vm) : null;
+}
+
+/**
+ * Return the move that skips the open vote, or else the step. What is skipped counts against nobody.
+ * @param {Situation} situation
+ * @returns {Move|null}
+ */
+export function skip({ vm, known, steps, at }) {
+  if (finishAside(known) || vm.pending) return null;
+  const { question } = vm;
+  if (vm.held && question && question.id === steps[at]?.question && !isPerBranch(question) && !vm.latest) {
+    return { kind: "skip", says: t("Skip the vote"), actions: [{ type: "skip_question", question: question.id }] };
+  }
+  const next = steps[at + 1];
+  return next ? { kind: "skip", says: t("Skip the step"), actions: [{ type: "open_step", step: next.id }] } : null;
 }

@@ -6,9 +6,12 @@ import { html, mount } from "../../../page/html.js";
 
 /**
  * @typedef {{id: string, does: string, says: string}} Act
- * @typedef {{id: string, title: string, html: string, text: string, reveal?: string, goals: string[],
- *   question: string|null, acts: Act[], moves?: string[], views?: string[], figure?: object|null}} Step
+ * @typedef {{id: string, title: string, html: string, text: string, code: string, reveal?: string, point?: string,
+ *   goals: string[], question: string|null, acts: Act[], moves?: string[], views?: string[], figure?: object|null}} Step
  */
+
+/** The number of characters below which a sentence says too little by itself. */
+const MIN_SENTENCE = 30;
 
 /** @type {WeakMap<Lesson, Step[]>} */
 const parsed = new WeakMap();
@@ -24,6 +27,8 @@ export function stepsOf(lesson) {
     (scenario?.steps ?? []).map((step) => ({
       ...step,
       text: projectedText(step.html),
+      code: [...parse(step.html).querySelectorAll("pre")].map(({ outerHTML }) => outerHTML).join(""),
+      point: step.reveal && firstSentence(step.reveal),
       acts: actsIn(step.solution?.html ?? step.html, step.id),
     }));
   parsed.set(lesson, steps);
@@ -57,6 +62,19 @@ function projectedText(source) {
     if (act.parentElement?.textContent?.trim() === act.textContent) act.parentElement.remove();
   }
   return text.textContent?.trim() ? text.innerHTML : source;
+}
+
+/**
+ * Return the HTML of a text's first sentence. One of a few words, such as "No.", gets the next one too.
+ * @param {string} source
+ */
+function firstSentence(source) {
+  const text = (parse(source).querySelector("p, li")?.textContent ?? "").replaceAll(/\s+/g, " ");
+  const paragraph = document.createElement("p");
+  for (const { segment } of new Intl.Segmenter(undefined, { granularity: "sentence" }).segment(text)) {
+    if (paragraph.textContent.length < MIN_SENTENCE) paragraph.textContent += segment;
+  }
+  return paragraph.outerHTML;
 }
 
 /**

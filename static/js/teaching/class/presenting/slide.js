@@ -62,11 +62,11 @@ const answerItem = ({ letter, says, votes, look }, split) =>
  * The server renders `text` and `conclusion` from the lesson's Markdown, with raw HTML disabled.
  * @param {Content} content
  */
-function slideBody({ text, prompt, options = [], others = [], rule, split, heading, explanation, conclusion }) {
+function slideBody({ text, code, prompt, options = [], others = [], rule, split, heading, explanation, conclusion }) {
   const answers = (/** @type {string} */ look, /** @type {Answer[]} */ items) =>
     items.length > 0 && html`<ol class="${look}">${items.map((each) => answerItem(each, split))}</ol>`;
   return html`
-    ${text && html`<div class="slide-text" .innerHTML="${text}"></div>`}
+    ${(text || code) && html`<div class="slide-text" .innerHTML="${text || code}"></div>`}
     ${prompt && html`<p class="slide-prompt">${prompt}</p>`}
     ${rule && (rule.rule === null ? ruleForm(rule) : ruleSummary(rule))}
     ${answers("slide-options", options)}${answers("slide-others", others)}
@@ -81,7 +81,8 @@ function slideBody({ text, prompt, options = [], others = [], rule, split, headi
  * @returns {Content[]}
  */
 function versionsOf(content) {
-  const { text, prompt, heading, explanation, conclusion } = content;
+  const { text, prompt, heading, explanation, conclusion, isAtFigure } = content;
+  if (isAtFigure && conclusion) return [{ ...content, prompt: "", heading: "", explanation: null }];
   if (!heading && !explanation) return text && prompt ? [content, { ...content, text: "" }] : [content];
   // The class has just read the question, and a conclusion is written to be read without the explanation.
   const versions = [content, { ...content, prompt: "" }];
@@ -100,7 +101,11 @@ function drawToFit(content, body) {
   for (const version of versions) {
     render(slideBody(version), body);
     keepEquations(body);
-    for (let size = MAX_PX; size >= (version === versions.at(-1) ? MIN_PX : LARGE_PX); size--) {
+    for (
+      let size = content.isAtFigure ? LARGE_PX : MAX_PX;
+      size >= (version === versions.at(-1) ? MIN_PX : LARGE_PX);
+      size--
+    ) {
       body.style.fontSize = `${size}px`;
       if (body.scrollHeight <= body.clientHeight) return;
     }
@@ -159,6 +164,7 @@ export function createSlide() {
       render(slide, node);
       // The height is the same throughout a step, so that the cluster does not move when the question opens.
       node.classList.toggle("tall", Boolean(steps[at]?.question || content.prompt));
+      node.classList.toggle("at-figure", Boolean(content.isAtFigure));
       // Fitting forces several layouts, which is too slow for every frame.
       if (JSON.stringify(content) !== JSON.stringify(before)) fit();
     },

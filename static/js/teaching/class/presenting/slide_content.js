@@ -32,6 +32,7 @@ const MAX_ANSWERS = 5;
  * @typedef {object} Content
  * @property {string} title
  * @property {string} [text] HTML
+ * @property {string} [code] the HTML of the code in that text, which a question needs
  * @property {string} [prompt]
  * @property {Answer[]} [options] the answers that are shown in full
  * @property {Answer[]} [others] the answers that are reduced to a short label and a bar
@@ -40,6 +41,7 @@ const MAX_ANSWERS = 5;
  * @property {string} [heading] the state of a repair's test, above the explanation
  * @property {string|null} [explanation]
  * @property {string} [conclusion] HTML
+ * @property {boolean} [isAtFigure]
  * @property {boolean} [isEarlier] whether the picture has moved on since the question was decided
  */
 
@@ -146,7 +148,7 @@ export function stepContent(step, vm, splits, conclusions) {
   const done = acts.findLastIndex(({ id }) => vm.acted?.has(id));
   const isOpen = asked?.state === "open";
   const isOver = isReached(step, vm.goals) && done === acts.length - 1 && !isUnderWay(vm) && !isOpen;
-  const isComplete = isOver && Boolean(asked || !step.question) && !asked?.disturbed;
+  const isComplete = isOver && Boolean(asked || !step.question || vm.skipped?.includes(step.id)) && !asked?.disturbed;
   // A presenter who meets the goals without the buttons has no use for them, as in the lesson's panel.
   const isByHand = done < 0 && vm.goals.some(({ id, required }) => required && step.goals.includes(id)) &&
     (!step.question || asked?.state === "right" || asked?.state === "wrong");
@@ -156,9 +158,12 @@ export function stepContent(step, vm, splits, conclusions) {
   const moment = step.figure ? ending?.figure ?? null : conclusions.update(step, isComplete, vm);
   const hasEnded = step.figure ? ending !== null && wentAsExpected(question) : isComplete;
   const isAtEnd = hasEnded && !ifLeft(moment, vm) && vm.position >= (moment?.position ?? 0);
-  const conclusion = isAtEnd ? step.reveal : undefined;
+  const conclusion = !isAtEnd ? undefined : step.figure ? step.point : step.reveal;
   const isEarlier = Boolean(ifLeft(ending ? moment : verdictMoment(question, vm), vm));
-  if (conclusion && (!question || isEarlier)) return { title, conclusion };
+  const isAtFigure = Boolean(ending?.isShown);
+  if (conclusion && (!question || isEarlier || (isAtFigure && question.repair))) {
+    return { title, conclusion, isAtFigure };
+  }
   if (!question) return { title, text: step.text, prompt: pointOf(step, vm) };
 
   const split = splits.find((each) => each.question === question.id && each.revealed);
@@ -173,12 +178,14 @@ export function stepContent(step, vm, splits, conclusions) {
     title,
     // A question that opens with its step would otherwise hide the text that leads to it.
     text: isOpen && done < 0 ? step.text : undefined,
+    code: isAtFigure ? undefined : step.code,
     prompt: question.prompt,
     ...(rule ? { rule } : answers(question, split, isDecided || Boolean(test))),
     split,
     ...(test ? explainTest(question, test, vm) : { explanation: isExplained ? question.feedback : null }),
     conclusion,
     isEarlier,
+    isAtFigure,
   };
 }
 

@@ -47,6 +47,7 @@ const PAUSED = [
   "interesting",
   "speed",
   "live",
+  "latest",
   "branch",
   "fork",
   "undo",

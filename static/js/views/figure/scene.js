@@ -1,0 +1,58 @@
+// Measures what a picture's panes have drawn, so that notes can keep out of its way.
+
+/**
+ * @import { Box } from "../stage/geometry.js"
+ * @import { Scene } from "./placement.js"
+ */
+
+const SOLID = `.node > :is(.body, .badge, .timer), .tag rect, .tag circle, .msg .shape, .xmark, .cell, .snap, .pointed,
+  .mx-band-h, .fall-bar, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, figure, :empty), .insp-f :is(svg, canvas),
+  .dash-plot, [data-solid]`;
+
+/** @param {Element} node */
+export const isDrawn = (node) => node.getClientRects().length > 0 && getComputedStyle(node).visibility !== "hidden";
+
+/**
+ * Return a function that converts a rectangle on the screen to the coordinates of an element.
+ * @param {HTMLElement} root
+ * @param {number} zoom that of projector mode
+ */
+export function createRuler(root, zoom) {
+  const origin = root.getBoundingClientRect();
+  return (/** @type {Box} */ { left, right, top, bottom }) => ({
+    left: (left - origin.left) / zoom,
+    right: (right - origin.left) / zoom,
+    top: (top - origin.top) / zoom,
+    bottom: (bottom - origin.top) / zoom,
+  });
+}
+
+/**
+ * Return the boxes of the panes, and of the texts and shapes in them.
+ * @param {Element[]} panes
+ * @param {(rect: Box) => Box} measure
+ * @returns {Scene}
+ */
+export function measureScene(panes, measure) {
+  /** @type {Scene} */
+  const scene = { panes: [], solid: [], faint: [], texts: [] };
+  const range = document.createRange();
+  for (const pane of panes.filter(isDrawn)) {
+    // A folded stage lies over the other panes.
+    if (getComputedStyle(pane).pointerEvents !== "none") scene.panes.push(measure(pane.getBoundingClientRect()));
+    const add = (/** @type {Element} */ node, /** @type {Iterable<DOMRect>} */ rects) => {
+      if (!isDrawn(node) || node.closest(".vh, .overlay, .toasts")) return [];
+      const boxes = [...rects].filter(({ width }) => width > 0).map(measure);
+      scene[node.closest("[data-faded]") ? "faint" : "solid"].push(...boxes);
+      return boxes;
+    };
+    for (const node of pane.querySelectorAll(SOLID)) add(node, [node.getBoundingClientRect()]);
+    const texts = document.createTreeWalker(pane, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      const { textContent, parentElement } = texts.currentNode;
+      range.selectNodeContents(texts.currentNode);
+      if (parentElement && textContent?.trim()) scene.texts.push(...add(parentElement, range.getClientRects()));
+    }
+  }
+  return scene;
+}

@@ -1,0 +1,30 @@
+"""A check of the figure on a page: every note's target is visible and uncovered, and no line crosses a text or pane."""
+
+from pathlib import Path
+
+from playwright.sync_api import Page
+
+FAULTS = Path(__file__).with_suffix(".js").read_text(encoding="utf-8").strip().removesuffix(";")
+AT_REST = """async (wanted) => {
+  const faults = %s;
+  const notes = () => document.getElementById("notes");
+  const isThere = () =>
+    document.body.dataset.figure && !document.querySelector("#lesson [aria-busy]") &&
+    (!wanted || document.querySelector("#lesson .steps").ariaLabel.startsWith(wanted));
+  const until = performance.now() + 30_000;
+  // Faults count only if they last, because views move into place over several frames.
+  for (let before, since, frames; performance.now() < until; frames++) {
+    await new Promise(requestAnimationFrame);
+    const now = isThere() && notes().innerHTML;
+    if (now !== before || !now) [before, since, frames] = [now, performance.now(), 0];
+    if (frames < 2 || frames %% 5 !== 2) continue;
+    const found = faults();
+    if (found.length === 0 || (frames > 10 && performance.now() - since > 1500)) return found;
+  }
+  return ["no figure comes to rest"];
+}""" % FAULTS  # noqa: UP031 - JavaScript has many braces
+
+
+def figure_faults(page: Page, step: int | None = None) -> list[str]:
+    """Wait for a figure, which is that of a step's number if one is given, and describe its faults."""
+    return page.evaluate(AT_REST, step and f"Step {step} of")

@@ -9,6 +9,7 @@ import pytest
 from app.cli import main
 from app.common.data import data_folder
 from app.learning.lesson_tools.check import check_scenario
+from app.learning.lesson_tools.trial import solve
 from app.learning.lessons import load
 from tests.lessons.samples import only_lesson
 
@@ -46,6 +47,7 @@ def test_a_new_scenario_passes_the_check(capsys: pytest.CaptureFixture[str]) -> 
     (scenario,) = only_lesson(load(Path("lessons"))).scenarios
     assert (scenario.id, scenario.title) == ("my-own", "My own")
     assert (len(scenario.goals), len(scenario.questions)) == (3, 1)
+    assert [note.targets for note in solve(scenario).progress.figures[1].notes] == [("S1.removed",)]
 
 
 def test_a_new_scenario_takes_the_next_number_of_its_lesson() -> None:

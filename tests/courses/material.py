@@ -23,6 +23,7 @@ def draft():
         "buttons": [dict(button) for button in BUTTONS],
         "goals": [{"text": "S3 is down", "condition": "not S3.up"}],
         "question": {"prompt": "Will the write commit?", "is_fixed": False, "answer": 0, "options": options},
+        "figure": None,
     }
     return {"title": "A majority", "summary": "", "setup": SETUP, "steps": [step]}
 

@@ -9,6 +9,7 @@ from contextlib import suppress
 import pytest
 
 from app.common.wire.material import MAX_ARCHIVE_BYTES, MAX_FILES, Draft, LessonFolder
+from app.learning.lesson_tools.rehearsal import play_to_end_of
 from app.learning.lesson_tools.trial import solve
 from app.learning.lessons.document import feedback
 from app.learning.lessons.history import read_revision
@@ -105,6 +106,78 @@ def test_a_fixed_answer_is_right_also_in_a_step_that_only_waits():
     progress = solve(lesson_of(content).scenarios[0]).progress
     assert [answer.came_true for answer in progress.given] == ["a", "b"]
     assert progress.points == progress.possible_points == 2
+
+
+@pytest.mark.parametrize("scripts", [[], [""], ["", "crash S1"]])
+def test_no_question_is_offered_that_random_timers_decide(scripts):
+    content = draft()
+    content["steps"][0]["buttons"] = [{"label": "Go", "script": each, "wait_ms": 9_000} for each in scripts]
+    assert jobs.review(Draft.model_validate(content))["steps"][0]["questions"] == []
+
+
+def with_figure(*notes, conclusion="Two of three are enough."):
+    content = draft()
+    notes = [{"target": target, "text": text} for target, text in notes]
+    content["steps"][0]["figure"] = {"notes": notes, "conclusion": conclusion}
+    return content
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("ends_by", "wait_ms", "then_asks", "settings"),
+    [
+        ("question", 2_345, True, ""),
+        ("question", 2_500, True, " latency=100ms fsync=10ms"),
+        ("goal", 2_345, False, ""),
+        ("goal", 2_345, True, ""),
+        ("goal", 25_000, False, ""),
+    ],
+)
+def test_a_figure_is_at_the_end_of_the_last_button(ends_by, wait_ms, then_asks, settings):
+    content = with_figure(("S3", "S3 is down."), ("S1:2", "Two servers have it."))
+    content["setup"] += settings
+    step = content["steps"][0]
+    step["buttons"][1:] = [step["buttons"][2] | {"wait_ms": 0}, step["buttons"][1] | {"wait_ms": wait_ms}]
+    if then_asks:
+        wait = {"label": "Wait", "script": "", "wait_ms": 3_000}
+        content["steps"].append(step | {"buttons": [wait], "goals": [], "figure": None})
+    if ends_by == "goal":
+        step["question"] = None
+    (scenario,) = lesson_of(content).scenarios
+    trial = play_to_end_of(scenario, 0)
+    figure = trial.progress.figures[0]
+    assert (figure.position, trial.branch.now_us) == (trial.branch.last_position, (4_000 + wait_ms) * 1_000)
+    assert [(note.targets, note.says) for note in figure.notes] == [
+        (("S3",), "S3 is down."),
+        (("S1:2",), "Two servers have it."),
+    ]
+    assert figure.notes[0].holds == "not S3.up"
+    assert plain_html(scenario.steps[0].reveal) == "Two of three are enough."
+
+
+def test_the_problems_of_a_figure_are_reported_and_it_can_still_be_previewed():
+    content = with_figure(("S1:9", "{x}"), ("S2", " "), conclusion="word " * 46)
+    content["steps"].append(content["steps"][0] | {"buttons": [], "goals": [], "question": None})
+    fields = {field for field, _ in problems_of(content)}
+    assert {field.removeprefix("steps.0.figure.") for field in fields if field.startswith("steps.0")} == {
+        *("notes.0.target", "notes.0.text", "notes.1.text", "conclusion")
+    }
+    assert "steps.1.figure.notes" in fields
+    assert jobs.build(Draft.model_validate(content), "preview", must_pass=False)
+
+
+@pytest.mark.parametrize("text", [*HOSTILE, "~~~", "{x} {leader}"])
+def test_a_note_and_a_conclusion_stay_text(text):
+    content = Draft.model_validate(with_figure(("S1", text), conclusion=text))
+    (step,) = read_revision(jobs.build(content, "mine", must_pass=False)).scenarios[0].steps
+    assert [note.says for note in step.figure.notes] == [text.replace("{", "(").replace("}", ")")]
+    assert plain_html(step.reveal) == text
+
+
+def test_a_draft_that_was_stored_without_figures_opens():
+    content = draft()
+    del content["steps"][0]["figure"]
+    assert Draft.model_validate(content) == Draft.model_validate(draft())
 
 
 @pytest.mark.parametrize("text", HOSTILE)

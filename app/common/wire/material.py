@@ -52,6 +52,20 @@ class DraftQuestion(CourseRequest):
     options: list[DraftOption] = Field(min_length=2, max_length=4)
 
 
+class DraftNote(CourseRequest):
+    """A sentence on the picture. `target` is a server, such as `S1`, or one of its entries, such as `S1:4`."""
+
+    target: Token
+    text: Line
+
+
+class DraftFigure(CourseRequest):
+    """The picture at the end of a step's last button, with its notes and the step's conclusion."""
+
+    notes: list[DraftNote] = Field(max_length=2)
+    conclusion: Paragraphs
+
+
 class DraftStep(CourseRequest):
     """One page of a scenario."""
 
@@ -60,6 +74,7 @@ class DraftStep(CourseRequest):
     buttons: list[DraftButton] = Field(max_length=MAX_BUTTONS)
     goals: list[DraftGoal] = Field(max_length=6)
     question: DraftQuestion | None
+    figure: DraftFigure | None = None
 
 
 class Draft(CourseRequest):
@@ -176,11 +191,16 @@ class Condition(TypedDict):
 
 
 class StepOffers(TypedDict):
-    """The conditions that would work as a step's goals, those that hold after it, and ready-made questions."""
+    """The conditions that would work as a step's goals, those that hold after it, and ready-made questions.
+
+    The step ends at the event `position`, where a note can point at the `targets`.
+    """
 
     goals: list[str]
     outcomes: list[str]
     questions: list[DraftQuestion]
+    position: int
+    targets: list[str]
 
 
 class Review(TypedDict):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 
@@ -16,6 +16,7 @@ from raft_core.script import ScriptError, View, format_scenario, parse, parse_di
 from raft_core.session import Session
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, Refusal
 from raft_core.sim.timeline import Branch
+from raft_core.sim.world import World
 from raft_core.units import format_duration, quoted
 
 Press = tuple[str, int]
@@ -28,7 +29,9 @@ class PlayedStep:
 
     `lines` has the directives of each button, and `failures` the problems by button. `met` has the position and time at
     which each condition first held, and `by_waiting` the conditions that hold without any button. `acted` is the
-    position and time of the last intervention, and `last_event_us` the time of the last event.
+    position and time of the last intervention, and `last_event_us` the time of the last event. `position` is that of
+    the step's end, and `targets` has a predicate that describes each server and entry there. `has_timed_out` is true if
+    a random timer started an election, and `ends_in_a_tie` if the last two events have the same time.
     """
 
     lines: list[list[str]] = field(default_factory=list)
@@ -39,6 +42,10 @@ class PlayedStep:
     at_end: set[str] = field(default_factory=set)
     acted: tuple[int, int] | None = None
     last_event_us: int | None = None
+    position: int = 0
+    targets: dict[str, str] = field(default_factory=dict)
+    has_timed_out: bool = False
+    ends_in_a_tie: bool = False
 
 
 @dataclass(slots=True, frozen=True)
@@ -147,7 +154,7 @@ def _play_step(session: Session, presses: Sequence[Press], conditions: set[str])
     awaited = conditions - played.at_start
 
     def observe(time_us: int) -> None:
-        played.last_event_us = time_us
+        played.ends_in_a_tie, played.last_event_us = played.last_event_us == time_us, time_us
         for text in _holding(session, branch, awaited):
             played.met[text] = branch.last_position, time_us
             awaited.remove(text)
@@ -166,12 +173,25 @@ def _play_step(session: Session, presses: Sequence[Press], conditions: set[str])
             played.lines[number].append(action.directive)
             played.acted = done.position, done.time_us
             observe(done.time_us)
-        until_us = branch.now_us + wait_us
+        until_us, elections = branch.now_us + wait_us, session.checks(branch).elections
         while (step := session.advance(branch, until_us)) is not None:
             observe(step.time_us)
+        played.has_timed_out |= session.checks(branch).elections > elections
+    played.position, played.targets = branch.last_position, dict(_describe_targets(session.world(branch)))
     played.at_end = _holding(session, branch, conditions)
     played.by_waiting = played.at_start | _met_by_waiting(session, start, set(played.met))
     return played
+
+
+def _describe_targets(world: World) -> Iterator[tuple[str, str]]:
+    """Yield each server and entry, with a predicate that is true in runs in which it looks the same."""
+    for server in world.members():
+        name, node = server_name(server.id), server.node
+        running = f"{name}.up and {name}.role = {node.role_name} and {name}.term = {node.current_term}"
+        yield name, running if server.up else f"not {name}.up"
+        log = f"{name}.last_index = {node.log.last_index} and {name}.last_term = {node.log.last_term}"
+        for index in range(node.snapshot.index + 1, node.log.last_index + 1):
+            yield f"{name}:{index}", f"{log} and {name}.commit {'>=' if node.commit_index >= index else '<'} {index}"
 
 
 def _met_by_waiting(session: Session, position: int, conditions: set[str]) -> set[str]:

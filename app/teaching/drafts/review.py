@@ -6,10 +6,11 @@ These checks do not depend on each other, so the author sees all problems at onc
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import groupby
 from typing import Final
 
-from app.common.wire.material import Draft, DraftQuestion, DraftStep
-from app.learning.lesson_tools.wording import MAX_LINE_WORDS, MAX_WORDS
+from app.common.wire.material import Draft, DraftFigure, DraftQuestion, DraftStep
+from app.learning.lesson_tools.wording import MAX_LINE_WORDS, MAX_NOTE_WORDS, MAX_WORDS
 from app.learning.lessons.citations import citations_in, is_known
 from app.learning.lessons.questions.prediction import OTHERWISE
 from app.learning.lessons.render import word_count
@@ -19,6 +20,8 @@ from app.teaching.drafts.writing import one_line
 
 MAX_NAMED_LEADERS: Final = 3
 """A question has at most four options, and the last is for all other outcomes."""
+MAX_OFFERED_ENTRIES: Final = 20
+"""The form lists this many of a log's latest entries. The others can be selected in the preview."""
 
 Problems = Iterator[tuple[str, str]]
 """Pairs of a field and a message."""
@@ -62,6 +65,22 @@ def _check_step(step: DraftStep, done: PlayedStep, played: Played) -> Problems:
     if step.question is not None:
         for field, says in _check_question(step.question, done, played):
             yield f"question.{field}", says
+    if step.figure is not None:
+        for field, says in _check_figure(step.figure, done):
+            yield f"figure.{field}", says
+
+
+def _check_figure(figure: DraftFigure, done: PlayedStep) -> Problems:
+    for at, note in enumerate(figure.notes):
+        if note.target not in done.targets:
+            yield f"notes.{at}.target", DraftProblems.no_target()
+        yield from _check_text(f"notes.{at}.text", note.text, MAX_NOTE_WORDS)
+        if set(note.text) & set("{}"):
+            yield f"notes.{at}.text", DraftProblems.braces_in_note()
+    if one_line(figure.conclusion) or not figure.notes:
+        yield from _check_text("conclusion", figure.conclusion, MAX_WORDS)
+    if done.last_event_us is None:
+        yield "notes", DraftProblems.no_moment()
 
 
 def _check_goals(step: DraftStep, done: PlayedStep, played: Played) -> Problems:
@@ -140,10 +159,16 @@ def offers_for(done: PlayedStep, played: Played) -> dict[str, object]:
     likely = sorted(leaders, key=lambda text: (text not in done.at_end, text not in done.at_start))[:MAX_NAMED_LEADERS]
     rest = DraftLabels.someone_else() if len(leaders) > MAX_NAMED_LEADERS else DraftLabels.no_leader()
     options = {**{text: leaders[text] for text in sorted(likely)}, OTHERWISE: rest}
+    # Students answer before the step runs, so they could only guess whose random timer runs out first.
+    if "leader != none" in done.at_start | done.at_end and not done.has_timed_out:
+        questions.append(_question(DraftLabels.who_leads(), options, done))
+    by_server = groupby(done.targets, key=lambda target: target.partition(":")[0])
     return {
         "goals": sorted(goals, key=lambda text: done.met[text]),
         "outcomes": sorted(done.at_end),
-        "questions": [*questions, _question(DraftLabels.who_leads(), options, done)],
+        "questions": questions,
+        "position": done.position,
+        "targets": [each for name, group in by_server for each in (name, *list(group)[1:][-MAX_OFFERED_ENTRIES:])],
     }
 
 

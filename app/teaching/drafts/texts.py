@@ -71,6 +71,9 @@ class DraftProblems(Texts):
     second_otherwise = Text("Only one answer can be right otherwise.")
     same_answer = Text("Another answer has the same text.")
     no_answer = Text("Mark the right answer.")
+    braces_in_note = Text("A note cannot contain curly brackets. Use round ones.")
+    no_target = Text("This does not exist at the end of the step. Choose another server or entry.")
+    no_moment = Text("Nothing happens in this step, so it cannot end on a figure. Add a button, or remove the figure.")
     too_slow = Text("This takes too long to simulate. Use a shorter run, less load or slower timing.")
 
 

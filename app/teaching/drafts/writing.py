@@ -14,8 +14,9 @@ from typing import Final
 
 import yaml
 
-from app.common.wire.material import Draft, DraftQuestion, DraftStep, LessonFolder
+from app.common.wire.material import Draft, DraftFigure, DraftQuestion, DraftStep, LessonFolder
 from app.learning.lessons.citations import CITATION
+from app.learning.lessons.figures import MAX_WAIT_US
 from app.learning.lessons.load import LESSON_FILE, SCENARIO_FILE, SETUP_FILE, SOLUTION_FILE
 from app.learning.lessons.questions.prediction import NEVER, OTHERWISE
 from app.teaching.drafts.playing import Played, PlayedStep, condition_problem, solution_of
@@ -71,6 +72,16 @@ def _question_text(text: str) -> str:
     return _escape(text.translate(_ROUND_BRACES))
 
 
+def _paragraphs(text: str) -> list[str]:
+    return [_escape(line) for line in text.splitlines() if one_line(line)]
+
+
+def _note_text(text: str) -> str:
+    """Return a note, which is not Markdown. An indented line cannot open a container or a code block."""
+    line = one_line(text.translate(_ROUND_BRACES)) or MISSING
+    return f"    {line}" if line[0] in ":`~" else line
+
+
 def _container(heading: str, fields: Mapping[str, object], *parts: str) -> str:
     head = "".join(f"{name}: {value}\n" for name, value in fields.items() if value != "")
     return f"::: {heading}\n{head}\n" + "\n".join(part.rstrip("\n") + "\n" for part in parts) + ":::\n"
@@ -79,20 +90,51 @@ def _container(heading: str, fields: Mapping[str, object], *parts: str) -> str:
 def _steps(draft: Draft, played: Played) -> Iterator[str]:
     # The buttons meet the goals, so goals earn points only where there is no question that could.
     goal_points = 0 if any(step.question for step in draft.steps) else 1
-    began_us = 0
+    began_us, ask = 0, "start"
     for number, (step, done) in enumerate(zip(draft.steps, played.steps, strict=True), 1):
-        parts = [_escape(line) for line in step.text.splitlines() if one_line(line)] or [MISSING]
+        parts = _paragraphs(step.text) or [MISSING]
         if task := "".join(f"{at}. {button}\n" for at, button in enumerate(_buttons(step, done), 1)):
             parts.append(_container("task", {}, task))
         if step.question is not None:
-            parts.append(_question(f"question-{number}", step.question, done, began_us, played))
+            parts.append(_question(f"question-{number}", step.question, ask, done, began_us, played))
         for at, goal in enumerate(step.goals, 1):
             if not condition_problem(goal.condition, played.servers):
                 fields = {"eventually": goal.condition.strip(), "points": goal_points}
                 parts.append(_container(f"goal goal-{number}-{at}", fields, _escape(goal.text)))
-        yield _container(f"step step-{number}", {"title": one_line(step.title) or MISSING, "source": "none"}, *parts)
         met_us = [done.met[goal.condition][1] for goal in step.goals if goal.condition in done.met]
-        began_us = max(began_us, *met_us, (step.question and done.last_event_us) or 0)
+        began_us, ask = max(began_us, *met_us, (step.question and done.last_event_us) or 0), "start"
+        if step.figure is not None and done.last_event_us is not None:
+            when = f"events >= {done.position}"
+            parts += _figure(step.figure, when, done)
+            # The lab takes a figure early if the next question opens, or if the goals were met long before.
+            is_next_asked = any(later.question for later in draft.steps[number : number + 1])
+            if step.question is not None:
+                # The question is decided at the first of several simultaneous events, and the figure is at the last.
+                ask = when if done.ends_in_a_tie and done.position > (done.acted or (0,))[0] else "start"
+            elif (is_next_asked or done.last_event_us > began_us + MAX_WAIT_US) and (last := _last_goal(step, done)):
+                # One more goal makes the step last until its figure.
+                fields = {"after": f"goal-{number}-{last}", "eventually": when, "points": 0}
+                parts.append(_container(f"goal end-{number}", fields, _escape(step.title)))
+                began_us = done.last_event_us
+        yield _container(f"step step-{number}", {"title": one_line(step.title) or MISSING, "source": "none"}, *parts)
+
+
+def _last_goal(step: DraftStep, done: PlayedStep) -> int:
+    """Return the number of the goal that is met last, or 0 if there is none or it is met at the step's last event."""
+    met = [(done.met[goal.condition][0], at) for at, goal in enumerate(step.goals, 1) if goal.condition in done.met]
+    position, number = max(met, default=(0, 0))
+    return number if position < done.position else 0
+
+
+def _figure(figure: DraftFigure, when: str, done: PlayedStep) -> Iterator[str]:
+    notes = [
+        _container("note", {"at": note.target, "holds": done.targets[note.target]}, _note_text(note.text))
+        for note in figure.notes
+        if note.target in done.targets
+    ]
+    yield _container("figure", {"when": when}, *notes)
+    if paragraphs := _paragraphs(figure.conclusion):
+        yield _container("reveal", {}, *paragraphs)
 
 
 def _buttons(step: DraftStep, done: PlayedStep) -> Iterator[str]:
@@ -103,14 +145,14 @@ def _buttons(step: DraftStep, done: PlayedStep) -> Iterator[str]:
             yield f"[{label or MISSING}]{{{'; '.join(lines)}}}"
 
 
-def _question(name: str, question: DraftQuestion, done: PlayedStep, began_us: int, played: Played) -> str:
+def _question(name: str, question: DraftQuestion, ask: str, done: PlayedStep, began_us: int, played: Played) -> str:
     """Write a prediction that is asked when the step begins, and decided at its last event."""
     answer = min(question.answer, len(question.options) - 1)
     directives = [line for lines in done.lines for line in lines]
     since_us = done.acted[1] if done.acted is not None else began_us
     wrong = next(option for at, option in enumerate(question.options) if at != answer)
     fields = {
-        "ask": "start",
+        "ask": ask,
         # If the step repeats its last action, the wait must not begin at an earlier occurrence.
         "after": "; ".join(line for line in directives if line == directives[-1]),
         "wait": format_duration(max(0, (done.last_event_us or 0) - since_us)),

@@ -186,6 +186,7 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
     "converged": Field("whether all members agree", lambda view: converged(view.world), is_boolean=True),
     "spare_voters": Field("how many more of the leader's voters may fail", lambda view: count_spare_voters(view.world)),
     "quiet": Field("whether no message is in flight", lambda view: not view.world.flights(), is_boolean=True),
+    "events": Field("how many events have happened", lambda view: view.world.position),
     "delivered": Field("how many messages have arrived", count_delivered),
     "lost_messages": Field("how many messages were lost or dropped", lambda view: view.checks.messages_lost),
     "passed_over": Field(

@@ -143,6 +143,15 @@ function createServiceViews(send, acts) {
 }
 
 /**
+ * Create a view that tells the editor around this frame what is on the screen.
+ * @param {Send} send
+ * @returns {View}
+ */
+const createEditorLink = (send) => ({
+  update: (vm) => void frameElement?.dispatchEvent(new CustomEvent("draw", { detail: { vm, send } })),
+});
+
+/**
  * @param {Send} send
  * @param {(view: View) => View} asSeen
  * @param {View} client
@@ -169,6 +178,7 @@ const makeViews = (send, asSeen, client) => [
   createPhoneBar(landmark("panels"), send),
   createLaser(landmark("overlay")),
   createSounds(),
+  ...document.body.dataset.inEditor ? [createEditorLink(send)] : [],
 ];
 
 /**

@@ -16,6 +16,8 @@ from tests.browser.states import Visitor
 
 TITLE: Final = "A <b>majority</b> & more"
 TEXT: Final = "Two servers will crash. <img src=x> *Three* remain."
+NOTE: Final = "::: S5 is *not* needed."
+CONCLUSION: Final = "The leader needs only two followers."
 WRITE: Final = re.compile(r"Will the write .* commit")
 
 
@@ -60,6 +62,21 @@ def write(page: Page) -> None:
     page.get_by_label("Feedback").last.fill("A leader does not wait for every server.")
 
 
+def make_figure(page: Page) -> None:
+    """Add a note in the form, which plays the preview to the figure, and another by a click there."""
+    preview = page.frame_locator("iframe[title=Preview]")
+    page.get_by_role("button", name="Add a note").click()
+    page.get_by_role("textbox", name="Note 1").fill("S1 leads.")
+    expect(preview.locator(".figure-note")).to_have_text("S1 leads.")
+    preview.locator('.node[data-server="S5"]').click()
+    page.get_by_role("button", name="Add a note to S5").click()
+    expect(page.get_by_role("textbox", name="Note 2")).to_be_focused()
+    page.keyboard.insert_text(NOTE)
+    page.get_by_role("button", name="Remove note 1").click()
+    page.get_by_label("Conclusion").fill(CONCLUSION)
+    expect(preview.locator("#lesson")).to_contain_text(CONCLUSION)
+
+
 def answer_and_press_buttons(page: Page) -> None:
     lesson = page.locator("#lesson")
     expect(lesson).to_contain_text(TEXT)
@@ -67,7 +84,9 @@ def answer_and_press_buttons(page: Page) -> None:
     lesson.get_by_role("button", name="Lock in answer").click()
     for name in ("Let S1 time out", "Crash S4, S5", "Write"):
         lesson.locator("button.act.next", has_text=name).click()
-    expect(lesson).to_contain_text("Three of five are a majority.")
+    expect(lesson).to_contain_text("You were right")
+    expect(lesson).to_contain_text(CONCLUSION)
+    expect(page.locator(".figure-note")).to_have_text(NOTE)
 
 
 @pytest.mark.smoke("course", "editor")
@@ -104,6 +123,7 @@ def test_material_from_the_lab_to_a_grade(page: Page, new_context: NewContext, s
     page.get_by_label("Heading").fill("Three are left")
     expect(page.frame_locator("iframe[title=Preview]").locator("#lesson")).to_contain_text("Three are left")
     expect(page.get_by_label("Heading")).to_be_focused()
+    make_figure(page)
 
     staff.press("Publish")
     page.get_by_role("link", name="Assign as homework").click()

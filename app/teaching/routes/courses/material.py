@@ -25,6 +25,7 @@ from app.teaching.context import Context
 from app.teaching.courses.course import Course
 from app.teaching.courses.material import PREVIEW, Material, check_version
 from app.teaching.drafts import archive, buttons, jobs
+from app.teaching.drafts.preview import play_steps
 from app.teaching.drafts.texts import DraftErrors
 from app.teaching.routes.courses.auth import CourseAuth, respond
 
@@ -145,8 +146,10 @@ def _add_authoring_routes(router: APIRouter, context: Context, runner: _JobRunne
         return respond(translate(recording, context.words(request)))
 
     @router.post("/{material}/preview")
-    async def preview(request: Request, identity: str, material: str, scenario: str | None = None) -> JSONResponse:
-        """Open a room with the draft, and return its seat."""
+    async def preview(
+        request: Request, identity: str, material: str, scenario: str | None = None, played: int = 0
+    ) -> JSONResponse:
+        """Open a room with the draft, and return its seat. The first `played` steps of a form have already run."""
         await auth.body(request, CourseRequest)
         course, found = find(request, identity, material)
         revision = await runner.run(course, partial(jobs.build, found.content, found.lesson_id + PREVIEW, False))
@@ -160,6 +163,8 @@ def _add_authoring_routes(router: APIRouter, context: Context, runner: _JobRunne
             )
             room = await open_room(wanted, catalogue, context.settings, context.metrics, context.workers, words)
             await context.rooms.keep(room)
+        if played > 0 and room.guide is not None and isinstance(found.content, wire.Draft):
+            await play_steps(room, room.guide, played)
         return respond({"room": room.id, "key": room.control}, 201)
 
     @router.post("/{material}/publish")

@@ -1,6 +1,6 @@
 // The form for a scenario's steps with their buttons and goals, and the one for an uploaded lesson's files.
 
-/** @import { Draft, DraftButton, DraftStep, LessonFolder } from "../shared/material_types.js" */
+/** @import { Draft, DraftStep, LessonFolder } from "../shared/material_types.js" */
 /** @import { Editing } from "./fields.js" */
 
 import { button } from "../../page/buttons.js";
@@ -8,25 +8,17 @@ import { html, repeat } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
 import { confirmAction } from "../shared/dialog.js";
 import { addButton, checkedField, conditionField, idOf, problemsAt, removeButton, textField } from "./fields.js";
-import { questionFields, waitButton } from "./question_form.js";
+import { figureFields } from "./figure_form.js";
+import { questionFields } from "./question_form.js";
+import { MAX_BUTTONS, MAX_GOALS, MAX_STEPS, MAX_WAIT_S, newStep, removeStep, waitButton } from "./steps.js";
 
 const REMOVE_STEP_DIALOG = {
   title: t("Remove this step?"),
-  text: t("Its text, goals and question are deleted. Its buttons move to the neighbouring step."),
+  text: t(
+    "Its text, goals, question and figure are deleted. Its buttons move to a neighbouring step, unless it is the last and follows a figure.",
+  ),
   submit: t("Remove"),
 };
-
-// The limits of app/common/wire/material.py.
-const MAX_STEPS = 12;
-const MAX_GOALS = 6;
-const MAX_WAIT_S = 120;
-export const MAX_BUTTONS = 60;
-
-/**
- * @param {DraftButton[]} buttons
- * @returns {DraftStep}
- */
-const newStep = (buttons) => ({ title: "", text: "", buttons, goals: [], question: null });
 
 /**
  * @param {Editing} editing
@@ -46,7 +38,8 @@ function buttonFields(editing, { steps }, number, at) {
   }
   const showWait = (/** @type {{target: HTMLInputElement}} */ { target }) => target.value = String(own.wait_ms / 1000);
   function split() {
-    steps.splice(number + 1, 0, newStep(buttons.splice(at)));
+    steps.splice(number + 1, 0, { ...newStep(buttons.splice(at)), figure: steps[number].figure });
+    steps[number].figure = null;
     editing.structureChanged(`steps.${number + 1}.title`);
   }
   function remove() {
@@ -133,14 +126,13 @@ function stepFields(editing, draft, number) {
   const step = steps[number];
   const prefix = `steps.${number}.`;
   function remove() {
-    // The later steps depend on what these buttons did.
-    if (number > 0) steps[number - 1].buttons.push(...step.buttons);
-    else steps[1].buttons.unshift(...step.buttons);
-    steps.splice(number, 1);
+    removeStep(steps, number);
     editing.structureChanged(`steps.${Math.max(0, number - 1)}.title`);
   }
   const askToRemove = () =>
-    step.text || step.question ? confirmAction(REMOVE_STEP_DIALOG, () => Promise.resolve(), remove) : remove();
+    step.text || step.question || step.figure
+      ? confirmAction(REMOVE_STEP_DIALOG, () => Promise.resolve(), remove)
+      : remove();
   const addWait = () => editing.structureChanged(`${prefix}buttons.${step.buttons.push(waitButton()) - 1}.label`);
   const title = tc("editor", "Step {n}", { n: number + 1 });
   return html`
@@ -156,6 +148,7 @@ function stepFields(editing, draft, number) {
       </fieldset>
       ${goalFields(editing, step, number)}
       ${questionFields(editing, step, number)}
+      ${figureFields(editing, draft, number)}
       ${steps.length > 1 && removeButton(t("Remove step {n}", { n: number + 1 }), askToRemove)}
     </section>
   `;

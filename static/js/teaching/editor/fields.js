@@ -19,6 +19,7 @@ const customized = new WeakSet();
  * The interface that the editor offers to the parts of its form.
  * @typedef {object} Editing
  * @property {Review} review the latest review
+ * @property {import("../../types/view.js").ViewModel|null} previewed what the preview shows
  * @property {(focus?: string) => void} drawForm draw the form, and focus the field with this path
  * @property {() => void} changed note a change that the form already shows
  * @property {(focus?: string) => void} structureChanged note that parts were added or removed, and call `drawForm`

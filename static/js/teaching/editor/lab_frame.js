@@ -1,6 +1,7 @@
 // The real lab in a frame of the editor.
 
 /** @import { Seat } from "../../room/session.js" */
+/** @import { Send, ViewModel } from "../../types/view.js" */
 
 import { html, keyed, mount, render } from "../../page/html.js";
 import { coursePath } from "../courses/page.js";
@@ -17,10 +18,16 @@ const PHONE_WIDTH = 640;
 export class LabFrame {
   node = mount(html`<div class="editor-frame"></div>`);
   /**
-   * What the room was made from, so that it is only replaced when that changes.
+   * The source of the room, which is only replaced when that changes.
    * @type {string|null}
    */
   source = null;
+  /**
+   * The view model that the lab drew last.
+   * @type {ViewModel|null}
+   */
+  vm = null;
+  #onDraw;
   #title;
   #restart;
   /** @type {Seat|null} */
@@ -30,8 +37,10 @@ export class LabFrame {
   /**
    * @param {string} title
    * @param {() => unknown} restart called when the author starts over inside the lab
+   * @param {() => void} [onDraw] called when `vm` has changed
    */
-  constructor(title, restart) {
+  constructor(title, restart, onDraw) {
+    this.#onDraw = onDraw;
     this.#restart = restart;
     this.#title = title;
     new ResizeObserver(([{ contentRect: { width } }]) =>
@@ -62,8 +71,9 @@ export class LabFrame {
    * Replace the room with a new one.
    * @param {string} source
    * @param {() => Promise<Seat>} open
+   * @param {string} [step] the ID of the lesson step to show
    */
-  async show(source, open) {
+  async show(source, open, step) {
     const own = ++this.#openings;
     const seat = await open();
     if (own !== this.#openings) return releaseRoom(seat);
@@ -74,8 +84,16 @@ export class LabFrame {
     const inert = document.activeElement?.matches("input, textarea, select");
     const src = at(`${coursePath}/lab#${new URLSearchParams({ room: seat.room, key: seat.key })}`);
     const onLoad = () => this.#frame?.contentDocument?.addEventListener("click", keepInLab);
-    const frame =
-      html`<iframe title="${this.#title}" ?inert="${inert}" src="${src}" @restart="${this.#restart}" @load="${onLoad}"></iframe>`;
+    const onDraw = (/** @type {CustomEvent<{vm: ViewModel, send: Send}>} */ { detail: { vm, send } }) => {
+      const isFirst = this.vm === null;
+      this.vm = vm.lessonStep ? vm : null;
+      if (step && isFirst && this.vm) send({ type: "read", step, turned: false });
+      this.#onDraw?.();
+    };
+    const frame = html`
+      <iframe title="${this.#title}" ?inert="${inert}" src="${src}" @restart="${this.#restart}" @load="${onLoad}"
+        @draw="${onDraw}"></iframe>
+    `;
     render(keyed(own, frame), this.node);
   }
 
@@ -87,7 +105,7 @@ export class LabFrame {
 
   #release() {
     const seat = this.seat ?? this.#opened;
-    this.#opened = null;
+    this.#opened = this.vm = null;
     if (seat) releaseRoom(seat);
   }
 }

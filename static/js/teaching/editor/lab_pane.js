@@ -2,6 +2,7 @@
 
 /** @import { Draft, Recording } from "../shared/material_types.js" */
 /** @import { Autosave } from "./autosave.js" */
+/** @import { Editing } from "./fields.js" */
 
 import { ApiError } from "../../api/client.js";
 import { button } from "../../page/buttons.js";
@@ -13,12 +14,15 @@ import { t } from "../../words/translate.js";
 import { confirmAction } from "../shared/dialog.js";
 import { control } from "../shared/fields.js";
 import { muted } from "../shared/templates.js";
-import { MAX_BUTTONS } from "./draft_form.js";
+import { addNoteAt, nameOf, selectedTarget } from "./figure_form.js";
 import { LabFrame } from "./lab_frame.js";
+import { MAX_BUTTONS, MAX_STEPS, newStep } from "./steps.js";
 
 const REPLACE_DIALOG = {
   title: t("Replace the buttons?"),
-  text: t("This run does not continue the earlier one. Your texts, goals and questions stay."),
+  text: t(
+    "This run does not continue the earlier one. Your texts, goals, questions and figures stay. Check that they are still true.",
+  ),
   submit: t("Replace"),
 };
 
@@ -30,15 +34,23 @@ const openScript = (script) =>
 
 export class LabPane {
   node = mount(html`<section class="editor-lab" aria-label="${t("What the lab shows")}"></section>`);
+  /**
+   * The index of the step whose figure the author is editing. The preview opens there, or else at the start.
+   * @type {number|null}
+   */
+  figureStep = null;
   #path;
   #autosave;
-  #onRecorded;
+  #editing;
   /** @type {Draft|null} */
   #draft;
   /** @type {() => Promise<void>} */
-  #startOver = reporting(() => this.#isPlaying ? this.#openPlay(this.#draft?.setup ?? "") : this.#openPreview());
+  #startOver = reporting(() => {
+    this.figureStep = null;
+    return this.#isPlaying ? this.#openPlay(this.#draft?.setup ?? "") : this.#openPreview();
+  });
   #play = new LabFrame(t("Play the situation"), this.#startOver);
-  #preview = new LabFrame(t("Preview"), this.#startOver);
+  #preview = new LabFrame(t("Preview"), this.#startOver, () => this.#draw());
   #isPlaying;
   /** The script of the draft's run, from the latest review. */
   #script = "";
@@ -48,13 +60,13 @@ export class LabPane {
   /**
    * @param {string} path of the material's route
    * @param {Autosave} autosave
-   * @param {() => void} onRecorded
+   * @param {Editing} editing
    */
-  constructor(path, autosave, onRecorded) {
+  constructor(path, autosave, editing) {
     const { content } = autosave;
     this.#path = path;
     this.#autosave = autosave;
-    this.#onRecorded = onRecorded;
+    this.#editing = editing;
     this.#draft = "steps" in content ? content : null;
     this.#isPlaying = this.#draft !== null && !this.#hasButtons;
     const scenarios = Object.keys("files" in content ? content.files : {}).sort().flatMap((name) =>
@@ -62,6 +74,11 @@ export class LabPane {
     );
     this.#scenarios = { choices: scenarios.map((id) => [id, id]), chosen: scenarios.at(0) };
     this.#draw();
+  }
+
+  /** The preview's view model, or null if it is hidden. */
+  get previewed() {
+    return this.#isPlaying ? null : this.#preview.vm;
   }
 
   get #hasButtons() {
@@ -89,12 +106,20 @@ export class LabPane {
         "aria-label": t("Scenario"),
         onChange: reporting(() => this.#openPreview()),
       });
+    const [draft, vm] = [this.#draft, this.previewed];
+    const target = selectedTarget(vm);
+    const addNote = draft && vm && target &&
+      button(t("Add a note to {target}", { target: nameOf(target) }), () => addNoteAt(this.#editing, draft, vm), {
+        look: "primary",
+      });
     const hint = isPlaying
       ? t("What you do here becomes the students' buttons.")
+      : draft
+      ? t("Students see this. To add a note, pause and select a server or an entry.")
       : t("This is what students see. It follows your changes.");
     const content = html`
       <div class="editor-tools">
-        ${picker}${muted(hint)}${button(t("Start over"), this.#startOver)}
+        ${picker}${!addNote && muted(hint)}${button(t("Start over"), this.#startOver)}${addNote}
         ${isPlaying && button(t("Use this run"), reporting(() => this.#record()), { look: "primary" })}
       </div>
       ${this.#play.node}${this.#preview.node}
@@ -118,8 +143,10 @@ export class LabPane {
   }
 
   #openPreview() {
-    const query = this.#scenarios.chosen ? `?${new URLSearchParams({ scenario: this.#scenarios.chosen })}` : "";
-    return this.#preview.show(this.#autosave.version, () => api("POST", `${this.#path}/preview${query}`));
+    const played = this.figureStep === null ? 0 : this.figureStep + 1;
+    const query = new URLSearchParams({ scenario: this.#scenarios.chosen ?? "", played: String(played) });
+    const open = () => api("POST", `${this.#path}/preview?${query}`);
+    return this.#preview.show(this.#autosave.version, open, played > 0 ? `step-${played}` : undefined);
   }
 
   /** Turn the run into buttons. The browser passes it on, because the room may be on another server than the course. */
@@ -144,12 +171,15 @@ export class LabPane {
     }
     const apply = () => {
       if (!continues) draft.steps.forEach((step) => step.buttons = []);
+      // More buttons would move the last step's figure.
+      else if (draft.steps.at(-1)?.figure && draft.steps.length < MAX_STEPS) draft.steps.push(newStep([]));
       const step = draft.steps[continues ? draft.steps.length - 1 : 0];
       [draft.setup, step.buttons] = [setup, [...step.buttons, ...buttons].slice(0, MAX_BUTTONS)];
       this.#isPlaying = false;
+      this.figureStep = null;
       this.#play.close();
       this.#draw();
-      this.#onRecorded();
+      this.#editing.structureChanged();
     };
     if (continues || !this.#hasButtons) apply();
     else confirmAction(REPLACE_DIALOG, () => Promise.resolve(), apply);

@@ -54,13 +54,22 @@ class Editor {
       failed: (error) =>
         void render(html`<b role="alert">${t("Not saved")}: ${error.fullMessage}</b>`, this.#saveState),
     });
-    this.#lab = new LabPane(path, this.#autosave, () => this.structureChanged());
+    this.#lab = new LabPane(path, this.#autosave, this);
+    this.#form.addEventListener("focusin", ({ target }) => {
+      const step = /** @type {Element} */ (target).closest("[data-figure-of]")?.getAttribute("data-figure-of");
+      this.#lab.figureStep = step ? Number(step) : null;
+    });
     this.#drawHeader(stored.summary);
     this.#drawStatus(t("Checking…"));
     this.drawForm();
     drawPage(html`${this.#header}<div class="editor-form">${this.#status}${this.#form}</div>${this.#lab.node}`);
     addEventListener("beforeunload", (event) => this.#autosave.isDirty && event.preventDefault());
     this.#refresh();
+  }
+
+  /** @returns {Editing["previewed"]} */
+  get previewed() {
+    return this.#lab.previewed;
   }
 
   changed() {

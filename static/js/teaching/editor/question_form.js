@@ -7,6 +7,7 @@ import { html, live, repeat } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { menuEntries } from "../shared/fields.js";
 import { addButton, conditionField, problemsAt, removeButton, textField } from "./fields.js";
+import { waitButton } from "./steps.js";
 
 const JUDGE_LABELS = {
   run: t("The simulator: what happens is right"),
@@ -18,8 +19,6 @@ const MAX_OPTIONS = 4;
 
 /** @returns {DraftOption} */
 const newOption = () => ({ text: "", condition: "", feedback: "" });
-
-export const waitButton = () => ({ label: t("Let time pass"), script: "", wait_ms: 3_000 });
 
 /**
  * Return the buttons that add a question, most of them ready-made.

@@ -33,6 +33,20 @@
  */
 
 /**
+ * A sentence on the picture. `target` is a server, such as `S1`, or one of its entries, such as `S1:4`.
+ * @typedef {object} DraftNote
+ * @property {string} target
+ * @property {string} text
+ */
+
+/**
+ * The picture at the end of a step's last button, with its notes and the step's conclusion.
+ * @typedef {object} DraftFigure
+ * @property {DraftNote[]} notes
+ * @property {string} conclusion
+ */
+
+/**
  * One page of a scenario.
  * @typedef {object} DraftStep
  * @property {string} title
@@ -40,6 +54,7 @@
  * @property {DraftButton[]} buttons
  * @property {DraftGoal[]} goals
  * @property {DraftQuestion|null} question
+ * @property {DraftFigure|null} [figure]
  */
 
 /**
@@ -157,10 +172,14 @@
 
 /**
  * The conditions that would work as a step's goals, those that hold after it, and ready-made questions.
+ *
+ * The step ends at the event `position`, where a note can point at the `targets`.
  * @typedef {object} StepOffers
  * @property {string[]} goals
  * @property {string[]} outcomes
  * @property {DraftQuestion[]} questions
+ * @property {number} position
+ * @property {string[]} targets
  */
 
 /**

@@ -99,7 +99,10 @@ export class Notes {
    * @param {() => void} [beforeDraw] called whenever the picture may have changed
    */
   constructor(root, panes, find, beforeDraw = () => {}) {
-    [this.#root, this.#panes, this.#find, this.#beforeDraw] = [root, panes, find, beforeDraw];
+    this.#root = root;
+    this.#panes = panes;
+    this.#find = find;
+    this.#beforeDraw = beforeDraw;
   }
 
   /** @param {FigureNote[]|null} notes null to stop watching the picture */

@@ -131,7 +131,8 @@ export class Bookmark {
    * @param {Scenario} scenario
    * @param {ViewModel} vm
    */
-  #followOpening(scenario, { opening: { number, step } = { number: 0, step: 0 }, inClass, reading }) {
+  #followOpening(scenario, { opening, inClass, reading }) {
+    const { number = 0, step = 0 } = opening ?? {};
     const known = this.#openings;
     this.#openings = number;
     if (number === known) return;

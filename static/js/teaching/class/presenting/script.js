@@ -6,7 +6,7 @@ import { html, mount } from "../../../page/html.js";
 
 /**
  * @typedef {{id: string, does: string, says: string}} Act
- * @typedef {{id: string, title: string, html: string, text: string, code: string, reveal?: string, point?: string,
+ * @typedef {{id: string, title: string, html: string, text: string, code?: string, reveal?: string, point?: string,
  *   goals: string[], question: string|null, acts: Act[], moves?: string[], views?: string[], figure?: object|null}} Step
  */
 

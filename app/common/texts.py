@@ -65,6 +65,7 @@ class Pages(Texts):
     lesson_recap = Text("Lesson recap")
     another_way_on = Text("Or find the rules yourself")
     recap_of = Text("Recap: {title}")
+    all_steps = Text("Read all steps")
     recap_and_missed = Text("Recap and missed questions")
     your_results = Text("Your results")
     generating_problem = Text("Generating a problem…")

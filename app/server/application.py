@@ -38,10 +38,10 @@ from app.lab.routes.log_imports import imports_router
 from app.lab.routes.pages import add_error_handlers, pages_router
 from app.lab.routes.practice import practice_pages_router, practice_router
 from app.lab.routes.public_turns import PublicTurns
-from app.lab.routes.recap_figures import recap_figures_router
 from app.lab.routes.recordings import recordings_router
 from app.lab.routes.reference import reference_router
 from app.lab.routes.room_socket import socket_router
+from app.lab.routes.scenario_pages import scenario_pages_router
 from app.lab.routes.starting_states import starting_states_router
 from app.learning.lessons import Library
 from app.learning.lessons.history import packaged_files
@@ -73,6 +73,7 @@ from app.teaching.routes.homework.pages import homework_pages_router
 from app.teaching.routes.homework.problems import homework_problems_router
 from app.teaching.routes.legacy import ROUTERS as LEGACY_ROUTERS
 from app.teaching.routes.lti import ROUTERS as LTI_ROUTERS
+from app.teaching.routes.scenario_access import ScenarioAccess
 from app.teaching.routes.tables import tables_router
 from raft_core import ENGINE_VERSION
 
@@ -261,7 +262,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield handbook_figures_router(context)
     yield practice_pages_router(context)
     yield lesson_endings_router(context)
-    yield recap_figures_router(context)
+    yield scenario_pages_router(context, ScenarioAccess(context).find)
     yield class_pages_router(context)
     yield homework_pages_router(context)
     yield course_pages_router(context)

@@ -60,6 +60,7 @@ HTTP: Final = (
         "GET /api/handbook/runs/RUN/ENDING",
         "the recording of a figure in the handbook; ENDING is with, without or answer",
     ),
+    ("GET /api/scenario/LESSON/SCENARIO", "the moments of each step's question and figure, with their recording"),
     (
         "GET /api/recap/LESSON/SCENARIO",
         "the figure that stands for a scenario in its lesson's recap, with its recording",

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import takewhile
 from random import Random
@@ -48,6 +48,8 @@ class _Learner:
     waited: bool = False
     """Whether the cluster kept running during a pause."""
     started_late: bool = False
+    rewound: list[Trial] = field(default_factory=list)
+    """The trials that the learner has left by acting after a rewind."""
 
     def take(self, scenario: Scenario) -> None:
         """Follow every step. Raises _Stuck."""
@@ -107,6 +109,7 @@ class _Learner:
             self.position, self.runs = self.trial.progress.began[step], False
             return
         if self.position is not None and act.lines:
+            self.rewound.append(self.trial)
             self.trial = replace(fork(self.trial, self.position), claims=self.trial.claims, plays_actions=True)
         self.position = None
         for line in act.lines:
@@ -166,12 +169,22 @@ def can_be_rehearsed(scenario: Scenario) -> bool:
 
 def play_to_end_of(scenario: Scenario, last: int) -> Trial:
     """Follow the text with right answers, up to the end of a step or to an action that fails."""
+    return play_branches(scenario, last)[-1]
+
+
+def play_branches(scenario: Scenario, last: int) -> list[Trial]:
+    """Play as `play_to_end_of` does, and return a trial for each branch, in the order in which they were played."""
     learner = _Learner(beginning(scenario), Random(0))  # noqa: S311
     learner.trial.observe("", right)
     with suppress(_Stuck):
         for at, step in enumerate(scenario.steps[: last + 1]):
             learner.follow(step, at)
-    return learner.trial
+    return [each for trial in (*learner.rewound, learner.trial) for each in with_attacks(trial)]
+
+
+def with_attacks(trial: Trial) -> list[Trial]:
+    """Return the attacks that a trial has left for the test of a repair, followed by the trial itself."""
+    return [*(trial.attacks[at] for at in sorted(trial.attacks)), trial]
 
 
 def play_detours(trial: Trial, choose: Chooser = right) -> Trial:

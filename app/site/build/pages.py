@@ -30,8 +30,8 @@ from app.lab.routes.home_cluster import home_cluster_router
 from app.lab.routes.lesson_endings import lesson_endings_router
 from app.lab.routes.pages import pages_router
 from app.lab.routes.practice import practice_pages_router
-from app.lab.routes.recap_figures import recap_figures_router
 from app.lab.routes.recordings import recordings_router
+from app.lab.routes.scenario_pages import scenario_pages_router
 from app.learning.handbook.load import handbook
 from app.site import bridge
 from app.site.application import ROUTERS, build_context, create_app
@@ -70,7 +70,7 @@ async def render_site(version: str, minify: Callable[[str], bytes]) -> dict[str,
     )
     context = replace(context, templates=templates)
     pages = pages_router, home_cluster_router, practice_pages_router, lesson_endings_router, reading_router
-    runs = recordings_router, recap_figures_router
+    runs = recordings_router, scenario_pages_router
     app = create_app(context, *ROUTERS, *pages, *runs, lambda _: _own_raft_pages(context, python))
     files: dict[str, bytes] = {}
     for tag in languages.tags:
@@ -101,7 +101,7 @@ def _urls(context: LabContext, tag: str) -> Iterator[str]:
     # With an empty lesson, the lab has the layout that suits both a sandbox and a scenario.
     yield from ("/", "/lab?lesson=", "/puzzle", "/embed", "/home-cluster", "/own-raft", "/own-raft-cluster")
     yield from ("/api/rules", "/api/home-cluster", "/practice", "/handbook", "/api/handbook/corpus")
-    yield from ("/api/rule-sheet", *(f"/api/demonstrations/{name}" for name in list_scripts()))
+    yield from ("/picture", "/api/rule-sheet", *(f"/api/demonstrations/{name}" for name in list_scripts()))
     yield from (f"/practice/{name}" for name in ("self-test", *TYPES))
     yield from (f"/handbook/{name}" for name in ("all", *handbook(tag).pages))
     for run in handbook(tag).runs:
@@ -113,8 +113,9 @@ def _urls(context: LabContext, tag: str) -> Iterator[str]:
         yield f"/recap/{lesson.id}"
         for scenario in lesson.scenarios:
             yield from (f"/recordings/{lesson.id}/{scenario.id}/{name}" for name in scenario.recordings)
+            yield from (f"{prefix}/scenario/{lesson.id}/{scenario.id}" for prefix in ("", "/api"))
             if scenario.recap_step is not None and not lesson.is_in_rounds:
-                yield from (f"{prefix}/recap/{lesson.id}/{scenario.id}" for prefix in ("", "/api"))
+                yield f"/recap/{lesson.id}/{scenario.id}"
             if scenario.challenge is not None:
                 yield f"/challenge/{lesson.id}/{scenario.id}"
 

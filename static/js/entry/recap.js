@@ -1,5 +1,6 @@
 // Entry point of a lesson's recap: adds what the learner still has to do, and the questions that they missed.
 
+import { drawPictures, printWithPictures } from "../framed/page_pictures.js";
 import { button } from "../page/buttons.js";
 import { html, icon, render } from "../page/html.js";
 import { drawLogs } from "../practice/pictures/logs.js";
@@ -110,26 +111,6 @@ showResults();
 listenToProgress(showResults);
 addEventListener("pageshow", showResults);
 
-/** A frame whose page fails to load sends no event, and must not block the others or the printing. */
-const FIGURE_TIMEOUT_MS = 10_000;
-
-/** Load the figures one by one, including those out of view, so that all of them are there when the page is printed. */
-async function loadFigures() {
-  const frames = [...document.querySelectorAll("iframe")];
-  const shown = frames.map((frame) => new Promise((resolve) => frame.addEventListener("shown", resolve)));
-  for (const [i, frame] of frames.entries()) {
-    frame.loading = "eager";
-    if (frame.contentDocument?.body?.dataset.figure) continue;
-    await Promise.race([shown[i], new Promise((resolve) => setTimeout(resolve, FIGURE_TIMEOUT_MS))]);
-  }
-}
-
-const loaded = loadFigures();
 const printButton = /** @type {HTMLButtonElement} */ (document.getElementById("print"));
 Object.assign(printButton, { hidden: false, textContent: t("Print this page") });
-printButton.addEventListener("click", async () => {
-  printButton.ariaBusy = "true";
-  await loaded;
-  printButton.ariaBusy = null;
-  print();
-});
+printWithPictures(printButton, drawPictures());

@@ -62,15 +62,14 @@ export function openCompactLab(seat, views, adapt = (frame) => frame) {
  * Show the cluster, and beside it the most important other view that needs a panel.
  * @param {Lab} lab
  * @param {{views: string[], targets: string[], subjects?: string[]}} shown
- * @param {import("../types/frames.js").StepFigure|null} [figure] the focus and the notes of a lesson's step
  */
-export function arrange(lab, { views, targets, subjects = [] }, figure = null) {
+export function arrange(lab, { views, targets, subjects = [] }) {
   const side = views.find((view) => view === "logs" || TABS.some((tab) => tab === view) || isPicture(view)) ?? "logs";
   const stage = views.includes("spacetime") ? "spacetime" : "stage";
-  const strips = views.filter((view) => ["clients", "actions", ...figure ? ["timeline"] : []].includes(view));
+  const strips = views.filter((view) => ["clients", "actions"].includes(view));
   document.body.toggleAttribute("data-wide", side === views[0] || isPicture(side));
   const needs = { step: "figure", views: [stage, side, ...strips], targets, subjects: subjects.filter(isSubject) };
-  lab.send({ type: "shows", parts: null, needs: { ...needs, figure } });
+  lab.send({ type: "shows", parts: null, needs });
 }
 
 /**

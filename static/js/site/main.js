@@ -15,7 +15,7 @@ import { connectToLab, randomId } from "./python.js";
 import { WorkerSocket } from "./worker_socket.js";
 
 /** The responses that the build has saved as files. */
-const SAVED = /^\/api\/(rules|rule-sheet|demonstrations\/\w+|home-cluster|recap\/.*|handbook\/(corpus|runs\/.*))$/;
+const SAVED = /^\/api\/(rules|rule-sheet|demonstrations\/\w+|home-cluster|scenario\/.*|handbook\/(corpus|runs\/.*))$/;
 
 const page = document.documentElement;
 /** @type {{root: string, version: string, languages: string[], sandboxes: number, panels: string[]}} */

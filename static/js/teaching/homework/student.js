@@ -6,6 +6,7 @@ import { at } from "../../page/base.js";
 import { ApiError, ask as askServer, onRejection, readText, withErrorIn } from "../../api/client.js";
 import { button, linkButton } from "../../page/buttons.js";
 import { html, keyed } from "../../page/html.js";
+import { scenarioPageOf } from "../shared/addresses.js";
 import { field } from "../shared/fields.js";
 import { byId, input } from "../shared/form.js";
 import { confirmButton } from "../shared/confirm_button.js";
@@ -99,7 +100,9 @@ function askWho(task, code) {
 }
 
 /** @param {Own} own */
-function scenarios({ homework, scenarios: all, taken, exercises }) {
+function scenarios({ homework, scenarios: all, taken, exercises, lesson, handed_in, open }) {
+  // A scenario's page has its answers. The server shows those of a course's own lesson once the homework is closed.
+  const mayRead = handed_in !== null && !(open && lesson.id.startsWith("course-"));
   const items = all.map(({ id, title, minutes }) => {
     const known = taken[id];
     const href = at(`/lab?${new URLSearchParams({ homework, scenario: id })}`);
@@ -110,9 +113,11 @@ function scenarios({ homework, scenarios: all, taken, exercises }) {
       drawExercise(at(`/homework/${homework}/problems`), each)
     );
     const link = linkButton(known ? t("Continue") : t("Start"), href, { look: !known && "primary", subject: title });
+    const steps = scenarioPageOf({ lesson: lesson.id, scenario: id }, { homework });
+    const read = mayRead && linkButton(t("Read all steps"), steps, { look: "ghost", subject: title });
     return html`
       <li>
-        <div class="hw-r"><div><b>${title}</b><span class="faint">${state}</span></div>${link}</div>
+        <div class="hw-r"><div><b>${title}</b><span class="faint">${state}</span></div>${read}${link}</div>
         ${problems}
       </li>
     `;

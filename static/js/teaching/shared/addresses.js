@@ -1,4 +1,4 @@
-// The addresses of a class.
+// The addresses of a class, and of its scenarios.
 
 import { at } from "../../page/base.js";
 
@@ -21,3 +21,11 @@ export const labOf = (id, more = {}) => at(`/lab?${new URLSearchParams({ class: 
  * @param {string} id
  */
 export const dashboardOf = (id) => at(`/class#${encodeURIComponent(id)}`);
+
+/**
+ * Return the URL of a scenario's page.
+ * @param {{lesson: string, scenario: string}} place
+ * @param {{class: string}|{homework: string}} reader the class or homework whose revision it shows
+ */
+export const scenarioPageOf = ({ lesson, scenario }, reader) =>
+  at(`/scenario/${lesson}/${scenario}?${new URLSearchParams(reader)}`);

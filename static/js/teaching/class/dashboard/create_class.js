@@ -5,7 +5,7 @@ import { html, render } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { count } from "../../../words/numbers.js";
 import { ask } from "../../../api/client.js";
-import { dashboardOf } from "../../shared/addresses.js";
+import { dashboardOf, labOf } from "../../shared/addresses.js";
 import { byId, FieldError, input, listenToForm } from "../../shared/form.js";
 import { offerLists } from "../../shared/class_lists.js";
 import { createClassListField } from "../../shared/class_list_field.js";
@@ -114,7 +114,10 @@ async function open() {
     choices,
     ...(lesson ? { lesson, scenario } : {}),
   });
-  location.assign(dashboardOf(opened.class));
+  // "Present from here" on a scenario's page names a step, which only that scenario has.
+  const wanted = new URLSearchParams(location.search);
+  const step = wanted.get("lesson") === lesson && wanted.get("scenario") === scenario && wanted.get("step");
+  location.assign(step ? labOf(opened.class, { step }) : dashboardOf(opened.class));
 }
 
 listenToForm(/** @type {HTMLFormElement} */ (byId("open")), t("Opening"), {

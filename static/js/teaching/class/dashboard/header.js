@@ -7,6 +7,7 @@ import { classes, html, icon, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { clauses, list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
+import { scenarioPageOf } from "../../shared/addresses.js";
 import { confirmButton } from "../../shared/confirm_button.js";
 import { strip, warning } from "../../shared/templates.js";
 import { isFramed } from "../../shared/way_back.js";
@@ -157,7 +158,8 @@ export function createHead(root, ask, { lab, projector, grades, traces }) {
 
   return {
     update(dash) {
-      const { over, owner } = dash;
+      const { over, owner, place } = dash;
+      const steps = place && scenarioPageOf(place, { class: dash.id });
       // The staff of an ordinary course delete a lecture, and see each student's runs, on the course's page.
       const isAlone = dash.course === null;
       const content = html`
@@ -169,6 +171,7 @@ export function createHead(root, ask, { lab, projector, grades, traces }) {
           ${broadcast(dash, ask, call)}
           <div class="cl-a">
             ${!over && whileOpen}
+            ${steps && linkButton(t("Read all steps"), steps, { target: !isFramed() && "_blank" })}
             ${linkButton(t("Grades"), grades)}
             <span class="gap"></span>
             ${!over && !dash.frozen && freeze}

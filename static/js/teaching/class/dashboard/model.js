@@ -139,6 +139,7 @@ export function dashOf({ head, lesson, me, rows, splits, view }, line, origin) {
   return {
     id: head.id,
     title: lesson.title || head.title,
+    place: lesson.lesson && lesson.scenario ? { lesson: lesson.lesson, scenario: lesson.scenario } : null,
     group: lesson.title ? head.title : t("Sandbox"),
     code: head.code,
     link: `${origin}/join#${head.code}`,

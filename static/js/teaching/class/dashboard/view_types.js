@@ -61,6 +61,7 @@
  * @typedef {object} Dash
  * @property {string} id
  * @property {string} title the title of the current scenario
+ * @property {{lesson: string, scenario: string}|null} place the IDs of the current scenario; null for the sandbox
  * @property {string} group the name of the class
  * @property {string} code such as "K7F-2QX"
  * @property {string} link

@@ -1,0 +1,93 @@
+"""The recording of a scenario as its text plays it, with the moment of each step's question and figure."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+import orjson
+
+from app.common.languages import Words
+from app.lab.routes.script_recordings import compress, record_sessions
+from app.learning.lesson_tools.rehearsal import play_branches, with_attacks
+from app.learning.lesson_tools.trial import Trial, solve
+from app.learning.lessons.document import figures_document, lesson_document, question_document
+from app.learning.lessons.model import Lesson, Scenario
+
+
+@dataclass(slots=True, frozen=True)
+class RecordedScenario:
+    """The compressed document for the frame that draws the pictures, and the answered question of each step by ID."""
+
+    document: bytes
+    questions: dict[str, dict[str, Any]]
+
+
+def record_scenario(lesson: Lesson, scenario: Scenario, words: Words) -> RecordedScenario:
+    """Play a scenario with right answers, and record all its branches."""
+    trials = _play(scenario)
+    steps = lesson_document(lesson, scenario)["scenario"]["steps"]
+    explains = any("why" in step["views"] for step in steps)
+    sessions = list(dict.fromkeys(trial.session for trial in trials))
+    rendered = record_sessions(sessions, words, explains=explains)
+    played = [id(branch) for session in sessions for branch in session.timeline.branches.values()]
+    names = dict(zip(played, rendered.session.timeline.branches, strict=False))
+    runs = [(names[id(trial.branch)], trial) for trial in trials if id(trial.branch) in names]
+    questions = {
+        step.id: question_document(step.question, _deciding(trials, step.question.id).progress)
+        for step in scenario.steps
+        if step.question is not None
+    }
+    pictures = [
+        {
+            "step": step,
+            "picks": questions.get(step["id"], {}).get("picks"),
+            "asked": _find_question(runs, scenario, at),
+            "figure": _find_figure(runs, scenario, at),
+        }
+        for at, step in enumerate(steps)
+    ]
+    reasons = rendered.reasons.lines() if explains else ()
+    recording = "\n".join((*rendered.frames, *(line.decode() for line in reasons)))
+    return RecordedScenario(compress(orjson.dumps({"pictures": pictures, "recording": recording})), questions)
+
+
+def _play(scenario: Scenario) -> list[Trial]:
+    """Return the branches of the text's buttons, and those of the solution if the buttons leave something out."""
+    trials = play_branches(scenario, len(scenario.steps) - 1)
+    figures = {at for trial in trials for at in trial.progress.figures}
+    has_figures = all(step.figure is None or at in figures for at, step in enumerate(scenario.steps))
+    has_answers = all(_deciding(trials, each.id).progress.is_decided(each.id) for each in scenario.questions)
+    if has_figures and has_answers and trials[-1].progress.is_complete:
+        return trials
+    return [*trials, *with_attacks(solve(scenario))]
+
+
+def _deciding(trials: list[Trial], question: str) -> Trial:
+    return next((trial for trial in trials if trial.progress.is_decided(question)), trials[-1])
+
+
+def _find_question(runs: list[tuple[str, Trial]], scenario: Scenario, at: int) -> dict[str, Any]:
+    """Return the branch and position at which a step's question is asked, or else at which the step begins."""
+    question = scenario.steps[at].question
+    for branch, trial in runs:
+        if question is not None and (asked := trial.progress.asked(question.id)) is not None:
+            return {"branch": branch, "position": asked.position}
+    # The previous step's figure may come after the position at which this step has begun.
+    for branch, trial in runs:
+        if len(began := trial.progress.began) > at:
+            before = trial.progress.figures.get(at - 1)
+            is_later = before is not None and not scenario.steps[at - 1].is_detour
+            return {"branch": branch, "position": max(began[at], before.position if before and is_later else 0)}
+    return {"branch": runs[-1][0], "position": runs[-1][1].branch.last_position}
+
+
+def _find_figure(runs: list[tuple[str, Trial]], scenario: Scenario, at: int) -> dict[str, Any]:
+    """Return a step's figure. A step without one gets the moment of its completion, without focus and notes."""
+    step = scenario.steps[at]
+    figures = (each for branch, trial in runs for each in figures_document(trial.progress, branch))
+    if figure := next((each for each in figures if each["step"] == step.id), None):
+        return figure
+    branch, trial = next((run for run in runs if run[1].progress.step > at), runs[-1])
+    ended = [*trial.progress.began[at + 1 :], trial.branch.last_position][0]
+    return {"step": step.id, "branch": branch, "position": ended, "focus": [], "notes": []}

@@ -1,0 +1,68 @@
+"""The texts of a scenario's page: each step's situation, question and answer, without what operates the lab."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import Any, Final
+
+from app.learning.lessons.model import Step
+from app.learning.lessons.questions.base import Question
+from raft_core.phrase import Text, Texts
+
+_TASK: Final = re.compile(r'<div class="task">.*?</div>', re.DOTALL)
+_WHY: Final = re.compile(r'<a href="\?why">.*?</a>', re.DOTALL)
+_RECORDING: Final = re.compile(r'<a href="[^":]*\.jsonl">(.*?)</a>', re.DOTALL)
+
+
+class ScenarioTexts(Texts):
+    """The labels of a scenario's page."""
+
+    length = Text("{steps:step|steps} · {minutes} min")
+    show_answers = Text("Show answers")
+    presenters_notes = Text("Presenter's notes")
+    print = Text("Print")
+    show_answer = Text("Show the answer")
+    hide_answer = Text("Hide the answer")
+    for_presenter = Text("For the presenter")
+    open_step = Text("Open this step")
+    present = Text("Present from here")
+    save_picture = Text("Save picture")
+    play = Text("Play this scenario")
+
+
+@dataclass(slots=True, frozen=True)
+class StepTexts:
+    """A step as it is read. `situation` and `conclusion` are HTML.
+
+    A step that leaves the way to the learner has `goals` in place of a question. `answer` has several lines for an
+    order.
+    """
+
+    step: Step
+    situation: str
+    conclusion: str
+    goals: list[str]
+    question: dict[str, Any] | None
+    answer: list[str]
+
+
+def step_texts(step: Step, asked: dict[str, Any] | None) -> StepTexts:
+    """Return the texts of a step. `asked` is the document of its question, after a right answer."""
+    is_open_ended = step.question is None and bool(step.solution or step.moves or not step.acts)
+    goals = [goal.title for goal in step.goals if goal.required and is_open_ended]
+    answer = _answer(step.question, asked) if step.question is not None and asked is not None else []
+    return StepTexts(step, _prose(step.html), _prose(step.reveal), goals, asked, answer)
+
+
+def _prose(html: str) -> str:
+    """Remove the tasks, and the links that only work in the lab."""
+    return _RECORDING.sub(r"\1", _WHY.sub("", _TASK.sub("", html)))
+
+
+def _answer(question: Question, asked: dict[str, Any]) -> list[str]:
+    # The outcome of a design only says that it has worked.
+    right = question.right_choice if question.is_per_branch else asked["came_true"] or question.answer
+    options = {option["id"]: option["says"] for option in asked["options"]}
+    ids = re.split("[,=]", right.partition("/")[0])
+    return [options[each] for each in ids] if options.keys() >= set(ids) else [question.describe(right)]

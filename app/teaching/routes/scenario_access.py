@@ -1,0 +1,58 @@
+"""Decides which revision of a scenario's page a reader gets, and whether it has the presenter's notes and buttons."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from urllib.parse import urlencode
+
+from fastapi import Request
+
+from app.common.errors import RequestError
+from app.lab.live.opening import look_up_scenario
+from app.lab.routes.scenario_pages import Reading
+from app.learning.lessons.model import Catalogue, is_private
+from app.teaching.classroom.actions import PRESENTING
+from app.teaching.classroom.gradebook import lesson_of
+from app.teaching.context import Context
+from app.teaching.routes.classes.requests import ClassAuth
+from app.teaching.routes.homework.requests import HomeworkAuth
+
+
+class ScenarioAccess:
+    """The readers of scenarios' pages. `?class=ID` admits its presenters, and `?homework=ID` its students."""
+
+    def __init__(self, context: Context) -> None:
+        self._context = context
+        self._classes = ClassAuth(context, context.classes)
+        self._homework = HomeworkAuth(context)
+
+    async def find(self, request: Request, lesson: str, scenario: str) -> Reading:
+        """Return what a request may read. Raises RequestError for a scenario that is unknown to it.
+
+        Anyone whom the class or homework does not admit gets the public page, so that its address can be shared.
+        """
+        tag, query = self._context.words(request).tag, request.query_params
+        is_instructor = self._classes.is_instructor(request)
+        with suppress(RequestError):
+            if identity := query.get("class"):
+                session = self._classes.session(request, identity, *PRESENTING, may_be_over=True)
+                state = session.state
+                is_there = (state.round.lesson, state.round.scenario) == (lesson, scenario)
+                taught = await lesson_of(session, state.round, self._context.library.history) if is_there else None
+                catalogue = Catalogue((taught,)) if taught else self._context.courses.material.catalogue(state.course)
+                return Reading(
+                    *look_up_scenario(catalogue.spoken(tag), lesson, scenario),
+                    query=f"?{urlencode({'class': identity})}",
+                    shows_notes=True,
+                    presents="" if state.ended else identity,
+                    starts_lectures=is_instructor and not is_private(lesson),
+                )
+            if identity := query.get("homework"):
+                homework, student = self._homework.student(request, identity)
+                # A course's own answers are nowhere else, and a student can hand in again while the homework is open.
+                is_secret = is_private(lesson) and homework.state.is_open_for(student, homework.now())
+                if student.handed_in is not None and scenario in homework.state.scenarios and not is_secret:
+                    found = look_up_scenario(homework.catalogue.spoken(tag), lesson, scenario)
+                    return Reading(*found, query=f"?{urlencode({'homework': identity})}")
+        found = look_up_scenario(self._context.catalogue.spoken(tag), lesson, scenario)
+        return Reading(*found, shows_notes=is_instructor, starts_lectures=is_instructor)

@@ -1,0 +1,110 @@
+// Entry point of the lab as a still picture of a lesson's step. It plays a recording, so it opens no room.
+
+import { landmark, openLab } from "../lab/main.js";
+import { Recording } from "../offline/recording.js";
+import { at } from "../page/base.js";
+import { html, mount } from "../page/html.js";
+import { setData } from "../page/shell.js";
+import { describe } from "../raft/describe.js";
+import { panelOf, PANELS } from "../state/layout.js";
+import { pictureOf } from "../views/figure/step_picture.js";
+import { list } from "../words/punctuation.js";
+import { t } from "../words/translate.js";
+import { capture, settle } from "./capture.js";
+
+/**
+ * @import { Lab } from "../room/lab.js"
+ * @import { StepFigure } from "../types/frames.js"
+ * @import { StepPicture } from "../types/view.js"
+ * @import { LessonStep } from "../views/lesson/scenario.js"
+ * @import { Capture } from "./page_pictures.js"
+ */
+
+/**
+ * A step, with the moments of its question and of its figure.
+ * @typedef {{step: LessonStep, picks: "servers"|"entries"|null, asked: {branch: string, position: number},
+ *   figure: StepFigure}} RecordedStep
+ */
+
+const IN_COLUMN = ["logs", "inspector", "picture"];
+
+/**
+ * Return the views that a picture has room for: its evidence, the cluster, and else one view beside the cluster.
+ * @param {StepPicture} picture
+ */
+function fittingViews({ views, evidence = [], targets }) {
+  const isInColumn = (/** @type {string} */ view) => IN_COLUMN.includes(panelOf(view));
+  // This experiment runs on the server, and is not part of a recording.
+  const beside = [...evidence, ...views].find((view) => isInColumn(view) && view !== "election-times");
+  const isNeeded = (/** @type {string} */ view) =>
+    view === "timeline" ? targets.includes("leadership") : view === beside || !isInColumn(view);
+  return views.filter((view) => view !== "election-times" && (evidence.includes(view) || isNeeded(view)));
+}
+
+/**
+ * Show a step's figure, or the moment of its question.
+ * @param {Lab} lab
+ * @param {RecordedStep[]} recorded
+ * @param {string} id of the step
+ * @param {boolean} isAnswered
+ */
+function show(lab, recorded, id, isAnswered) {
+  const index = recorded.findIndex(({ step }) => step.id === id);
+  const { step, picks, asked, figure } = recorded[index];
+  const picture = pictureOf(step, isAnswered ? figure : null, picks);
+  const views = fittingViews(picture);
+  const { branch, position } = isAnswered ? figure : asked;
+  const parts = recorded.slice(0, index + 1).flatMap((each) => each.step.shows ?? []);
+  lab.send({ type: "branch", branch });
+  lab.send({ type: "seek", position });
+  const needs = { ...picture, step: `${id} ${isAnswered}`, views, awaitsAnswer: !isAnswered };
+  lab.send({ type: "shows", parts: parts.length > 0 ? parts : null, needs });
+  // A dashboard can begin at an earlier step's figure.
+  lab.uiState.figures = recorded.map((each) => each.figure);
+  lab.uiState.closed = PANELS.filter((panel) => !views.some((view) => panelOf(view) === panel));
+  setData(document.body, "column", views.map(panelOf).filter((panel) => IN_COLUMN.includes(panel)).join(" ") || null);
+}
+
+/**
+ * Describe what the lab shows, for readers who cannot see it.
+ * @param {Lab} lab
+ */
+function describePicture({ store, playhead, uiState: { needs } }) {
+  const state = store.stateAt(playhead.branch, playhead.position);
+  const charts = [...document.querySelectorAll(".dash-chart h3")].map(({ textContent }) => textContent ?? "");
+  // The state of the cluster would give away a fault that the charts hide.
+  const scene = needs?.dashboard ? t("Charts: {titles}.", { titles: list(charts) }) : state && describe(state);
+  return [scene, ...needs?.figure?.notes.map(({ says }) => says) ?? []].join(" ");
+}
+
+/** @param {Lab} lab */
+const isLoaded = ({ uiState }) =>
+  !document.querySelector("#picture:not([hidden]) > :empty") &&
+  (uiState.view !== "spacetime" || document.querySelector(".st-pane") !== null);
+
+/**
+ * Open the lab, and return the function that draws a picture.
+ * @param {{pictures: RecordedStep[], recording: string}} scenario
+ * @returns {Capture}
+ */
+function open({ pictures, recording: lines }) {
+  const recording = new Recording(lines);
+  const lab = openLab((lab, listeners) => recording.playedTo(lab, listeners), recording.about);
+  if (document.body.dataset.step) show(lab, pictures, document.body.dataset.step, true);
+  return async (step, moment) => {
+    show(lab, pictures, step, moment === "figure");
+    await settle(() => isLoaded(lab));
+    return { ...await capture(), alt: describePicture(lab) };
+  };
+}
+
+document.documentElement.dataset.motion = "reduce";
+mount(html`<h1 class="vh">${document.body.dataset.title}</h1>`, landmark("bar"));
+const run = document.body.dataset.run ?? frameElement?.getAttribute("data-run");
+const response = run ? await fetch(at(`/api/scenario/${run}`)).catch(() => null) : null;
+const draw = response?.ok ? open(await response.json()) : null;
+if (!draw) {
+  const says = t("The figure could not be loaded. Reload the page to try again.");
+  mount(html`<div class="empty noroom" role="alert">${says}</div>`, landmark("stage"));
+}
+frameElement?.dispatchEvent(new CustomEvent("ready", { detail: draw }));

@@ -53,7 +53,7 @@ FindReading = Callable[[Request, str, str], Awaitable[Reading]]
 
 
 def scenario_pages_router(context: LabContext, find_reading: FindReading | None = None) -> APIRouter:
-    """Create the routes for scenarios' pages and pictures. Without `find_reading`, everybody is a visitor."""
+    """Create the routes for scenarios' pages and pictures. Without `find_reading`, everyone gets the public page."""
     router = APIRouter()
     recordings, recaps = RenderCache[RecordedScenario](), RecordingCache()
 
@@ -130,4 +130,6 @@ def _recap_step(scenario: Scenario) -> Step:
 def _recap(recorded: RecordedScenario, at: int) -> bytes:
     document = orjson.loads(gzip.decompress(recorded.document))
     step, figure = (document["pictures"][at][name] for name in ("step", "figure"))
-    return orjson.dumps({"figure": figure, "views": step["views"], **step["figure"], "recording": document["recording"]})
+    return orjson.dumps(
+        {"figure": figure, "views": step["views"], **step["figure"], "recording": document["recording"]}
+    )

@@ -22,6 +22,8 @@ class ScenarioTexts(Texts):
     show_answers = Text("Show answers")
     presenters_notes = Text("Presenter's notes")
     print = Text("Print")
+    goal = Text("Goal: {goal}")
+    answer = Text("Answer: {answer}")
     show_answer = Text("Show the answer")
     hide_answer = Text("Hide the answer")
     for_presenter = Text("For the presenter")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 import json
 import re
 from base64 import b64encode
@@ -32,6 +33,7 @@ from app.lab.routes.pages import pages_router
 from app.lab.routes.practice import practice_pages_router
 from app.lab.routes.recordings import recordings_router
 from app.lab.routes.scenario_pages import scenario_pages_router
+from app.lab.routes.script_recordings import COMPRESSION_LEVEL
 from app.learning.handbook.load import handbook
 from app.site import bridge
 from app.site.application import ROUTERS, build_context, create_app
@@ -77,7 +79,10 @@ async def render_site(version: str, minify: Callable[[str], bytes]) -> dict[str,
         folder = "" if tag == ENGLISH_TAG else f"/{tag}"
         for url in _urls(context, tag):
             path, body = folder + file_of(url.partition("?")[0]), await _get(app, url, tag)
-            if url.startswith("/api/"):
+            if url.startswith("/api/scenario/"):
+                # A run with metrics has many megabytes. Some hosts would unpack a file whose name ends in `.gz`.
+                files[f"{data}{folder}{url}.bin"] = gzip.compress(body, COMPRESSION_LEVEL, mtime=0)
+            elif url.startswith("/api/"):
                 files[data + path] = body
             else:
                 files[path[1:]] = _link_relatively(assets.link(body.decode()), path, folder).encode()

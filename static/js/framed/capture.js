@@ -11,13 +11,13 @@ const isMoving = () =>
 
 /**
  * Wait until nothing has been drawn for a moment.
- * @param {() => boolean} isLoaded whether the views that are loaded on demand are there
+ * @param {() => boolean} isReady whether the caller expects no further change
  */
-export async function settle(isLoaded) {
+export async function settle(isReady) {
   let hasChanged = true;
   const observer = new MutationObserver(() => hasChanged = true);
   observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
-  for (let round = 0; round < MAX_ROUNDS && (hasChanged || isMoving() || !isLoaded()); round++) {
+  for (let round = 0; round < MAX_ROUNDS && (hasChanged || isMoving() || !isReady()); round++) {
     hasChanged = false;
     await new Promise(requestAnimationFrame);
     await document.fonts.ready;

@@ -17,7 +17,9 @@ const FRAME_TIMEOUT_MS = 60_000;
  * @param {string} run the lesson and the scenario, as in the path of its recording
  */
 function openFrame(run) {
-  const node = mount(html`<iframe class="picture-frame" src="${at("/picture")}" data-run="${run}" inert aria-hidden="true"></iframe>`);
+  const node = mount(
+    html`<iframe class="picture-frame" src="${at("/picture")}" data-run="${run}" inert aria-hidden="true"></iframe>`,
+  );
   /** @type {Promise<Capture|null>} */
   const ready = new Promise((resolve) => {
     node.addEventListener("ready", (event) => resolve(/** @type {CustomEvent} */ (event).detail));
@@ -30,6 +32,7 @@ function openFrame(run) {
 /**
  * Return a sort key that puts the pictures in the window first, and the hidden ones last.
  * @param {Element} place
+ * @returns {number}
  */
 function rank(place) {
   const { top, bottom, width } = place.getBoundingClientRect();

@@ -29,16 +29,17 @@ import { capture, settle } from "./capture.js";
 const IN_COLUMN = ["logs", "inspector", "picture"];
 
 /**
- * Return the views that a picture has room for: its evidence, the cluster, and else one view beside the cluster.
+ * Return the views that a picture has room for: the cluster, its main view and its evidence, or else one more view.
  * @param {StepPicture} picture
  */
 function fittingViews({ views, evidence = [], targets }) {
   const isInColumn = (/** @type {string} */ view) => IN_COLUMN.includes(panelOf(view));
   // This experiment runs on the server, and is not part of a recording.
-  const beside = [...evidence, ...views].find((view) => isInColumn(view) && view !== "election-times");
+  const drawn = views.filter((view) => view !== "election-times");
+  const beside = [...drawn.slice(0, 1), ...evidence, ...drawn].find(isInColumn);
   const isNeeded = (/** @type {string} */ view) =>
     view === "timeline" ? targets.includes("leadership") : view === beside || !isInColumn(view);
-  return views.filter((view) => view !== "election-times" && (evidence.includes(view) || isNeeded(view)));
+  return drawn.filter((view) => evidence.includes(view) || isNeeded(view));
 }
 
 /**
@@ -77,9 +78,12 @@ function describePicture({ store, playhead, uiState: { needs } }) {
   return [scene, ...needs?.figure?.notes.map(({ says }) => says) ?? []].join(" ");
 }
 
-/** @param {Lab} lab */
-const isLoaded = ({ uiState }) =>
-  !document.querySelector("#picture:not([hidden]) > :empty") &&
+/**
+ * Return whether the views that load on demand are there, and the logs have stopped striking out removed entries.
+ * @param {Lab} lab
+ */
+const isReady = ({ uiState }) =>
+  !document.querySelector("#picture:not([hidden]) > :empty, .struck") &&
   (uiState.view !== "spacetime" || document.querySelector(".st-pane") !== null);
 
 /**
@@ -93,7 +97,7 @@ function open({ pictures, recording: lines }) {
   if (document.body.dataset.step) show(lab, pictures, document.body.dataset.step, true);
   return async (step, moment) => {
     show(lab, pictures, step, moment === "figure");
-    await settle(() => isLoaded(lab));
+    await settle(() => isReady(lab));
     return { ...await capture(), alt: describePicture(lab) };
   };
 }

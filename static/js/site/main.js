@@ -15,7 +15,7 @@ import { connectToLab, randomId } from "./python.js";
 import { WorkerSocket } from "./worker_socket.js";
 
 /** The responses that the build has saved as files. */
-const SAVED = /^\/api\/(rules|rule-sheet|demonstrations\/\w+|home-cluster|scenario\/.*|handbook\/(corpus|runs\/.*))$/;
+const SAVED = /^\/api\/(rules|rule-sheet|demonstrations\/\w+|home-cluster|handbook\/(corpus|runs\/.*))$/;
 
 const page = document.documentElement;
 /** @type {{root: string, version: string, languages: string[], sandboxes: number, panels: string[]}} */
@@ -116,6 +116,15 @@ async function fetchData(name) {
 }
 
 /**
+ * Fetch a response that the build has saved with gzip.
+ * @param {string} url
+ */
+async function fetchCompressed(url) {
+  const response = await fetchFile(url);
+  return response.ok ? new Response(response.body?.pipeThrough(new DecompressionStream("gzip"))) : response;
+}
+
+/**
  * Make up the ID of a room that begins with a recording.
  * @param {string} name
  * @param {Recording} recording
@@ -149,6 +158,7 @@ globalThis.fetch = async (input, options = {}) => {
   const path = pathname.slice(base.length);
   if (!pathname.startsWith(`${base}/api/`)) return await fetchFile(String(input), options);
   if (SAVED.test(path)) return await fetchFile(`${data}${pathname.slice(root.length)}.json`);
+  if (path.startsWith("/api/scenario/")) return await fetchCompressed(`${data}${pathname.slice(root.length)}.bin`);
   const body = String(options.body ?? "");
   const recorded = pathname === at("/api/rooms") && await openRecorded(JSON.parse(body));
   if (recorded) return recorded;

@@ -16,11 +16,15 @@ SCENARIOS = [
 @pytest.mark.parametrize(("lesson", "scenario"), SCENARIOS)
 def test_the_recap_frames_a_figure_of_each_scenario(client, lesson, scenario):
     path = f"/recap/{lesson}/{scenario.id}"
-    assert f'<iframe src="{path}"' in client.get(f"/recap/{lesson}").text
+    assert (
+        f'data-run="{lesson}/{scenario.id}" data-step="{scenario.recap_step.id}"' in client.get(f"/recap/{lesson}").text
+    )
     assert "frame-ancestors 'self'" in client.get(path).headers["content-security-policy"]
     figure = client.get(f"/api{path}").json()["figure"]
     assert figure["step"] == scenario.recap_step.id
     assert figure["notes"]
+    pictures = client.get(f"/api/scenario/{lesson}/{scenario.id}").json()["pictures"]
+    assert all(each["figure"]["notes"] for each, step in zip(pictures, scenario.steps, strict=True) if step.figure)
 
 
 def test_an_unknown_scenario_has_no_figure(client):

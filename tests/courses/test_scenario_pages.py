@@ -1,4 +1,4 @@
-"""Who gets a course's own material, and the presenter's notes, on a scenario's page."""
+"""Access to a course's own material, and to the presenter's notes, on a scenario's page."""
 
 import pytest
 

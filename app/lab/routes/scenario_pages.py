@@ -19,7 +19,7 @@ from app.common.templates import TranslatedTexts
 from app.lab.context import LabContext
 from app.lab.live.opening import look_up_scenario
 from app.lab.routes.scenario_recording import RecordedScenario, record_scenario
-from app.lab.routes.scenario_texts import ScenarioTexts, step_texts
+from app.lab.routes.scenario_texts import ScenarioTexts, resolve_links, step_texts
 from app.lab.routes.script_recordings import RecordingCache, RenderCache, compressed_response
 from app.learning.lessons.model import Lesson, Scenario, Step, is_private
 
@@ -82,6 +82,7 @@ def scenario_pages_router(context: LabContext, find_reading: FindReading | None 
             words,
             reading=reading,
             steps=[step_texts(step, questions.get(step.id)) for step in reading.scenario.steps],
+            resolve_links=resolve_links,
             is_public=not is_private(lesson_id),
             texts=TranslatedTexts(ScenarioTexts, words),
         )

@@ -57,6 +57,11 @@ def step_texts(step: Step, asked: dict[str, Any] | None) -> StepTexts:
     return StepTexts(step, _prose(step.html), _prose(step.reveal), goals, asked, answer)
 
 
+def resolve_links(html: str, base: str) -> str:
+    """Put the base path in front of a lesson's links, which are written for the lab's address."""
+    return html.replace('href="?', 'href="/lab?').replace('href="/', f'href="{base}/')
+
+
 def _prose(html: str) -> str:
     """Remove the tasks, and the links that only work in the lab."""
     return _RECORDING.sub(r"\1", _WHY.sub("", _TASK.sub("", html)))

@@ -158,7 +158,9 @@ globalThis.fetch = async (input, options = {}) => {
   const path = pathname.slice(base.length);
   if (!pathname.startsWith(`${base}/api/`)) return await fetchFile(String(input), options);
   if (SAVED.test(path)) return await fetchFile(`${data}${pathname.slice(root.length)}.json`);
-  if (path.startsWith("/api/scenario/")) return await fetchCompressed(`${data}${pathname.slice(root.length)}.bin`);
+  if (pathname.startsWith(`${base}/api/scenario/`)) {
+    return await fetchCompressed(`${data}${pathname.slice(root.length)}.bin`);
+  }
   const body = String(options.body ?? "");
   const recorded = pathname === at("/api/rooms") && await openRecorded(JSON.parse(body));
   if (recorded) return recorded;

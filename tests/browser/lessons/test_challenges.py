@@ -67,7 +67,7 @@ def answer(page: Page, *, rightly: bool) -> None:
 def test_a_scenario_is_done_after_its_question_and_its_challenge(page: Page, short_course: Server) -> None:
     page.goto(short_course.url)
     entry = page.locator("[data-scenario]")
-    entry.get_by_role("link").click()
+    entry.get_by_role("link").first.click()
     play(page, skip=True).lesson.get_by_role("button", name="Take the challenge").click()
     answer(page, rightly=False)
     expect(page.locator("#completion")).to_contain_text("Solve one problem")

@@ -18,6 +18,7 @@ def test_the_page_has_each_steps_texts_without_its_buttons_and_notes(client):
     question, _, answer = page.partition('id="step-restriction"')[2].partition("<details")
     assert "How many votes will S4 get now" in question
     assert "Only its own" in answer
+    assert 'href="/lab?lesson=invent-raft&amp;scenario=whose-log"' in answer
     assert "Let S4 ask again" not in page
     assert "let the class compare" not in page
     assert "Present from here" not in page

@@ -1,8 +1,8 @@
-/* The part of figures.py that runs in the page. It returns the faults of the figure on the screen. */
+// The part of figures.py that runs in the page. It returns the faults of the figure on the screen.
 (() => {
   const PANES = "#stage, #picture, #logs, #inspector, #time";
   const all = (selector) => [...document.querySelectorAll(selector)];
-  const isShown = (node) => node.checkVisibility({ visibilityProperty: true });
+  const isShown = (node) => node.checkVisibility({ visibilityProperty: true }) && node.getClientRects().length > 0;
   const has = (box, x, y) => box.left <= x && x <= box.right && box.top <= y && y <= box.bottom;
   const overlap = (a, b) =>
     Math.min(Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from playwright.sync_api import Page
 
-FAULTS = Path(__file__).with_suffix(".js").read_text(encoding="utf-8").strip().removesuffix(";")
+FAULTS = Path(__file__).with_suffix(".js").read_text(encoding="utf-8").partition("\n")[2].strip().removesuffix(";")
 AT_REST = """async (wanted) => {
   const faults = %s;
   const notes = () => document.getElementById("notes");

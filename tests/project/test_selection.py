@@ -23,15 +23,6 @@ SEEDS = {"seed", "first", "block"}
 SIZES = {"size", "width", "height", "n", "count", "depth", "attacks", "last_stage"}
 """With `SEEDS`, the only parameters in which an exhaustive case may differ from a case that CI runs."""
 IMAGE = "tests/browser/test_image.py"
-CLICKER = "tests/browser/lectures/test_clicker.py"
-KNOWN_FAILURES = {
-    f"{CLICKER}::test_a_lecture_survives_drags_rewinds_and_reloads[the-raft-algorithm/the-path-of-one-write-2]",
-    f"{CLICKER}::test_page_down_presents_a_scenario[the-raft-algorithm/the-path-of-one-write]",
-    f"{CLICKER}::test_page_down_presents_a_scenario[the-raft-algorithm/only-your-own-term]",
-    f"{CLICKER}::test_page_down_presents_a_scenario[raft-in-practice/one-server-at-a-time]",
-    f"{CLICKER}::test_page_down_presents_a_scenario[raft-in-practice/what-another-server-buys]",
-    f"{CLICKER}::test_page_down_presents_a_scenario[capstone/the-careless-voter]",
-}
 DESCRIBE_SUITE = """
 import json, sys, pytest
 
@@ -132,7 +123,7 @@ def test_ci_leaves_out_only_further_seeds_and_sizes_other_browsers_and_the_image
     in_ci = {behaviour_of(test) for test in suite if "exhaustive" not in test["markers"]}
     exhaustive = marked(suite, "exhaustive")
     sweeps = [test for test in exhaustive if "engine" not in test["parameters"] and not test["id"].startswith(IMAGE)]
-    assert {test["id"] for test in sweeps if behaviour_of(test) not in in_ci} == KNOWN_FAILURES
+    assert {test["id"] for test in sweeps if behaviour_of(test) not in in_ci} == set()
     assert len(marked(exhaustive, "browser")) <= MAX_EXHAUSTIVE_BROWSER_TESTS
 
 

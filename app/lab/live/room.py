@@ -365,8 +365,10 @@ class Room:
         self.metrics.steps.inc()
         findings = self.session.checks(self.branch).findings
         self.clock.follow(step, is_violation=bool(findings) and findings[-1].position == step.position)
-        # A violation does not interrupt playback that has a stopping point from the lesson, nor a learner's attack.
-        is_expected = self.clock.moment is not None or (self.guide is not None and self.guide.scenario.is_round)
+        # A violation does not interrupt playback that has a stopping point from the lesson, an attack or a jump.
+        guide = self.guide
+        is_planned = guide is not None and (guide.scenario.is_round or guide.visited.skipping is not None)
+        is_expected = self.clock.moment is not None or is_planned
         if stops := self._breaks_something_new(step) and not is_expected:
             self.clock.hold("violation")
         is_held = self.observe()

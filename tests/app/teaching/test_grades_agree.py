@@ -1,6 +1,6 @@
 """Every way of grading gives the points that the lab showed, for every built-in scenario.
 
-Each lesson is played twice as homework, and presented once. All ways of grading share these runs.
+Each lesson is played three times as homework, once with jumps, and presented once with jumps. All ways of grading share these runs.
 """
 
 import json
@@ -76,7 +76,28 @@ async def attack_and_repair(player, question, *, fails_first):
         await player.wait(lambda: player.progress.is_decided(question.id), player.room.branch.now_us + MAX_WAIT_US)
 
 
+def jumping(question, _):
+    """Return the right answer. Whoever chooses this way skips steps."""
+    return question.right_choice
+
+
+async def jump(player, choose):
+    """Play the second step and then the first, skip all others, and return the points for those two."""
+    scenario, steps = player.guide.scenario, player.guide.scenario.steps
+    player.choose = lambda question: choose(question, player.progress.asked(question.id).candidates)
+    played = [] if scenario.is_round else steps[: min(2, len(steps) - 1)]
+    for at in reversed(range(len(played))):
+        await player.open_step(at)
+        await player.follow(at)
+    await player.open_step(len(steps) - 1)
+    worth = sum(each.points for step in played for each in (*step.goals, step.question) if each is not None)
+    assert player.progress.points <= worth, scenario.id
+    return player.progress.points
+
+
 async def play_alone(room, choose):
+    if choose is jumping:
+        return await jump(Player(room), choose)
     return await play(Player(room), choose, rewinds=choose is wrong)
 
 
@@ -88,7 +109,7 @@ def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_pa
         set_homework(teacher, lesson=lesson, scenarios=scenarios, weights={"problems": 0}) for _ in range(2)
     )
     package, in_lab = grade_package(assignment(lesson), key), {}
-    for name, choose in (("Flawless", right), ("Mistaken", wrong)):
+    for name, choose in (("Flawless", right), ("Mistaken", wrong), ("Jumping", jumping)):
         (tmp_path / name).mkdir()
         autograder, in_lab[name] = Autograder(tmp_path / name, package), {}
         who, uploader = begin(served, played, name), begin(served, uploaded, name)
@@ -108,6 +129,7 @@ def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_pa
     totals = {name: sum(points.values()) for name, points in in_lab.items()}
     assert totals["Flawless"] == assignment(lesson).total
     assert totals["Mistaken"] == totals["Flawless"] - prediction_points(lesson)
+    assert totals["Jumping"] < totals["Flawless"] or len(scenarios) == 1
     assert scores(teacher, played) == totals
     assert scores(teacher, uploaded) == totals
     assert grade(tmp_path / "loose", capsys, tmp_path / "data", "--lesson", lesson) == in_lab

@@ -26,13 +26,6 @@ RAFT = "the-raft-algorithm"
 ELECTION = f"{RAFT}/an-election"
 ONE_WRITE = f"{RAFT}/the-path-of-one-write"
 """Its first step sets the speed, which must not make the projector lead."""
-FAILING_ON_THE_PROJECTOR = {
-    ONE_WRITE,
-    f"{RAFT}/only-your-own-term",
-    "raft-in-practice/one-server-at-a-time",
-    "raft-in-practice/what-another-server-buys",
-    "capstone/the-careless-voter",
-}
 
 
 def planned_scenarios() -> list[str]:
@@ -43,17 +36,12 @@ def planned_scenarios() -> list[str]:
     return sorted(first.union(*(each.get("next_scenarios", ()) for each in lectures)))
 
 
-def lecture(name: str, *values: int):
-    """Return a test case for a scenario, which CI leaves out if it is known to fail."""
-    return pytest.param(name, *values, marks=[pytest.mark.exhaustive] if name in FAILING_ON_THE_PROJECTOR else [])
-
-
 def hall_for(new_context: NewContext, server: Server, name: str, scale: float = 0.25) -> LectureHall:
     lesson, scenario = name.split("/")
     return LectureHall(new_context, server, lesson, built_in_lessons().lesson(lesson).scenario(scenario), scale)
 
 
-@pytest.mark.parametrize("name", [*map(lecture, planned_scenarios()), "why-consensus-is-hard/you-are-the-network"])
+@pytest.mark.parametrize("name", [*planned_scenarios(), "why-consensus-is-hard/you-are-the-network"])
 def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, name: str, frames: Frames) -> None:
     with hall_for(new_context, server, name, frames.scale) as hall:
         # Half of the scenarios are presented in the projector's window.
@@ -85,7 +73,7 @@ def improvise(hall: LectureHall, random: Random) -> None:
         Stage(Lab(hall.lab)).drag_away(random.choice(["S1", "S4", "S5"]))
 
 
-@pytest.mark.parametrize(("name", "seed"), [lecture(ELECTION, 1), lecture(ONE_WRITE, 2)])
+@pytest.mark.parametrize(("name", "seed"), [(ELECTION, 1), (ONE_WRITE, 2)])
 def test_a_lecture_survives_drags_rewinds_and_reloads(
     new_context: NewContext, server: Server, name: str, seed: int
 ) -> None:

@@ -3,9 +3,10 @@
 import pytest
 
 from tests.browser.class_states import ask
+from tests.browser.conftest import TIMEOUT_MS
 from tests.browser.figures import FAULTS, figure_faults
 from tests.browser.lab import Lab
-from tests.browser.lecture_hall import MAX_PRESSES, SKIP_TIME, UNTIL
+from tests.browser.lecture_hall import SKIP_TIME
 from tests.catalogue import built_in_lessons
 
 SCENARIOS = {
@@ -14,15 +15,22 @@ SCENARIOS = {
     for scenario in lesson.scenarios
 }
 SIZES = {"lab": (1440, 900), "projector": (1280, 720), "phone": (390, 844)}
-READY = """() => {
-  const line = document.querySelector(".clicker");
-  return line && (line.dataset.move !== "wait" || line.textContent.includes("Finish"));
+PRESS_UNTIL = """async ([wanted, timeout]) => {
+  for (const until = performance.now() + timeout; performance.now() < until; await new Promise(requestAnimationFrame)) {
+    const line = document.querySelector(".clicker");
+    const step = Number(document.querySelector("#lesson .steps")?.ariaLabel.match(/\\d+/)[0]);
+    if (!line?.dataset.move || !step || (line.dataset.move === "wait" && !line.textContent.includes("Finish"))) continue;
+    if (step === wanted || line.dataset.move === wanted) return null;
+    window.skipped_ms += 5000;
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: step > wanted ? "PageUp" : "PageDown", bubbles: true }));
+  }
+  return document.querySelector("#lesson").innerText;
 }"""
 
 
-def press(page, key):
-    page.evaluate("window.skipped_ms += 5000")
-    page.keyboard.press(key)
+def press_until(page, wanted):
+    """Press the clicker until a step's number is shown, or the next move is of a kind."""
+    assert page.evaluate(PRESS_UNTIL, [wanted, TIMEOUT_MS]) is None
 
 
 def present_last_step(context, server, lesson, scenario):
@@ -32,23 +40,9 @@ def present_last_step(context, server, lesson, scenario):
     opened, page = ask(context.request, server.url, "/api/classes", wanted), context.new_page()
     page.add_init_script(SKIP_TIME)
     page.goto(f"{server.url}/lab?class={opened['class']}&step={scenario.steps[-1].id}")
-    page.evaluate(UNTIL, [{"step": len(scenario.steps), "isReady": True}, 60_000])
-    for _ in range(MAX_PRESSES):
-        page.wait_for_function(READY, polling=30)
-        if page.get_attribute(".clicker", "data-move") == "leave":
-            return page
-        press(page, "PageDown")
-    raise AssertionError(f"the last step does not end: {page.text_content('.clicker')}")
-
-
-def turn_to(page, step):
-    """Go to a step's number with the clicker."""
-    for _ in range(MAX_PRESSES):
-        at = page.evaluate(UNTIL, [{"isReady": True}, 60_000])["step"]
-        if at == step:
-            return
-        press(page, "PageUp" if at > step else "PageDown")
-    raise AssertionError(f"the clicker does not reach step {step}")
+    page.get_by_role("group", name=f"Step {len(scenario.steps)} of").wait_for()
+    press_until(page, "leave")
+    return page
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
@@ -65,7 +59,7 @@ def test_every_note_points_at_something_visible_at_every_size(new_context, serve
             page.locator(".slide").wait_for()
         numbers.reverse()
         for number in numbers:
-            turn_to(page, number)
+            press_until(page, number)
             faults += [f"step {number}, {size}: {fault}" for fault in figure_faults(page, number)]
             if frames.folder:
                 page.screenshot(path=frames.folder / f"{number}-{size}.png")
@@ -92,7 +86,7 @@ PLANTED = {
 def test_the_check_finds_a_missing_cut_off_or_covered_target_and_a_line_across_text(page, server):
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction&step=restriction")
     lab.lesson.get_by_role("group", name="Step 2 of").wait_for()
-    lab.lesson.get_by_role("button", name="Back").click()
+    lab.lesson.get_by_role("button", name="Back", exact=True).click()
     assert figure_faults(page, 1) == []
     for fault, plant in reversed(PLANTED.items()):
         # Only a missing target needs the notes to be drawn again, which would repair the other faults.

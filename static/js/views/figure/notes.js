@@ -115,7 +115,12 @@ export class Notes {
     document.removeEventListener("scroll", this.#schedule, true);
     if (notes) document.addEventListener("scroll", this.#schedule, { capture: true, passive: true });
     for (const pane of notes ? this.#panes() : []) {
-      this.#mutations.observe(pane, { childList: true, subtree: true, attributeFilter: ["transform"] });
+      this.#mutations.observe(pane, {
+        childList: true,
+        characterData: true,
+        subtree: true,
+        attributeFilter: ["transform"],
+      });
       this.#sizes.observe(pane);
     }
     this.#draw();

@@ -9,6 +9,12 @@ const SOLID = `.node > :is(.body, .badge, .timer), .tag rect, .tag circle, .msg 
   .mx-band-h, .fall-bar, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, figure, :empty), .insp-f :is(svg, canvas),
   .dash-plot, [data-solid]`;
 
+/**
+ * Add room for the width of a line, which would otherwise touch the first or the last letter.
+ * @param {Box} box
+ */
+const widened = (box) => ({ ...box, left: box.left - 2, right: box.right + 2 });
+
 /** @param {Element} node */
 export const isDrawn = (node) => node.getClientRects().length > 0 && getComputedStyle(node).visibility !== "hidden";
 
@@ -51,7 +57,9 @@ export function measureScene(panes, measure) {
     while (texts.nextNode()) {
       const { textContent, parentElement } = texts.currentNode;
       range.selectNodeContents(texts.currentNode);
-      if (parentElement && textContent?.trim()) scene.texts.push(...add(parentElement, range.getClientRects()));
+      if (parentElement && textContent?.trim()) {
+        scene.texts.push(...add(parentElement, range.getClientRects()).map(widened));
+      }
     }
   }
   return scene;

@@ -14,7 +14,7 @@ import { pointedAt } from "./targets.js";
  * @param {string} target
  */
 function viewsFor(target) {
-  if (/:|\.commit$|removed$|^(band|commit|progress)$/.test(target)) return ["logs"];
+  if (/:|^S\d\.commit$|removed$|^(band|commit|progress)$/.test(target)) return ["logs"];
   if (/^c\d+$/.test(target)) return ["stage", "clients"];
   if (target === "leadership") return ["timeline"];
   return [/^(S\d|leader|majority|losses)/.test(target) ? "stage" : target.split(".")[0]];

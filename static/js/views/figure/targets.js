@@ -33,7 +33,7 @@ function alternatives(target) {
   if (/^c\d+$/.test(target)) return [`.outcomes > [data-client="${target}"]`];
   if (target.includes(">")) return [`.msg[data-from="${server}"][data-to="${other}"] .shape`, `${node} > .body`, row];
   if (other) return [selectorsOf(target, null).map((link) => `${link} .ln`).join(), row];
-  if (part[0] === "meter") return [`${node} .meter`, row];
+  if (part[0] === "meter") return [`${node} .meter`, `${node} > .body`, row];
   if (part[0] === "label") return [`${node} > .tag`, row];
   if (part[0] === "commit" && server) return [`.mx-row[data-server="${server}"] > .front`, `${node} > .body`];
   if (target.endsWith("removed")) return [".mx-removed > .cell"];

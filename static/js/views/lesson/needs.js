@@ -55,6 +55,19 @@ function keptViews({ scenario, step, at }) {
 const stageFirst = (evidence) => evidence.includes("stage") ? ["stage", ...evidence] : evidence;
 
 /**
+ * Leave out the strips for which a phone has no room beside the logs, unless they are evidence.
+ * @param {import("../../types/view.js").StepPicture} picture
+ */
+function fitPhone({ views, subjects, evidence = [] }) {
+  const hidesClients = evidence.includes("logs") && evidence.includes("stage") && !evidence.includes("clients");
+  const hidesTimeline = views.includes("logs") && !evidence.includes("timeline");
+  return {
+    views: views.filter((view) => !(view === "clients" && hidesClients) && !(view === "timeline" && hidesTimeline)),
+    subjects: subjects?.filter((subject) => subject !== "client" || !hidesClients),
+  };
+}
+
+/**
  * @param {StepStatus} status
  * @param {import("./step_text.js").StepText} text
  */
@@ -73,10 +86,7 @@ export function needsOf(status, text) {
   const isOpen = question?.state === "open" || (isVoting(vm) && vm.inClass?.vote?.question === step.question);
   return {
     ...picture,
-    // On a phone, the logs and the whole timeline together would leave only a few lines for the text.
-    views: views.includes("logs") && onPhone() && !first.includes("timeline")
-      ? views.filter((view) => view !== "timeline")
-      : views,
+    ...onPhone() ? fitPhone({ ...picture, views }) : { views },
     targets: figure || picture.targets.length > 0 ? picture.targets : serversNamedIn(textBeingRead(status, text)),
     // The harm that a repair must prevent gives nothing away.
     awaitsAnswer: !vm.recorded && !question?.repair && (question ? isOpen : step.question !== null),

@@ -99,6 +99,24 @@ export function cellSize({ room, rowHeight, scale, columns, labels, size, prefer
 }
 
 /**
+ * Return a size with which all the entries that a figure's notes point at are in view together.
+ * @param {ReturnType<typeof cellSize>} usual
+ * @param {Parameters<typeof cellSize>[0]} wanted
+ * @param {[number, number]|null} range the first and the last of their indices
+ * @param {number} base the index before the first column
+ * @param {(range: [number, number]) => LabelWidths} measure
+ */
+export function sizeForNotes(usual, wanted, range, base, measure) {
+  const count = range ? range[1] - Math.max(base, range[0] - 1) : 0;
+  if (!range || (count + SPARE_SHARE) * usual.width <= wanted.room) return usual;
+  const needed = { ...wanted, columns: count + 1, labels: measure(range) };
+  // A command that is cut short says more than a term, unless nothing of it is left.
+  const each = Math.floor(wanted.room / (count + SPARE_SHARE));
+  const { width, look } = cellSize({ ...needed, prefersTerms: each < MIN_WIDTHS.line * wanted.scale });
+  return { width: Math.min(width, each), look };
+}
+
+/**
  * Estimate how many entries a scenario's actions append, so that the panel can keep one width from the start.
  * @param {import("../../types/frames.js").Lesson} lesson
  */

@@ -21,9 +21,18 @@ import { carried, hoveredServer, incoming, moveBy, preview, progressShown } from
 import { pickableIn } from "../../raft/picking.js";
 import { notesOf, placeNotes } from "./notes.js";
 import { columnOf, createRow } from "./row.js";
-import { drawPointed } from "./pointed.js";
+import { drawPointed, notedRange } from "./pointed.js";
 import { textWidth } from "../stage/measure.js";
-import { cellSize, labelWidths, MIN_WIDTHS, neededWidth, plannedEntries, TALL_ROW_PX, TEXT_PX } from "./cell_size.js";
+import {
+  cellSize,
+  labelWidths,
+  MIN_WIDTHS,
+  neededWidth,
+  plannedEntries,
+  sizeForNotes,
+  TALL_ROW_PX,
+  TEXT_PX,
+} from "./cell_size.js";
 import { LogWindow } from "./window.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesAnswer, hidesCounts, usesPlainWords } from "../../state/view_model.js";
@@ -87,6 +96,8 @@ class LogMatrix {
   #step;
   /** The number of entries for which the panel has taken its width. */
   #entries = 0;
+  /** The entries that were last scrolled into view for a figure. */
+  #revealed = "";
   #notes = el("p", { class: "log-notes", hidden: true });
   #column = el("span", { class: "mx-col", hidden: true, "aria-hidden": "true" });
   #matrix = el("div", {
@@ -201,7 +212,9 @@ class LogMatrix {
    * Scroll to the first entries that the lesson points at, unless they are in view.
    * @param {ViewModel} vm
    */
-  #scrollToTarget({ targets = [], state }) {
+  #scrollToTarget(vm) {
+    const { targets = [], state } = vm;
+    if (notedRange(vm)) return;
     const [[first, last] = []] = Object.keys(state?.servers ?? {}).flatMap((id) =>
       pointedEntries(targets, id, this.#columns.leader)
     );
@@ -294,6 +307,7 @@ class LogMatrix {
     );
     this.#window.setColumns(columns);
     this.#fitCells(vm, state);
+    this.#revealEvidence(vm);
     const overflows = this.#window.furthest > 0;
     setHidden(this.#tail, this.#window.follow || !overflows);
     this.#drawHeads();
@@ -315,6 +329,19 @@ class LogMatrix {
     this.#map.update(state, columns, overflows, [from, Math.min(to, columns.base + columns.count)]);
     setAttribute(this.#matrix, "aria-rowcount", String(Object.keys(state.servers).length + 1));
     setAttribute(this.#matrix, "aria-colcount", String(columnOf(columns, columns.last)));
+  }
+
+  /**
+   * Scroll to the entries that a figure's notes point at, and back to the newest ones after it. In between, the user
+   * can scroll freely.
+   * @param {ViewModel} vm
+   */
+  #revealEvidence(vm) {
+    const range = notedRange(vm);
+    const key = range ? `${range} ${this.#window.furthest}` : "";
+    if (key === this.#revealed) return;
+    this.#revealed = key;
+    this.#window.reveal(...range ?? [Infinity, Infinity]);
   }
 
   /**
@@ -344,7 +371,7 @@ class LogMatrix {
     const measure = (/** @type {string} */ text) => textWidth(text, TEXT_PX * space.scale, 600) / space.scale;
     this.#labels = labelWidths(state, built, { least: this.#labels, isFull: this.#size === "full", measure });
     this.#fitPanel(vm, space.scale);
-    const { width, look } = cellSize({
+    const wanted = {
       ...space,
       columns: this.#columns.count,
       labels: this.#labels,
@@ -354,7 +381,15 @@ class LogMatrix {
         (vm.lesson !== null
           ? Object.keys(state.servers).length > FEW_SERVERS
           : Object.values(vm.origin?.servers ?? {}).some(({ log }) => log.entries.length > 0)),
-    });
+    };
+    const usual = cellSize(wanted);
+    const { width, look } = sizeForNotes(
+      usual,
+      wanted,
+      notedRange(vm),
+      this.#columns.base,
+      (range) => labelWidths(state, range, { least: MIN_WIDTHS, isFull: false, measure }),
+    );
     setAttribute(this.root, "data-cell", look);
     this.root.classList.toggle("tall", space.rowHeight >= TALL_ROW_PX * space.scale);
     setProperty(this.root, "--cell-w", `${width}px`);

@@ -2,6 +2,18 @@
 // does not look like an entry.
 
 import { el, setProperty } from "../../page/elements.js";
+import { pointedEntries } from "../pointing.js";
+
+/**
+ * Return the first and the last index that the notes of a figure point at, or null if they point at no entry.
+ * @param {import("../../types/view.js").ViewModel} vm
+ * @returns {[number, number]|null}
+ */
+export function notedRange({ figure, state }) {
+  const targets = figure?.notes.flatMap((note) => note.targets) ?? [];
+  const indices = Object.keys(state?.servers ?? {}).flatMap((id) => pointedEntries(targets, id, null)).flat();
+  return indices.length > 0 ? [Math.min(...indices), Math.max(...indices)] : null;
+}
 
 /**
  * @param {HTMLElement} row

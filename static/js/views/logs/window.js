@@ -130,6 +130,19 @@ export class LogWindow {
   }
 
   /**
+   * Scroll as little as possible to show a range of indices, or at least its end.
+   * @param {number} first
+   * @param {number} last
+   */
+  reveal(first, last) {
+    const startOf = (/** @type {number} */ index) =>
+      index > this.#columns.base ? this.#snapWidth + (index - 1 - this.#columns.base) * this.#cell : 0;
+    const end = startOf(last + 1) + MARGIN_PX - this.#room;
+    this.scrollTo(Math.max(end, Math.min(this.left, startOf(first))));
+    this.follow = this.left >= this.furthest - AT_TAIL_PX;
+  }
+
+  /**
    * Adopt the element's scroll position after the user scrolled.
    * @returns {boolean} whether it changed
    */

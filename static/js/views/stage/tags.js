@@ -357,9 +357,12 @@ function subjectLines(id, vm, state, subjects, value) {
     isFree && isLeading && !isUnknown(server, "quorum") && describeReach(id, state),
     ...hardwareFaults(server, state.settings, has("clocks")),
   ];
+  // A tag drops its last lines if it lacks room, and a note needs its target.
+  const isNoted = Boolean(vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.meter`)));
   return [
+    ...isNoted ? tally : [],
     ...subjects.flatMap((subject) => figures[subject]?.() ?? []),
-    ...comesFirst ? tally : [],
+    ...comesFirst && !isNoted ? tally : [],
     ...isFree ? value : [],
     ...line("note", (has("members") || isFree) && describeMembership(id, vm, state)),
     ...has("members") ? beliefLine(id, vm, state) : [],

@@ -147,10 +147,12 @@ class Timeline {
     const alone = vm.branches.length === 1;
     this.#drawing.stretch(reach, edge);
     this.#branches.draw(axis, vm, this.#forks, Math.round(alone ? reach : edge));
-    this.#drawing.future.update(vm, ahead, edge);
+    // A step's figure has nothing of later steps in it.
+    const shown = vm.figure && !vm.cause ? axis.x(vm.time_us) : edge;
+    this.#drawing.future.update(vm, ahead, shown);
     this.#branches.node.classList.toggle("alone", alone);
     setHidden(this.#branches.future.node, !alone);
-    this.#branches.future.update(vm, ahead, edge);
+    this.#branches.future.update(vm, ahead, shown);
     this.#drawPlayhead(vm, axis, way);
     this.#causeMarks.draw(vm, axis, this.#textPx);
     this.#updateAria(vm);

@@ -15,6 +15,8 @@ import { stepsOf } from "./script.js";
 
 /** A press this soon after another one is a stray double press. */
 const BOUNCE_MS = 350;
+/** A press this soon after an animation has ended was meant to finish it. */
+const LATE_MS = 500;
 /**
  * The time for which these moves are ignored after they become the next one.
  * @type {Partial<Record<Move["kind"], number>>}
@@ -36,7 +38,8 @@ export class Clicker {
   node = mount(html`<p class="clicker" hidden></p>`);
   #pressed_ms = 0;
   /** The next move, and the time since which it has been that. */
-  #due = { key: "", since_ms: 0 };
+  #due = { key: "", since_ms: 0, followsAnimation: false };
+  #isAnimating = false;
   /** The move whose requests were sent last, until the class's state shows their effect. */
   #requested = "";
   /** The lesson action that was started last, until it has ended. */
@@ -97,7 +100,8 @@ export class Clicker {
     const move = isReady ? forward(this.#situation(vm)) : wait();
     const key = JSON.stringify(move);
     if (key !== this.#due.key) {
-      this.#due = { key, since_ms: Date.now() };
+      this.#due = { key, since_ms: Date.now(), followsAnimation: this.#isAnimating };
+      this.#isAnimating = move.kind === "wait" && (Boolean(move.actions) || this.#isAnimating);
       if (move.kind !== "wait") this.#requested = "";
     }
     return key === this.#requested ? wait() : move;
@@ -128,7 +132,8 @@ export class Clicker {
     const next = this.#next(vm);
     const other = direction === "back" ? backward : skip;
     const move = direction === "forward" ? next : this.lecture.sharing.isInStep ? other(this.#situation(vm)) : null;
-    if (!move || Date.now() - this.#due.since_ms < (DUE_MS[move.kind] ?? 0)) return;
+    const isLate = direction === "forward" && this.#due.followsAnimation && !this.#isAnimating;
+    if (!move || Date.now() - this.#due.since_ms < (DUE_MS[move.kind] ?? (isLate ? LATE_MS : 0))) return;
     if (move.kind === "leave") this.lecture.chooseScenario();
     this.#restored = move.restores ?? this.#restored;
     for (const action of move.actions ?? []) {

@@ -5,7 +5,8 @@ from pathlib import Path
 from playwright.sync_api import Page
 
 FAULTS = Path(__file__).with_suffix(".js").read_text(encoding="utf-8").partition("\n")[2].strip().removesuffix(";")
-AT_REST = """async (wanted) => {
+AT_REST = (
+    """async (wanted) => {
   const faults = %s;
   const notes = () => document.getElementById("notes");
   const isThere = () =>
@@ -22,7 +23,9 @@ AT_REST = """async (wanted) => {
     if (found.length === 0 || (frames > 10 && performance.now() - since > 1500)) return found;
   }
   return ["no figure comes to rest"];
-}""" % FAULTS  # noqa: UP031 - JavaScript has many braces
+}"""
+    % FAULTS
+)
 
 
 def figure_faults(page: Page, step: int | None = None) -> list[str]:

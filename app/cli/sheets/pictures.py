@@ -95,7 +95,7 @@ class Photographer:
             elif wanted != "end":
                 self._reader.press(wanted)
             if wanted in ("next", "end"):
-                return ""
+                return f"step {number} ended without its figure" if step.figure and "figure" not in taken else ""
         raise _StuckError
 
     def _take(self, step: int, kinds: list[str]) -> None:

@@ -146,19 +146,24 @@ class _Repetition:
 
     def _remember_start(self, step: int) -> None:
         """Cache the start of a step, unless some of that step has happened already."""
-        branch, later = self._room.branch, self._guide.scenario.steps[step:]
+        branch, later, starts = self._room.branch, self._guide.scenario.steps[step:], self._guide.visited.starts
         progress = self._guide.progress(branch)
         is_asked = any(progress.asked(each.question.id) for each in later if each.question is not None)
         is_met = any(progress.mark(goal.id).met for each in later for goal in each.goals)
+        question = later[0].question
+        opening = progress.asked(question.id) if question is not None and not question.is_per_branch else None
         if not (is_asked or is_met or self._room.session.planned(branch)):
-            start = Start(branch.id, branch.last_position, branch.now_us, self._is_running)
-            self._guide.visited.starts[self._key(step)] = start
+            starts[self._key(step)] = Start(branch.id, branch.last_position, branch.now_us, self._is_running)
+        elif opening is not None and [opening.position] == progress.began[step : step + 1]:
+            # The step opens with its question. That interrupts the action before it, so the lab cannot go on from here.
+            starts[self._key(step), "question"] = Start(branch.id, opening.position, 0, is_running=False)
 
     async def _fork_at_known_start(self, step: int) -> int:
         """Fork at the last cached start that is not after a step, and return the index of the step there."""
         room, starts = self._room, self._guide.visited.starts
-        known = next((at for at in range(step, 0, -1) if self._key(at) in starts), 0)
-        start = starts.get(self._key(known), Start(room.session.main.id, 0, 0, is_running=False))
+        keys = [(step, (self._key(step), "question")), *((at, self._key(at)) for at in range(step, 0, -1))]
+        beginning = Start(room.session.main.id, 0, 0, is_running=False)
+        known, start = next(((at, starts[key]) for at, key in keys if key in starts), (0, beginning))
         branching.fork(room, room.session.timeline.branches[start.branch], start.position, says=None)
         self._is_running = start.is_running
         if start.time_us > room.branch.now_us:

@@ -1,7 +1,7 @@
 // The status of the current step, from which the lesson panel is drawn. It is recomputed at every update.
 
 import { t } from "../../words/translate.js";
-import { endingOf, wentAsExpected, withoutVerdict } from "./ending.js";
+import { endingOf, figureOf, wentAsExpected, withoutVerdict } from "./ending.js";
 import { ifLeft, isUnderWay, verdictMoment } from "./moments.js";
 import { areMet, firstIncomplete, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
 import { isPerBranch } from "../question/registry.js";
@@ -141,7 +141,9 @@ export function blockingReason(status, acts) {
     return hidesGoals ? t("First do what the text says.") : t("Still to reach: {goal}", { goal: missing.title });
   }
   // The conclusion and the next step assume that the last action has finished playing.
-  if (at === farthest && acts.begun && isUnderWay(vm)) {
+  // The playhead follows the room with a delay, so the figure comes a little after that.
+  const isFigureAhead = vm.live && vm.position < (figureOf(step, vm)?.position ?? 0) && !vm.latest && !ending;
+  if (at === farthest && acts.begun && (isUnderWay(vm) || isFigureAhead)) {
     return t("The last action is still running. Press again when time has stopped.");
   }
   if (at === farthest && acts.next && step.figure && !ending) return t("First: {act}", { act: acts.next });

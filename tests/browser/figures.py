@@ -5,9 +5,8 @@ from pathlib import Path
 from playwright.sync_api import Page
 
 FAULTS = Path(__file__).with_suffix(".js").read_text(encoding="utf-8").partition("\n")[2].strip().removesuffix(";")
-AT_REST = (
-    """async (wanted) => {
-  const faults = %s;
+AT_REST = """async (wanted) => {
+  const faults = FAULTS;
   const notes = () => document.getElementById("notes");
   const isThere = () =>
     document.body.dataset.figure && !document.querySelector("#lesson [aria-busy]") &&
@@ -18,14 +17,12 @@ AT_REST = (
     await new Promise(requestAnimationFrame);
     const now = isThere() && notes().innerHTML;
     if (now !== before || !now) [before, since, frames] = [now, performance.now(), 0];
-    if (frames < 2 || frames %% 5 !== 2) continue;
+    if (frames < 2 || frames % 5 !== 2) continue;
     const found = faults();
     if (found.length === 0 || (frames > 10 && performance.now() - since > 1500)) return found;
   }
   return ["no figure comes to rest"];
-}"""
-    % FAULTS
-)
+}""".replace("FAULTS", FAULTS)
 
 
 def figure_faults(page: Page, step: int | None = None) -> list[str]:

@@ -1,6 +1,7 @@
 """Every way of grading gives the points that the lab showed, for every built-in scenario.
 
-Each lesson is played three times as homework, once with jumps, and presented once with jumps. All ways of grading share these runs.
+Each lesson is played three times as homework, once of them with jumps, and presented once.
+All ways of grading share these runs.
 """
 
 import json

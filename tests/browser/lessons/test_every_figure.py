@@ -19,10 +19,12 @@ PRESS_UNTIL = """async ([wanted, timeout]) => {
   for (const until = performance.now() + timeout; performance.now() < until; await new Promise(requestAnimationFrame)) {
     const line = document.querySelector(".clicker");
     const step = Number(document.querySelector("#lesson .steps")?.ariaLabel.match(/\\d+/)[0]);
-    if (!line?.dataset.move || !step || (line.dataset.move === "wait" && !line.textContent.includes("Finish"))) continue;
+    if (!line?.dataset.move || !step) continue;
+    if (line.dataset.move === "wait" && !line.textContent.includes("Finish")) continue;
     if (step === wanted || line.dataset.move === wanted) return null;
     window.skipped_ms += 5000;
-    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: step > wanted ? "PageUp" : "PageDown", bubbles: true }));
+    const key = step > wanted ? "PageUp" : "PageDown";
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
   }
   return document.querySelector("#lesson").innerText;
 }"""

@@ -1,7 +1,7 @@
 // The moves of a clicker's keys in situations that a browser reaches only for a moment.
 
 import assert from "node:assert/strict";
-import { backward, forward } from "../../static/js/teaching/class/presenting/moves.js";
+import { backward, forward, skip } from "../../static/js/teaching/class/presenting/moves.js";
 
 /** @import { Situation } from "../../static/js/teaching/class/presenting/moves.js" */
 
@@ -76,4 +76,24 @@ Deno.test("Page Down restores the lesson's run before the next step and before a
   }
   assert.equal(next(1, "one/1", tried, next(0, "one/1", tried).restores).kind, "act");
   assert.equal(nextKind({ unexpected: tried }, false), "restart");
+});
+
+Deno.test("Page Up and Page Down show earlier figures on their branches, and then return to the latest one", () => {
+  const steps = ["one", "two", "three"].map((id) => ({ id, goals: [], question: null, acts: [] }));
+  const figures = [{ step: "one", branch: "main", position: 4 }, { step: "two", branch: "A", position: 9 }];
+  /**
+   * @param {typeof backward} key
+   * @param {number} at
+   * @param {object} vm
+   */
+  const shown = (key, at, vm) => {
+    const situation = { vm: { figures, opening: { step: 2 }, ...vm }, known: { head: {}, splits: [] }, steps, at };
+    return key(/** @type {Situation} */ (/** @type {unknown} */ (situation)))?.actions?.at(-1);
+  };
+  const latest = { branch: "B", step: 2 };
+  assert.deepEqual(shown(backward, 2, { live: true }), { type: "show_moment", branch: "A", position: 9 });
+  assert.deepEqual(shown(forward, 0, { live: true, latest }), { type: "show_moment", branch: "A", position: 9 });
+  assert.deepEqual(shown(forward, 1, { live: true, latest }), { type: "latest" });
+  assert.deepEqual(shown(skip, 0, {}), { type: "open_step", step: "two" });
+  assert.equal(shown(skip, 2, {}), undefined);
 });

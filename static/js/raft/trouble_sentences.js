@@ -17,7 +17,7 @@ export function describeTrouble({ kind, servers, leader, term, reason }) {
         ? t("{ids} were removed but do not know it.", { ids: list(servers) })
         : t("{id} was removed but does not know it.", { id });
     case "no_majority":
-      return t("{id} keeps asking for votes, but reaches no majority.", { id });
+      return t("{id} keeps asking for votes, but no majority can answer it.", { id });
     case "cannot_hear":
       return t("{id} keeps asking for votes, because it cannot hear {leader}.", { id, leader });
     case "late_heartbeats":

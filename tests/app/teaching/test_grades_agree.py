@@ -20,13 +20,14 @@ from tests.app.curious import MAX_WAIT_US, wrong_choice
 from tests.app.homework import begin, hand_in, scores, set_homework
 from tests.app.lecturer import Lecturer
 from tests.app.round_player import Player
+from tests.app.watching import ask
 from tests.catalogue import built_in_lessons
 from tests.grading.archives import grade
 from tests.grading.gradescope import Autograder
 from tests.grading.sessions import assignment
 
 LESSONS = [path.parent.name.partition("-")[2] for path in sorted(Path("lessons").glob("[0-9]*/lesson.md"))]
-pytestmark = [pytest.mark.slow, pytest.mark.parametrize("lesson", LESSONS)]
+pytestmark = pytest.mark.slow
 
 
 def prediction_points(lesson):
@@ -102,6 +103,7 @@ async def play_alone(room, choose):
     return await play(Player(room), choose, rewinds=choose is wrong)
 
 
+@pytest.mark.parametrize("lesson", LESSONS)
 def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_path, capsys, monkeypatch):
     monkeypatch.setattr("app.learning.lessons.load", lambda _: built_in_lessons())
     served, scenarios = serve(max_rate=10_000), [each.id for each in built_in_lessons().lesson(lesson).scenarios]
@@ -143,6 +145,7 @@ async def present(room, voters):
     return await play(Lecturer(room, voters), right, rewinds=True)
 
 
+@pytest.mark.parametrize("lesson", LESSONS)
 def test_a_lecture_has_the_same_points_however_it_is_graded(lesson, serve, tmp_path, capsys):
     served, scenarios = serve(max_rate=10_000), built_in_lessons().lesson(lesson).scenarios
     owner = presenter(served, lesson, scenarios[0].id)
@@ -164,3 +167,32 @@ def test_a_lecture_has_the_same_points_however_it_is_graded(lesson, serve, tmp_p
     (tmp_path / "lecture.zip").write_bytes(owner.client.get(f"{owner.path}/traces?names=true").content)
     archived = grade(tmp_path / "lecture.zip", capsys, tmp_path / "data")
     assert {name: sum(each.values()) for name, each in archived.items()} == on_phones
+
+
+async def present_with_jumps(room, voters):
+    """Start at step 3, skip the vote of step 5 after one student has voted, play the last step, and go back."""
+    lecturer = Lecturer(room, voters)
+    steps = lecturer.guide.scenario.steps
+    await lecturer.open_step(2)
+    await lecturer.follow(2)
+    await lecturer.open_step(4)
+    await lecturer.do(steps[4].acts[0].lines[-1])
+    question = lecturer.progress.held
+    await lecturer.vote(next(iter(voters)), question.right_choice)
+    await ask(room, lecturer.viewer, type="skip_question", request=1, question=question.id)
+    await lecturer.open_step(7)
+    await lecturer.follow(7)
+    await lecturer.open_step(1)
+    return steps[2].question.points + steps[7].question.points
+
+
+def test_steps_and_votes_that_a_lecture_skips_count_against_nobody(serve, tmp_path, capsys):
+    served = serve(max_rate=10_000)
+    owner = presenter(served, "the-raft-algorithm", "the-election-restriction")
+    voters = {student(owner, name).id: right for name in ("Quick", "Slow")}
+    possible = served.run(present_with_jumps(served.room(owner.whole()["me"]["room"]["room"]), voters))
+    gradebook = owner.ask("POST", f"{owner.path}/grades", {"form": "totals"})["students"]
+    assert [(each["score"], each["possible"]) for each in gradebook] == [(possible, possible)] * 2
+    (tmp_path / "lecture.zip").write_bytes(owner.client.get(f"{owner.path}/traces?names=true").content)
+    archived = grade(tmp_path / "lecture.zip", capsys, tmp_path / "data")
+    assert [sum(each.values()) for each in archived.values()] == [possible] * 2

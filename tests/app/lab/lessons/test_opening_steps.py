@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from app.cli import main
 from app.common.errors import RequestError
 from app.lab.live.replay import replay
 from app.lab.live.store.first_notes import history_of
@@ -12,7 +13,7 @@ from app.lab.live.store.rebuild import Rebuilding
 from app.lab.saving.notes import SKIPPED
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.rubric import read_rubric
-from app.learning.lessons import Library
+from app.learning.lessons import Library, load
 from app.storage import MemoryJournal
 from app.teaching.grading.judge import Grader
 from raft_core.trace.read import TraceError, read_trace
@@ -158,6 +159,18 @@ async def test_a_repair_does_not_earn_the_points_of_a_skipped_attack(make_settin
     await player.answer("rule", f"{repair.answer.split(',')[0]}/attack")
     await player.wait(lambda: player.progress.is_decided("rule"), player.room.branch.now_us + 120_000_000)
     assert player.progress.points == points_of(graded(player)) == repair.points
+
+
+@story
+async def test_a_step_without_buttons_is_played_from_the_solution(make_settings, tmp_path, monkeypatch):
+    folder = tmp_path / "01-mine"
+    main(["lessons", "new", "mine", "--lesson", str(folder)])
+    monkeypatch.setattr(Player, "catalogue", staticmethod(lambda: load(tmp_path)))
+    (lesson,) = load(tmp_path).working
+    player = await Player.open(make_settings(max_rate=10_000), lesson.id, lesson.scenarios[0].id)
+    assert not lesson.scenarios[0].steps[0].acts
+    await player.open_step(1)
+    assert (player.progress.held.step, player.progress.points) == (1, 0)
 
 
 @story

@@ -99,7 +99,7 @@ def test_a_removed_server_is_named_for_as_long_as_it_disrupts():
 @pytest.mark.slow
 def test_the_second_line_names_the_cause_of_what_keeps_happening():
     causes = {
-        LED + "isolate S5; run 900ms": "S5 keeps asking for votes, but reaches no majority.",
+        LED + "isolate S5; run 900ms": "S5 keeps asking for votes, but no majority can answer it.",
         LED + "set pre_vote=on; cut S1>S5; run 900ms": "because it cannot hear S1.",
         LED + "reconfigure S1 S2 S3; run 100ms": "S4 and S5 were removed but do not know it.",
         f"{FIVE} variant=equal_timeouts\nrun 400ms": "Term 1 had 5 candidates, and none got a majority.",

@@ -6,6 +6,7 @@ import contextlib
 import logging
 import sqlite3
 import threading
+import weakref
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Final
@@ -35,6 +36,9 @@ class SqliteJournal(BatchingJournal):
         super().__init__(on_commit)
         self._store = Store(connection)
         self._reader = connect(self.path)
+        # An application that never starts is not shut down either, and Python 3.13 warns of open connections.
+        for each in (connection, self._reader):
+            weakref.finalize(self, each.close).atexit = False
         self._reading = threading.Lock()
         self._is_untidy = False
         self._needs_vacuum = False

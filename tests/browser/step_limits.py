@@ -41,7 +41,9 @@ COUNT: Final = """() => {
   return {
     words: wordsIn(lesson),
     on_page: wordsIn(document.body),
-    controls: [...document.querySelectorAll(controls)].filter((one) => shown(one) && !one.disabled).length,
+    controls: [...document.querySelectorAll(controls)].filter((one) => shown(one) && !one.disabled)
+      // The marks of the steps are one bar, like the timeline.
+      .filter((one) => !one.matches(".steps > :not(:first-child)")).length,
     terms: [...lesson.querySelectorAll(".narr:not(.reveal) .word")].map((word) => word.textContent),
   };
 }"""

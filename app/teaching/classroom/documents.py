@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 from itertools import islice
 from typing import Any, Final
 
@@ -28,7 +29,7 @@ from app.common.wire.classroom import (
     Voting,
 )
 from app.common.wire.server import Option, RuleForm
-from app.learning.lessons import Scenario
+from app.learning.lessons import Question, Scenario
 from app.teaching.classroom.asked import grades_problems
 from app.teaching.classroom.capacity import low_limits
 from app.teaching.classroom.snapshot import ClassSnapshot
@@ -141,12 +142,17 @@ def lesson(snapshot: ClassSnapshot) -> ClassLesson:
                 kind=question.kind,
                 options=[Option(id=id_, says=says) for id_, says in question.labels()],
                 form=RuleForm(**form) if (form := question.form()) else None,
-                graded=not (question.is_per_branch and snapshot.live.state.settings.weights.get("asked_only")),
+                graded=_is_graded(question, snapshot.live.state.settings.weights),
             )
             for question in (scenario.questions if scenario is not None else ())
         ],
         notes=_notes(scenario) if scenario is not None else [],
     )
+
+
+def _is_graded(question: Question, weights: Mapping[str, float]) -> bool:
+    """Return whether a vote on a question can earn points. A design cannot, if only the asked questions count."""
+    return question.points > 0 and not (question.is_per_branch and weights.get("asked_only"))
 
 
 def _notes(scenario: Scenario) -> list[Note]:

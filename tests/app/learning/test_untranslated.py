@@ -20,7 +20,7 @@ def test_home_page_marks_english_texts_only_for_other_languages(make_settings, t
     app.state.context.workers.close()
     app.state.context.practice.close()
     assert '<h2 lang="en">A small lesson</h2>' in page
-    assert "<b>第一个场景</b>" in page
+    assert '<b id="title-small-first">第一个场景</b>' in page
     assert '<span class="tr-s" lang="en">S3 stands.</span>' in page
     assert page.count('class="tr-en"') == 1
     assert 'class="tr-en"' not in english

@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.app.classmates import LESSON, act
 from tests.app.line import Line
+from tests.browser.figures import figure_faults
 from tests.browser.lab import Lab
 from tests.browser.lecture_hall import LectureHall
 from tests.grading.sessions import the_scenario
@@ -54,3 +55,35 @@ def test_a_vote_on_the_changed_run_is_not_marked_wrong(hall):
     hall.advance_to("turn")
     expect(hall.phone.locator(".feedback", has_text="your vote is not graded")).to_be_visible()
     expect(hall.phone.locator(".predict.wrong")).to_have_count(0)
+
+
+def test_a_presenter_jumps_skips_a_vote_tries_something_and_looks_back(new_context, server):
+    with LectureHall(new_context, server, LESSON, the_scenario(LESSON, "the-election-restriction")) as hall:
+        lab = Lab(hall.lab)
+        lab.lesson.get_by_role("link", name="Step 6: A closer case").click()
+        assert not hall.until(hall.projector, step=6, move="act")["problems"]
+        hall.advance_to("close")
+        expect(Lab(hall.phone).logs).to_be_in_viewport()
+        hall.press(hall.projector, "Shift+PageDown")
+        hall.advance_to("turn")
+        assert figure_faults(hall.phone, 6) == []
+
+        # The next step's question is open already, but does not hold up the presenter.
+        lab.server("S2").click()
+        hall.lab.keyboard.press("e")
+        expect(hall.lab.locator(".clicker")).to_contain_text("Restore the lesson")
+        lab.play.click()
+        lab.leader(above=8)
+        hall.press(hall.lab)
+        assert not hall.until(hall.lab, step=7, move="close")["problems"]
+        hall.check(hall.lab)
+        expect(hall.projector.locator(".slide pre")).to_be_in_viewport(ratio=1)
+        hall.vote(2)
+        hall.advance_to("turn")
+
+        for key, step in (("PageUp", 6), ("PageUp", 5), ("PageDown", 6), ("PageDown", 7)):
+            hall.press(hall.lab, key)
+            assert hall.check(hall.lab)["step"] == step
+            assert [figure_faults(page, step) for page in hall.pages] == [[], [], []]
+            expect(lab.lesson.locator(".disturbed")).to_be_hidden()
+        expect(Lab(hall.phone).lesson).to_contain_text("You were right")

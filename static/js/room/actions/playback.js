@@ -66,6 +66,18 @@ export function seekTime(lab, time_us) {
   lab.requestedTime_us = time_us;
 }
 
+/**
+ * Return whether a question of the next step holds up a presenter who is trying something else. The class gets that
+ * question when the lesson's run is restored.
+ * @param {Lab} lab
+ * @param {import("../../types/frames.js").Question} question
+ */
+function isAheadOfWhatIf({ uiState: { inClass, unexpected, lesson, needs } }, { stage, branch }) {
+  const steps = /** @type {{steps: {id: string}[]}|undefined} */ (lesson?.scenario)?.steps ?? [];
+  const isAhead = branch === null && steps.findIndex(({ id }) => id === needs?.step) < stage;
+  return isAhead && Boolean(inClass?.hasSlide && unexpected?.length);
+}
+
 /** @param {Lab} lab */
 export function play(lab) {
   const { playhead, uiState } = lab;
@@ -78,9 +90,9 @@ export function play(lab) {
     return;
   }
   if (!mayAct(lab)) return;
-  if (openQuestion(uiState, playhead.branch)) {
-    return lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
-  }
+  const open = openQuestion(uiState, playhead.branch);
+  if (open && isAheadOfWhatIf(lab, open)) ask(lab, { type: "skip_question", question: open.id });
+  else if (open) return lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
   uiState.pace = { ...uiState.pace, playing: true };
   sendOrNotify(lab, { type: "play", ...speedFields(lab), starts: true });
 }

@@ -39,11 +39,17 @@ function aboutQuestion(question, lines) {
   return isKept ? `${cause} ${t("Your answer is kept for the next run.")}` : cause;
 }
 
-/** @param {string[]} lines */
-function aboutText(lines) {
+/**
+ * @param {string[]} lines
+ * @param {boolean} isOwn whether the user made them, and not a presenter
+ */
+function aboutText(lines, isOwn) {
   // A harmless intervention is only named as a cause once the run has contradicted an answer.
   if (!lines.some(isFault)) return "";
-  return t("You also did {actions}. The text may not match your run.", { actions: listOf(lines) });
+  const actions = listOf(lines);
+  return isOwn
+    ? t("You also did {actions}. The text may not match your run.", { actions })
+    : t("This run also has {actions}. The text may not match it.", { actions });
 }
 
 /** @param {StepStatus} status */
@@ -77,11 +83,13 @@ export class Disturbance {
     // Ignore the interventions of later steps when the learner returns to a completed one.
     // The step after a detour begins together with it.
     const isBehind = at + Number(Boolean(step.is_detour) && !isFinished) < farthest;
-    const unexpected = isBehind && areMet(goals) ? [] : vm.unexpected ?? [];
+    const unexpected = (isBehind && areMet(goals)) || vm.latest || vm.judged !== vm.branch ? [] : vm.unexpected ?? [];
     if (!isFinished || question || this.#run !== run) this.#lines = unexpected;
     this.#run = run;
     const wasShown = this.isShown;
-    this.#says = vm.recorded ? "" : question ? aboutQuestion(question, this.#lines) : aboutText(this.#lines);
+    const isOwn = !vm.inClass?.follows;
+    const says = question ? aboutQuestion(question, isOwn ? this.#lines : []) : aboutText(this.#lines, isOwn);
+    this.#says = vm.recorded ? "" : says;
     return this.isShown && !wasShown;
   }
 

@@ -30,11 +30,12 @@ export function partsOf({ vm, scenario: { steps }, step, farthest }) {
  * Return whether a step that names the logs first has moves or subjects that only the stage shows.
  * @param {StepStatus} status
  */
-function needsStageFirst({ step: { views, subjects = [], moves = [], targets } }) {
+function needsStageFirst({ step: { views, subjects = [], moves = [], targets }, question }) {
   if (views[0] !== "logs" || !views.includes("stage")) return false;
-  const pointsAtEntries = targets.some((target) => target.includes(":"));
+  // A question is about the view that its step names first.
+  const isAboutEntries = question?.state === "open" || targets.some((target) => target.includes(":"));
   return moves.length > 0 ||
-    (!pointsAtEntries && subjects.some((subject) => subject !== "copies" && subject !== "votes"));
+    (!isAboutEntries && subjects.some((subject) => subject !== "copies" && subject !== "votes"));
 }
 
 /**

@@ -28,9 +28,11 @@ const aboutStep = (says, at, go) => ({ says, link: t("Go to step {step}", { step
  * @param {(at: number) => void} go
  * @param {(at: number) => void} open
  */
-export function skippedNotice({ vm, at, isSkipped, skipped }, go, open) {
-  if (isSkipped && vm.role === "control") {
-    return notice({ says: t("This step was skipped."), link: t("Play it now"), follow: () => open(at) });
+export function skippedNotice({ vm, at, farthest, goals, isSkipped, skipped }, go, open) {
+  if (isSkipped && at < farthest && vm.role === "control") {
+    const isPlayed = goals.some(({ met, is_skipped }) => met && !is_skipped);
+    const says = isPlayed ? t("This step’s question was skipped.") : t("This step was skipped.");
+    return notice({ says, link: t("Play it now"), follow: () => open(at) });
   }
   return notice(
     skipped >= 0 && aboutStep(t("Step {step} is not done on this branch.", { step: skipped + 1 }), skipped, go),

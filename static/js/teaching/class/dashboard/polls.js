@@ -24,7 +24,7 @@ function drawChart(poll) {
     <p class="dist-p">${poll ? poll.prompt : t("No question has been asked yet.")}</p>
     ${poll?.form ? ruleForm(poll.form) : html`<ul>${bars}</ul>`}
     ${poll?.form?.rule && html`<p class="faint">${t("The outlined choices make a rule that holds.")}</p>`}
-    ${poll?.isUngraded && html`<p class="faint">${t("Designs and repairs earn no points in a lecture.")}</p>`}
+    ${poll?.isUngraded && html`<p class="faint">${t("This question earns no points.")}</p>`}
     <p class="faint">${poll?.missed}</p>
   `;
 }

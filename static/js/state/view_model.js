@@ -193,6 +193,18 @@ export function openQuestion({ questions }, branch) {
 }
 
 /**
+ * Return whether an open question belongs to a later step, while a presenter is trying something else. Play then passes
+ * it, and the class gets it when the lesson's run is restored.
+ * @param {UiState} uiState
+ * @param {Question} question
+ */
+export function isAheadOfWhatIf({ inClass, unexpected, lesson, needs }, { stage, branch }) {
+  const steps = /** @type {{steps: {id: string}[]}|undefined} */ (lesson?.scenario)?.steps ?? [];
+  const isAhead = branch === null && steps.findIndex(({ id }) => id === needs?.step) < stage;
+  return isAhead && Boolean(inClass?.hasSlide && unexpected?.length);
+}
+
+/**
  * @param {Store} store
  * @param {Playhead} playhead
  * @param {UiState} uiState
@@ -263,6 +275,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     isComplete: uiState.isComplete,
     live: playhead.live,
     held: open !== null && !uiState.recorded,
+    mayPass: open !== null && isAheadOfWhatIf(uiState, open),
     selection: uiState.selection,
     hover: uiState.hover,
     tab: uiState.tab,

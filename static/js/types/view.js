@@ -148,6 +148,7 @@
  * @property {import("./frames.js").StepFigure|null} [cause] that figure, if it is a moment of the answer in the Why tab
  * @property {string} [lessonStep] the ID of the lesson step on screen
  * @property {StepDashboard} [dashboard] that step's charts
+ * @property {boolean} [mayPass] whether Play passes the question that holds the run
  * @property {string[]} [evidence] the views that its picture is about
  * @property {string[]} [skipped] the IDs of the lesson steps that were skipped
  * @property {import("./frames.js").StepOpening} [opening]

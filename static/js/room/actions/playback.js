@@ -4,7 +4,7 @@
 
 import { ask } from "../lab.js";
 import { shownCause } from "../../state/answers.js";
-import { openQuestion } from "../../state/view_model.js";
+import { isAheadOfWhatIf, openQuestion } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { mayAct, mayAdvance, notifyUnavailable, sendOrNotify } from "./guards.js";
 import { sync } from "./requests.js";
@@ -66,18 +66,6 @@ export function seekTime(lab, time_us) {
   lab.requestedTime_us = time_us;
 }
 
-/**
- * Return whether a question of the next step holds up a presenter who is trying something else. The class gets that
- * question when the lesson's run is restored.
- * @param {Lab} lab
- * @param {import("../../types/frames.js").Question} question
- */
-function isAheadOfWhatIf({ uiState: { inClass, unexpected, lesson, needs } }, { stage, branch }) {
-  const steps = /** @type {{steps: {id: string}[]}|undefined} */ (lesson?.scenario)?.steps ?? [];
-  const isAhead = branch === null && steps.findIndex(({ id }) => id === needs?.step) < stage;
-  return isAhead && Boolean(inClass?.hasSlide && unexpected?.length);
-}
-
 /** @param {Lab} lab */
 export function play(lab) {
   const { playhead, uiState } = lab;
@@ -91,7 +79,7 @@ export function play(lab) {
   }
   if (!mayAct(lab)) return;
   const open = openQuestion(uiState, playhead.branch);
-  if (open && isAheadOfWhatIf(lab, open)) ask(lab, { type: "skip_question", question: open.id });
+  if (open && isAheadOfWhatIf(uiState, open)) ask(lab, { type: "skip_question", question: open.id });
   else if (open) return lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
   uiState.pace = { ...uiState.pace, playing: true };
   sendOrNotify(lab, { type: "play", ...speedFields(lab), starts: true });

@@ -43,9 +43,9 @@ function speedMenu(current, choose) {
  * @param {Partial<ViewModel>} vm
  * @param {Send} send
  */
-function stepButtons({ playing, held, live, inClass }, send) {
+function stepButtons({ playing, held, mayPass, live, inClass }, send) {
   // Recorded steps can still be replayed while a question is open.
-  const waits = held && live && !playing;
+  const waits = held && !mayPass && live && !playing;
   const onward = { "aria-disabled": (waits || inClass?.follows) && "true" };
   const label = playing ? t("Pause") : waits ? t("Play, once you have answered the question") : t("Play");
   const verb = playing ? "pause" : "play";
@@ -149,7 +149,10 @@ export function createTransport(send) {
       if (vm.pending) start.setAttribute("aria-busy", "true");
       else start.removeAttribute("aria-busy");
       picker.update(vm, forks);
-      render(guard([playing, held, live, speed, inClass?.follows, inClass?.vote?.closes], () => controls(vm)), start);
+      render(
+        guard([playing, held, vm.mayPass, live, speed, inClass?.follows, inClass?.vote?.closes], () => controls(vm)),
+        start,
+      );
       const buttons = guard([live, vm.branches.length, !vm.compare, !vm.recorded], () => runButtons(vm, send));
       render([clock(vm), picker.node, buttons], end);
     },

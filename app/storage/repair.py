@@ -13,7 +13,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final
 
-from app.storage.store import COLUMNS, Row, connect, prepare
+from app.storage.store import COLUMNS, Row, closing_on_error, connect, prepare
 
 SIDE_FILES: Final = ("-wal", "-shm")
 MAX_SKIPS: Final = 2_000
@@ -48,7 +48,8 @@ def open_file(path: Path) -> tuple[sqlite3.Connection, Repair | None]:
     if reason is None:
         try:
             connection = connect(path)
-            prepare(connection)
+            with closing_on_error(connection):
+                prepare(connection)
         except sqlite3.Error as error:
             raise OSError(f"cannot open the journal {path}: {error}") from None
         except ValueError as error:
@@ -58,10 +59,11 @@ def open_file(path: Path) -> tuple[sqlite3.Connection, Repair | None]:
     found = list(_salvaged(aside))
     kept, cut_short = _intact_prefixes(found)
     connection = connect(path)
-    prepare(connection)
-    connection.execute("BEGIN")
-    connection.executemany(f"INSERT INTO record ({COLUMNS}) VALUES (?, ?, ?, ?, ?, ?, ?)", kept)  # noqa: S608
-    connection.execute("COMMIT")
+    with closing_on_error(connection):
+        prepare(connection)
+        connection.execute("BEGIN")
+        connection.executemany(f"INSERT INTO record ({COLUMNS}) VALUES (?, ?, ?, ?, ?, ?, ?)", kept)  # noqa: S608
+        connection.execute("COMMIT")
     return connection, Repair(aside, reason, len(kept), len({row.stream for row in kept}), cut_short)
 
 

@@ -77,7 +77,7 @@ class OpenStep(BrowserFrame):
 
 
 class SkipQuestion(BrowserFrame):
-    """Let the run pass the open question. Unlike after an `answer` without a choice, it can be answered later."""
+    """Pass the open question. Unlike after an `answer` without a choice, it can be answered later."""
 
     type: Literal["skip_question"]
     request: Request

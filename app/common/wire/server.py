@@ -417,7 +417,7 @@ class StepOpening(Document):
 
 
 class LatestBranch(Document):
-    """The branch on which the lesson goes on, and the first step whose figure is still to come there."""
+    """The branch on which the lesson continues, and the first step whose figure is still to come there."""
 
     branch: str
     step: int
@@ -584,7 +584,7 @@ class Question(ServerFrame):
     `branch` is the branch of a design, or the one on which an open question waits while the run continues elsewhere.
     The run decided the question at `position` on the branch `decided_on`. It is `disturbed` if the learner has changed
     what it assumes. The lab then asks them to restart the step, because the active branch may give no verdict.
-    If it `is_skipped`, the active branch has gone on without the learner's answer.
+    If it `is_skipped`, the active branch has continued without the learner's answer.
 
     A verdict describes the run at `position`. If a line of an action decided it, the action's other lines follow at the
     same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is

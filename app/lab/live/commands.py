@@ -282,7 +282,7 @@ async def go_to_step(room: Room, viewer: Viewer, frame: RestartStep | OpenStep) 
 
 
 async def skip(room: Room, frame: SkipQuestion) -> ServerFrame:
-    """Let the run go on without an answer to the open question. That is not possible for a design."""
+    """Continue the run without an answer to the open question. That is not possible for a design."""
     async with room.writing():
         held = room.guide.held(room.branch) if room.guide is not None else None
         if held is None or held.id != frame.question or held.is_per_branch:

@@ -1,4 +1,4 @@
-"""What a learner has played, opened and skipped in a room, across all its branches."""
+"""The steps that a learner has played, opened and skipped in a room, across all its branches."""
 
 from __future__ import annotations
 

@@ -11,6 +11,7 @@ from app.learning.lessons.questions.base import Question
 from raft_core.phrase import Text, Texts
 
 _TASK: Final = re.compile(r'<div class="task">.*?</div>', re.DOTALL)
+_ACTION: Final = re.compile(r'<span class="act"[^>]*>(.*?)</span>', re.DOTALL)
 _WHY: Final = re.compile(r'<a href="\?why">.*?</a>', re.DOTALL)
 _RECORDING: Final = re.compile(r'<a href="[^":]*\.jsonl">(.*?)</a>', re.DOTALL)
 
@@ -27,6 +28,7 @@ class ScenarioTexts(Texts):
     show_answer = Text("Show the answer")
     hide_answer = Text("Hide the answer")
     for_presenter = Text("For the presenter")
+    actions = Text("The clicker does this:")
     open_step = Text("Open this step")
     present = Text("Present from here")
     save_picture = Text("Save picture")
@@ -47,6 +49,11 @@ class StepTexts:
     goals: list[str]
     question: dict[str, Any] | None
     answer: list[str]
+
+    @property
+    def actions(self) -> list[str]:
+        """The labels of the step's buttons, as HTML. They are for presenters, because they may give the answer away."""
+        return _ACTION.findall(self.step.html)
 
 
 def step_texts(step: Step, asked: dict[str, Any] | None) -> StepTexts:
@@ -71,5 +78,8 @@ def _answer(question: Question, asked: dict[str, Any]) -> list[str]:
     # The outcome of a design only says that it has worked.
     right = question.right_choice if question.is_per_branch else asked["came_true"] or question.answer
     options = {option["id"]: option["says"] for option in asked["options"]}
+    if re.fullmatch(r"\d+\.\d+", right):
+        # A measured time has microseconds.
+        right = f"{round(float(right), 2):g}"
     ids = re.split("[,=]", right.partition("/")[0])
     return [options[each] for each in ids] if options.keys() >= set(ids) else [question.describe(right)]

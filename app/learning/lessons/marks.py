@@ -51,7 +51,7 @@ class GoalMark:
         return self.met_at is not None
 
     def is_earned(self, given_until: int | None = None) -> bool:
-        """Return whether the learner met the goal. Up to the position `given_until`, the run is somebody else's."""
+        """Return whether the learner met the goal. Up to the position `given_until`, the run is a presenter's."""
         return self.met and not self.is_skipped and not self.is_given(-1 if given_until is None else given_until)
 
     @property

@@ -61,7 +61,7 @@
  */
 
 /**
- * What a picture shows of the run.
+ * The part of a run that a picture shows.
  * @typedef {object} StepPicture
  * @property {string} step
  * @property {string[]} views the most important one first
@@ -74,7 +74,7 @@
  */
 
 /**
- * What a lesson step needs from the lab. `awaitsAnswer` says that its question is still unanswered. `pick` is that
+ * The needs of a lesson step. `awaitsAnswer` says that its question is still unanswered. `pick` is that
  * question, while the picture can show the class's picks.
  * @typedef {StepPicture & {awaitsAnswer?: boolean, hasTurns?: boolean, pick?: string|null,
  *   gestures?: Gesture[]|null}} Needs

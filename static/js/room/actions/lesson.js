@@ -272,7 +272,7 @@ export function hurry(lab, frame) {
 }
 
 /**
- * Return from an earlier figure to the end of the branch on which the lesson goes on.
+ * Return from an earlier figure to the end of the branch on which the lesson continues.
  * @param {Lab} lab
  */
 export function showLatest(lab) {

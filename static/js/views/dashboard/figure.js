@@ -49,7 +49,7 @@ function placeOf(target, samples) {
 }
 
 /**
- * Return the charts that a figure is about, and the places that its notes point at. A note stands above its first.
+ * Return the charts that a figure is about, and the places that its notes point at. A note is drawn above its first.
  * @param {StepFigure|null|undefined} figure
  * @param {Sample[]} samples those up to the figure
  */

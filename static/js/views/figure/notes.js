@@ -1,5 +1,5 @@
 // Draws notes on a picture. They lie over all its panes, so they are placed by measuring what other views have drawn.
-// A note without room beside its target stands under the picture, and the target gets its number.
+// A note without room beside its target is drawn under the picture, and the target gets its number.
 
 import { html, mount, render, svg } from "../../page/html.js";
 import { scale } from "../../page/projector.js";
@@ -85,7 +85,7 @@ export class Notes {
    * @type {{arrangements: Arrangement[], targets: string}}
    */
   #placed = { arrangements: [], targets: "" };
-  /** The size of the window when the notes last tried to stand beside their targets. */
+  /** The size of the window when the notes last tried a place beside their targets. */
   #window = "";
   #timers = /** @type {ReturnType<typeof setTimeout>[]} */ ([]);
   #mutations = new MutationObserver(() => this.#schedule());

@@ -18,7 +18,7 @@ import { clamp, crosses, overlaps } from "../stage/geometry.js";
  */
 
 /**
- * The place of a note with its lines, and the targets that get its number instead. Without a place, it stands under the
+ * The place of a note with its lines, and the targets that get its number instead. Without a place, it is drawn under the
  * picture.
  * @typedef {{box: Box|null, lines: [Point, Point][], numbered: Box[]}} Arrangement
  */
@@ -33,7 +33,7 @@ const MARGIN = 6;
 const MIN_LINE = 20;
 /** The longest line that the eye follows without effort. */
 const MAX_LINE = 240;
-/** What it costs to cover something faint, and to cross something solid, as the length of a line in pixels. */
+/** The cost of covering something faint, and of crossing something solid, as the length of a line in pixels. */
 const [COVERING, CROSSING] = [400, 60];
 /** The cost above which a note is better off under the picture. */
 const MAX_COST = 900;

@@ -26,7 +26,7 @@ import { isUnderWay } from "./moments.js";
 export const figureOf = (step, vm) => vm.figures?.find((each) => each.step === step?.id);
 
 /**
- * Return whether a step has a figure from before the place where the lesson goes on.
+ * Return whether a step has a figure from before the place where the lesson continues.
  * @param {number} at
  * @param {{id: string}[]} steps
  * @param {ViewModel} vm

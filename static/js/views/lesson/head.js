@@ -16,7 +16,7 @@ function scenarioLabel({ title, sheet }, { number, of }) {
 }
 
 /**
- * Draw a step's marker. It is a link for whoever can open the step.
+ * Draw a step's marker. It is a link if the user can open the step.
  * @param {import("./status.js").StepStatus} status
  * @param {number} index
  * @param {(at: number) => void} open

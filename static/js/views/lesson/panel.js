@@ -293,6 +293,9 @@ export function createLessonPanel(root, draw, send, region) {
   function lookBack(at) {
     const { vm, scenario } = status;
     const figure = figureOf(scenario.steps[at], vm);
+    // The figure would give away the answer to a question that a student can still earn points for.
+    const isGraded = vm.inClass && !vm.inClass.hasSlide && vm.role === "control";
+    if (isGraded && vm.skipped?.includes(scenario.steps[at].id)) return open(at);
     if (figure && !vm.inClass?.follows) send({ type: "show_moment", branch: figure.branch, position: figure.position });
     go(at);
   }

@@ -133,7 +133,7 @@ async def test_a_viewer_gets_every_step_of_a_jump_that_forks_twice(make_settings
 
 
 @story
-async def test_a_skipped_question_lets_the_run_go_on_and_can_be_answered_later(make_settings):
+async def test_a_skipped_question_lets_the_run_continue_and_can_be_answered_later(make_settings):
     player = await election(make_settings)
     await player.open_step(2)
     text = player.guide.scenario.steps[2].acts[0].text

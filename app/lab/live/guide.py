@@ -331,8 +331,9 @@ class Guide:
         return next((identity for identity, each in self._progress.items() if each.asked(question.id)), None)
 
     def asked(self, branch: Branch) -> list[Question]:
-        """Return the questions asked so far."""
-        return asked_questions(self._progress[branch.id])
+        """Return the questions asked so far on any branch, except those that this one has skipped."""
+        progress = self._progress[branch.id]
+        return [question for question in asked_questions(progress) if question.id not in progress.skipped.questions]
 
     def waiting(self, branch: Branch) -> list[Question]:
         """Return the unanswered questions that are open on this branch or another."""

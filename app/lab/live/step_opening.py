@@ -155,7 +155,7 @@ class _Repetition:
         if not (is_asked or is_met or self._room.session.planned(branch)):
             starts[self._key(step)] = Start(branch.id, branch.last_position, branch.now_us, self._is_running)
         elif opening is not None and [opening.position] == progress.began[step : step + 1]:
-            # The step opens with its question. That interrupts the action before it, so the lab cannot continue from here.
+            # The step's question interrupts the action before it, so the lab cannot continue from here.
             starts[self._key(step), "question"] = Start(branch.id, opening.position, 0, is_running=False)
 
     async def _fork_at_known_start(self, step: int) -> int:

@@ -180,7 +180,9 @@ def _skips(guide: Guide, branch: Branch, ballots: Sequence[Answered]) -> Iterato
 
 def _deciding_branch(room: Room, guide: Guide, question: str) -> Branch:
     """Return the active branch, unless it was forked off before the run decided a question."""
-    asked = (guide.question(room.branch, each) for each in guide.asked(room.branch) if each.id == question)
+    # A branch that has skipped the question knows nothing of its outcome.
+    branches = (room.branch, *room.session.timeline.branches.values())
+    asked = (guide.question(branch, each) for branch in branches for each in guide.asked(branch) if each.id == question)
     decided = next(asked, None)
     if decided is None or decided.decided_on is None or decided.position is None:
         return room.branch

@@ -170,10 +170,11 @@ def test_a_lecture_has_the_same_points_however_it_is_graded(lesson, serve, tmp_p
 
 
 async def present_with_jumps(room, voters):
-    """Start at step 3, skip the vote of step 5 after one student has voted, play the last step, and go back."""
+    """Present steps 3, 8 and 2, skip the vote of step 5 after one student has voted, and look back at step 3."""
     lecturer = Lecturer(room, voters)
     steps = lecturer.guide.scenario.steps
     await lecturer.open_step(2)
+    first = room.branch.id
     await lecturer.follow(2)
     await lecturer.open_step(4)
     await lecturer.do(steps[4].acts[0].lines[-1])
@@ -183,7 +184,9 @@ async def present_with_jumps(room, voters):
     await lecturer.open_step(7)
     await lecturer.follow(7)
     await lecturer.open_step(1)
-    return steps[2].question.points + steps[7].question.points
+    await lecturer.follow(1)
+    await ask(room, lecturer.viewer, type="select_branch", branch=first)
+    return sum(steps[at].question.points for at in (1, 2, 7))
 
 
 def test_steps_and_votes_that_a_lecture_skips_count_against_nobody(serve, tmp_path, capsys):

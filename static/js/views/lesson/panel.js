@@ -278,6 +278,7 @@ export function createLessonPanel(root, draw, send, region) {
   /**
    * Open a step at its start.
    * @param {number} at
+   * @returns {void}
    */
   function open(at) {
     if (status.vm.recorded) return lookBack(at);

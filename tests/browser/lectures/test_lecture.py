@@ -66,7 +66,7 @@ def join(new_context: NewContext, address: str, name: str, *, on_a_phone: bool =
 def counts_down(presenter: Person, student: Person) -> None:
     """Check that the presenter cannot answer, and that students see the countdown."""
     for students_only in ("Lock in answer", "Skip"):
-        expect(presenter.lab.lesson.get_by_role("button", name=students_only)).to_have_count(0)
+        expect(presenter.lab.lesson.get_by_role("button", name=students_only, exact=True)).to_have_count(0)
     presenter.lab.lesson.get_by_role("button", name="60 s").click()
     expect(student.lab.lesson.get_by_role("timer")).to_be_visible()
     presenter.lab.lesson.get_by_role("button", name="Keep it open").click()

@@ -130,7 +130,8 @@ class Guide:
     def fork(self, branch: Branch) -> None:
         """Initialize a new branch with its parent's progress at the fork position."""
         if branch.parent is not None:
-            self._progress[branch.id] = self._progress[branch.parent.id].fork(branch.fork_position)
+            parent = self._progress[branch.parent.id]
+            self._progress[branch.id] = parent.fork(branch.fork_position, self.visited.skipping)
             self.visited.fork(branch.id)
             known = self._declined[branch.parent.id]
             self._declined[branch.id] = tuple(each for each in known if each.position <= branch.fork_position)

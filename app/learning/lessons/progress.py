@@ -70,19 +70,22 @@ class Progress:
         answers = self.answers
         return self._fork(self._position, Answers(answers.open, answers.given.copy(), answers.asked.copy()))
 
-    def fork(self, position: int) -> Progress:
-        """Return the progress of a new branch that starts after `position`."""
-        return self._fork(position, self.answers)
+    def fork(self, position: int, skipping: Skipped | None = None) -> Progress:
+        """Return the progress of a new branch that starts after `position`. Pass `skipping` to open a step."""
+        return self._fork(position, self.answers, skipping)
 
-    def _fork(self, position: int, answers: Answers) -> Progress:
+    def _fork(self, position: int, answers: Answers, skipping: Skipped | None = None) -> Progress:
         twin = Progress(self.scenario, answers)
         known = bisect_right(self._history, position, key=lambda entry: entry[0])
         twin._history = self._history[:known]
         if known:
             twin._marks = self._history[known - 1][1]
-        # The current step's question is open again if it was passed at this very position.
+        # The current step's question is open again if it was passed at this very position. A step without goals is done
+        # as soon as it begins, so only opening it tells its question from that of an earlier step.
         for answer in list(twin._marks.answers.values()):
-            if answer.is_passed and answer.position == position and answer.question.step == twin._marks.step:
+            is_opened = skipping is not None and answer.question.id not in skipping.questions
+            is_current = is_opened or answer.question.step == twin._marks.step
+            if answer.is_passed and answer.position == position and is_current:
                 del twin._change().answers[answer.question.id]
         if not twin._is_noted:
             twin._note(position)

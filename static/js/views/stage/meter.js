@@ -10,7 +10,7 @@ import { longestFitting, textWidth } from "./measure.js";
 
 /**
  * `isAsked` hides the mark and the result, which would answer a question.
- * @typedef {{tally: Question, subject: string[], isAsked: boolean}} Meter
+ * @typedef {{tally: Question, subject: string[], isAsked: boolean, isNoted?: boolean}} Meter
  */
 
 const GAP = 2;

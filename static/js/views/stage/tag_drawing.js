@@ -103,7 +103,7 @@ const heightOf = (rows) => rows.reduce((sum, { height }) => sum + height, 0);
 function arrange(tag, columns, { id, side, tag: space }, ring) {
   // Without reserved space, only the leader's name or a thin meter is shown, at the lower edge of the body.
   if (ring.lines < 0) {
-    const rows = tag.isLeader
+    const rows = tag.isLeader && !tag.lines.some((line) => line.look === "meter" && line.isNoted)
       ? [roleRow({ ...tag, values: [] }, ring)]
       : lineRows(tag.lines, { ...ring, tagWidth: 2.2 * ring.timer }, 0, side);
     return { rows, top: 0.9 * ring.body };

@@ -167,12 +167,13 @@ function meterLines(id, vm, state) {
   // In a round, the outlined majorities replace the counts that are decided.
   const isOutlined = tally?.decided && isInventing(vm) && rivalConfigurations(state).length > 0;
   if (!tally || isOutlined) return { meter: [], count: [], comesFirst: false };
+  const isNoted = Boolean(vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.meter`)));
   /** @type {Line[]} */
-  const meter = [{ look: "meter", tally, subject: subjectWordings(tally, state), isAsked }];
+  const meter = [{ look: "meter", tally, subject: subjectWordings(tally, state), isAsked, isNoted }];
   const wordings = countWordings(tally, isAsked || usesPlainWords(vm));
   /** @type {Line[]} */
   const count = tally.circles.length > 1 ? [] : [{ look: tally.blocked && !isAsked ? "fault" : "count", wordings }];
-  return { meter, count, kind: tally.kind, comesFirst: !tally.decided || pointsAtMeter(id, vm) };
+  return { meter, count, isNoted, kind: tally.kind, comesFirst: !tally.decided || pointsAtMeter(id, vm) };
 }
 
 /**
@@ -334,7 +335,7 @@ function beliefLine(id, vm, state) {
 function subjectLines(id, vm, state, subjects, value) {
   const [server, hasTerms, isFree] = [state.servers[id], !usesPlainWords(vm), followsRun(vm)];
   const has = (/** @type {Subject} */ subject) => subjects.includes(subject);
-  const { meter, count, comesFirst, kind = "" } = meterLines(id, vm, state);
+  const { meter, count, comesFirst, isNoted, kind = "" } = meterLines(id, vm, state);
   const isCounted = kind.endsWith("vote")
     ? has("votes")
     : has("copies") || (kind === "read" && has("client") && !has("clocks"));
@@ -358,7 +359,6 @@ function subjectLines(id, vm, state, subjects, value) {
     ...hardwareFaults(server, state.settings, has("clocks")),
   ];
   // A tag drops its last lines if it lacks room, and a note needs its target.
-  const isNoted = Boolean(vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.meter`)));
   return [
     ...isNoted ? tally : [],
     ...subjects.flatMap((subject) => figures[subject]?.() ?? []),

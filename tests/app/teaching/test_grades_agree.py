@@ -84,15 +84,21 @@ def jumping(question, _):
 
 
 async def jump(player, choose):
-    """Play the second step and then the first, skip all others, and return the points for those two."""
+    """Play the second step and then the first, skip all others, and return the points for what was done."""
     scenario, steps = player.guide.scenario, player.guide.scenario.steps
-    player.choose = lambda question: choose(question, player.progress.asked(question.id).candidates)
+    answered = {}
+
+    def answer(question):
+        answered[question.id] = question.points
+        return choose(question, player.progress.asked(question.id).candidates)
+
+    player.choose = answer
     played = [] if scenario.is_round else steps[: min(2, len(steps) - 1)]
     for at in reversed(range(len(played))):
         await player.open_step(at)
         await player.follow(at)
     await player.open_step(len(steps) - 1)
-    worth = sum(each.points for step in played for each in (*step.goals, step.question) if each is not None)
+    worth = sum(goal.points for step in played for goal in step.goals) + sum(answered.values())
     assert player.progress.points <= worth, scenario.id
     return player.progress.points
 

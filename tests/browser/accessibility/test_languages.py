@@ -37,7 +37,7 @@ def test_the_meter_counts_servers_in_chinese(new_context: NewContext, server: Se
     page = chinese(new_context)
     script = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\ntimeout S1\nrun 3s\n"
     Lab(page).enter(server.url, script + "crash S3\ncrash S4\ncrash S5\nclient c1 put x 1 to=S1\nrun 2s\n")
-    expect(page.locator("#stage .tag .count")).to_have_text("S1 已收到 2/5 的确认")
+    expect(page.locator("#stage .tag .count")).to_have_text("S1 已计到 2/5 份副本")
 
 
 def test_a_lesson_can_be_played_in_chinese(new_context: NewContext, server: Server) -> None:

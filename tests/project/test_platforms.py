@@ -47,6 +47,8 @@ for module, names in {
 }.items():
     for name in names.split():
         vars(module).pop(name, None)
+# As on Windows, because the function for Unix calls `sched_getaffinity`.
+os.process_cpu_count = os.cpu_count
 # The folder lock picks its implementation on import.
 sys.modules["msvcrt"] = types.SimpleNamespace(LK_NBLCK=2, locking=lambda handle, mode, size: None)
 platform, sys.platform = sys.platform, "win32"

@@ -86,7 +86,7 @@ def jumping(question, _):
 async def jump(player, choose):
     """Play the second step and then the first, skip all others, and return the points for what was done."""
     scenario, steps = player.guide.scenario, player.guide.scenario.steps
-    answered = {}
+    answered, met = {}, {}
 
     def answer(question):
         answered[question.id] = question.points
@@ -97,8 +97,11 @@ async def jump(player, choose):
     for at in reversed(range(len(played))):
         await player.open_step(at)
         await player.follow(at)
+        # A step's buttons can also meet goals of the next step, as they do without jumps.
+        own = (goal for step in steps[at : at + 2] for goal in step.goals)
+        met |= {goal.id: goal.points for goal in own if player.progress.mark(goal.id).met}
     await player.open_step(len(steps) - 1)
-    worth = sum(goal.points for step in played for goal in step.goals) + sum(answered.values())
+    worth = sum(met.values()) + sum(answered.values())
     assert player.progress.points <= worth, scenario.id
     return player.progress.points
 

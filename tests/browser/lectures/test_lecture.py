@@ -167,7 +167,8 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
     expect(amara.lab.lesson.get_by_text("You were right")).to_be_attached()
     wall.page.bring_to_front()
     expect(wall.lab.server("S4")).to_have_attribute("aria-pressed", "true")
-    expect(wall.page.locator(".slide").get_by_text(EXPLANATION)).to_be_visible()
+    expect(wall.page.locator(".slide").get_by_text("The ring is the election timer.")).to_be_visible()
+    expect(amara.lab.lesson.get_by_text(EXPLANATION)).to_be_attached()
     comes_back_without_a_cookie(dashboard, dana)
 
     # Chidi raises a hand, explores alone, and is given control.

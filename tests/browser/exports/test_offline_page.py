@@ -135,7 +135,6 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
 
     # play
     keys.press("Home")
-    lab.faster()
     lab.play.click()
     lab.leader()
     lab.pause.click()

@@ -40,7 +40,7 @@ def right(question, _):
 
 
 def wrong(question, candidates):
-    """Return a wrong answer, except to a design, without which the scenario would not go on."""
+    """Return a wrong answer, unless the question is a design that must succeed to continue."""
     if question.is_per_branch:
         return question.right_choice
     if isinstance(question, Number):

@@ -96,7 +96,7 @@ export function isFree(box, { panes, solid }) {
  */
 function clutter(box, lines, { solid, faint }) {
   const crossings = lines.flatMap(([a, b]) => {
-    // What the line ends on is its target.
+    // The line may touch its own target.
     const end = { left: b.x - 3, right: b.x + 3, top: b.y - 3, bottom: b.y + 3 };
     return solid.filter((other) => !overlaps(other, end) && crosses(a, b, other));
   });

@@ -39,7 +39,7 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
   // Nothing completes a step without required goals or a question, so its conclusion describes no particular moment.
   const isTimeless = Boolean(vm.recorded) || !(hasRequired(goals) || step.question);
   const concluded = isTimeless || step.figure ? null : conclusions.update(step, isComplete && areMet(goals), vm);
-  // Whoever has met the goals without the buttons has no use for the rest of them.
+  // The remaining buttons are not needed if the learner has met the goals by hand.
   const isLeftToPlay = at === farthest && acts.next !== null && (acts.begun || !hasRequired(goals));
   const ending = step.figure && isReached && !awaitsVerdict ? endingOf(step, vm, isLeftToPlay) : null;
   const hasFigure = Boolean(step.figure) && !vm.recorded;

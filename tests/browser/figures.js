@@ -57,6 +57,12 @@
       .some((cover) => overlap(box, cover.getBoundingClientRect()) > 2);
     if (isCovered) faults.push(`the target ${nameOf(target)} is covered`);
   }
+  // A note about an entry is also about the log that it is in, so the faded entries of that log count too.
+  for (const row of all(".mx-row:has([data-noted])")) {
+    const entries = [...row.querySelectorAll(".cell")].map((cell) => cell.getBoundingClientRect());
+    const covers = (note) => entries.some((box) => overlap(box, note.getBoundingClientRect()) > 2);
+    if (notes.filter(isShown).some(covers)) faults.push(`the log of ${row.dataset.server ?? "a target"} is covered`);
+  }
   for (const mark of [...notes, ...all(".note-number")]) {
     const hidden = texts.filter((text) => overlap(text, mark.getBoundingClientRect()) > 2)
       .find((text) => !text.element.closest("[data-faded]") && isReadable(text));

@@ -39,6 +39,7 @@ LEFT_OUT: Final = (
     "practice/",
     "protocol/reasons.py",
     "rules/objections.py",
+    "script/error.py",
     "script/stalls.py",
     "script/start.py",
     "script/texts.py",
@@ -57,7 +58,8 @@ LEFT_OUT: Final = (
 """The modules that are not compiled: texts, which mypyc cannot handle, file readers, and code that is not
 time-critical.
 
-Compiled code raises TypeError for a wrongly typed value from a file, instead of our explanatory error.
+Compiled code raises TypeError for a wrongly typed value from a file, instead of our explanatory error. It also
+rejects the subclasses of its classes that the application defines, such as `LessonError`.
 """
 UNRELATED: Final = "practice"
 """A subpackage that the simulator does not import, so mypyc need not read it."""

@@ -18,15 +18,15 @@ FOR_MYPYC: Final = "if TYPE_CHECKING: from mypy_extensions import mypyc_attr"
 
 # Compiled classes need help to be pickled. mypyc also mistakes a dataclass's class variables for fields, so messages
 # and events, which are never compared, become plain classes. This code gives them the metadata for
-# `dataclasses.fields`.
+# `dataclasses.fields`. Their `__setstate__` silently ignores a state that is not a dictionary.
 EPILOGUE: Final = """
-def _objection_of(thing: Any) -> Any:
-    return (None, {"objection": thing.objection}) if hasattr(thing, "objection") else None
+def _state_of(thing: Any) -> Any:
+    return {name: getattr(thing, name) for name in ("objection", "payload") if hasattr(thing, name)} or None
 
 
 def _let_pickle(kind: Any) -> None:
     names = kind.__match_args__
-    pickle(kind, lambda thing: (kind, tuple([getattr(thing, name) for name in names]), _objection_of(thing)))
+    pickle(kind, lambda thing: (kind, tuple([getattr(thing, name) for name in names]), _state_of(thing)))
 
 
 def _complete_class(kind: Any, fields: list[tuple[str, Any]]) -> None:

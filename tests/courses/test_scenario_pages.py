@@ -30,7 +30,7 @@ def test_only_presenters_get_the_notes_and_the_revision_of_their_class(term):
     assert page.headers["cache-control"] == "no-store"
 
     built_in = "/scenario/the-raft-algorithm/the-election-restriction"
-    for text in ("let the class compare", "Present from here", "Let the leader send a heartbeat"):
+    for text in ("let the class compare", "Present from here", "Let the leader send a heartbeat", "earns no points"):
         assert text in term.owner.client.get(built_in, params=query).text
         assert text in term.admin.client.get(built_in).text
         assert text not in ada.client.get(built_in, params=query).text

@@ -29,6 +29,8 @@ class ScenarioTexts(Texts):
     hide_answer = Text("Hide the answer")
     for_presenter = Text("For the presenter")
     actions = Text("The clicker does this:")
+    ungraded = Text("In a lecture, this question earns no points.")
+    teach = Text("Teach this scenario")
     open_step = Text("Open this step")
     present = Text("Present from here")
     save_picture = Text("Save picture")
@@ -54,6 +56,12 @@ class StepTexts:
     def actions(self) -> list[str]:
         """The labels of the step's buttons, as HTML. They are for presenters, because they may give the answer away."""
         return _ACTION.findall(self.step.html)
+
+    @property
+    def is_ungraded(self) -> bool:
+        """Whether the step has a question that earns nothing in a lecture. Only the class's design is tested."""
+        question = self.step.question
+        return question is not None and (question.points == 0 or question.is_per_branch)
 
 
 def step_texts(step: Step, asked: dict[str, Any] | None) -> StepTexts:

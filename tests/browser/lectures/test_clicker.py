@@ -171,9 +171,33 @@ def test_the_clicker_ends_a_custom_question_and_moves_to_the_next_scenario(
         expect(hall.phone.get_by_text("Any doubts?")).to_be_hidden()
         hall.until(hall.projector, move="leave")
         hall.press(hall.projector)
-        expect(hall.projector.get_by_role("dialog")).not_to_contain_text("still open")
+        expect(hall.projector.get_by_role("dialog")).not_to_contain_text("has no outcome")
         hall.press(hall.projector)
         expect(hall.phone).to_have_title(re.compile("^Log replication"))
+
+
+def test_the_clicker_waits_for_the_branch_that_tests_the_class_rule(new_context: NewContext, server: Server) -> None:
+    with hall_for(new_context, server, "invent-raft/whose-log") as hall:
+        delayed = []
+
+        def delay_from_the_answer(socket):
+            def receive(frame):
+                if delayed or (frame.startswith('{"type":"question"') and '"state":"locked"' in frame):
+                    delayed.append(frame)
+                else:
+                    socket.send(frame)
+
+            socket.connect_to_server().on_message(receive)
+
+        hall.advance_to("close")
+        hall.lab.route_web_socket(re.compile("/ws/rooms/"), delay_from_the_answer)
+        hall.lab.reload()
+        hall.check(hall.lab)
+        hall.press(hall.lab)
+        assert hall.check(hall.lab)["move"] == "outcome"
+        with hall.lab.expect_response("**/vote/outcome"):
+            hall.press(hall.lab)
+        assert hall.until(hall.lab, 1000, move="restart")["move"] == "wait"
 
 
 def test_the_projector_reconnects_without_a_notice(new_context: NewContext, server: Server) -> None:

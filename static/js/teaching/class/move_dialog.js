@@ -37,7 +37,7 @@ function consequences({ head, splits }) {
       n: head.exploring,
     }),
     t("All answers and goals so far are saved, and count in the gradebook and the traces. The table shows the new scenario."),
-    isUndecided && t("One prediction is still open. Its answers are saved, but earn no points."),
+    isUndecided && t("One prediction has no outcome. Its answers are saved, but earn no points."),
     head.control_name && t("{name} loses control.", { name: head.control_name }),
     t("The class's run stops here and stays in the traces. If you come back, the scenario starts again."),
   ].filter((says) => typeof says === "string");

@@ -8,6 +8,7 @@
 import { ApiError } from "../../../api/client.js";
 import { button } from "../../../page/buttons.js";
 import { html, mount, render } from "../../../page/html.js";
+import { sync } from "../../../room/actions/requests.js";
 import { viewModel } from "../../../state/view_model.js";
 import { t } from "../../../words/translate.js";
 import { backward, forward, skip, wait } from "./moves.js";
@@ -42,6 +43,7 @@ export class Clicker {
   #isAnimating = false;
   /** The move whose requests were sent last, until the class's state shows their effect. */
   #requested = "";
+  #isPosting = false;
   /** The lesson action that was started last, until it has ended. */
   #started = "";
   /** The last attempt to restore the lesson's run, unless it has succeeded. */
@@ -96,13 +98,13 @@ export class Clicker {
       this.lab.changed();
     }
     if (!vm.unexpected?.length) this.#restored = "";
-    const isReady = this.lecture.sharing.isInStep && vm.connection.state === "open";
+    const isReady = this.lecture.sharing.isInStep && vm.connection.state === "open" && !this.#isPosting;
     const move = isReady ? forward(this.#situation(vm)) : wait();
     const key = JSON.stringify(move);
     if (key !== this.#due.key) {
       this.#due = { key, since_ms: Date.now(), followsAnimation: this.#isAnimating };
       this.#isAnimating = move.kind === "wait" && (Boolean(move.actions) || this.#isAnimating);
-      if (move.kind !== "wait") this.#requested = "";
+      if (move.kind !== "wait" && key !== this.#requested) this.#requested = "";
     }
     return key === this.#requested ? wait() : move;
   }
@@ -146,13 +148,17 @@ export class Clicker {
 
   /** @param {NonNullable<Move["requests"]>} requests */
   async #request(requests) {
-    this.#requested = this.#due.key;
+    [this.#requested, this.#isPosting] = [this.#due.key, true];
     try {
       for (const [path, body] of requests) await this.lecture.post(path, body);
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       this.#requested = "";
       this.lab.notify({ says: error.message });
+    } finally {
+      // A request can fork the run. Until all frames of the new branch have arrived, its step would seem to be lost.
+      sync(this.lab);
+      this.#isPosting = false;
       this.lab.changed();
     }
   }

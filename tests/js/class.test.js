@@ -350,6 +350,17 @@ Deno.test("the dashboard shows the notes of the presenter's current step", () =>
   assert.deepEqual([dashOf(known, "open", "").reading, dashOf(known, "open", "").notes], [2, ""]);
 });
 
+Deno.test("the dashboard stays at a step whose figure is shown, although the next step's vote is open", () => {
+  const known = course();
+  known.view = /** @type {ClassDocument["view"]} */ ({ step: known.lesson.notes[0].step });
+  known.rows = [student({ step: 1 }), student({ id: "eve", name: "Eve", where: "exploring", step: 1 })];
+  known.splits = [split({ step: 1, answered: 0, closed: false })];
+  const dash = dashOf(known, "open", "");
+  assert.deepEqual([dash.step, dash.students.map(({ step }) => step), dash.polls], [1, [1, 2], []]);
+  known.view = /** @type {ClassDocument["view"]} */ ({ step: "two" });
+  assert.equal(dashOf(known, "open", "").polls.length, 1);
+});
+
 Deno.test("students are sorted by name, with numbers in numeric order", () => {
   const known = course();
   known.rows = ["Learner 10", "Élif", "Learner 2", "Ben"].map((name) => student({ id: name, name }));

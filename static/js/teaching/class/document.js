@@ -64,3 +64,21 @@ export const presents = ({ me }) => PRESENTING.includes(me.role);
  * @param {ClassLesson} lesson
  */
 export const scenarioTitle = ({ lesson, title }) => (lesson ? title : t("a sandbox"));
+
+/**
+ * Return the index of the step on the presenter's screen, or null if that is not shared. Only presenters get the steps.
+ * @param {ClassDocument} known
+ */
+export function presentedStep({ lesson, view }) {
+  const index = lesson.notes.findIndex(({ step }) => step === view?.step);
+  return index < 0 ? null : index;
+}
+
+/**
+ * Return the votes that the class has seen. One that begins with its step opens as soon as the step before has ended.
+ * @param {ClassDocument} known
+ */
+export function reachedSplits(known) {
+  const presented = presentedStep(known) ?? Infinity;
+  return known.splits.filter(({ step, closed, answered }) => step <= presented || closed || answered > 0);
+}

@@ -194,7 +194,9 @@ function createViews() {
     createNotes(part("section.notes")),
     {
       update: (dash) => {
-        const shown = earlier && known ? { ...dashOf({ ...known, ...earlier }, lineState, ""), over: true } : dash;
+        const shown = earlier && known
+          ? { ...dashOf({ ...known, ...earlier, view: null }, lineState, ""), over: true }
+          : dash;
         answers.update(shown);
         table.update(selectStudents(shown));
       },

@@ -7,6 +7,7 @@ import { at } from "../../../page/base.js";
 import { count } from "../../../words/numbers.js";
 import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
+import { presentedStep, reachedSplits } from "../document.js";
 
 const GOAL_LABELS = {
   met: t("met"),
@@ -52,10 +53,13 @@ function needOf({ reason, value }, step) {
 /**
  * @param {Row} row
  * @param {ClassLesson} lesson
+ * @param {number|null} presented the index of the step on the presenter's screen
  * @returns {Student}
  */
-function studentOf(row, lesson) {
-  const step = row.earlier ? 0 : Math.min(row.step + 1, lesson.steps);
+function studentOf(row, lesson, presented) {
+  // The run is in the next step already while the class looks at a figure.
+  const index = row.where === "following" ? presented ?? row.step : row.step;
+  const step = row.earlier ? 0 : Math.min(index + 1, lesson.steps);
   return {
     id: row.id,
     name: row.name,
@@ -129,13 +133,12 @@ function pollOf(split, lesson, { closing, voting }) {
  * @param {string} origin the base URL for the join link
  * @returns {Dash}
  */
-export function dashOf({ head, lesson, me, rows, splits, view }, line, origin) {
-  const all = rows ?? [];
-  // Any following student is at the presenter's step.
-  const follower = all.find(({ where }) => where === "following");
-  const reading = Math.max(0, lesson.notes.findIndex(({ step }) => step === view?.step));
+export function dashOf(known, line, origin) {
+  const { head, lesson, me, rows } = known;
+  const presented = presentedStep(known);
+  const reading = presented ?? 0;
   const name = new Intl.Collator(undefined, { numeric: true });
-  const students = all.map((row) => studentOf(row, lesson));
+  const students = (rows ?? []).map((row) => studentOf(row, lesson, presented));
   return {
     id: head.id,
     title: lesson.title || head.title,
@@ -144,7 +147,8 @@ export function dashOf({ head, lesson, me, rows, splits, view }, line, origin) {
     code: head.code,
     link: `${origin}/join#${head.code}`,
     steps: lesson.steps,
-    step: follower ? Math.min(follower.step + 1, lesson.steps) : 0,
+    // Any following student is at the presenter's step.
+    step: students.find(({ place }) => place === "following")?.step ?? 0,
     goals: lesson.goals,
     questions: lesson.questions.map(({ id }, i) => ({ id, number: i + 1 })),
     follow: head.follow_me,
@@ -156,7 +160,7 @@ export function dashOf({ head, lesson, me, rows, splits, view }, line, origin) {
     owner: me.role === "owner",
     line,
     students: students.sort((a, b) => name.compare(a.name, b.name)),
-    polls: splits.map((split) => pollOf(split, lesson, head)),
+    polls: reachedSplits(known).map((split) => pollOf(split, lesson, head)),
     notes: lesson.notes[reading]?.html ?? "",
     reading: reading + 1,
     hands: head.hands,

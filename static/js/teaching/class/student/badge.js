@@ -5,7 +5,7 @@
 
 import { at } from "../../../page/base.js";
 import { button } from "../../../page/buttons.js";
-import { presents } from "../document.js";
+import { presents, reachedSplits } from "../document.js";
 import { html, icon, render } from "../../../page/html.js";
 import { isProjecting } from "../../../page/projector.js";
 import { count as formatCount } from "../../../words/numbers.js";
@@ -33,7 +33,7 @@ function badge(known, id, isProjected) {
   `;
   if (!presents(known)) return html`${icon("users")}${people}<span class="vh">${here}</span>`;
   // The presenter uses this count to decide when to close the vote.
-  const open = head.demonstration ? undefined : known.splits.findLast(({ closed }) => !closed);
+  const open = head.demonstration ? undefined : reachedSplits(known).findLast(({ closed }) => !closed);
   const answered = open?.of
     ? t("{n} of {of} answered", { n: formatCount(open.answered), of: formatCount(open.of) })
     : null;

@@ -552,6 +552,9 @@ Deno.test("branch notices appear only after the lesson has introduced the timeli
   lab.uiState.shown = new Set(["stage", "timeline"]);
   receive({ type: "branches", branches, branch: "main", because: "This new run is main." });
   assert.equal(notices.length, 1);
+  lab.uiState.role = "watch";
+  receive({ type: "branches", branches, branch: "A", because: "This new run is branch A." });
+  assert.deepEqual([lab.playhead.branch, notices.length], ["A", 1]);
 });
 
 Deno.test("an action between the last step and the live edge moves the playhead there", () => {

@@ -141,6 +141,8 @@ function branches(lab, frame) {
     playhead.switchTo(frame.branch);
     if (!isBeginner(lab)) tickActs(lab, frame.branch);
   }
+  // The notice is for the user who has acted, and a viewer could not use its button.
+  if (lab.uiState.role !== "control") return;
   // Until the lesson introduces the timeline, users do not know about branches: they have only restarted a step.
   if (!frame.because || (lab.uiState.shown && !lab.uiState.shown.has("timeline"))) return;
   const goBack = () => {

@@ -57,6 +57,13 @@ def test_a_vote_on_the_changed_run_is_not_marked_wrong(hall):
     expect(hall.phone.locator(".predict.wrong")).to_have_count(0)
 
 
+def test_a_phone_shows_the_chart_that_a_question_is_about(new_context, server):
+    lesson = "raft-in-practice"
+    with LectureHall(new_context, server, lesson, the_scenario(lesson, "dials-slow-and-stable")) as hall:
+        hall.advance_to("close")
+        expect(hall.phone.locator("[data-chart=disk]")).to_be_in_viewport(ratio=1)
+
+
 def test_a_presenter_jumps_skips_a_vote_tries_something_and_looks_back(new_context, server):
     with LectureHall(new_context, server, LESSON, the_scenario(LESSON, "the-election-restriction")) as hall:
         lab = Lab(hall.lab)

@@ -73,8 +73,15 @@ PLANTED = {
     "is out of view": "document.getElementById('logs').style.cssText = 'flex: none; height: 90px'",
     "is covered": """{
       const [note, target] = ['.figure-note.floats', '#logs [data-noted]'].map((each) => document.querySelector(each));
+      note.style.translate = '';
       const [from, to] = [note, target].map((each) => each.getBoundingClientRect());
       note.style.translate = `${to.left - from.left}px ${to.top - from.top}px`;
+    }""",
+    "the log of S4 is covered": """{
+      const [note, entry] = ['.figure-note.floats', '#cell-S4-1'].map((each) => document.querySelector(each));
+      note.style.translate = '';
+      const [from, to] = [note, entry].map((each) => each.getBoundingClientRect());
+      note.style.translate = `${to.right - from.right}px ${to.top - from.top}px`;
     }""",
     "a line crosses": """{
       const [line, text] = ['.note-lines path', '#logs .mx-g > b'].map((each) => document.querySelector(each));

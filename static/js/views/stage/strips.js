@@ -144,10 +144,10 @@ export function drawStrip(id, server, columns, size, mark = "bar") {
   const height = 1.45 * font;
   const held = columns.filter(({ index }) => index <= lastIndex(server));
   if (held.length === 0) {
-    const n = columns[columns.length - 1].index - lastIndex(server);
-    const wordings = lastIndex(server) === 0
+    const index = lastIndex(server);
+    const wordings = index === 0
       ? [t("empty log")]
-      : [t("{n:entry|entries} shorter", { n }), t("{n} shorter", { n })];
+      : [t("log ends at {index}", { index }), t("ends at {index}", { index })];
     const text = longestFitting(wordings, size.tagWidth, font, NOTE_WEIGHT);
     const content = svg`<text class="note" y="${1.2 * font}">${text}</text>`;
     return { width: textWidth(text, font, NOTE_WEIGHT), content };

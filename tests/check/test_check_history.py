@@ -68,6 +68,7 @@ def test_counterexample_shows_real_end_times_and_marks_the_impossible_result(
 
 
 @pytest.mark.slow
+@pytest.mark.plain
 def test_verdict_is_printed_before_shrinking(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

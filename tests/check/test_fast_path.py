@@ -26,6 +26,7 @@ NEVER_STOP = frozenset({"a property that nothing breaks"})
         "skips_in_batches",
     ],
 )
+@pytest.mark.plain
 def test_disabling_the_fast_path_gives_the_same_results(variant: str, monkeypatch: pytest.MonkeyPatch) -> None:
     variants = (variant,) if variant else ()
     quick = [run_schedule(seed, variants, wanted=NEVER_STOP) for seed in (2, 3)]

@@ -101,6 +101,7 @@ def test_every_line_in_which_a_small_change_repairs_the_code_is_accepted():
 
 
 @pytest.mark.parametrize("handler", HANDLERS, ids=method_name)
+@pytest.mark.plain
 def test_every_planted_bug_does_harm_if_only_its_handler_has_it(handler, monkeypatch):
     def expectations_hold(script, inputs):
         def react(world, server, handle, cause):

@@ -105,6 +105,7 @@ def listen(
 
 
 @pytest.mark.slow
+@pytest.mark.plain
 def test_explanations_match_decisions(monkeypatch: pytest.MonkeyPatch) -> None:
     scripts = sorted([*SCENARIOS.rglob("*.raft"), *DEMONSTRATIONS.values()])
     ear = listen(monkeypatch, RAFT, range(SCHEDULES), scripts)
@@ -121,6 +122,7 @@ def test_explanations_match_decisions(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("variant", VARIANTS)
+@pytest.mark.plain
 def test_explanations_match_decisions_in_variants(variant: str, monkeypatch: pytest.MonkeyPatch) -> None:
     rules, heard, seeds = rules_for((variant,)), 0, iter(range(8))
     # Some variants stop a run after a few decisions.

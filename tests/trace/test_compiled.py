@@ -14,9 +14,10 @@ from pathlib import Path
 
 import pytest
 
-from raft_core import log
+from raft_core import log, node
 from raft_core.edition import EDITION
-from raft_core.explore import Case
+from raft_core.explore import Case, harm
+from raft_core.messages import RequestVoteReply
 from raft_core.rules import RAFT, Rules
 from raft_core.script import parse
 from raft_core.script.run import run
@@ -49,6 +50,7 @@ MODULES = (
 """The modules to compile. The whole package would take minutes."""
 EVERY = 4
 """The sampling interval for runs."""
+IS_COMPILED = "tests.compiled" in sys.modules
 
 
 def digest_after_a_checkpoint() -> str:
@@ -83,6 +85,9 @@ def main() -> None:
     edges = (1, 3, 10_000, 2**32, 2**61 - 1, 2**61, 2**63, 2**64)
     for seed in (0, -1, *edges):
         sys.stdout.write(f"{[chance.below(limit, seed, 2, 13, count) for limit in edges for count in edges]}\n")
+    reply = RequestVoteReply(1, 2, 1, False)
+    reply.objection = "voted"
+    sys.stdout.write(f"{pickle.loads(pickle.dumps(reply)).objection}\n")  # noqa: S301 - made here
     sys.stdout.write(f"{digest_after_a_checkpoint()}\n{deltas_of_changes()}\n")
     for name, text in list(scripts().items())[::EVERY]:
         sys.stdout.write(f"{name} {digest_of(text)}\n")
@@ -93,7 +98,9 @@ def main() -> None:
 
 @pytest.fixture(scope="module")
 def compiled(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Compile part of the package into a folder, without optimization to save time."""
+    """Return the folder of the build under test, or else compile part of the package, without optimization."""
+    if IS_COMPILED:
+        return Path(log.__file__).parents[1]
     compiler = (sysconfig.get_config_var("CC") or "cc").split()[0]
     headers = Path(sysconfig.get_path("include"), "Python.h")
     if shutil.which(compiler) is None or not headers.exists():
@@ -116,6 +123,9 @@ def printed(*folders: Path) -> list[str]:
 @pytest.mark.slow
 def test_every_module_can_be_translated_to_c():
     """Find what mypyc rejects, in a fraction of the time that the C compiler needs."""
+    if IS_COMPILED:
+        assert not any(module.__file__.endswith(".py") for module in (node, harm))
+        return
     translate = "from tools.compilation import translate_core; print(*translate_core())"
     said = subprocess.run([sys.executable, "-c", translate], check=False, cwd=ROOT, capture_output=True, text=True)
     assert said.returncode == 0, said.stdout + said.stderr

@@ -40,6 +40,7 @@ def test_every_edition_has_hundreds_of_saved_runs():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("changed", ["counts_old_terms", "votes_twice", "truncates_always"])
+@pytest.mark.plain
 def test_a_rule_change_without_a_new_edition_is_detected(changed, monkeypatch):
     rules = VARIANTS[changed].rules(RAFT)
     monkeypatch.setattr(edition, "RAFT", rules)
@@ -86,6 +87,7 @@ def test_an_earlier_edition_reproduces_a_corrected_bug():
     assert not run_silently(parse(text, edition=1)).passed
 
 
+@pytest.mark.plain
 def test_an_earlier_edition_uses_its_own_variants(monkeypatch):
     then = VARIANTS["votes_twice"]
     monkeypatch.setattr(edition, "EARLIER", {1: Edition(lambda rules: rules, {"forgets_vote": then})})

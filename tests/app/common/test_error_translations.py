@@ -101,6 +101,7 @@ def test_bad_directives_are_explained_in_chinese(make_settings: MakeSettings) ->
     asyncio.run(story())
 
 
+@pytest.mark.plain
 def test_endless_settle_is_explained_in_chinese(make_settings: MakeSettings, monkeypatch: pytest.MonkeyPatch) -> None:
     async def story() -> None:
         room = await played(make_settings, REFUSAL, "timeout S3")

@@ -360,6 +360,7 @@ def test_violation_pauses_playback_once(make_settings: MakeSettings) -> None:
     asyncio.run(story())
 
 
+@pytest.mark.plain
 def test_internal_error_closes_the_room_and_sends_its_script(
     make_settings: MakeSettings, monkeypatch: pytest.MonkeyPatch
 ) -> None:

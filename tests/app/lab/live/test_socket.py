@@ -352,6 +352,7 @@ def test_stalled_viewer_is_disconnected(serve: Serve, monkeypatch: pytest.Monkey
     wait_until(lambda: len(served.server.server_state.connections) <= 1)
 
 
+@pytest.mark.plain
 def test_internal_error_closes_only_its_own_room(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
     served = serve()
     seats = [served.open_room(script=FAST), served.open_room(script=FAST)]

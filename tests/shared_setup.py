@@ -13,16 +13,19 @@ from app.learning.lessons import library
 from app.server import application as main
 from tools.environment import ROOT
 
+UNCHANGING = [ROOT]
+"""The folders whose files no test changes any more."""
+
 
 def install():
     """Make all applications of this process share their translations, lessons, static files and compiled code."""
-    languages.read_words = _cached(languages.read_words, _built_in_key)
+    languages.read_words = _cached(languages.read_words, _unchanging_key)
     languages.Words.browser_modules = cache(languages.Words.browser_modules)
     main.Files = _cached(main.Files, _static_files_key)
     # The package has a function of the same name.
     loading = import_module("app.learning.lessons.load")
     loading.load_lesson = library.load_lesson = _cached(loading.load_lesson, _lesson_key)
-    library._stamp = _cached(library._stamp, _built_in_key)
+    library._stamp = _cached(library._stamp, _unchanging_key)
     templates.Environment = partial(templates.Environment, bytecode_cache=_CompiledTemplates())
     # FastAPI analyses the signature of each endpoint, and builds a validator for each parameter and response.
     utils.get_typed_signature = _cached(utils.get_typed_signature, _endpoint_key)
@@ -49,17 +52,17 @@ def _cached(function, key_of):
     return cached
 
 
-def _built_in_key(path):
-    """Return None for a file or folder that a test may have written."""
-    return path if path.is_relative_to(ROOT) else None
+def _unchanging_key(path):
+    """Return None for a file or folder that a test may still change."""
+    return path if any(map(path.is_relative_to, UNCHANGING)) else None
 
 
 def _static_files_key(folder, generated):
-    return _built_in_key(folder) and (folder, frozenset(generated.items()))
+    return _unchanging_key(folder) and (folder, frozenset(generated.items()))
 
 
 def _lesson_key(folder, above):
-    return _built_in_key(folder) and (folder, above)
+    return _unchanging_key(folder) and (folder, above)
 
 
 def _endpoint_key(endpoint):

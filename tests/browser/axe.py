@@ -78,6 +78,8 @@ def violations(page: Page) -> list[str]:
 
     axe-core is slow, so each distinct panel and text colour is checked only once per process.
     """
+    # axe-core skips what is transparent.
+    page.evaluate("window.paint?.()")
     looks = page.evaluate(LOOKS)
     whole = (looks["rest"], *sorted(looks["panels"].values()))
     found = []

@@ -269,10 +269,12 @@ class Profile:
     `_resident` stays open because the lab loads about 25 % faster when a page of the same site exists.
     """
 
-    def __init__(self, browser: Browser, site: str, options: dict[str, Any], *, draws_late: bool) -> None:
+    def __init__(self, browser: Browser, site: str, options: dict[str, Any], config: pytest.Config) -> None:
         self.context = browser.new_context(accept_downloads=True, **options)
         self.context.set_default_timeout(TIMEOUT_MS)
-        if draws_late:
+        if not config.option.save_frames:
+            self.context.add_init_script(path=HERE / "no_painting.js")
+        if config.option.late_frames:
             self.context.add_init_script(path=HERE / "late_frames.js")
         self._resident = self.context.new_page()
         self._resident.goto(site)
@@ -314,7 +316,7 @@ def new_context(
         if profiles[kind]:
             profile = profiles[kind].pop()
         else:
-            profile = Profile(browser, f"{server.url}/healthz", options, draws_late=pytestconfig.option.late_frames)
+            profile = Profile(browser, f"{server.url}/healthz", options, pytestconfig)
         profile.context.on("page", watch.look_at)
         lent.append((kind, profile))
         return profile.context

@@ -20,7 +20,8 @@ from tests.grading.sessions import KEY, LESSON, session, signed, wrong
 from tests.servers import free_port, is_listening
 from tools.environment import ROOT
 
-pytestmark = pytest.mark.slow
+# The workers are new interpreters, and must have the same build as their client.
+pytestmark = [pytest.mark.slow, pytest.mark.plain]
 RAFT = ROOT / "tests" / "own_raft" / "programs" / "raft.py"
 SCHEDULER = """
 import asyncio, sys

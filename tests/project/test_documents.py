@@ -97,7 +97,6 @@ def test_ci_uses_the_developer_commands() -> None:
         "make install ARGS=--all",
         "make test ARGS=--junit-xml=test-results/short.xml",
         'make test-all ARGS="--remaining -m plain -n 2 --junit-xml=test-results/plain.xml"',
-        "make compile ARGS=1",
         "make test-all ARGS=\"--remaining -m 'not plain' -p tests.compiled --junit-xml=test-results/remaining.xml\"",
     ]
     assert (ROOT / ".ci/run").stat().st_mode & 0o111

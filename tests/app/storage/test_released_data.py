@@ -9,6 +9,7 @@ import pytest
 
 from app.cli import main
 from app.learning.lessons import load
+from tests import shared_setup
 from tests.app.released_data import FOREVER, RELEASES, check_unchanged, unpack
 from tests.catalogue import built_in_lessons
 from tests.lessons.edits import edited_course
@@ -30,6 +31,7 @@ def lessons(request, tmp_path_factory):
     if request.param != "edited":
         return None
     folder = edited_course(tmp_path_factory.mktemp("edited") / "lessons")
+    shared_setup.UNCHANGING.append(folder)
     for lesson in load(folder).lessons:
         before = {scenario.fingerprint for scenario in built_in_lessons().lesson(lesson.id).scenarios}
         assert not before & {scenario.fingerprint for scenario in lesson.scenarios}

@@ -110,6 +110,7 @@ def photograph_as_s1(lab, server, script):
     # The clients know their own requests, and the suggestions follow the user's actions.
     page.locator("#client, .suggestion").evaluate_all("all => all.forEach((one) => one.style.opacity = 0)")
     lab.settle(page.locator("body"))
+    page.evaluate("window.paint?.()")
     return truth, page.screenshot(animations="disabled")
 
 

@@ -1,4 +1,4 @@
-// Makes the page transparent, so that the browser lays it out but does not paint it. That saves a quarter of its
+// Makes the page transparent, so that the browser lays it out but does not paint it. That saves 15 to 30 % of its
 // processor time. A check that needs pixels or colours calls `window.paint()` first.
 if (window === top) {
   const sheet = new CSSStyleSheet();

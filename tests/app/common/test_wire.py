@@ -10,7 +10,6 @@ import pytest
 
 from app.common.errors import RequestError
 from app.common.wire.browser import BROWSER_FRAMES, Intervene, Play, read_frame
-from app.common.wire.events import EVENT_MODELS
 from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Error
 from app.common.wire.state import State
@@ -78,7 +77,11 @@ def test_every_frame_type_has_an_example() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.plain
 def test_models_accept_every_step_and_state_of_the_scenarios() -> None:
+    # The models come from type hints, which compiled classes lack.
+    from app.common.wire.events import EVENT_MODELS
+
     seen = set()
     for path in sorted((Path(__file__).parents[2] / "scenarios").rglob("*.raft")):
         outcome = run(parse(path.read_text(encoding="utf-8")))

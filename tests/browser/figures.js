@@ -26,7 +26,7 @@
     return isShown(node) && has(clip, box.left + slack, box.top + slack) && has(clip, box.right - slack, box.bottom - slack);
   }
 
-  /** Return the boxes of the letters of every line on the page. */
+  /** Return the bounding box of every line of text on the page. */
   function measureTexts() {
     const [walker, range, texts] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), new Range(), []];
     while (walker.nextNode()) {

@@ -229,7 +229,7 @@ def test_counterexample_is_not_linearizable_and_needs_every_read(found: tuple[li
     if linearizable(calls) == "no":
         example = shrink(calls)
         assert linearizable(example.calls) == "no"
-        # What completed after the impossible result is shown, but is no part of the contradiction.
+        # Later operations are shown, but are not part of the contradiction.
         end = example.impossible.completed
         window = [
             call if call.completed <= end else Call(call.client, call.command, call.invoked, PENDING, None)

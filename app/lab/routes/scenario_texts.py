@@ -59,9 +59,8 @@ class StepTexts:
 
     @property
     def is_ungraded(self) -> bool:
-        """Whether the step has a question that earns nothing in a lecture. Only the class's design is tested."""
-        question = self.step.question
-        return question is not None and (question.points == 0 or question.is_per_branch)
+        """Whether the step has a question without points."""
+        return self.step.question is not None and self.step.question.points == 0
 
 
 def step_texts(step: Step, asked: dict[str, Any] | None) -> StepTexts:

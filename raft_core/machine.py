@@ -5,16 +5,21 @@ from typing import Final, TypeAlias
 
 Result: TypeAlias = "str | bool | None"
 
-WRITES: Final = frozenset({"put", "append", "delete", "cas"})
+WRITES: Final = frozenset({"put", "append", "delete", "cas", "fence"})
+CONDITIONAL: Final = frozenset({"cas", "fence"})
+"""The writes that return whether they took effect."""
+RETURNING: Final = frozenset({"get", "cas", "fence"})
+"""The operations that have a result."""
+MAX_TOKEN_DIGITS: Final = 18
 
 
 @dataclass(slots=True, frozen=True)
 class Command:
     """A client operation, as stored in a log entry.
 
-    `op` is put, append, delete, cas or get. (client_id, serial_number) identifies the operation across retries;
-    commands in an initial state have an empty client_id. For an imported log, `text` is the command as written there,
-    and `op` is "other" if the key-value store does not support it.
+    `op` is put, append, delete, cas, fence or get. (client_id, serial_number) identifies the operation across
+    retries; commands in an initial state have an empty client_id. For an imported log, `text` is the command as written
+    there, and `op` is "other" if the key-value store does not support it.
     """
 
     op: str
@@ -40,6 +45,21 @@ def in_short(command: Command) -> str:
     """Format a command as the lab shows it, such as "x = 1"."""
     sign = SIGNS.get(command.op)
     return command.words if command.text or sign is None else f"{command.key} {sign} {command.value}"
+
+
+def token_of(value: str | None) -> int:
+    """Return the fencing token with which a value begins, such as 7 for "7:west", or -1 if it has none."""
+    token, colon, _ = (value or "").partition(":")
+    return int(token) if colon and token.isascii() and token.isdigit() and len(token) <= MAX_TOKEN_DIGITS else -1
+
+
+def may_write(command: Command, value: str | None) -> bool:
+    """Return whether a conditional write replaces a value.
+
+    A compare-and-set needs the value that it expects. A fenced write needs a token that is not lower than the value's,
+    so a key that gets only such writes keeps the highest token.
+    """
+    return value == command.expected if command.op == "cas" else token_of(command.value) >= token_of(value)
 
 
 class Session:
@@ -125,8 +145,8 @@ class Machine:
             values[key] = values.get(key, "") + (command.value or "")
         elif command.op == "delete":
             values.pop(key, None)
-        elif command.op == "cas":
-            if values.get(key) != command.expected:
+        elif command.op in CONDITIONAL:
+            if not may_write(command, values.get(key)):
                 return False
             values[key] = command.value or ""
             return True

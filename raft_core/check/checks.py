@@ -181,7 +181,7 @@ class Checks:
 
     @property
     def failed_compares(self) -> set[int]:
-        """The indices of the committed compare-and-set commands that changed nothing. It must not be modified."""
+        """The indices of the committed conditional writes that changed nothing. It must not be modified."""
         return self._history.failed_compares
 
     @property

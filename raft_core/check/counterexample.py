@@ -11,6 +11,7 @@ from typing import Final
 from raft_core.check.history import PENDING, Call
 from raft_core.check.linearizability import linearizable
 from raft_core.check.observers import Observers, observed_by
+from raft_core.machine import RETURNING
 
 BUDGET: Final = 5_000
 """The maximum number of search states for one attempt to remove operations."""
@@ -107,8 +108,9 @@ class _Shrinker:
 
     def _remove_beginning(self) -> bool:
         """Cut the window at the last invocation from which it fails for any initial value, if there is one."""
-        # With appends, every prefix of every result would have to be tried as the initial value.
-        if any(call.command.op == "append" for call in self._window):
+        # With appends, every prefix of every result would have to be tried as the initial value, and with fenced
+        # writes every token.
+        if any(call.command.op in ("append", "fence") for call in self._window):
             return False
         for time in sorted({call.invoked for call in self._window}, reverse=True)[:MAX_CUTS]:
             rest = self._since(time)
@@ -135,7 +137,7 @@ class _Shrinker:
     def _find_impossible(self) -> Call | None:
         """Return the last result without which the window is linearizable."""
         values = None if self._initial is None else {self._window[0].command.key: self._initial}
-        results = [call for call in self._window if call.completed != PENDING and call.command.op in ("get", "cas")]
+        results = [call for call in self._window if call.completed != PENDING and call.command.op in RETURNING]
         last = max(results, key=lambda call: call.completed)
         rest = self._relax(self._window, lambda call: call is last)
         if self._ignores_initial:

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from raft_core.machine import Command, Result
+from raft_core.machine import Command, Result, may_write
 
 PENDING: Final = -1
 """The completion time of an operation with an unknown outcome. It may take effect at any later time, or never."""
@@ -38,6 +38,6 @@ def apply_command(command: Command, value: str | None) -> tuple[str | None, Resu
         return (value or "") + (command.value or ""), None
     if command.op == "delete":
         return None, None
-    if value == command.expected:
+    if may_write(command, value):
         return command.value or "", True
     return value, False

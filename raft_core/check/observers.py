@@ -11,7 +11,8 @@ class Observers:
     """The reads and compare-and-sets that depend on each value, as bits that stand for positions in `calls`.
 
     A read observes its result, and a compare-and-set its expected value. If the history has appends, they also observe
-    every prefix of that value. `unobserved` is a value that no operation observes.
+    every prefix of that value. `unobserved` is a value that none of them observes. `fences` are the fenced writes,
+    which observe every value.
     """
 
     __slots__ = (
@@ -23,6 +24,7 @@ class Observers:
         "_required",
         "_sorted",
         "_writers",
+        "fences",
         "has_appends",
         "unobserved",
     )
@@ -30,6 +32,7 @@ class Observers:
     def __init__(self, calls: Sequence[Call]) -> None:
         self._calls = calls
         self.has_appends = any(call.command.op == "append" for call in calls)
+        self.fences = sum([1 << number for number, call in enumerate(calls) if call.command.op == "fence"])
         self._by_value: dict[str | None, int] = {}
         self._by_suffix: dict[str, int] = {}
         self._writers: dict[str | None, list[int]] = {}
@@ -57,13 +60,13 @@ class Observers:
     def of_value(self, value: str | None) -> int:
         """Return the operations that may observe a value, possibly after more appends."""
         if not self.has_appends:
-            return self._by_value.get(value, 0)
+            return self._by_value.get(value, 0) | self.fences
         if value is None:
-            return self._by_value.get(None, 0) | self._cumulative[-1]
+            return self._by_value.get(None, 0) | self._cumulative[-1] | self.fences
         prefix: str = value
         first = bisect_left(self._sorted, prefix)
         last = bisect_left(self._sorted, True, first, key=lambda other: not other.startswith(prefix))
-        return self._cumulative[last] ^ self._cumulative[first]
+        return (self._cumulative[last] ^ self._cumulative[first]) | self.fences
 
     def of_write(self, command: Command) -> int:
         """Return the operations that may observe the effect of a write."""
@@ -72,7 +75,7 @@ class Observers:
         suffix = command.value or ""
         if suffix not in self._by_suffix:
             self._by_suffix[suffix] = sum([self._by_value[value] for value in self._sorted if suffix in value])
-        return self._by_suffix[suffix]
+        return self._by_suffix[suffix] | self.fences
 
     def are_satisfiable(self, initial: str | None) -> bool:
         """Return whether each required value is the initial one or is written in time."""

@@ -120,7 +120,7 @@ class SharedHistory:
 
     @property
     def failed_compares(self) -> set[int]:
-        """The indices of the committed compare-and-set commands that changed nothing. It must not be modified."""
+        """The indices of the committed conditional writes that changed nothing. It must not be modified."""
         self._apply_committed()
         return self._failed_compares
 

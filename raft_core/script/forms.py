@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from raft_core.ids import NOBODY, ServerId
+from raft_core.machine import token_of
 from raft_core.script import arguments as read
 from raft_core.script.arguments import Arguments
 from raft_core.script.error import ScriptError, shown, unknown_word
@@ -67,6 +68,7 @@ OPERATIONS: Final = {
     "append": (Expected.key(), Expected.value()),
     "delete": (Expected.key(),),
     "cas": (Expected.key(), Expected.expected_value(), Expected.new_value()),
+    "fence": (Expected.key(), Expected.fenced_value()),
     "get": (Expected.key(),),
 }
 DISK: Final[str] = Expected.disk_state()
@@ -90,7 +92,10 @@ def _invoke(words: Arguments) -> Intervention:
     client = read.client(words.take(read.CLIENT))
     verb = words.take(Expected.operation(", ".join(OPERATIONS)))
     op = read.one_of(verb, tuple(OPERATIONS), WordKinds.operation())
-    values = [words.take_plain(legal).text for legal in OPERATIONS[op]]
+    given = [words.take_plain(legal) for legal in OPERATIONS[op]]
+    values = [word.text for word in given]
+    if op == "fence" and token_of(values[1]) < 0:
+        raise ScriptError(given[1].place, shown(given[1].raw), Expected.fenced_value())
     options = words.options(("read", "to") if op == "get" else ("to",))
     to = read.server(options["to"]) if "to" in options else NOBODY
     how = None

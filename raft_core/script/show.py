@@ -1,6 +1,7 @@
 """The state of the cluster as lines of a transcript."""
 
 from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.machine import RETURNING
 from raft_core.role import NEVER, PROGRESS_MODES, Candidate, Leader, PreCandidate
 from raft_core.script.predicate import written
 from raft_core.script.predicate.names import SERVER_FIELDS
@@ -36,7 +37,8 @@ def show_server(world: World, server: ServerId) -> list[str]:
     machine = world.servers[server]
     if machine is None:
         return [f"there is no {SERVER_NAMES[server]}"]
-    fields = {name: ask for name, ask in SERVER_FIELDS.items() if name != "clock" or machine.clock_percent != 100}
+    is_usual = {"clock": machine.clock_percent == 100, "receiving": machine.node.receiving is None}
+    fields = {name: ask for name, ask in SERVER_FIELDS.items() if not is_usual.get(name)}
     lines = [f"{machine.node.name}.{name} = {written(ask.read(machine))}" for name, ask in fields.items()]
     for key in sorted(machine.node.machine.values):
         lines.append(f"{machine.node.name}.kv.{quoted(key)} = {written(machine.node.machine.values[key])}")
@@ -72,5 +74,5 @@ def _client_line(client: Client) -> str:
     operation = client.operation
     if operation is None:
         return f"{client.name}: nothing asked yet"
-    got = f", got {written(operation.result)}" if operation.command.op in ("get", "cas") else ""
+    got = f", got {written(operation.result)}" if operation.command.op in RETURNING else ""
     return f"{client.name}: {operation.command.words}: {operation.outcome}{got if operation.outcome == 'ok' else ''}"

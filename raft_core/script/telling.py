@@ -9,6 +9,7 @@ from raft_core.descriptions.values import entries_of, value_of
 from raft_core.event import Event
 from raft_core.explain import Verdict
 from raft_core.ids import SERVER_NAMES, ServerId, server_names
+from raft_core.machine import RETURNING
 from raft_core.messages import InstallSnapshot
 from raft_core.node import Node
 from raft_core.phrase import Value
@@ -149,7 +150,7 @@ def _operation(event: happened.ClientCompleted, moment: Moment) -> str:
 
 def _answer(event: happened.ClientCompleted, moment: Moment) -> str:
     operation = moment.world.clients[event.client].operation
-    reads = operation is not None and operation.command.op in ("get", "cas")
+    reads = operation is not None and operation.command.op in RETURNING
     return f" and got {written(event.result)}" if reads else ""
 
 

@@ -43,6 +43,7 @@ class Expected(Texts):
     value = Text("a value")
     expected_value = Text("an expected value")
     new_value = Text("a new value")
+    fenced_value = Text("a token and a value, such as 7:west")
     partition = Text("servers of both sides, with | between them, such as S1 S2 | S3 S4 S5")
     every_server_once = Text("every server once")
     link_option = Text("latency=, loss= or duplicate=")

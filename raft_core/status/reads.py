@@ -10,6 +10,7 @@ from typing import Final
 from raft_core.check.history import PENDING, Call
 from raft_core.check.linearizability import linearizable
 from raft_core.log import Log
+from raft_core.machine import CONDITIONAL
 from raft_core.sim.client import Operation
 from raft_core.status.model import MissedWrite, WrongAnswer
 from raft_core.status.writes import find_effect
@@ -35,8 +36,8 @@ class Request:
         invoked = operation.invoked_at_us * POSITIONS + self.first
         if operation.outcome != "ok":
             return Call(command.client_id, command, invoked, PENDING, None)
-        # Only reads are judged here, so a successful compare-and-set counts as the write that it made.
-        command = replace(command, op="put", expected=None) if command.op == "cas" else command
+        # Only reads are judged here, so a successful conditional write counts as the write that it made.
+        command = replace(command, op="put", expected=None) if command.op in CONDITIONAL else command
         result = operation.result if command.op == "get" else None
         completed = operation.completed_at_us * POSITIONS + self.last
         return Call(command.client_id, command, invoked, completed, result)

@@ -139,15 +139,16 @@ def histories(draw: st.DrawFn) -> list[Call]:
     """Generate up to six operations on one key. With only two values, about half the histories are linearizable."""
     calls = []
     for _ in range(draw(st.integers(1, 6))):
-        op = draw(st.sampled_from(["put", "append", "delete", "cas", "get", "get"]))
+        op = draw(st.sampled_from(["put", "append", "delete", "cas", "fence", "get", "get"]))
         value = draw(st.sampled_from("ab")) if op in ("put", "append", "cas") else None
+        value = draw(st.sampled_from(["1:a", "2:a"])) if op == "fence" else value
         expected = draw(st.sampled_from("ab")) if op == "cas" else None
         invoked = draw(st.integers(0, 12))
         completed = draw(st.one_of(st.just(PENDING), st.integers(invoked, 14)))
         result: Result = None
         if completed != PENDING and op == "get":
-            result = draw(st.sampled_from([None, "a", "b", "ab"]))
-        elif completed != PENDING and op == "cas":
+            result = draw(st.sampled_from([None, "a", "b", "ab", "1:a", "2:a"]))
+        elif completed != PENDING and op in ("cas", "fence"):
             result = draw(st.booleans())
         calls.append(call(op, value, invoked, completed, result, expected=expected))
     return calls

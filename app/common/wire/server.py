@@ -400,13 +400,17 @@ class FigureNote(Document):
 
 
 class StepFigure(Document):
-    """The moment on which a lesson step ends, what stays in focus there, and the notes that are true in this run."""
+    """The moment on which a lesson step ends, what stays in focus there, and the notes that are true in this run.
+
+    What happened up to the position `start` belongs to earlier steps.
+    """
 
     step: str
     branch: str
     position: int
     focus: list[str]
     notes: list[FigureNote]
+    start: int = OPTIONAL
 
 
 class StepOpening(Document):
@@ -604,6 +608,7 @@ class Question(ServerFrame):
     picks: Literal["servers", "entries"] | None
     candidates: list[str]
     unit: str
+    unit_singular: str = OPTIONAL
     tolerance: str
     state: Literal["open", "locked", "right", "wrong"]
     chosen: str | None

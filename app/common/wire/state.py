@@ -76,7 +76,7 @@ class Settings(Document):
 class Command(Document):
     """A client's operation in a log entry. In an imported log, `text` is the original and `op` may be `other`."""
 
-    op: Literal["put", "append", "delete", "cas", "get"]
+    op: Literal["put", "append", "delete", "cas", "fence", "get"]
     key: str
     value: str | None = OPTIONAL
     expected: str | None = OPTIONAL
@@ -332,7 +332,7 @@ class Operation(Document):
     """One operation of a client, with its outcome if it has ended. A `stale` read returned a replaced value."""
 
     serial: int
-    op: Literal["put", "append", "delete", "cas", "get"]
+    op: Literal["put", "append", "delete", "cas", "fence", "get"]
     key: str
     value: str | None
     expected: str | None

@@ -83,7 +83,7 @@ def committed_document(lineage: Sequence[Commits], world: World, checks: Checks)
 def _entries(checks: Checks, base: int, last: int) -> list[Document]:
     documents = []
     for index, entry in enumerate(checks.committed_log.entries(base + 1, last), base + 1):
-        has_failed = isinstance(entry.data, Command) and entry.data.op == "cas" and index in checks.failed_compares
+        has_failed = index in checks.failed_compares
         documents.append(entry_document(index, entry) | ({"failed": True} if has_failed else {}))
     return documents
 

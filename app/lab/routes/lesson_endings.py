@@ -75,7 +75,9 @@ def lesson_endings_router(context: LabContext) -> APIRouter:
         if lesson.is_in_rounds:
             return context.templates.page("finish.html", words, lesson=lesson, **_finish_content(lesson, words))
         doors = [each for each in catalogue.working if each.is_in_rounds and lesson.id in each.prerequisites]
-        return context.templates.page("recap.html", words, lesson=lesson, doors=doors)
+        texts = " ".join([lesson.recap, *(each.recap_step.reveal for each in lesson.scenarios if each.recap_step)])
+        works = {name: work for name, work in lesson.works.items() if f"[{name}]" in texts}
+        return context.templates.page("recap.html", words, lesson=lesson, doors=doors, works=works)
 
     return router
 

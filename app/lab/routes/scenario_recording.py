@@ -8,11 +8,14 @@ from typing import Any
 import orjson
 
 from app.common.languages import Words
+from app.common.wire.server import StepFigure
+from app.lab.live.repair_tests import RepairTests, annotated
 from app.lab.routes.script_recordings import compress, record_sessions
 from app.learning.lesson_tools.rehearsal import play_branches, with_attacks
 from app.learning.lesson_tools.trial import Trial, solve
 from app.learning.lessons.document import figures_document, lesson_document, question_document
 from app.learning.lessons.model import Lesson, Scenario
+from app.learning.lessons.questions.repair import Repair
 
 
 @dataclass(slots=True, frozen=True)
@@ -43,7 +46,7 @@ def record_scenario(lesson: Lesson, scenario: Scenario, words: Words) -> Recorde
             "step": step,
             "picks": questions.get(step["id"], {}).get("picks"),
             "asked": _find_question(runs, scenario, at),
-            "figure": _find_figure(runs, scenario, at),
+            "figure": _find_figure(runs, scenario, at, words),
         }
         for at, step in enumerate(steps)
     ]
@@ -73,21 +76,30 @@ def _find_question(runs: list[tuple[str, Trial]], scenario: Scenario, at: int) -
     for branch, trial in runs:
         if question is not None and (asked := trial.progress.asked(question.id)) is not None:
             return {"branch": branch, "position": asked.position}
-    # The previous step's figure may come after the position at which this step has begun.
     for branch, trial in runs:
-        if len(began := trial.progress.began) > at:
-            before = trial.progress.figures.get(at - 1)
-            is_later = before is not None and not scenario.steps[at - 1].is_detour
-            return {"branch": branch, "position": max(began[at], before.position if before and is_later else 0)}
+        if len(trial.progress.began) > at:
+            return {"branch": branch, "position": trial.progress.start_of(at)}
     return {"branch": runs[-1][0], "position": runs[-1][1].branch.last_position}
 
 
-def _find_figure(runs: list[tuple[str, Trial]], scenario: Scenario, at: int) -> dict[str, Any]:
+def _find_figure(runs: list[tuple[str, Trial]], scenario: Scenario, at: int, words: Words) -> dict[str, Any]:
     """Return a step's figure. A step without one gets the moment of its completion, without focus and notes."""
     step = scenario.steps[at]
-    figures = (each for branch, trial in runs for each in figures_document(trial.progress, branch))
-    if figure := next((each for each in figures if each["step"] == step.id), None):
-        return figure
+    for branch, trial in runs:
+        for figure in figures_document(trial.progress, branch):
+            if figure["step"] == step.id:
+                repair = scenario.repairs.get(step.question.id) if step.question else None
+                return _at_difference(figure, repair, trial, words) if repair else figure
     branch, trial = next((run for run in runs if run[1].progress.step > at), runs[-1])
     ended = [*trial.progress.began[at + 1 :], trial.branch.last_position][0]
     return {"step": step.id, "branch": branch, "position": ended, "focus": [], "notes": []}
+
+
+def _at_difference(figure: dict[str, Any], repair: Repair, trial: Trial, words: Words) -> dict[str, Any]:
+    """Move a repair's figure to where the right rule first changes the run, with the note that the lab writes there."""
+    tests, start = RepairTests(trial.progress.scenario, trial.session, words), trial.progress.began[repair.first_step]
+    tests.prepare(repair, repair.right_choice, trial.branch, start)
+    test = tests.on(repair, trial.branch)
+    if test is None or test.difference is None:
+        return figure
+    return annotated(StepFigure.model_validate(figure | {"position": test.difference.position}), test).model_dump()

@@ -8,6 +8,7 @@ from typing import Any, Final
 from app.learning.lessons.answers import Answer
 from app.learning.lessons.conditions import filled
 from app.learning.lessons.dashboard import dashboard_document
+from app.learning.lessons.figures import Figure
 from app.learning.lessons.model import BrokenLesson, Catalogue, Goal, Lesson, Scenario, Step, is_private
 from app.learning.lessons.progress import Progress
 from app.learning.lessons.questions.base import Question
@@ -141,7 +142,7 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "hints": list(step.hints),
         "solution": {"html": step.solution, "moves": _count_moves(step)} if step.solution else None,
         "reveal": step.reveal,
-        "figure": {"subjects": list(step.figure.subjects or step.subjects)} if step.figure is not None else None,
+        "figure": _figure_document(step.figure, step) if step.figure is not None else None,
         "is_detour": step.is_detour,
         **({"dashboard": dashboard_document(step.dashboard)} if step.dashboard is not None else {}),
     }
@@ -171,12 +172,17 @@ def _goal(goal: Goal, progress: Progress) -> dict[str, Any]:
     }
 
 
+def _figure_document(figure: Figure, step: Step) -> dict[str, Any]:
+    return {"subjects": list(figure.subjects or step.subjects), "hides_values": not figure.needs_values}
+
+
 def figures_document(progress: Progress, branch: str) -> list[dict[str, Any]]:
     """Serialize the figures that a branch has reached, as the `figures` field of the goals frame."""
     return [
         {
             "step": progress.scenario.steps[at].id,
             "branch": branch,
+            "start": progress.start_of(at),
             "position": taken.position,
             "focus": list(taken.focus),
             "notes": [{"says": note.says, "targets": list(note.targets)} for note in taken.notes],

@@ -16,6 +16,7 @@ MAX_NOTES: Final = 2
 MAX_WAIT_US: Final = 10_000_000
 """The time after a step's completion at which its figure is taken, even if the learner's run never fits `when`."""
 _LEADER: Final = re.compile(r"\bleader\b")
+_VALUES: Final = re.compile(r"\.(?:kv|applied)\b")
 _LAST: Final = re.compile(r"(S\d):(?:\d+\.\.)?last")
 
 
@@ -41,6 +42,11 @@ class Figure:
     notes: tuple[Note, ...]
     subjects: tuple[str, ...] = ()
     is_in_recap: bool = False
+
+    @property
+    def needs_values(self) -> bool:
+        """Whether the state machines' values belong in the picture: it names them, or a note's claim reads them."""
+        return "values" in self.subjects or not self.notes or any(_VALUES.search(note.holds) for note in self.notes)
 
 
 @dataclass(slots=True, frozen=True)

@@ -289,6 +289,12 @@ class Progress:
             positions += [position] * (marks.step + 1 - len(positions))
         return positions[: len(self.scenario.steps)]
 
+    def start_of(self, step: int) -> int:
+        """Return the position at which a step's actions start, which is after the figures of the earlier steps."""
+        steps = self.scenario.steps
+        ends = (taken.position for at, taken in self.figures.items() if at < step and not steps[at].is_detour)
+        return max([self.began[step], *ends])
+
     def asked(self, question: str) -> Asked | None:
         """Return the state of a question on this branch, or None if it has not been asked here."""
         return self._marks.asked.get(question)

@@ -9,7 +9,7 @@ from raft_core.check import PROPERTIES
 from raft_core.diagnosis.harm import find_lost_writes
 from raft_core.diagnosis.valence import Valence
 from raft_core.ids import NOBODY, SERVER_NAMES, SIMULATED, ServerId, server_number
-from raft_core.machine import Result
+from raft_core.machine import Command, Result
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
 from raft_core.role import Candidate, Leader, Progress
 from raft_core.script.predicate.outlook import holds_in_trial, is_idle
@@ -82,6 +82,16 @@ def _snapshot(server: Server) -> str | None:
     return f"{snapshot.index}@{snapshot.term}" if snapshot.index else None
 
 
+def _receiving(server: Server) -> int | None:
+    incoming = server.node.receiving
+    return incoming.index if incoming is not None else None
+
+
+def _newest_sent(view: View, server: ServerId, peer: str) -> str | None:
+    flights = view.world.flights_on(server, server_number(peer))
+    return max(flights, key=lambda flight: flight.number).message.type_name if flights else None
+
+
 def _progress(server: Server, peer: str) -> Progress | None:
     role = server.node.role
     return role.progress.get(server_number(peer)) if server.up and isinstance(role, Leader) else None
@@ -124,6 +134,21 @@ def _decided(view: View) -> str | None:
     return _name(outcomes[0]) if len(outcomes) == 1 else None
 
 
+def _deciding(view: View) -> int | None:
+    valence = Valence(view.world, view.checks)
+    flights = view.world.held if len(valence.find_outcomes()) > 1 else []
+    return next((flight.number for flight in flights if valence.settled_by(flight) != NOBODY), None)
+
+
+def _last_modified(view: View, key: str) -> int | None:
+    log, failed = view.checks.committed_log, view.checks.failed_compares
+    for index in range(log.last_index, log.base_index, -1):
+        command = log.entry(index).data
+        if isinstance(command, Command) and command.key == key and command.op != "get" and index not in failed:
+            return index
+    return None
+
+
 def _metric(view: View, name: str, server: ServerId = NOBODY) -> int | None:
     """Return a metric of the cluster or of a server from the latest reading, or None if there is none."""
     reading = view.checks.meter.latest if view.checks.meter is not None else None
@@ -149,6 +174,7 @@ SERVER_FIELDS: Final[dict[str, Field[Server]]] = {
     "last_term": Field("the term of its last entry", lambda server: server.node.log.last_term),
     "log": Field("the terms of its entries after the snapshot", _terms),
     "snapshot": Field("its snapshot, as index@term", _snapshot),
+    "receiving": Field("the last index of a snapshot that it has received in part", _receiving),
     "voters": Field("the voters of its configuration", lambda server: _names(server.node.configuration.voters)),
     "outgoing": Field("the voters that leave", lambda server: _names(server.node.configuration.outgoing_voters)),
     "learners": Field("the learners", lambda server: _names(server.node.configuration.learners)),
@@ -171,8 +197,14 @@ SERVER_HISTORY_TABLES: Final[dict[str, ClusterContext[tuple[View, ServerId]]]] =
         lambda subject, name: _metric(subject[0], name, subject[1]),
         SERVER_METRICS,
     ),
+    "sends": ClusterContext(
+        "S2",
+        "the type of its newest message in flight to that server",
+        lambda subject, peer: _newest_sent(subject[0], subject[1], peer),
+        SIMULATED,
+    ),
 }
-"""The fields of a server that depend on the run so far, and not only on its state."""
+"""The fields of a server that depend on the rest of the run, and not only on its own state."""
 
 CLIENT_FIELDS: Final[dict[str, Field[Client]]] = {
     "last": Field("ok, refused, pending or timeout", _outcome),
@@ -189,6 +221,10 @@ CLUSTER_FIELDS: Final[dict[str, Field[View]]] = {
     "events": Field("how many events have happened", lambda view: view.world.position),
     "delivered": Field("how many messages have arrived", count_delivered),
     "lost_messages": Field("how many messages were lost or dropped", lambda view: view.checks.messages_lost),
+    "oldest": Field(
+        "the ID of the oldest held message", lambda view: view.world.held[0].number if view.world.held else None
+    ),
+    "deciding": Field("the ID of the oldest held message whose arrival would leave only one outcome", _deciding),
     "passed_over": Field(
         "for how many events the oldest held message has been the oldest",
         lambda view: view.checks.passed_over if view.world.held else 0,
@@ -228,6 +264,7 @@ CLUSTER_TABLES: Final[dict[str, ClusterContext[View]]] = {
     "committed": ClusterContext(
         "KEY", "a key's value, committed anywhere", lambda view, key: view.checks.committed_machine.read(key)
     ),
+    "modified": ClusterContext("KEY", "the index of the last committed write to a key", _last_modified),
     "metrics": ClusterContext(
         "METRIC", f"a metric over the recent window: {', '.join(CLUSTER_METRICS)}", _metric, CLUSTER_METRICS
     ),
@@ -271,7 +308,7 @@ class Name:
     @property
     def servers(self) -> tuple[str, ...]:
         """The servers that the name refers to."""
-        peers = (self.argument,) if self.field in ("next", "match") and self.argument else ()
+        peers = (self.argument,) if self.field in ("next", "match", "sends") and self.argument else ()
         return (self.owner, *peers) if self.owner.startswith("S") else ()
 
     @property

@@ -17,7 +17,7 @@ MAX_CLIENTS = 1_000
 
 @dataclass(slots=True, frozen=True)
 class InvokeClient(Intervention):
-    """Make a client issue a put, append, delete, cas or get.
+    """Make a client issue a put, append, delete, cas, fence or get.
 
     For a get, `read` is "index", "lease", "log" or "local". `to` pins the operation to one server.
     """

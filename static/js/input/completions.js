@@ -131,6 +131,7 @@ function everyLine(state) {
   for (const client of clients) {
     add(`client ${client} put x 1`, t("{id} writes x", { id: client }));
     add(`client ${client} cas x 1 2`, t("{id} writes x if it holds the first value", { id: client }));
+    add(`client ${client} fence x 7:a`, t("{id} writes x unless it has a higher token", { id: client }));
     for (const how of ["index", "lease", "log", "local"]) {
       add(`client ${client} get x read=${how}`, t("{id} reads x", { id: client }));
     }

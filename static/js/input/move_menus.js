@@ -184,7 +184,7 @@ const ITEMS = {
   ),
   cut: onLinks("X", (a, b) => t("Cut {a} – {b}", { a, b })),
   heal: onLinks("H", (a, b) => t("Heal {a} – {b}", { a, b })),
-  timeout: onServers("E", (id) => t("Time out {id}", { id })),
+  timeout: (vm, state) => onServers("E", (id) => describeMove(`timeout ${id}`, state))(vm, state),
   heartbeat: onServers("⇧E", (id) => t("Make {id} send heartbeats", { id })),
   crash: onServers("C", (id) => tc("action", "Crash {id}", { id })),
   restart: onServers("R", (id) => tc("action", "Restart {id}", { id })),

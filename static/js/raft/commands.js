@@ -21,6 +21,7 @@ export const FULL_COMMANDS = {
   delete: (/** @type {Asked} */ c) => t("delete {key}", { key: c.key }),
   cas: (/** @type {Asked} */ c) =>
     t("{key}={value} if it is {expected}", { key: c.key, value: value(c), expected: expected(c) }),
+  fence: (/** @type {Asked} */ c) => t("{key}={value} unless it has a higher token", { key: c.key, value: value(c) }),
   get: (/** @type {Asked} */ c) => tc("full get", "get {key}", { key: c.key }),
 };
 
@@ -29,6 +30,7 @@ export const SHORT_COMMANDS = {
   append: (/** @type {Asked} */ c) => `${c.key}+${value(c)}`,
   delete: (/** @type {Asked} */ c) => t("del {key}", { key: c.key }),
   cas: (/** @type {Asked} */ c) => `${c.key}: ${expected(c)}→${value(c)}`,
+  fence: (/** @type {Asked} */ c) => `${c.key}=${value(c)}`,
   get: (/** @type {Asked} */ c) => t("get {key}", { key: c.key }),
 };
 
@@ -38,5 +40,6 @@ export const SPOKEN_COMMANDS = {
   delete: (/** @type {Asked} */ c) => t("delete {key}", { key: c.key }),
   cas: (/** @type {Asked} */ c) =>
     t("{key} from {expected} to {value}", { key: c.key, expected: expected(c), value: value(c) }),
+  fence: FULL_COMMANDS.fence,
   get: (/** @type {Asked} */ c) => t("read {key}", { key: c.key }),
 };

@@ -1,6 +1,13 @@
 // The moves of an attack in words, and what they brought the client.
 
 import { t, tc } from "../words/translate.js";
+import { MANUAL_FAILOVER } from "./members.js";
+
+/**
+ * Return whether a person names the leader, which a script does with `timeout`.
+ * @param {import("../types/state.js").State|null} [state]
+ */
+export const isLedByHand = (state) => Boolean(state?.settings.variant.includes(MANUAL_FAILOVER));
 
 /**
  * @param {string} script
@@ -50,8 +57,11 @@ const SENTENCES = [
 /**
  * Return a line of Raft script in words, or unchanged if it is not a usual move.
  * @param {string} script
+ * @param {import("../types/state.js").State|null} [state]
  */
-export function describeMove(script) {
+export function describeMove(script, state) {
+  const [verb, id] = script.split(" ");
+  if (verb === "timeout" && isLedByHand(state)) return t("Name {id} the leader", { id });
   for (const [pattern, describe] of SENTENCES) {
     const found = pattern.exec(script);
     if (found) return describe(...found.slice(1));

@@ -15,6 +15,7 @@ import { t } from "../words/translate.js";
  * @property {string} client
  * @property {"ok"|"pend"|"unk"|"redirected"|"differs"|"read"|"refusal"|WrongAnswer["kind"]} kind
  * @property {WrongAnswer} [wrong] the engine's verdict, if the answer was not true
+ * @property {string} [lackingLeader] a leader that was elected without this confirmed write
  * @property {number|null} [index] the index at which a write took effect
  * @property {string} what such as "x=1", or "x is 1" for a read
  * @property {string} note
@@ -37,7 +38,7 @@ export const foregroundClients = ({ clients }) => Object.entries(clients).filter
  * Return whether a client was told something that is not true.
  * @param {Outcome} outcome
  */
-export const isHarmed = ({ wrong }) => wrong !== undefined;
+export const isHarmed = ({ wrong, lackingLeader }) => wrong !== undefined || lackingLeader !== undefined;
 
 /**
  * Shorten a key or a value that is too long for a label.
@@ -64,8 +65,7 @@ export function describeOperation({ op, key, value, result, outcome }) {
   }
   if (op === "delete") return t("{key} deleted", { key });
   if (op === "append") return `${key}+=${value}`;
-  if (op === "cas") return result === false ? key : `${key}=${value}`;
-  return `${key}=${value}`;
+  return result === false ? key : `${key}=${value}`;
 }
 
 /**
@@ -174,6 +174,7 @@ function classify(client, operation, state) {
   if (op === "cas" && result === false) {
     return { kind: "differs", note: t("was not {value}", { value: expected ?? t("none") }) };
   }
+  if (op === "fence" && result === false) return { kind: "differs", note: t("token too old") };
   if (op === "get") return { kind: "read", note: took(operation) };
   const applied = appliedAt(client, operation, state);
   return {

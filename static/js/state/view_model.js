@@ -253,6 +253,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     evidence: uiState.needs?.evidence,
     targets: cause ? cause.focus : uiState.needs?.targets,
     subjects: uiState.needs?.subjects,
+    hidesValues: uiState.needs?.hidesValues && !uiState.full && !uiState.pinned?.includes("values"),
     pinned: uiState.pinned,
     awaitsAnswer: uiState.needs?.awaitsAnswer,
     gestures: uiState.needs?.gestures,

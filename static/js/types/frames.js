@@ -391,12 +391,15 @@
 
 /**
  * The moment on which a lesson step ends, what stays in focus there, and the notes that are true in this run.
+ *
+ * What happened up to the position `start` belongs to earlier steps.
  * @typedef {object} StepFigure
  * @property {string} step
  * @property {string} branch
  * @property {number} position
  * @property {string[]} focus
  * @property {FigureNote[]} notes
+ * @property {number} [start]
  */
 
 /**
@@ -586,6 +589,7 @@
  * @property {"servers"|"entries"|null} picks
  * @property {string[]} candidates
  * @property {string} unit
+ * @property {string} [unit_singular]
  * @property {string} tolerance
  * @property {"open"|"locked"|"right"|"wrong"} state
  * @property {string|null} chosen

@@ -56,7 +56,7 @@
 /**
  * A client's operation in a log entry. In an imported log, `text` is the original and `op` may be `other`.
  * @typedef {object} Command
- * @property {"put"|"append"|"delete"|"cas"|"get"} op
+ * @property {"put"|"append"|"delete"|"cas"|"fence"|"get"} op
  * @property {string} key
  * @property {string|null} [value]
  * @property {string|null} [expected]
@@ -308,7 +308,7 @@
  * One operation of a client, with its outcome if it has ended. A `stale` read returned a replaced value.
  * @typedef {object} Operation
  * @property {number} serial
- * @property {"put"|"append"|"delete"|"cas"|"get"} op
+ * @property {"put"|"append"|"delete"|"cas"|"fence"|"get"} op
  * @property {string} key
  * @property {string|null} value
  * @property {string|null} expected

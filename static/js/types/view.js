@@ -68,6 +68,7 @@
  * @property {string[]} [evidence] the views that notes point at, or in which an answer is picked. They get room first
  * @property {string[]} targets
  * @property {Subject[]} [subjects]
+ * @property {boolean} [hidesValues] whether to leave out the data of the state machines
  * @property {string|null} [viewpoint]
  * @property {StepDashboard} [dashboard]
  * @property {import("./frames.js").StepFigure|null} [figure] the branch and position, with the focus and the notes
@@ -146,6 +147,7 @@
  * @property {import("./frames.js").StepFigure[]} [figures] the figures that the run has reached
  * @property {import("./frames.js").StepFigure|null} [figure] the figure that the picture shows
  * @property {import("./frames.js").StepFigure|null} [cause] that figure, if it is a moment of the answer in the Why tab
+ * @property {boolean} [hidesValues]
  * @property {string} [lessonStep] the ID of the lesson step on screen
  * @property {StepDashboard} [dashboard] that step's charts
  * @property {boolean} [mayPass] whether Play passes the question that holds the run

@@ -1,11 +1,14 @@
 // The harm that the headline, the stage and the logs point at. It stays until the learner goes on.
 
+/** @import { Outcome } from "../raft/outcomes.js" */
 /** @import { ViewModel } from "../types/view.js" */
 
 import { committedIn } from "../raft/committed.js";
-import { harmsIn } from "../raft/harm.js";
+import { harmsIn, missedWrite } from "../raft/harm.js";
+import { outcomesOf } from "../raft/outcomes.js";
 import { isFreePlay, isInventing } from "../state/view_model.js";
 import { t } from "../words/translate.js";
+import { isStepFigure, namedOutcomes, shownViolations, withoutEarlier } from "./figure/contents.js";
 import { entryAt, shortText } from "./logs/model.js";
 import { stepStart } from "./stage/client_model.js";
 
@@ -24,7 +27,7 @@ const lastChange = ({ steps, position }) =>
 function acknowledgedState(vm) {
   // All steps of a round are about the same harm.
   if (isInventing(vm)) return null;
-  if (vm.lesson) return stepStart(vm);
+  if (vm.lesson || isStepFigure(vm)) return stepStart(vm);
   const byHand = vm.movedAt && vm.movedAt <= vm.position ? vm.movedAt : 0;
   // A stale local read breaks no property, so it also gives way to the changes of a script, or of another tab.
   const movedAt = isFreePlay(vm) && vm.violations.length === 0 ? Math.max(byHand, lastChange(vm)) : byHand;
@@ -40,7 +43,25 @@ export function currentHarm(vm) {
   if (harms.length === 0) return null;
   const earlier = acknowledgedState(vm);
   const known = earlier ? harmsIn(earlier).map(({ outcome }) => outcome.key) : [];
-  return harms.find(({ outcome }) => !known.includes(outcome.key)) ?? null;
+  const named = namedOutcomes(vm, vm.state ? outcomesOf(vm.state, Infinity) : []).map(({ key }) => key);
+  return harms.find(({ outcome: { key } }) => !known.includes(key) || named.includes(key)) ?? null;
+}
+
+/**
+ * Return the outcomes for the client's list. A figure has those of its step and of its harm. A write that the logs show
+ * as lost is marked, even before another entry has replaced it.
+ * @param {ViewModel} vm
+ * @param {Outcome[]} outcomes the newest first
+ * @returns {Outcome[]}
+ */
+export function shownOutcomes(vm, outcomes) {
+  const harmed = outcomes.find(({ key }) => key === currentHarm(vm)?.outcome.key);
+  const kept = [...withoutEarlier(vm, outcomes), harmed, harmed && missedWrite(harmed, outcomes)];
+  const lacking = incompleteLeaders(vm);
+  return outcomes.flatMap((outcome) => {
+    const id = outcome.kind === "ok" && lacking.find(({ index }) => index === outcome.index)?.id;
+    return id ? { ...outcome, lackingLeader: id } : kept.includes(outcome) ? outcome : [];
+  });
 }
 
 /**
@@ -48,11 +69,12 @@ export function currentHarm(vm) {
  * each lacks.
  * @param {ViewModel} vm
  */
-function incompleteLeaders({ state, awaitsAnswer }) {
+function incompleteLeaders(vm) {
+  const { state, awaitsAnswer } = vm;
   // After a harm, later leaders lack the lost entry through no fault of their own.
   if (!state || awaitsAnswer || harmsIn(state).length > 0) return [];
   const committed = committedIn(state);
-  return state.violations.flatMap(({ property, said, servers: [id] }) => {
+  return shownViolations(vm).flatMap(({ property, said, servers: [id] }) => {
     const server = state.servers[id];
     const isLeading = server?.role === "leader" && server.term === Number(said?.values.term);
     if (property !== "leader_completeness" || !isLeading) return [];
@@ -104,6 +126,9 @@ export function wrongServers(vm) {
   if (vm.culprits?.length) return Object.fromEntries(vm.culprits.map((id) => [id, [t("broke the rule")]]));
   const harm = currentHarm(vm);
   if (!harm) return Object.fromEntries(incompleteLeaders(vm).map(({ id, write }) => [id, lackWordings(write)]));
-  const voters = vm.violations.flatMap(({ said, servers }) => said?.key === "found.voted_twice" ? servers : []);
-  return { ...harm.wrong, ...Object.fromEntries(voters.map((id) => [id, [t("voted twice")]])) };
+  const voters = shownViolations(vm).flatMap(({ said, servers }) => said?.key === "found.voted_twice" ? servers : []);
+  // A figure marks only the leaders among them, if there are any, because the others merely follow.
+  const leaders = Object.entries(harm.wrong).filter(([id]) => vm.state?.servers[id]?.role === "leader");
+  const wrong = isStepFigure(vm) && leaders.length > 0 ? Object.fromEntries(leaders) : harm.wrong;
+  return { ...wrong, ...Object.fromEntries(voters.map((id) => [id, [t("voted twice")]])) };
 }

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from app.learning.lessons.questions.source import Source
 
 NUMBER: Final = re.compile(r"-?[0-9]{1,9}(?:\.[0-9]{1,6})?")
-_PLURAL: Final = re.compile(r"[a-z]{2}s\b")
+_PLURAL: Final = re.compile(r"(?<=[a-z]{2})(?:ies|(?<=[xh])es|(?<=ss)es|(?<!s)s)\b")
 _DECIMALS: Final = {"ms": 3, "s": 6}
 _MICROSECONDS: Final = {"ms": 1_000, "s": 1_000_000}
 _COUNTED: Final[Remembered] = (("server", "leader"),)
@@ -78,6 +78,11 @@ class Number(FixedFeedback):
             unit=source.get("unit", value.elapsed or ""),
         )
 
+    @property
+    def singular(self) -> str:
+        """The unit after the number 1. Lessons give only the plural."""
+        return _PLURAL.sub(lambda ending: "y" if ending[0] == "ies" else "", self.unit, count=1)
+
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
         return NUMBER.fullmatch(choice) is not None
 
@@ -97,15 +102,14 @@ class Number(FixedFeedback):
         return self.when
 
     def describe(self, choice: str) -> str:
-        # Lessons give a unit only in the plural, so "1 votes" becomes "1", as in the lab.
-        return choice if choice == "1" and _PLURAL.search(self.unit) else f"{choice} {self.unit}".strip()
+        return f"{choice} {self.singular if choice == '1' else self.unit}".strip()
 
     def feedback_values(self, choice: str | None, came_true: str) -> Values:
         return {"given": choice or "", "right": came_true}
 
     def frame_fields(self, choice: str | None) -> dict[str, Any]:
         tolerance = f"{self.tolerance}{'%' if self.is_percent else ''}" if self.tolerance else ""
-        return {"unit": self.unit, "tolerance": tolerance}
+        return {"unit": self.unit, "tolerance": tolerance, "unit_singular": self.singular}
 
     def check_asked(self, showing: Sequence[str]) -> str:
         return f"its when is already true when it is asked, so {showing[0]} is visible"

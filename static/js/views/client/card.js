@@ -13,7 +13,8 @@ import { nextValue, stepOf } from "../../raft/outcomes.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t } from "../../words/translate.js";
 import { placeCard } from "../cards.js";
-import { currentHarm } from "../harm.js";
+import { isStepFigure, namedOutcomes } from "../figure/contents.js";
+import { currentHarm, shownOutcomes } from "../harm.js";
 import { clientPresence } from "../stage/subjects.js";
 import { isBeginner } from "../stage/tags.js";
 import { advance, FIRST_DRAFT, hasNumber, keyOf, operationOf, requestFields } from "./form.js";
@@ -160,6 +161,7 @@ class ClientCard {
       shown,
       vm.subjects,
       vm.pinned,
+      vm.figure,
       currentHarm(vm)?.outcome.key,
     ];
     if (now.every((one, i) => one === this.#shown[i])) return;
@@ -194,13 +196,15 @@ class ClientCard {
     const [vm, draft, isOpen] = [this.#last, this.#draft, this.#isOpen];
     if (!vm?.state) return;
     const { state, subjects = [], pinned = [] } = vm;
-    const outcomes = latestOutcomes(state, vm.steps);
-    const isWanted = this.#canRequest || outcomes.length > 0 || [...subjects, ...pinned].includes("client");
+    const outcomes = shownOutcomes(vm, latestOutcomes(state, vm.steps));
+    const isOffered = this.#canRequest || [...subjects, ...pinned].includes("client");
+    const isWanted = outcomes.length > 0 || isOpen || (isOffered && !isStepFigure(vm));
     const list = outcomeList(outcomes, state, {
       isPlain: isBeginner(vm),
       isRound: Boolean(vm.lesson?.sheet?.length),
       hasNotes: !isBeginner(vm) && (subjects.length === 0 || Boolean(vm.full)),
       wrong: currentHarm(vm)?.outcome,
+      named: namedOutcomes(vm, outcomes),
       choose: (outcome) => this.#showStep(outcome),
     });
     const key = keyOf(draft);

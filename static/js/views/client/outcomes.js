@@ -20,6 +20,10 @@ export function describeRequest(operation) {
     const [expected, value] = [operation.expected ?? t("none"), operation.value ?? ""].map(abridged);
     return t("If {key} is {expected}, set {value}", { key, expected, value });
   }
+  if (operation.op === "fence") {
+    const [token, ...value] = (operation.value ?? "").split(":");
+    return t("Write {write}, token {token}", { write: describeWrite({ ...operation, value: value.join(":") }), token });
+  }
   if (operation.op !== "get") return t("Write {write}", { write: describeWrite(operation) });
   return {
     log: t("Read {key} by log", { key }),
@@ -33,7 +37,8 @@ export function describeRequest(operation) {
  * @param {Outcome} outcome
  * @param {State} state
  */
-export function describeAnswer({ kind, note, operation, wrong }, state) {
+export function describeAnswer({ kind, note, operation, wrong, lackingLeader }, state) {
+  if (lackingLeader) return t("OK, but lost on {id}", { id: lackingLeader });
   if (kind === "pend" || kind === "redirected") {
     return operation.server ? describeWait(operation, state) : tc("client", "waits");
   }
@@ -73,15 +78,17 @@ export function latestOutcomes(state, steps) {
 }
 
 /**
- * Return the outcomes to list, the most important first: the newest, then the wrong answer with the write that it missed.
+ * Return the outcomes to list, the most important first: those that a figure names or else the newest, then the wrong
+ * answer with the write that it missed.
  * @param {Outcome[]} outcomes the newest first
  * @param {Outcome|undefined} wrong the answer that the headline is about
+ * @param {Outcome[]} named
  */
-function mostImportant(outcomes, wrong) {
+function mostImportant(outcomes, wrong, named) {
   const harmed = outcomes.filter(({ key }) => key === wrong?.key)
     .flatMap((outcome) => [outcome, (outcome.kind === "stale" && missedWrite(outcome, outcomes)) || outcome]);
   if (wrong?.kind === "contradicted") harmed.push(...outcomes.filter(({ kind }) => kind === wrong.kind));
-  return [...new Set([...outcomes.slice(0, 1), ...harmed, ...outcomes])].slice(0, MAX_ROWS);
+  return [...new Set([...named.length > 0 ? named : outcomes.slice(0, 1), ...harmed, ...outcomes])].slice(0, MAX_ROWS);
 }
 
 /** @param {Outcome} outcome */
@@ -93,11 +100,12 @@ function mark(outcome) {
 /**
  * @param {Outcome[]} outcomes the newest first
  * @param {State} state
- * @param {{isPlain: boolean, isRound?: boolean, hasNotes: boolean, wrong?: Outcome, choose: (outcome: Outcome) => void}} options
+ * @param {{isPlain: boolean, isRound?: boolean, hasNotes: boolean, wrong?: Outcome, named?: Outcome[],
+ *   choose: (outcome: Outcome) => void}} options
  *   `isPlain` leaves out the kind of a read while there is only one. In a round, the learner's rule decides the kind
  */
-export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong, choose }) {
-  const ranked = mostImportant(outcomes, wrong);
+export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong, named = [], choose }) {
+  const ranked = mostImportant(outcomes, wrong, named);
   const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client);
   const hasServers = new Set(ranked.map(({ operation }) => operation.server)).size > 1;
   const hasKinds = !isPlain ||

@@ -39,6 +39,7 @@ export function pictureOf(step, figure, picks = null) {
     evidence,
     targets: figure ? pointedAt(figure) : step.targets,
     subjects: (figure ? step.figure?.subjects : step.subjects)?.filter(isSubject),
+    hidesValues: Boolean(figure && step.figure?.hides_values),
     viewpoint: step.viewpoint,
     dashboard: step.dashboard,
     figure,

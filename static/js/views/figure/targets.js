@@ -1,6 +1,7 @@
 // Finds the elements that a figure names, and fades the others. lessons/README.md lists the targets.
 
 import { pointedEntries, selectorsOf } from "../pointing.js";
+import { isAboutOthers, serversIn, targetsOf } from "./contents.js";
 import { isDrawn } from "./scene.js";
 
 /** @import { StepFigure } from "../../types/frames.js" */
@@ -19,9 +20,6 @@ const NAMED = {
 
 /** @param {string} selector */
 const drawn = (selector) => [...document.querySelectorAll(selector)].filter(isDrawn);
-
-/** @param {string} target */
-const serversIn = (target) => target.match(/^S\d+|(?<=^S\d+[->])S\d+/g) ?? [];
 
 /**
  * Return the selectors of a target. The first one that matches counts, because a phone shows only some of the views.
@@ -68,21 +66,13 @@ export function findTarget(target) {
 }
 
 /**
- * Return the targets of a figure's focus and of its notes.
- * @param {StepFigure} figure
- */
-export const targetsOf = ({ focus, notes }) => [...new Set([...focus, ...notes.flatMap(({ targets }) => targets)])];
-
-/**
  * Return the elements that are not part of a figure. Servers fade only if the focus names some, and so do the entries
  * of a log.
  * @param {StepFigure} figure
  */
 function unfocused(figure) {
   const targets = targetsOf(figure);
-  const servers = new Set(targets.flatMap(serversIn));
-  const isSingledOut = figure.focus.some((target) => serversIn(target).length > 0);
-  const isOut = (/** @type {string} */ id) => isSingledOut && !servers.has(id);
+  const isOut = (/** @type {string} */ id) => isAboutOthers(figure, id);
   const all = (
     /** @type {string} */ selector,
   ) => /** @type {(HTMLElement|SVGElement)[]} */ ([...document.querySelectorAll(selector)]);
@@ -100,8 +90,8 @@ function unfocused(figure) {
     [`${a}-${b}`, `${b}-${a}`, `${a}>${b}`, `${b}>${a}`].some((name) => targets.includes(name));
   return [
     ...cells,
-    ...all("#stage .node").filter(({ dataset }) => isOut(dataset.server ?? "")),
-    // A broken link is part of the situation.
+    // A crash and a broken link are part of the situation.
+    ...all("#stage .node:not(.down)").filter(({ dataset }) => isOut(dataset.server ?? "")),
     ...all("#stage .link.up").filter(({ dataset }) => !isNamed(dataset.link?.split("-") ?? [])),
     ...all("#stage .msg").filter(({ dataset }) => !targets.includes(`${dataset.from}>${dataset.to}`)),
   ];

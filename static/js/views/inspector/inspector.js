@@ -6,6 +6,7 @@ import { t } from "../../words/translate.js";
 import { iconButton } from "../../page/buttons.js";
 import { classes, guard, html, icon, render } from "../../page/html.js";
 import { setData } from "../../page/shell.js";
+import { isStepFigure, shownViolations } from "../figure/contents.js";
 import { createLazyView } from "../lazy.js";
 import { SafetyTab } from "./safety.js";
 import { WhyTab } from "./why.js";
@@ -34,6 +35,8 @@ function safetyOf(vm) {
   const isSafe = violations.length === 0 && state?.linearizable !== "no";
   // A local read can be stale although every property holds. A tick beside it would seem to approve of it.
   if (isSafe && state && harmsIn(state).length > 0) return null;
+  // A figure leaves out the alarms of earlier steps, and a tick would be false.
+  if (!isSafe && isStepFigure(vm) && shownViolations(vm).length === 0) return null;
   // In a failed test, a tick would suggest that the program is right.
   if (isSafe && (recorded?.imported?.failed || vm.failedTest?.branch === vm.branch)) return null;
   // Beside an open question, either mark could give the answer away.

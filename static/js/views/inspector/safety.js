@@ -4,6 +4,7 @@ import { propertyName, propertySummary } from "../../raft/properties.js";
 import { count, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { html, icon, render } from "../../page/html.js";
+import { shownViolations } from "../figure/contents.js";
 import { countUpTo, createFold } from "../fold.js";
 import { begin as beginWatch, closest, take as watchStep } from "./closest_model.js";
 
@@ -162,7 +163,7 @@ export class SafetyTab {
     const named = checkedProperties(vm, NAMED).map((name) => item(name, broken, amountOf(name, amounts, state)));
     const finer = checkedProperties(vm, FINER).map((name) => item(name, broken, ""));
     // Newest first, so that earlier violations never push the current one out of view.
-    const blocks = vm.violations.map((violation) => violationBlock(violation, this.send)).reverse();
+    const blocks = shownViolations(vm).map((violation) => violationBlock(violation, this.send)).reverse();
     const content = html`
       <div class="viols">${blocks}</div>
       ${summary(vm, broken)}

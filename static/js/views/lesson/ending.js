@@ -91,12 +91,9 @@ export const wentAsExpected = (question) =>
  * @param {StepStatus} status
  * @param {Send} send
  */
-export function figureButton({ ending, vm, at, scenario }, send) {
+export function figureButton({ ending, vm }, send) {
   const { figure, isShown } = ending ?? {};
-  const { branch = "", position = 0 } = figure ?? {};
-  // A step without goals begins before the previous step's figure.
-  const previous = figureOf(scenario.steps[at - 1], vm);
-  const from = Math.max(vm.began?.[at] ?? 0, previous && !scenario.steps[at - 1].is_detour ? previous.position : 0);
+  const { branch = "", position = 0, start: from = 0 } = figure ?? {};
   const replay = () => send({ type: "watch_again", from, to: position });
   const show = () => send({ type: "show_moment", branch, position });
   const control = isShown || vm.showing === "figure"

@@ -3,7 +3,7 @@
 import { isDirect, MOVE_ICONS, moveItems, waitAction } from "../../input/move_menus.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon } from "../../page/html.js";
-import { describeMove } from "../../raft/move_sentences.js";
+import { describeMove, isLedByHand } from "../../raft/move_sentences.js";
 import { MOVE_LABELS } from "../../raft/puzzles.js";
 import { t, tc } from "../../words/translate.js";
 
@@ -72,8 +72,9 @@ function moveButton(move, vm, send) {
     send({ type: "menu", target: { kind: "move", id: move }, at });
   };
   const when = ON_MESSAGES.includes(move) && isDisabled && t("Possible while a message is in flight");
+  const label = move === "timeout" && isLedByHand(vm.state) ? t("Name a leader") : MOVE_LABELS[move];
   // A disabled button would lose the focus during every turn.
-  return button(html`<span>${only?.says ?? MOVE_LABELS[move]}</span>`, isDisabled ? null : click, {
+  return button(html`<span>${only?.says ?? label}</span>`, isDisabled ? null : click, {
     icon: MOVE_ICONS[move],
     title: when || undefined,
     "data-move": move,
@@ -122,14 +123,14 @@ export function moveButtons(moves, { vm, start, restart, send }) {
 }
 
 /**
- * @param {string} script
+ * @param {string} says
  * @param {string} [look]
  * @param {boolean} [isCurrent]
  */
-const moveItem = (script, look, isCurrent) =>
+const moveItem = (says, look, isCurrent) =>
   html`
     <li class="${classes(look, isCurrent && "current")}">
-      <span>${describeMove(script)}</span>${" "}${look === "refused" && html`<b>${t("not possible now")}</b>`}
+      <span>${says}</span>${" "}${look === "refused" && html`<b>${t("not possible now")}</b>`}
     </li>
   `;
 
@@ -139,7 +140,7 @@ const moveItem = (script, look, isCurrent) =>
  * @param {number} start
  */
 export function madeMoves(vm, start) {
-  const items = movesAfter(vm, start).map((step) => moveItem(step.cause.directive ?? ""));
+  const items = movesAfter(vm, start).map((step) => moveItem(describeMove(step.cause.directive ?? "", vm.state)));
   return html`<ol class="move-list" aria-label="${t("Your moves:")}" aria-live="polite">${items}</ol>`;
 }
 
@@ -163,6 +164,6 @@ export function moveStates(moves, vm, start, isOver, refused_us) {
 
 /** @param {ReturnType<typeof moveStates>} moves */
 export function plannedMoves(moves) {
-  const items = moves.map(({ directive, state, isCurrent }) => moveItem(directive, state, isCurrent));
+  const items = moves.map(({ directive, state, isCurrent }) => moveItem(describeMove(directive), state, isCurrent));
   return html`<ol class="move-list">${items}</ol>`;
 }

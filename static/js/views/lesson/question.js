@@ -144,23 +144,23 @@ function drawFeedback({ question, kind, vm, mayAnswer, send }, { step, goals, en
 }
 
 /**
- * Draw the learner's answer and the right one, for a verdict that is shown without its question.
+ * Draw a verdict that can be read without the step: the question, its answer, and the learner's.
  * @param {Question} question
  */
 function drawBriefly(question) {
-  const { chosen, came_true, state } = question;
+  const { chosen, came_true, state, prompt } = question;
   const name = (/** @type {string} */ answer) => describeAnswer(question, answer);
-  // The explanation says what happened, so only a short answer is repeated.
-  const hasRight = state === "wrong" && came_true && came_true !== "none" && question.options.length === 0;
-  const isLong = question.options.length > 0 && !kindOf(question).hasOptions;
-  const parts = [
-    chosen !== null && !isLong &&
-    (state === "right" && question.options.length > 0
-      ? name(chosen)
-      : t("You said: “{option}”. ", { option: name(chosen) })),
-    hasRight && t("Right answer: {answer}", { answer: name(came_true) }),
-  ];
-  return html`<p class="briefly">${parts}</p>`;
+  // A design has no outcome among its options, and a pick can have several right answers.
+  const outcome = isPerBranch(question) || (state === "right" && question.picks) ? chosen : came_true;
+  const answer = outcome && outcome !== "none" ? name(outcome) : null;
+  // Two orders would not fit beside the explanation.
+  const said = chosen !== null && question.kind !== "order" && t("You said: “{option}”. ", { option: name(chosen) });
+  const says = answer === null
+    ? said
+    : chosen !== null && state === "right" && name(chosen) === answer
+    ? t("{answer}, as you said.", { answer })
+    : [t("{answer}.", { answer }), " ", !isPerBranch(question) && said && html`<span>${said}</span>`];
+  return html`<p class="briefly"><small>${prompt}</small>${" "}${says}</p>`;
 }
 
 /**

@@ -43,7 +43,7 @@ const FRAME_PX = 11;
 const MIN_ENTRIES = 4;
 /** The words of a script that append an entry. A new leader appends a no-op. */
 const APPENDING =
-  /\b(put|append|cas|delete|read=log|add|remove|promote|reconfigure|lead|timeout|transfer|leaders = 2)\b/g;
+  /\b(put|append|cas|fence|delete|read=log|add|remove|promote|reconfigure|lead|timeout|transfer|leaders = 2)\b/g;
 const CHANGING = /\b(add|remove|promote|reconfigure)\b/g;
 const WIDE_TEXT = 14.5 / TEXT_PX;
 const TERM_PX = 22;

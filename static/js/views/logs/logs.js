@@ -8,8 +8,9 @@ import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { html, icon, mount, render } from "../../page/html.js";
 import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
+import { shownViolations } from "../figure/contents.js";
 import { currentHarm, currentTrace } from "../harm.js";
-import { createRemoved } from "./removed.js";
+import { createRemoved, lastRemoved } from "./removed.js";
 import { createTrace } from "./trace.js";
 import { markTargets, pointedEntries } from "../pointing.js";
 import { bandOf, bandWordings, committedEnd, createBandHead, firstDoubleCommit, rowBand } from "./band.js";
@@ -82,6 +83,8 @@ class LogMatrix {
   #isHidden = false;
   /** The server or entry under the pointer, as last sent. */
   #pointedAt = "";
+  /** @type {Place|null} the cell under the pointer */
+  #hovered = null;
 
   #snapHead = el("span", { class: "mx-h snapcol", role: "columnheader", "aria-colindex": 2, hidden: true });
   #headRow = el("div", { class: "mx-row mx-head", role: "row", "aria-rowindex": 1 });
@@ -188,7 +191,8 @@ class LogMatrix {
     // After the vote, the run continues at the end of the logs.
     if (before?.pickVotes && (!vm.pickVotes || (before.held && !vm.held))) this.#window.follow = true;
     const sameDesk = before !== null && vm.selection === before.selection && vm.hover === before.hover &&
-      vm.branch === before.branch && vm.questions === before.questions && vm.playing === before.playing &&
+      vm.branch === before.branch && vm.figure === before.figure && vm.questions === before.questions &&
+      vm.playing === before.playing &&
       hidesCounts(vm) === hidesCounts(before) && vm.pickVotes === before.pickVotes &&
       vm.picking?.question === before.picking?.question &&
       vm.violations.length === before.violations.length && currentHarm(vm)?.says === currentHarm(before)?.says;
@@ -284,6 +288,7 @@ class LogMatrix {
     if (!vm?.state) return;
     const { state } = vm;
     const columns = columnsOf(state, Boolean(hidesAnswer(vm) || vm.awaitsAnswer));
+    columns.count = Math.max(columns.count, lastRemoved(vm) - columns.base + 1);
     this.#columns = columns;
     setProperty(this.#matrix, "--n", String(columns.count));
     this.root.classList.toggle("has-snap", columns.base > 0);
@@ -322,6 +327,7 @@ class LogMatrix {
     const marksOf = vm.viewpoint ? null : progressShown(vm, state);
     this.#bar.update({
       marks: marksOf ? { leader: marksOf, term: state.servers[marksOf].term } : null,
+      tip: this.#describe(this.#hovered ?? this.#chosen),
       viewpoint: vm.viewpoint,
       hasTools: overflows || Boolean(vm.full) || this.#size !== "command",
     });
@@ -439,7 +445,8 @@ class LogMatrix {
     const { asked, leader } = this.#columns;
     // The trace of a lost write replaces the marks and notes that would also point at the healthy servers.
     const hasTrace = currentTrace(vm)?.isLost;
-    const broken = this.#findBroken(vm, state, asked || hasTrace ? null : leader, this.#window.built);
+    const found = this.#findBroken(vm, state, asked || hasTrace ? null : leader, this.#window.built);
+    const broken = shownViolations(vm).length > 0 ? found : null;
     // The band ends where a log differs from the committed one, which is what a pick among entries may ask for.
     const isHidden = vm.verbs || (hidesAnswer(vm) && vm.question?.picks === "entries");
     const committed = isHidden ? null : bandOf(state);
@@ -460,7 +467,7 @@ class LogMatrix {
     const rows = servers.map((id, order) => ({
       ...this.#rowProps(vm, state, { id, order, animates, active }),
       ...shared,
-      broken: broken.get(id),
+      broken: broken?.get(id),
       band: committed && rowBand(state, state.servers[id], committed),
       filledTo: committedEnd(vm, state, state.servers[id]),
       marksConflicts: !this.#columns.asked && !isAhead(id),
@@ -597,13 +604,21 @@ class LogMatrix {
     this.send({ type: "tab", tab: "why" });
   }
 
-  /** Return the selected entry if the inspector is hidden, otherwise null. */
-  #chosenEntry() {
-    const { selection, shown, state } = this.#vm ?? {};
-    if (selection?.kind !== "entry" || !shown || shown.has("inspector")) return null;
-    const owner = state?.servers[selection.server];
-    const entry = owner && entryAt(owner, selection.index);
-    return entry ? { ...selection, entry } : null;
+  /** The place of the selected entry if the inspector is hidden, otherwise null. */
+  get #chosen() {
+    const { selection, shown } = this.#vm ?? {};
+    return selection?.kind === "entry" && shown && !shown.has("inspector") ? selection : null;
+  }
+
+  /**
+   * Summarize the entry that is now at a place, if there is one.
+   * @param {Place|null} place
+   */
+  #describe(place) {
+    const vm = this.#vm;
+    const owner = place && vm?.state?.servers[place.server];
+    const entry = owner && entryAt(owner, place.index);
+    return entry && vm?.state ? preview(vm, vm.state, { ...place, entry }) : null;
   }
 
   /**
@@ -621,12 +636,11 @@ class LogMatrix {
     else this.send({ type: "hover", selection: server ? { kind: "server", id } : null });
   }
 
-  /** @param {(Place & {entry: Entry})|null} cell */
+  /** @param {Place|null} cell */
   #preview(cell) {
-    const vm = this.#vm;
     this.#column.hidden = !cell;
-    const described = cell ?? this.#chosenEntry();
-    this.#bar.update({ tip: described && vm?.state ? preview(vm, vm.state, described) : null });
+    this.#hovered = cell;
+    this.#bar.update({ tip: this.#describe(cell ?? this.#chosen) });
     if (cell) setProperty(this.#column, "--i", String(cell.index - this.#columns.base - 1));
   }
 

@@ -3,15 +3,18 @@
 
 import { el, setProperty } from "../../page/elements.js";
 import { pointedEntries } from "../pointing.js";
+import { lastRemoved } from "./removed.js";
 
 /**
  * Return the first and the last index that the notes of a figure point at, or null if they point at no entry.
  * @param {import("../../types/view.js").ViewModel} vm
  * @returns {[number, number]|null}
  */
-export function notedRange({ figure, state }) {
+export function notedRange(vm) {
+  const { figure, state } = vm;
   const targets = figure?.notes.flatMap((note) => note.targets) ?? [];
   const indices = Object.keys(state?.servers ?? {}).flatMap((id) => pointedEntries(targets, id, null)).flat();
+  if (targets.some((target) => target.endsWith("removed")) && lastRemoved(vm) > 0) indices.push(lastRemoved(vm));
   return indices.length > 0 ? [Math.min(...indices), Math.max(...indices)] : null;
 }
 

@@ -43,6 +43,12 @@ const lostEntries = (id, before, after) =>
     return entry.index > lastIndex(after.servers[id]) || (kept && !isSameEntry(entry, kept));
   });
 
+/**
+ * Return the last index in the row, which may lie beyond all logs, or 0 if there is no row.
+ * @param {ViewModel} vm
+ */
+export const lastRemoved = (vm) => lastRemoval(vm)?.lost.at(-1)?.index ?? 0;
+
 /** Create the row. Screen readers get the same facts from the figure's notes. */
 export function createRemoved() {
   const node = mount(html`<div class="mx-row mx-removed" aria-hidden="true"></div>`);

@@ -397,6 +397,7 @@ function updateNote({ note }, { server, columns }, said) {
   setHidden(note, !said);
   setText(note.children[0], said?.text ?? "");
   note.classList.toggle("fault", said?.look === "fault");
+  note.classList.toggle("belief", said?.look === "belief");
   if (said) setProperty(note, "--i", String(lastIndex(server) - columns.base));
 }
 

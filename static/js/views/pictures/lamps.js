@@ -16,14 +16,21 @@ import { wordingsOf } from "../stage/wordings.js";
 const MAX_PASSED = 2;
 
 /**
- * Say where a server's entry is, and whether it has lost or won.
+ * Say where a server's entry is, and whether it has won or why it has lost.
  * @param {string} id
  * @param {State} state
  * @param {Lamps} lamps
  */
 function describeEntry(id, { servers }, { lit, authors }) {
   const holders = Object.keys(servers).filter((holder) => authors[servers[holder].log.entries[0]?.term] === id);
-  if (!lit.includes(id)) return t("can no longer be first");
+  if (!lit.includes(id)) {
+    const [[first], [candidate = id]] = [servers[id].log.entries, holders];
+    if (first && holders.length === 0) {
+      return t("out: {id} has stored {author}’s first", { id, author: authors[first.term] });
+    }
+    const ids = list(Object.keys(servers).filter((other) => other !== candidate));
+    return t("out: {ids} are ahead, and would not vote for {id}", { ids, id: candidate });
+  }
   if (holders.some((holder) => servers[holder].commit_index > 0)) return t("committed");
   if (holders.length === 0) return t("not written yet");
   const ids = list(holders);
@@ -44,11 +51,11 @@ function countPassed({ position, stateAt }, id) {
 }
 
 /**
- * Return the number of messages that have arrived in the step on screen. Its figure is where the next step begins.
+ * Return the number of messages that have arrived in the step on screen.
  * @param {ViewModel} vm
  */
 function countDelivered({ began, figure, steps, position: shown }) {
-  const start = began?.findLast((position) => position < shown + Number(!figure)) ?? 0;
+  const start = figure?.start ?? began?.findLast((position) => position <= shown) ?? 0;
   return steps.filter(({ position }) => start < position && position <= shown)
     .flatMap(({ events }) => events).filter(({ kind }) => kind === "MessageDelivered").length;
 }
@@ -115,6 +122,7 @@ function lampsFigure(vm, state, lamps, send) {
       <h2>${t("Whose entry can still be first?")}</h2>
       ${!origin && html`<p>${t("Delivered: {n}", { n: countDelivered(vm) })}</p>`}
     </header>
+    <p class="lamps-rules">${t("A leader needs two votes. Nobody votes for a log that is behind its own.")}</p>
     <ul>${ids.map(lamp)}</ul>
     ${vm.projector && mayAct && !origin && vm.gestures?.includes("deliver") && projectedMoves(vm, send)}
     <div role="status">

@@ -14,7 +14,7 @@ const MAX_BARS = 4;
 
 /** @param {Outcome} outcome */
 function describe({ operation: { op, value, result, outcome }, what }) {
-  if (op === "put" || op === "cas") return t("writes {value}", { value: abridged(value ?? "") });
+  if (op === "put" || op === "cas" || op === "fence") return t("writes {value}", { value: abridged(value ?? "") });
   return op === "get"
     ? t("reads {value}", { value: outcome === "ok" ? abridged(String(result ?? t("none"))) : "…" })
     : what;

@@ -56,7 +56,7 @@ export const markedBlank = (question, vm) => question.repair?.verdict?.blank ?? 
 export function describeDifference({ before, now, why }) {
   /** @type {[string, string][]} */
   const reason = why ? [[t("Why"), why]] : [];
-  return [[t("Before"), before], [t("Now"), now], ...reason];
+  return [[t("With the old rule"), before], [t("With yours"), now], ...reason];
 }
 
 /**

@@ -5,6 +5,7 @@
 /** @import { Outcome } from "../../raft/outcomes.js" */
 
 import { foregroundClients, outcomeOf } from "../../raft/outcomes.js";
+import { figureStart, isStepFigure } from "../figure/contents.js";
 import { countUpTo } from "../fold.js";
 
 /**
@@ -33,9 +34,11 @@ function isUnchanged(id, earlier, state) {
 
 /**
  * Return the state in which the running lesson step began, once one of its actions has started. Otherwise return null.
- * @param {Pick<ViewModel, "began"|"actedAt"|"position"|"stateAt">} vm
+ * @param {Pick<ViewModel, "began"|"actedAt"|"position"|"stateAt"|"figure">} vm
  */
-export function stepStart({ began = [], actedAt = 0, position, stateAt }) {
+export function stepStart(vm) {
+  if (isStepFigure(vm)) return figureStart(vm);
+  const { began = [], actedAt = 0, position, stateAt } = vm;
   const start = actedAt > 0 && position >= actedAt ? began.findLast((each) => each < actedAt) : undefined;
   return start === undefined ? null : stateAt?.(start) ?? null;
 }

@@ -52,6 +52,8 @@ export class Clients {
   #ring = null;
   /** @type {State|null} */
   #state = null;
+  /** @type {ViewModel["figure"]} */
+  #stepFigure = null;
 
   /** @param {SVGGElement} layer */
   constructor(layer) {
@@ -68,8 +70,8 @@ export class Clients {
   update(vm, state, ring, figure, { reserved, texts }) {
     if (!figure || clientPresence(vm) !== "drawn") return this.clear();
     const isSameRing = ring === this.#ring;
-    if (isSameRing && state === this.#state) return;
-    this.#state = state;
+    if (isSameRing && state === this.#state && vm.figure === this.#stepFigure) return;
+    [this.#state, this.#stepFigure] = [state, vm.figure];
     if (!isSameRing) this.clear();
     this.#ring = ring;
     // Each server has one wire, which shows its latest request.

@@ -14,6 +14,7 @@ import { changeMarker } from "../../state/unchanged.js";
 import { list } from "../../words/punctuation.js";
 import { hidesCounts, isAsking, isInventing } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
+import { isStepFigure } from "../figure/contents.js";
 import { distanceToHull, hull } from "./geometry.js";
 import { followsRun, subjectsOf } from "./subjects.js";
 import { placeLabel, voterGroups } from "./voter_groups.js";
@@ -62,6 +63,31 @@ export function rivalMajorities(state) {
       brief: joint ? t("{id} needs two majorities", values) : t("{id} needs {needed} of {n}", values),
     };
   });
+}
+
+/**
+ * Return the groups for the subject "members". Two rival lists of voters overlap even if their majorities do not, so
+ * such majorities replace them. Otherwise a figure or a round outlines only the leader's list, unless that is joint.
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @param {boolean} isAsked
+ * @returns {import("./voter_groups.js").VoterGroup[]}
+ */
+function groupsToOutline(vm, state, isAsked) {
+  const rivals = isAsked ? [] : rivalMajorities(state);
+  const all = rivals.flatMap(({ ids }) => ids);
+  const isStaged = isStepFigure(vm) || isInventing(vm);
+  if (rivals.length > 1 && new Set(all).size === all.length && (isStaged || rivals.every((one) => one.isReached))) {
+    return rivals.map(({ owner, ids }) => {
+      const values = { id: owner, needed: ids.length, n: state.servers[owner].quorums[0].voters.length };
+      return { ids, wordings: [t("{id}’s majority: {needed} of {n}", values), t("{needed} of {n}", values)] };
+    });
+  }
+  const lists = voterGroups(state, isAsked);
+  if (lists.length < 2 || !isStaged) return lists;
+  return Object.values(state.servers).some(({ role, quorums }) => role === "leader" && quorums.length > 1)
+    ? []
+    : [lists[0]];
 }
 
 /**
@@ -150,10 +176,11 @@ export class Configurations {
       isHidden,
       isAsking(vm),
       isInventing(vm),
+      isStepFigure(vm),
       String(subjects),
     ];
     if (now.every((one, i) => one === this.#shown[i])) return;
-    const groups = subjects?.includes("members") ? voterGroups(state, isHidden) : [];
+    const groups = subjects?.includes("members") ? groupsToOutline(vm, state, isHidden) : [];
     // Many questions ask which of two configurations counts.
     this.#groups = groups.length > 1 && isAsking(vm) ? [] : groups;
     if (this.#placed && (ring !== this.#shown[0] || this.#groups.length === 0)) {

@@ -16,6 +16,7 @@ import { termClass } from "../../page/term_hues.js";
 import { AHEAD_US } from "../../state/playhead.js";
 import { hidesAnswer, hidesCounts } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
+import { isStepFigure } from "../figure/contents.js";
 import { createDotBatch } from "./dot_batch.js";
 import { MessageSprite } from "./flying.js";
 import { canMoveLinearly, isReply, placeMessages } from "./motion.js";
@@ -97,11 +98,16 @@ function land({ node, art, message }, ring) {
 const isSelected = ({ id }, { selection }) => selection?.kind === "message" && selection.id === String(id);
 
 /**
- * Return whether a message may have words. A figure labels only those that it names.
+ * Return whether a message may have words. A figure labels only the newest one on each way that it names.
  * @param {Message} message
  * @param {ViewModel} vm
  */
-const isLabelled = ({ from, to }, { figure, targets }) => !figure || Boolean(targets?.includes(`${from}>${to}`));
+function isLabelled({ id, from, to }, vm) {
+  if (!vm.figure) return true;
+  const hasNewer = isStepFigure(vm) &&
+    vm.state?.messages.some((one) => one.from === from && one.to === to && one.id > id);
+  return Boolean(vm.targets?.includes(`${from}>${to}`)) && !hasNewer;
+}
 
 export class Messages {
   /** @type {Map<number, MessageSprite>} */

@@ -356,7 +356,7 @@ export class Servers {
       hidesAnswer(vm),
       `${vm.targets} ${subjects} ${JSON.stringify(wrongServers(vm))}`,
     );
-    now.push(state.clients, activeClients(state, state.time_us).length, vm.actedAt);
+    now.push(state.clients, activeClients(state, state.time_us).length, vm.actedAt, vm.figure, vm.hidesValues);
     const same = now.every((one, i) => one === this.#shown[i]);
     this.#shown = now;
     const tick = Math.floor(TICKS_PER_TIMEOUT * vm.time_us / state.settings.election_timeout[0]);

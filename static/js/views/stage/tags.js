@@ -11,10 +11,13 @@
 import {
   changeInProgress,
   isWorking,
+  leadersOf,
   MANUAL_FAILOVER,
   membershipStatus,
+  membersOf,
   rivalConfigurations,
 } from "../../raft/members.js";
+import { onPhone } from "../../page/shell.js";
 import { isRemoved, shortReach } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
@@ -22,6 +25,7 @@ import { hidesCounts, isAsking, isInventing, usesPlainWords } from "../../state/
 import { t, tc } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
 import { list } from "../../words/punctuation.js";
+import { figureStart, isAboutOthers, isStepFigure, omits } from "../figure/contents.js";
 import { doubleVote, wrongServers } from "../harm.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
 import { clockFigure, isPromising } from "./figures/clock.js";
@@ -293,6 +297,9 @@ function voteLines(id, server, vm) {
   const who = server.voted_for;
   if (!server.up || isUnknown(server, "vote") || usesPlainWords(vm)) return [];
   if (vm.state?.settings.variant.includes(MANUAL_FAILOVER)) return [];
+  const before = figureStart(vm)?.servers[id];
+  const isEarlier = before?.term === server.term && before.voted_for === who && who !== null;
+  if (isEarlier && omitsLabel(id, vm)) return [];
   const both = vm.awaitsAnswer ? null : doubleVote(vm, id, server.term);
   if (both) return line("count", t("voted for {who}", { who: list(both) }), t("voted {who}", { who: both.join(", ") }));
   const refusal = ids.length > 0 && t("refused {who}", { who: ids.join(", ") });
@@ -314,13 +321,20 @@ function voteLines(id, server, vm) {
 }
 
 /**
+ * Return whether a step's figure points neither at a server nor at its label.
+ * @param {string} id
+ * @param {ViewModel} vm
+ */
+const omitsLabel = (id, vm) => omits(vm, new RegExp(`^${id}(\\.label)?$`));
+
+/**
  * Return the line with the voters that a server believes in, unless they are the leader's.
  * @param {string} id
  * @param {ViewModel} vm
  * @param {State} state
  */
 function beliefLine(id, vm, state) {
-  const [belief, ...shorter] = isAsking(vm) ? [] : beliefWordings(id, state);
+  const [belief, ...shorter] = isAsking(vm) || omitsLabel(id, vm) ? [] : beliefWordings(id, state);
   return line("fault", belief, ...shorter);
 }
 
@@ -339,10 +353,16 @@ function subjectLines(id, vm, state, subjects, value) {
   const isCounted = kind.endsWith("vote")
     ? has("votes")
     : has("copies") || (kind === "read" && has("client") && !has("clocks"));
-  const tally = isCounted || pointsAtMeter(id, vm) || (isFree && comesFirst) ? [...meter, ...count] : [];
+  // A count that is decided may be that of an earlier step, and a figure with a focus is about something else.
+  const isOmitted = (!comesFirst || Boolean(vm.figure?.focus.length)) && omitsLabel(id, vm);
+  const tally = (isCounted && !isOmitted) || pointsAtMeter(id, vm) || (isFree && comesFirst)
+    ? [...meter, ...count]
+    : [];
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
   const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
-  const hasLog = !isUnknown(server, "log") && !has("disk");
+  const isTableOpen = vm.evidence?.includes("logs") || (!onPhone() && vm.layout?.folded.includes("logs") === false);
+  const hasTable = isTableOpen && omits(vm, new RegExp(`^${id}\\.label$`));
+  const hasLog = !isUnknown(server, "log") && !has("disk") && !hasTable;
   const keepsPromise = has("clocks") && !isAsking(vm) && isPromising(server, state.settings, vm.time_us);
   /** @type {Partial<Record<Subject, () => Line[]>>} */
   const figures = {
@@ -370,13 +390,23 @@ function subjectLines(id, vm, state, subjects, value) {
     ...line("note", keepsPromise && t("will not vote")),
     ...line("note", server.up && (server.transfer || (has("snapshots") && server.receiving)) && activityOf(server, vm)),
     ...comesFirst ? [] : tally,
-    ...has("votes") && tally.length === 0 ? voteLines(id, server, vm) : [],
-    ...line("note", has("disk") && !server.up && !server.wiped && t("only its disk is left")),
+    ...has("votes") && tally.length === 0 && !(isLeading && isStepFigure(vm)) ? voteLines(id, server, vm) : [],
+    ...line("note", has("disk") && !server.up && !server.wiped && !isStepFigure(vm) && t("only its disk is left")),
     ...line("note", (has("votes") || has("clocks") || isFree) && !isLeading && describeTimeout(server)),
     ...line("name", !isBeginner(vm) && vm.names[id]),
-    ...has("votes") || isFree ? ringLine(id, vm, state) : [],
+    ...(has("votes") || isFree) && !isStepFigure(vm) ? ringLine(id, vm, state) : [],
   ];
 }
+
+/**
+ * Return whether to call a server removed. A figure does not, as long as any leader counts it as a member.
+ * @param {string} id
+ * @param {ViewModel} vm
+ * @param {State} state
+ */
+const isShownAsRemoved = (id, vm, state) =>
+  isRemoved(state, id) &&
+  !(isStepFigure(vm) && leadersOf(state).some(([, { configuration }]) => membersOf(configuration).includes(id)));
 
 /**
  * Return the wordings of a member's role.
@@ -402,7 +432,9 @@ function roleWordings(id, vm, state) {
 export function tagOf(id, vm, state) {
   const server = state.servers[id];
   const subjects = subjectsOf(vm);
-  const values = subjects?.includes("values") === false ? [] : valueTexts(server, newestKey(state));
+  const isBare = Boolean(vm.figure && isStepFigure(vm) && isAboutOthers(vm.figure, id));
+  const hasValues = subjects?.includes("values") !== false && !vm.hidesValues && !isBare;
+  const values = !hasValues ? [] : valueTexts(server, newestKey(state));
   const isLeader = server.up && server.role === "leader";
   const tag = { isLeader, isPlain: false, values, log: subjects || isUnknown(server, "log") ? null : server };
   if (vm.viewpoint && vm.viewpoint !== id) {
@@ -413,10 +445,11 @@ export function tagOf(id, vm, state) {
   if (isUnknown(server, "role")) return { ...tag, role: ["?"], lines: [...line("note", t("not in the log")), ...name] };
   const [wrong, ...shorter] = wrongServers(vm)[id] ?? [];
   const culprit = line("culprit", wrong, ...shorter);
-  if (!isBeginner(vm) && server.role !== "leader" && !isUnknown(server, "members") && isRemoved(state, id)) {
+  if (!isBeginner(vm) && server.role !== "leader" && !isUnknown(server, "members") && isShownAsRemoved(id, vm, state)) {
     const status = isWorking(server) && server.role !== "follower"
       ? line("fault", t("still asks for votes"))
       : line("note", !server.up ? t("down") : server.paused ? t("paused") : t("still running"));
+    if (isBare) return { ...tag, role: [t("Removed")], lines: [] };
     const belief = subjects?.includes("members") ? beliefLine(id, vm, state) : [];
     return { ...tag, role: [t("Removed")], lines: [...culprit, ...status, ...belief, ...name] };
   }
@@ -426,9 +459,13 @@ export function tagOf(id, vm, state) {
     ? values.map((data) => t("now: {data}", { data }))
     : values;
   // As the only subject, they get a labelled block. A beginner has not met state machines yet.
-  const hasBlock = String(subjects) === "values" && !isBeginner(vm);
+  const hasBlock = String(subjects) === "values" && hasValues && !isBeginner(vm);
   const value = hasBlock ? machineFigures(server, values) : line("value", first, ...others);
-  const lines = subjects ? subjectLines(id, vm, state, subjects, value) : memberLines(id, vm, state, value);
+  const lines = isBare
+    ? []
+    : subjects
+    ? subjectLines(id, vm, state, subjects, value)
+    : memberLines(id, vm, state, value);
   const isPlain = role[0] === ROLE_LABELS.follower;
   return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: [...culprit, ...lines] };
 }

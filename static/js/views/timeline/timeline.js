@@ -9,6 +9,7 @@ import { createFold } from "../fold.js";
 import { markTargets } from "../pointing.js";
 import { emptyLanes, takeStep } from "./lane_model.js";
 import { LinearAnimation } from "../stage/message_animation.js";
+import { isStepFigure } from "../figure/contents.js";
 import { Axis } from "./axis.js";
 import { BranchLane, Forks } from "./branches.js";
 import { createCauseMarks } from "./cause_marks.js";
@@ -104,6 +105,7 @@ class Timeline {
     this.#transport.update(vm, this.#forks);
     const now = performance.now();
     if (vm.recorded?.imported?.failed) this.#axis.fit(this.#furthest(vm));
+    else if (vm.recorded && isStepFigure(vm)) this.#axis.fit(vm.time_us);
     // Freeze the axis while the user is pointing at it, so that click targets do not move.
     else if (now - this.#pointerMoved_ms >= HOVER_FREEZE_MS) {
       this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now);

@@ -6,13 +6,14 @@ import { numberInput } from "../../answers/number.js";
 import { isJudged } from "../asking.js";
 
 /** @import { Kind, QuestionContext } from "../asking.js" */
+/** @typedef {{unit: string, unit_singular?: string}} Units */
 
 /**
- * Return the unit to show after a number. Lessons give it only in the plural, so "1 votes" becomes "1".
+ * Return the unit to show after a number.
  * @param {string} number
- * @param {string} unit
+ * @param {Units} question
  */
-const unitFor = (number, unit) => number === "1" && /[a-z]{2}s\b/.test(unit) ? "" : unit;
+const unitFor = (number, { unit, unit_singular = "" }) => number === "1" ? unit_singular : unit;
 
 /**
  * Round a measured time, which has microseconds.
@@ -32,13 +33,13 @@ const describeOutcome = (number, unit) =>
 
 /** @param {QuestionContext} asking */
 function drawAnswer({ question }) {
-  const { chosen, came_true, unit, state } = question;
+  const { chosen, came_true, state } = question;
   const mark = isJudged(question) && icon(state === "right" ? "check" : "cross");
   const answer = chosen === null
     ? t("You gave no answer")
-    : html`${t("You said {number}", { number: chosen })}${" "}${drawUnit(unitFor(chosen, unit))}${mark}`;
+    : html`${t("You said {number}", { number: chosen })}${" "}${drawUnit(unitFor(chosen, question))}${mark}`;
   const truth = isJudged(question) && came_true !== null && came_true !== chosen &&
-    describeOutcome(rounded(came_true), unitFor(came_true, unit));
+    describeOutcome(rounded(came_true), unitFor(came_true, question));
   return html`
     <p class="picked on">${answer}</p>
     ${truth && html`<p class="how">${truth}</p>`}
@@ -47,11 +48,11 @@ function drawAnswer({ question }) {
 
 /**
  * @param {string} off
- * @param {string} unit
+ * @param {Units} question
  */
-const describeTolerance = (off, unit) =>
-  unit && !off.endsWith("%")
-    ? t("{off} {unit} more or less also counts as right.", { off, unit: unitFor(off, unit) })
+const describeTolerance = (off, question) =>
+  question.unit && !off.endsWith("%")
+    ? t("{off} {unit} more or less also counts as right.", { off, unit: unitFor(off, question) })
     : t("{off} more or less also counts as right.", { off });
 
 /** @param {QuestionContext} asking */
@@ -65,7 +66,7 @@ function drawNumber(asking) {
       ${numberInput({ label, initial: draft, disabled: !mayAnswer, change: asking.choose })}
       ${drawUnit(unit)}
     </div>
-    ${tolerance ? html`<p class="how">${describeTolerance(tolerance, unit)}</p>` : null}
+    ${tolerance ? html`<p class="how">${describeTolerance(tolerance, asking.question)}</p>` : null}
   `;
 }
 
@@ -73,7 +74,7 @@ function drawNumber(asking) {
 export const number = {
   heading: t("Predict the number before you see it"),
   draw: drawNumber,
-  describe: ({ unit }, answer) => `${rounded(answer)} ${unitFor(answer, unit)}`.trim(),
+  describe: (question, answer) => `${rounded(answer)} ${unitFor(answer, question)}`.trim(),
   announce: ({ prompt }) => t("Time waits for your answer. Question: {prompt} The answer is a number.", { prompt }),
   compare: (a, b) => Number(a) - Number(b),
   recap: ({ tolerance }, right) => ({ right, wrong: tolerance ? [] : [`${Math.abs(Math.round(Number(right)) - 1)}`] }),

@@ -26,6 +26,7 @@ RELEASED = {
 REWRITTEN = {"you-are-the-network"}
 """The scenarios whose steps have all been replaced since."""
 REMOVED = {
+    "log-repair": {"how-often", "can-f-win", "committed", "alike", "f-leads"},
     "only-your-own-term": {"repaired"},
     "the-careless-voter": {"whole-again", "old-leader"},
     "hold-the-line": {"ended", "all-kept"},
@@ -71,8 +72,9 @@ def next_of(lesson, scenario):
     return lesson_document(lesson, lesson.scenario(scenario))["scenario"]["next"]
 
 
-def test_the_core_path_takes_about_three_hours():
-    assert 165 <= sum(scenario.minutes for scenario in CORE) <= 195
+def test_the_core_path_takes_just_under_three_hours():
+    assert 165 <= sum(scenario.minutes for scenario in CORE) <= 170
+    assert sum(len(scenario.steps) for scenario in CORE) <= 105
 
 
 def test_the_core_path_covers_the_six_outcomes():

@@ -9,6 +9,7 @@ import { isDrawn } from "./scene.js";
 /** @type {Record<string, string>} */
 const NAMED = {
   band: ".mx-band-h",
+  leadership: ".ll .gap",
   losses: ".loss",
   majority: ".meter",
   progress: ".mx-row > .mk",

@@ -137,6 +137,7 @@ export class LaneDrawing {
   #bands = pieces(this.leader.track);
   #candidacies = pieces(this.leader.track);
   #unread = el("span", { class: "unread", title: t("Events here load when you go there") }, t("not loaded yet"));
+  #gap = el("span", { class: "gap" });
   #bars = pieces(this.faults.track);
   #calls = pieces(this.clients.track);
   #commitTicks = svg("path", { class: "ctick" });
@@ -144,7 +145,7 @@ export class LaneDrawing {
   #unknown = svg("path", { class: "opunk" });
 
   constructor() {
-    this.leader.track.prepend(this.#unread);
+    this.leader.track.prepend(this.#unread, this.#gap);
     this.commits.track.append(svg("svg", { class: "fillsvg", "aria-hidden": "true" }, this.#commitTicks));
     this.clients.track.append(svg("svg", { class: "fillsvg", "aria-hidden": "true" }, this.#done, this.#unknown));
   }
@@ -191,6 +192,21 @@ export class LaneDrawing {
     setText(this.faults.label, t("Faults") + (rows > FAULT_ROWS ? ` +${rows - FAULT_ROWS}` : ""));
     setAttribute(this.#commitTicks, "d", ticks(axis, lanes.commits));
     this.#drawCalls(axis, lanes.calls);
+  }
+
+  /**
+   * Place the invisible target of a figure's notes on the latest time without a leader that followed one.
+   * @param {Axis} axis
+   * @param {Lanes} lanes
+   * @param {number} time_us
+   */
+  placeGap(axis, { slices }, time_us) {
+    const gaps = slices.map((
+      { to_us },
+      i,
+    ) => [to_us ?? Infinity, Math.min(slices[i + 1]?.from_us ?? Infinity, time_us)]);
+    const [from, to] = (gaps.findLast(([from_us, to_us]) => from_us < to_us) ?? [0, time_us]).map((us) => axis.x(us));
+    Object.assign(this.#gap.style, { left: `${from}px`, width: `${Math.max(1, to - from)}px` });
   }
 
   /**

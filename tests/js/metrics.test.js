@@ -80,7 +80,7 @@ Deno.test("a figure's note stands at its first place in a chart, and its other p
   }];
   const figure = { step: "a", branch: "main", position: 1, focus: ["metrics.leader"], notes };
   assert.deepEqual(annotate(figure, samplesOf([3, 9, 1, 4])), {
-    focus: ["leader", "disk", "lag", "commits"],
+    chosen: ["leader", "disk", "lag", "commits"],
     notes: [
       { chart: "disk", server: "S1", time_us: 1, says: "Here.", target: "disk.S1.peak" },
       { chart: "lag", server: undefined, time_us: 2, target: "lag.dip" },

@@ -102,4 +102,4 @@ def _views_of(target: str) -> set[str]:
         return {_NEEDS.get(name, name)}
     if ":" in target or target.endswith((".commit", "removed")):
         return {"logs"}
-    return {"stage", "logs"} if _SERVERS.fullmatch(target) or target == "leadership" else {"stage"}
+    return {"stage", "logs"} if _SERVERS.fullmatch(target) or target in ("leadership", "candidates") else {"stage"}

@@ -26,7 +26,6 @@ import { lookOf, namesOf, plotOf } from "./plot.js";
  * @property {TermAt} [termAt] if terms are known, leaders have their colours, as on the timeline
  * @property {Chart[]} [charts] the charts that exist
  * @property {string[]} [chosen] the charts to show until the user asks for all
- * @property {string[]} [focus] the charts that do not fade. By default, none fades.
  * @property {Marker[]} [markers]
  * @property {Note[]} [notes]
  * @property {Record<string, number>} [healthy] the values of a healthy cluster, like those of a sample
@@ -193,19 +192,14 @@ export class Dashboard {
    * @param {Marker[]} markers
    */
   #chart(chart, current, markers) {
-    const { focus = [], healthy = {}, clock = RUN_CLOCK } = this.#shown;
+    const { healthy = {}, clock = RUN_CLOCK } = this.#shown;
     const isTable = this.#view === "table";
     const values = current && !isTable && readout(chart, current).filter(([text]) => text !== STATE_NAMES.follower)
       .map(([text, named]) => html`<span>${namesOf(this.#data.servers, named)} ${text}</span>`);
     const usual = chart.name in healthy &&
       html`<small>${t("Healthy: {value}", { value: formatValue(chart, healthy[chart.name] / SCALE) })}</small>`;
-    const isFaded = focus.length > 0 && !focus.includes(chart.name);
     return html`
-      <section class="${classes(
-        "dash-chart",
-        isFaded && "faded",
-        chart.name === STATES && "of-states",
-      )}" data-chart="${chart.name}">
+      <section class="${classes("dash-chart", chart.name === STATES && "of-states")}" data-chart="${chart.name}">
         <header title="${chart.meaning}">
           <h3>${chart.title}</h3>${usual}
           ${values

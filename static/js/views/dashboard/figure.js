@@ -1,4 +1,4 @@
-// Turns the targets of a lesson's figure, such as `metrics.disk.S2`, into the dashboard's focus and notes.
+// Turns the targets of a lesson's figure, such as `metrics.disk.S2`, into the dashboard's charts and notes.
 
 import { STATES } from "./charts.js";
 
@@ -52,8 +52,9 @@ function placeOf(target, samples) {
  * Return the charts that a figure is about, and the places that its notes point at. A note is drawn above its first.
  * @param {StepFigure|null|undefined} figure
  * @param {Sample[]} samples those up to the figure
+ * @param {string[]} [charts] those of the step, which a figure without any of its own keeps
  */
-export function annotate(figure, samples) {
+export function annotate(figure, samples, charts) {
   const notes = (figure?.notes ?? []).flatMap(({ says, targets }) =>
     targets.flatMap((target) =>
       placeOf(target, samples).map((place) => ({ ...place, target: target.slice(PREFIX.length) }))
@@ -61,5 +62,6 @@ export function annotate(figure, samples) {
       .map((place, i) => i === 0 ? { ...place, says } : place)
   );
   const focused = (figure?.focus ?? []).flatMap((target) => placeOf(target, samples));
-  return { notes, focus: focused.length > 0 ? [...focused, ...notes].map(({ chart }) => chart) : [] };
+  const named = [...focused, ...notes].map(({ chart }) => chart);
+  return { notes, chosen: named.length > 0 ? named : charts };
 }

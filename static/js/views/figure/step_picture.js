@@ -16,7 +16,7 @@ import { pointedAt } from "./targets.js";
 function viewsFor(target) {
   if (/:|^S\d\.commit$|removed$|^(band|commit|progress)$/.test(target)) return ["logs"];
   if (/^c\d+$/.test(target)) return ["stage", "clients"];
-  if (target === "leadership") return ["timeline"];
+  if (target === "leadership" || target === "candidates") return ["timeline"];
   return [/^(S\d|leader|majority|losses)/.test(target) ? "stage" : target.split(".")[0]];
 }
 

@@ -10,6 +10,7 @@ import { isDrawn } from "./scene.js";
 const NAMED = {
   band: ".mx-band-h",
   leadership: ".ll .gap",
+  candidates: ".le .election:last-child",
   losses: ".loss",
   majority: ".meter",
   progress: ".mx-row > .mk",

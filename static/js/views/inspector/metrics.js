@@ -113,8 +113,7 @@ export class MetricsTab {
       this.#dashboard.show({
         samples,
         charts: measuredCharts(samples),
-        chosen: charts,
-        ...annotate(vm.figure, samples),
+        ...annotate(vm.figure, samples, charts),
       });
       return true;
     }
@@ -135,8 +134,7 @@ export class MetricsTab {
       termAt: (server, index) => taken[first + index].reading.servers[server]?.term,
       span: spanOf(this.#samples, window_us),
       playhead: current < end - 1 ? current - first : undefined,
-      chosen: setup?.charts,
-      ...annotate(vm.figure, this.#samples.slice(0, current + 1 - first)),
+      ...annotate(vm.figure, this.#samples.slice(0, current + 1 - first), setup?.charts),
       markers: markersOf(changes.filter(({ position }) => position <= this.#furthest), setup?.hides, describe),
       // An incident in a lesson has the time before it as its baseline.
       healthy: healthy && !setup ? healthyTimes(healthy) : {},

@@ -15,21 +15,33 @@ import { entryAt, isSameEntry, lastIndex } from "./model.js";
 const TARGET = /^(?:(S\d+)\.)?removed$/;
 
 /**
- * Return the server that a figure's target `removed` is about, and the state before it last lost entries.
+ * Yield each loss of entries with the state before it, the latest first.
  * @param {ViewModel} vm
  */
-function lastRemoval({ targets, steps, position, stateAt }) {
-  const found = targets?.map((target) => TARGET.exec(target)).find(Boolean);
-  for (let i = found ? countUpTo(steps, position, (step) => step.position) - 1 : -1; i >= 0; i--) {
+function* removals({ steps, position, stateAt }) {
+  for (let i = countUpTo(steps, position, (step) => step.position) - 1; i >= 0; i--) {
     for (const event of steps[i].events) {
       if (event.kind !== "EntriesTruncated" && event.kind !== "ServerCrashed" && event.kind !== "DiskWiped") continue;
       const [id, before, after] = [event.server, stateAt?.(steps[i].position - 1), stateAt?.(steps[i].position)];
-      if (before && after && (found?.[1] ?? id) === id && lostEntries(id, before, after).length > 0) {
-        return { id, before, lost: lostEntries(id, before, after) };
-      }
+      const lost = before && after ? lostEntries(id, before, after) : [];
+      if (before && lost.length > 0) yield { id, before, lost };
     }
   }
-  return null;
+}
+
+/**
+ * Return the loss that a figure's target `removed` is about, and all servers that have lost the same entries.
+ * @param {ViewModel} vm
+ */
+function lastRemoval(vm) {
+  const found = vm.targets?.map((target) => TARGET.exec(target)).find(Boolean);
+  const all = found ? [...removals(vm)] : [];
+  const last = all.find(({ id }) => (found?.[1] ?? id) === id);
+  if (!last) return null;
+  const same = all.filter(({ lost }) =>
+    last.lost.every((entry) => lost.some((other) => other.index === entry.index && isSameEntry(entry, other)))
+  );
+  return { ...last, servers: [...new Set(same.map(({ id }) => id))].sort() };
 }
 
 /**
@@ -61,7 +73,9 @@ export function createRemoved() {
     update(matrix, vm, { base, whole: [first, last] }) {
       const removal = lastRemoval(vm);
       if (!removal) return node.remove();
-      const { id, before, lost } = removal;
+      const { id, before, lost, servers } = removal;
+      // A list of servers reaches under the first column.
+      const named = lost[0].index > first ? servers.join(" ") : id;
       const cells = lost.filter(({ index }) => index > base && index >= first && index <= last).map((entry) =>
         html`
           <span class="${classes("cell stored conflict", termClass(entry.term))}" .style="--i: ${entry.index -
@@ -70,7 +84,7 @@ export function createRemoved() {
           </span>
         `
       );
-      render(html`<span class="mx-g">${t("{id} before", { id })}</span>${cells}`, node);
+      render(html`<span class="mx-g">${t("{id} before", { id: named })}</span>${cells}`, node);
       if (!node.isConnected) matrix.append(node);
     },
   };

@@ -89,7 +89,7 @@ function plainWordings(message, state, isAsked) {
     case "InstallSnapshot":
       return [
         ...dataWordings(message.pairs ?? []).filter((data) => data.length <= MAX_LONG).slice(0, 1).map((data) =>
-          t("Snapshot: {data}", { data })
+          message.done && !message.offset ? t("Snapshot: {data}", { data }) : t("Snapshot, part: {data}", { data })
         ),
         tc("message", "Snapshot"),
       ];

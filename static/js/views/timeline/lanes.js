@@ -9,6 +9,7 @@ import { termClass } from "../../page/term_hues.js";
 import { countUpTo } from "../fold.js";
 import { textWidth } from "../stage/measure.js";
 import { rulerStep, rulerText } from "./axis.js";
+import { electionLabels, latestGap } from "./figure_lanes.js";
 import { FutureCover } from "./future.js";
 
 /**
@@ -127,6 +128,7 @@ const describeCall = ({ client, operation, from_us }) =>
 export class LaneDrawing {
   ruler = createLane("", "ruler");
   leader = createLane(t("Leader"), "ll");
+  candidates = createLane(t("Candidates"), "le");
   faults = createLane(t("Faults"), "lf");
   commits = createLane(tc("lanes commits", "Commits"), "lc");
   clients = createLane(t("Clients"), "lo");
@@ -136,6 +138,7 @@ export class LaneDrawing {
   #flags = pieces(this.ruler.track);
   #bands = pieces(this.leader.track);
   #candidacies = pieces(this.leader.track);
+  #elections = pieces(this.candidates.track);
   #unread = el("span", { class: "unread", title: t("Events here load when you go there") }, t("not loaded yet"));
   #gap = el("span", { class: "gap" });
   #bars = pieces(this.faults.track);
@@ -157,6 +160,7 @@ export class LaneDrawing {
         "div",
         { class: "run" },
         this.leader.node,
+        this.candidates.node,
         this.faults.node,
         this.commits.node,
         this.clients.node,
@@ -195,18 +199,21 @@ export class LaneDrawing {
   }
 
   /**
-   * Place the invisible target of a figure's notes on the latest time without a leader that followed one.
+   * Draw what only a figure shows: the candidates of each term, and the latest time without a leader.
    * @param {Axis} axis
    * @param {Lanes} lanes
    * @param {number} time_us
+   * @param {number} textPx the size of the labels
    */
-  placeGap(axis, { slices }, time_us) {
-    const gaps = slices.map((
-      { to_us },
-      i,
-    ) => [to_us ?? Infinity, Math.min(slices[i + 1]?.from_us ?? Infinity, time_us)]);
-    const [from, to] = (gaps.findLast(([from_us, to_us]) => from_us < to_us) ?? [0, time_us]).map((us) => axis.x(us));
-    Object.assign(this.#gap.style, { left: `${from}px`, width: `${Math.max(1, to - from)}px` });
+  drawFigure(axis, { slices, candidacies }, time_us, textPx) {
+    /** @type {Measure} */
+    const measure = (label) => textWidth(label, textPx, 700) + LABEL_PADDING_PX;
+    const [from_us, to_us] = latestGap(slices, time_us);
+    const [left, width] = [axis.x(from_us), axis.x(to_us) - axis.x(from_us)];
+    Object.assign(this.#gap.style, { left: `${left}px`, width: `${Math.max(1, width)}px` });
+    const length = t("{seconds} s", { seconds: seconds(to_us - from_us, 1) });
+    setText(this.#gap, measure(length) <= width ? length : "");
+    this.#elections.draw(electionLabels(axis, candidacies.filter((each) => each.time_us <= time_us), measure));
   }
 
   /**

@@ -151,7 +151,7 @@ class Timeline {
     this.#branches.draw(axis, vm, this.#forks, Math.round(alone ? reach : edge));
     // A step's figure has nothing of later steps in it.
     const shown = vm.figure && !vm.cause ? axis.x(vm.time_us) : edge;
-    if (vm.figure) this.#drawing.placeGap(axis, lanes, vm.time_us);
+    if (vm.figure) this.#drawing.drawFigure(axis, lanes, vm.time_us, this.#textPx);
     this.#drawing.future.update(vm, ahead, shown);
     this.#branches.node.classList.toggle("alone", alone);
     setHidden(this.#branches.future.node, !alone);

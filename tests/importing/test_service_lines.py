@@ -22,6 +22,12 @@ CASES = Path(__file__).parents[1] / "cases" / "service-logs"
 A, B = "5a11c0de00000001", "6b22c0de00000002"
 OWN, THEIRS = "[logterm: 3, index: 9, vote: 0]", f"{B} [logterm: 3, index: 7] at term 4"
 ETCD = {
+    "etcdserver: alarm NOSPACE raised by peer b": "Writes fail until space is freed",
+    "etcdserver: alarm CORRUPT raised by peer b": "data differs",
+    "etcdserver: alarm disarmed &{Alarms:[]}": "was disarmed",
+    'failed to apply request error="etcdserver: no space"': "for lack of space",
+    "wal: sync duration of 1.2s, expected less than 1s": "took 1.2s.",
+    "etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 9ms, to b)": "heartbeat late",
     f"{A} became candidate at term 0": "only after an overflow",
     f"{A} became pre-candidate at term 4": "Became pre-candidate in term 4.",
     f"{A} became leader at term 4": "Became leader in term 4.",

@@ -92,6 +92,28 @@ _MESSAGES: Final = (
     Message(r"cannot campaign at term", "Could not stand for election before applying a change of the members."),
     Message(rf"starts to transfer leadership to {_PEER}", "Started to hand over to {peer} (diss. 3.10)."),
     Message(rf"received MsgTimeoutNow from {_PEER}", "Was told by {peer} to start an election at once (diss. 3.10)."),
+    Message(
+        r"alarm NOSPACE raised|alarm raised .*alarm=NOSPACE|message exceeded backend quota",
+        "Alarm NOSPACE: a database has reached its quota. Writes fail until space is freed and the alarm is disarmed.",
+        "alarm",
+    ),
+    Message(
+        r"alarm CORRUPT raised|alarm raised .*alarm=CORRUPT",
+        "Alarm CORRUPT: a member's data differs from the others'. Reads and writes fail until the alarm is disarmed.",
+        "alarm",
+    ),
+    Message(r"etcdserver: (?:no space|mvcc: database space exceeded)", "Refused a write for lack of space.", "warning"),
+    Message(r"etcdserver: alarm disarmed|alarm disarmed .*\balarm=", "An alarm was disarmed.", "alarm"),
+    Message(
+        r"(?:slow fdatasync .*?\btook=|wal: sync duration of )(?P<took>[\w.]+)",
+        "Slow disk: a write to the log took {took}.",
+        "warning",
+    ),
+    Message(
+        r"failed to send out heartbeat on time(?: \(exceeded|; took too long)",
+        "Sent a heartbeat late, which a slow disk or a busy processor can cause.",
+        "warning",
+    ),
     Message(LOST_ENTRIES, LOST_ENTRIES_MEANING),
 )
 _LAST_ENTRY: Final = r"\[logterm: (\d{1,20}), index: (\d{1,20})"

@@ -31,6 +31,7 @@ _SHUTDOWN: Final = re.compile(
     r"|\bstopp(?:ed|ing) (?:hashicorp )?(?:etcd|consul|vault|nomad|tikv)\b"
 )
 """The words with which a service, systemd or the kernel reports the end of a server's process."""
+_DISK_FAULT: Final = re.compile(r"no space left on device|disk (?:is )?full|input/output error|read-only file system")
 
 
 @dataclass(slots=True)
@@ -81,7 +82,12 @@ class ServiceLine:
         """Whether the line belongs in a summary."""
         if self.message:
             return self.is_fatal or self.kind != "routine"
-        return self.is_fatal or self.is_shutdown or bool(_NOTABLE.search(self.text.lower()))
+        return self.is_fatal or self.is_shutdown or self.is_alarm or bool(_NOTABLE.search(self.text.lower()))
+
+    @property
+    def is_alarm(self) -> bool:
+        """Whether the line reports an alarm of the service, or a disk that is full or broken."""
+        return self.kind == "alarm" if self.message else bool(_DISK_FAULT.search(self.text.lower()))
 
     @property
     def is_shutdown(self) -> bool:

@@ -7,7 +7,7 @@ from typing import Final, Literal, TypeAlias
 
 Values: TypeAlias = dict[str, str]
 """The values in a line by name, such as `server` (which printed it), `peer`, `leader`, `role` and `term`."""
-Kind: TypeAlias = Literal["role", "vote", "start", "request", "answer", "event", "routine"]
+Kind: TypeAlias = Literal["role", "vote", "start", "request", "answer", "alarm", "warning", "event", "routine"]
 
 _OPTIONAL: Final = re.compile(r"\[([^\]]*\{(\w+)\}[^\]]*)\]")
 
@@ -15,8 +15,9 @@ _OPTIONAL: Final = re.compile(r"\[([^\]]*\{(\w+)\}[^\]]*)\]")
 class Message:
     """A message that `pattern` finds anywhere in a line.
 
-    `template` explains it. A part in square brackets is left out if the line lacks its value. Summaries leave out the
-    kind "routine". A message `is_generic` if a student's Raft may well print the same words.
+    `template` explains it. A part in square brackets is left out if the line lacks its value. Summaries begin with the
+    kinds "alarm" and "warning", and leave out "routine".
+    A message `is_generic` if a student's Raft may well print the same words.
     """
 
     def __init__(self, pattern: str, template: str, kind: Kind = "event", *, is_generic: bool = False) -> None:

@@ -31,7 +31,7 @@ def read_services(text: str, files: Files, members: Sequence[str] = ()) -> tuple
             continue
         line = ServiceLine.parse(number, raw, files.locate(number)[0])
         library = library or _library_of(line, raw)
-        is_essential = line.is_fatal or line.is_shutdown or line.kind in ("role", "vote")
+        is_essential = line.is_fatal or line.is_shutdown or line.kind in ("role", "vote", "alarm")
         ranks[2 if is_essential else int(line.is_notable)].append(line)
         count += 1
         if count > MAX_LINES:

@@ -33,7 +33,7 @@ class Section:
 class Summary:
     """The `findings` in a log, a `result` in one line, `notes` on how it was read, and `sections` of its lines.
 
-    `overview` is a section with the few lines that tell the story of the cluster.
+    `overview` has the few lines that tell the story of the cluster: first its alarms, then its leaders.
     """
 
     def __init__(self, log: ServiceLog) -> None:
@@ -66,7 +66,7 @@ class Summary:
                 for name, lines in servers.items()
             ],
         ]
-        self.overview = _overview(log.lines)
+        self.overview = [section for section in (_alarms(log), _overview(log.lines)) if section.entries]
         self.sections = [section for section in sections if section.entries]
 
     def _compare(self) -> int:
@@ -140,6 +140,20 @@ def _unchanged_lease(log: ServiceLog, lines: Sequence[ServiceLine]) -> str:
     )
 
 
+def _alarms(log: ServiceLog) -> Section:
+    """Return the first line of each alarm, and then of each warning, with the servers that print it and how often."""
+    kinds: dict[str, list[ServiceLine]] = {}
+    for line in log.lines:
+        if line.is_alarm or line.kind == "warning":
+            kinds.setdefault(line.message.template if line.message else "", []).append(line)
+    entries = []
+    for lines in sorted(kinds.values(), key=lambda lines: not lines[0].is_alarm):
+        servers = ", ".join(dict.fromkeys([line.server for line in lines if line.server]))
+        repeats = f"{len(lines):,} lines until {lines[-1].time or log.cite(lines[-1])}" if len(lines) > 1 else ""
+        entries.append((lines[0], "; ".join(filter(None, [servers, repeats]))))
+    return Section("Alarms and warnings", entries)
+
+
 def _overview(lines: Sequence[ServiceLine]) -> Section:
     """Return the starts, new leaders, shutdowns and fatal errors, and each server's last role, without repetitions."""
     last_roles = {line.server: line.number for line in lines if line.kind == "role"}
@@ -174,13 +188,13 @@ def _overview(lines: Sequence[ServiceLine]) -> Section:
     return Section(title, [event for event in events if event[0].number in (*ends, *others)])
 
 
-def format_overview(log: ServiceLog, overview: Section) -> Iterator[str]:
+def format_overview(log: ServiceLog, overview: Sequence[Section]) -> Iterator[str]:
     """Yield the overview with one line of text for each line of the log."""
-    if overview.entries:
-        yield f"{overview.title}:"
-    for line, server in overview.entries:
-        says = line.explanation or f"> {shorten(line.text, MAX_QUOTE, placeholder=' ...')}"
-        yield f"  {log.cite(line)}{f' ({server})' if server else ''}: {says}"
+    for section in overview:
+        yield f"{section.title}:"
+        for line, remark in section.entries:
+            says = line.explanation or f"> {shorten(line.text, MAX_QUOTE, placeholder=' ...')}"
+            yield f"  {log.cite(line)}{f' ({remark})' if remark else ''}: {says}"
 
 
 def format_sections(log: ServiceLog, sections: Sequence[Section]) -> Iterator[str]:

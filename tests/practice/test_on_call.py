@@ -46,6 +46,15 @@ def test_the_fault_stays_hidden_until_the_verdict_marks_its_evidence(cause):
     assert all(note.chart in verdict.picture.chosen and note.time_us <= posed.now_us for note in verdict.picture.notes)
 
 
+@pytest.mark.parametrize("cause", CAUSES)
+def test_the_verdict_says_where_etcd_prevents_the_fault(cause):
+    verdict = answer(cause, "nothing")
+    is_deaf = any("hears no leader" in each or "no reply reaches it" in each for each in verdict.explanation)
+    is_prevented = is_deaf or cause in ("removed-server", "flapping-link", "short-timeouts", "cannot-catch-up")
+    assert verdict.explanation[-1].startswith("etcd itself") == is_prevented
+    assert "etcd itself" not in incident(cause).question
+
+
 def test_only_the_first_level_shows_healthy_values():
     assert incident("slow-disk", 1).picture.healthy["disk"] < 5_000
 

@@ -13,7 +13,7 @@ from raft_core.practice.outages.actions import ALL, NOTHING, samples_of
 from raft_core.practice.outages.picture import Note
 from raft_core.practice.outages.run import Flapping, MeteredRun
 from raft_core.practice.outages.symptoms import MAX_LAG, MAX_MS, WATCHED_SAMPLES
-from raft_core.practice.outages.texts import Causes, Notes
+from raft_core.practice.outages.texts import Causes, InEtcd, Notes
 from raft_core.script.predicate.view import leader
 
 
@@ -23,6 +23,8 @@ class Evidence:
 
     why: str
     notes: tuple[Note, ...]
+    in_etcd: str = ""
+    """What etcd does to prevent the fault, if anything."""
 
 
 class Charts:
@@ -196,7 +198,7 @@ class FlappingLink(Cause):
             charts.note("lag", server, Notes.catches_up(server), back[-1]),
             charts.note_on_peak("failures", server, Notes.own_sends_fail()),
         )
-        return Evidence(Causes.flapping_link_why(server), notes)
+        return Evidence(Causes.flapping_link_why(server), notes, InEtcd.disruption())
 
 
 class OneWayLink(Cause):
@@ -215,9 +217,8 @@ class OneWayLink(Cause):
         others = charts.note_on_peak("failures", "", Notes.only_others_fail(server))
         if states == {LEADS}:
             leads = charts.note("leader", server, Notes.keeps_leading(server))
-            return Evidence(
-                Causes.deaf_leader_why(server), (leads, charts.note("commits", "", Notes.no_commits()), others)
-            )
+            notes = leads, charts.note("commits", "", Notes.no_commits()), others
+            return Evidence(Causes.deaf_leader_why(server), notes, InEtcd.deaf_leader())
         if charts.last("lag", server) <= MAX_LAG:
             return None
         if charts.failing() == {server}:
@@ -226,9 +227,8 @@ class OneWayLink(Cause):
             return Evidence(Causes.mute_why(server), (follows, behind, own))
         if not any(values_of(charts.recent, "elections")):
             return None
-        return Evidence(
-            Causes.deaf_follower_why(server), (charts.note("leader", server, Notes.never_led(server)), behind, others)
-        )
+        notes = charts.note("leader", server, Notes.never_led(server)), behind, others
+        return Evidence(Causes.deaf_follower_why(server), notes, InEtcd.disruption())
 
 
 class ShortTimeouts(Cause):
@@ -249,7 +249,7 @@ class ShortTimeouts(Cause):
             charts.note("lag", "", Notes.nobody_behind()),
             charts.note("failures", "", Notes.no_failures()),
         )
-        return Evidence(Causes.short_timeouts_why(), notes)
+        return Evidence(Causes.short_timeouts_why(), notes, InEtcd.short_timeouts())
 
 
 class SlowNetwork(Cause):
@@ -285,7 +285,7 @@ class RemovedServer(Cause):
             charts.note("lag", server, Notes.behind(server)),
             charts.note("failures", "", Notes.no_failures()),
         )
-        return Evidence(Causes.removed_server_why(server), notes)
+        return Evidence(Causes.removed_server_why(server), notes, InEtcd.removed_server())
 
 
 class FrequentSnapshots(Cause):
@@ -328,7 +328,7 @@ class CannotCatchUp(Cause):
             charts.note("network", server, Notes.far()),
             charts.note_on_peak("transfers", server, Notes.transfers(server)),
         )
-        return Evidence(Causes.cannot_catch_up_why(server), notes)
+        return Evidence(Causes.cannot_catch_up_why(server), notes, InEtcd.cannot_catch_up())
 
     @property
     def cure(self) -> str:

@@ -171,7 +171,8 @@ class Outage(Problem):
             notes=self._evidence.notes,
             chosen=tuple(dict.fromkeys((*charts, *_CHOSEN_CHARTS, "lag", "disk")))[:count],
         )
-        explanation = (*self._explain_diagnosis(response), *self._explain_action(response, run), self._oddity)
+        remarks = self._oddity, self._evidence.in_etcd
+        explanation = (*self._explain_diagnosis(response), *self._explain_action(response, run), *remarks)
         shown = [self._show(run, Outages.watch_yours())]
         if remaining and not isinstance(cause, NoFault):
             shown.append(self._show(self._after(cause.cure), Outages.watch_cure()))

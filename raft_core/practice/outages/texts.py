@@ -63,6 +63,16 @@ class Causes(Texts):
     compaction = Text("One oddity was harmless: the servers take a snapshot now and then.")
 
 
+class InEtcd(Texts):
+    """How etcd prevents a fault that the problem shows under the names of its metrics."""
+
+    removed_server = Text("etcd itself prevents this: it rejects the messages of a removed member, which then exits.")
+    disruption = Text("etcd itself prevents these elections: PreVote is on by default since version 3.5.")
+    deaf_leader = Text("etcd itself ends this: a leader that hears no majority steps down (dissertation §6.2).")
+    short_timeouts = Text("etcd itself prevents this: it refuses an election timeout of less than five heartbeats.")
+    cannot_catch_up = Text("etcd itself guards against this: it keeps its log while it sends a snapshot.")
+
+
 class Notes(Texts):
     """The notes on the charts."""
 

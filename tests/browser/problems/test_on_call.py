@@ -23,6 +23,12 @@ def test_the_charts_respond_to_the_action_and_notes_mark_the_evidence(page, serv
     expect(problem.picture.locator(".dash-chart")).to_have_count(11)
     expect(lag.locator(".dash-ends span").first).to_have_text(faulty)
     expect(problem.picture.locator(".dash-markers, .dash-ring, .figure-note, .dash-settings")).to_have_count(0)
+    window = page.viewport_size
+    page.set_viewport_size({"width": 390, "height": 844})
+    check = problem.root.locator("[data-does=check]").bounding_box()
+    assert check["y"] + check["height"] + page.evaluate("scrollY") <= 2 * 844
+    assert not illegible(page)
+    page.set_viewport_size(window)
     problem.picture.get_by_role("button", name="Settings").click()
     expect(problem.picture).to_contain_text("Election timeout: 1s to 2s")
 

@@ -15,6 +15,7 @@ class Decoding(Texts):
     zip_archive = Text("a zip archive or an Office document")
     office_document = Text("an Office document")
     gzip_archive = Text("a gzip archive")
+    damaged_gzip = Text("a damaged gzip archive")
     pdf = Text("a PDF")
     invalid_byte = Text("the byte 0x{byte}, which is not {encoding}")
     zero_byte = Text("a zero byte")

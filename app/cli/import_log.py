@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import FileError, check_writable, print_error, read_text, tell, write_text
+from app.cli.files import FileError, check_writable, print_error, read_bytes, read_text, tell, write_text
 from app.cli.progress import ProgressBar
 
 if TYPE_CHECKING:
@@ -35,7 +35,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
             "executed. Exit code 0: no broken property was found, 1: one is broken, 2: bad input."
         ),
     )
-    parser.add_argument("log", metavar="LOG", nargs="+", help="the file, or one for each server; - is stdin")
+    parser.add_argument(
+        "log", metavar="LOG", nargs="+", help="the file, or one for each server; may be gzip; - is stdin"
+    )
     parser.add_argument("--out", metavar="PAGE", help="also write a page that shows the run")
     parser.add_argument(
         "--pattern",
@@ -62,10 +64,10 @@ def execute(args: argparse.Namespace) -> int:
     from raft_core.observe.read import read_runs
     from raft_core.observe.verdict import check_run
 
-    names = " ".join(args.log)
+    names, text = " ".join(args.log), ""
     try:
         check_writable(args.out)
-        files = [(label, read_text(path, MAX_BYTES)) for path, label in _labels(args.log).items()]
+        files = [(label, _read_file(path, MAX_BYTES)) for path, label in _labels(args.log).items()]
         if any(is_operators_output(text) for _, text in files):
             return _import_metrics(files, args)
         text = join_files(files)
@@ -83,7 +85,7 @@ def execute(args: argparse.Namespace) -> int:
         return BAD_INPUT
     except LogError as error:
         print_error(f"{error.file or names}: {error}")
-        _suggest(names, error.pattern)
+        _suggest(names, text, error.pattern)
         return BAD_INPUT
     lines = [line for log in logs.values() if isinstance(log, ObservedLog) for line in log.lines]
     is_read = any(reported_in(line) or line.sent or line.received or line.applied or line.note for line in lines)
@@ -91,6 +93,23 @@ def execute(args: argparse.Namespace) -> int:
         print_error(f"{names}: only the names of servers were read, and no term, role, vote or entry")
         return BAD_INPUT
     return FOUND if any(run.findings for run in runs.values()) else 0
+
+
+def _read_file(name: str, limit: int) -> str:
+    """Read a log or metrics, which may be compressed with gzip. The limit applies to the content. Raises FileError."""
+    from app.lab.offline.compressed import decompress
+    from app.lab.offline.metrics.formats import HEAD, is_operators_output
+    from raft_core.text import TextError, text_of
+
+    try:
+        content = decompress(read_bytes(name, limit), limit)
+        if len(content) <= limit:
+            return text_of(content)
+    except TextError as error:
+        raise FileError(f"{name}: {error}") from None
+    is_metrics = is_operators_output(content[:HEAD].decode(errors="replace"))
+    advice = ". Import a shorter time, or only the lines that the loop in docs/reference/metrics.md keeps"
+    raise FileError(f"{name}: it has more than {limit:,} bytes, the limit{advice if is_metrics else ''}")
 
 
 def _import_metrics(files: Sequence[tuple[str, str]], args: argparse.Namespace) -> int:
@@ -135,8 +154,10 @@ def _pattern(args: argparse.Namespace) -> Pattern | None:
         raise FileError(str(error)) from None
 
 
-def _suggest(log: str, pattern: Sequence[str]) -> None:
-    """Print a suggested pattern for a log in an unknown format."""
+def _suggest(log: str, text: str, pattern: Sequence[str]) -> None:
+    """Print a suggested pattern for a log in an unknown format, and how it reads some lines."""
+    from raft_core.observe.suggest import preview
+
     if not pattern:
         return
     print(
@@ -145,6 +166,10 @@ def _suggest(log: str, pattern: Sequence[str]) -> None:
     )
     for line in pattern:
         tell(f"    {line}")
+    print("\nCheck how it reads these lines. The node must be the server that printed them:\n")
+    for line, fields in preview(text, pattern):
+        tell(f"  > {line}")
+        tell(f"  = {fields}")
     tell("")
     tell(f"Then: orbital-raft import {log} --pattern-file raft.pattern")
 

@@ -132,6 +132,9 @@ class Pages(Texts):
     line = Text("Line {line}")
     log_begins = Text("How the log begins")
     how_to_read_log = Text("How should the lines of this log be read?")
+    how_pattern_reads = Text(
+        "The suggestion reads these lines as follows. The node must be the server that printed them."
+    )
     how_to_write_patterns = Text(
         "Write one regular expression per line. Each adds what its named groups find: node, term, role, vote,"
         " commit and more."

@@ -1,24 +1,43 @@
 """Heuristics that suggest a pattern for a log in an unknown format."""
 
 import re
+from collections import Counter
+from collections.abc import Sequence
+from contextlib import suppress
 from itertools import islice
 from typing import Final
 
 from raft_core.observe.files import HEADER
 from raft_core.observe.lines import json_object, lines_of
+from raft_core.observe.pattern import pattern_from
 from raft_core.observe.prefixes import without_prefix
 
 _SAMPLE_LINES: Final = 2_000
 """The number of log lines that are examined."""
 _MAX_SHOWN_LENGTH: Final = 100
 _TIMES: Final = (r"^(?<time>\d+[-/]\d+[-/]\d+[ T][\d:.]+)", r"^(?<time>\d+:[\d:.]+)")
+_PREVIEW_LINES: Final = 3
+_MAX_HEADER_LENGTH: Final = 400
 _NODES: Final = (
     r"\bS(?<node>\d+)\b",
-    r"\b[Ss]erver[ :=#]*(?<node>\d+)\b",
-    r"\b[Nn]ode[ :=#]*(?<node>\d+)\b",
-    r"\b[Pp]eer[ :=#]*(?<node>\d+)\b",
+    r"\b[Ss]erver[ :=#-]*(?<node>\d+)\b",
+    r"\b[Nn]ode[ :=#-]*(?<node>\d+)\b",
+    r"\b[Pp]eer[ :=#-]*(?<node>\d+)\b",
     r"\[(?<node>\d+)\]",
+    r"\[[A-Za-z]+[ _-]?(?<node>\d+)\]",
+    r"\b[Nns](?<node>\d+)\b",
+    r"\b(?:node|server|me|self)(?:_?[Ii][Dd])?=[A-Za-z_-]*(?<node>\d+)\b",
 )
+_WORD: Final = re.compile(r"(?:^|(?<=[\s\]:]))(?:[A-Za-z]{2,}|[-=]>|<-)(?= |$)")
+_OF_A_HEADER: Final = re.compile(
+    r"trace|debug|info|notice|warn(ing)?|error|raft|term|leader|candidate|follower|[ap]m|utc"
+    r"|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun",
+    re.IGNORECASE,
+)
+"""The words that may stand before the name of the server that prints a line. Any other begins the message."""
+_PREPOSITIONS: Final = frozenset(("to", "from", "for", "with", "by", "of", "peer", "->", "=>", "<-"))
+_NAME_END: Final = re.compile(r"[A-Za-z]*[ :#_-]{0,3}\d+$")
+_OF_RAFT: Final = re.compile(r"term|lead|follow|candidate|elect|vot|commit|append|heartbeat|\bT\d", re.IGNORECASE)
 _SHORT_TERM: Final = r"\bT(?<term>\d+)\b"
 _TERMS: Final = (
     r"[Tt]erm[ :=]*\d+ *[-=]+> *(?<term>\d+)",
@@ -29,14 +48,17 @@ _TERMS: Final = (
 _STARTS: Final = (r"\b(?<start>(?:re)?started)$",)
 _COMMITS: Final = (r"\b[Cc]ommit ?[Ii]ndex[ :=]*(?<commit>\d+)",)
 _BECOMES: Final = re.compile(
-    r"\b((?:became|becom\w+|convert\w* to|entering|turn\w* into|now)(?: an?| the)?) (leader|candidate|follower)\b",
+    r"((?:\b(?:became|becom\w+|(?:convert|chang|transition|switch)\w*(?: state| role)? to|entering|turn\w* into|now"
+    r"|stepp\w+ down to)(?: an?| the)?|[-=]>) |\b(?:role|state)(?:=|: ))(leader|candidate|follower)\b",
     re.IGNORECASE,
 )
 _STANDS: Final = re.compile(r"\b(start\w*(?: an?| the)?(?: new)?) (election)\b", re.IGNORECASE)
 _WINS: Final = re.compile(r"\b(w[oi]ns?(?: an?| the)?) (election)\b", re.IGNORECASE)
-_VOTES: Final = re.compile(r"\b(vot\w+ for|grant\w*(?: a| its)? vote to) (S?)\d", re.IGNORECASE)
+_VOTES: Final = re.compile(
+    r"\b(vot\w+ for|grant\w*(?: a| its)? vote to|vote granted to) ([a-z]*[ #_-]?)\d", re.IGNORECASE
+)
 _FIELDS: Final = {
-    "node": ("node", "server", "id", "me", "peer", "host", "replica", "nodeid", "serverid"),
+    "node": ("node", "me", "self", "nodeid", "serverid", "server", "id", "host", "replica", "peer"),
     "time": ("time", "ts", "timestamp"),
     "term": ("term", "currentterm"),
     "role": ("role", "state", "status"),
@@ -45,13 +67,30 @@ _FIELDS: Final = {
     "applied": ("applied", "lastapplied"),
     "log": ("log", "entries"),
 }
+_OF_OTHERS: Final = ("peer", "to", "from", "target", "sender", "leader", "candidate", "args", "request", "reply")
 
 
 def suggested(text: str) -> list[str]:
     """Return the lines of a pattern for this log, or an empty list if no server names are found."""
     lines = [line for _, line in islice(lines_of(text), _SAMPLE_LINES)]
     documents = [found for found in map(_object, lines) if found]
-    return _mapping(documents[0]) if documents else _expressions(lines)
+    return _mapping(documents) if documents else _expressions(lines)
+
+
+def preview(text: str, pattern: Sequence[str]) -> list[tuple[str, str]]:
+    """Return a few lines that a suggested pattern reads in different ways, each with the values that it finds."""
+    if not pattern:
+        return []
+    reader = pattern_from("\n".join(pattern))
+    kinds: dict[tuple[str, ...], list[tuple[int, str, str]]] = {}
+    for number, line in islice(lines_of(text), _SAMPLE_LINES):
+        with suppress(ValueError):
+            if not HEADER.fullmatch(line) and (fields := reader.read(line)):
+                found = ", ".join([f"{name} {value}" for name, value in fields.items() if name != "time"])
+                kinds.setdefault(tuple(fields), []).append((number, shortened(line), shortened(found)))
+    # Take one line of each kind before a second of any, and prefer those with many values.
+    ranked = sorted([(turn, -len(kind), row) for kind, rows in kinds.items() for turn, row in enumerate(rows)])
+    return [(line, found) for _, line, found in sorted([row for _, _, row in ranked[:_PREVIEW_LINES]])]
 
 
 def first_matching_line(text: str, pattern: list[str]) -> tuple[int, str]:
@@ -74,14 +113,25 @@ def _object(line: str) -> dict[str, object] | None:
         return None
 
 
-def _mapping(document: dict[str, object]) -> list[str]:
-    """Return pattern lines that map the recognized keys of a JSON object, nested at most one level deep."""
-    places = {_bare(name): name for name, inner in document.items() if not isinstance(inner, dict)}
-    for name, inner in document.items():
-        if isinstance(inner, dict):
-            places = {**{_bare(key): f"{name}.{key}" for key in inner}, **places}
+def _mapping(documents: list[dict[str, object]]) -> list[str]:
+    """Return pattern lines that map the recognized keys of JSON objects, nested at most one level deep."""
+    everywhere = [_places(document) for document in documents]
+    places = {name: place for each in reversed(everywhere) for name, place in each.items()}
+    # The writer is named in nearly every line, and a peer only in those about it.
+    for name in _FIELDS["node"]:
+        if sum(name in each for each in everywhere) <= len(documents) * (0.9 if name == "peer" else 0.5):
+            places.pop(name, None)
     found = {field: next((places[name] for name in names if name in places), "") for field, names in _FIELDS.items()}
     return [f"{field} = {place}" for field, place in found.items() if place] if found["node"] else []
+
+
+def _places(document: dict[str, object]) -> dict[str, str]:
+    """Return the path of each key by its bare name, without those that describe a message or another server."""
+    places = {_bare(name): name for name, inner in document.items() if not isinstance(inner, dict)}
+    for name, inner in document.items():
+        if isinstance(inner, dict) and _bare(name) not in _OF_OTHERS:
+            places = {**{_bare(key): f"{name}.{key}" for key in inner}, **places}
+    return places
 
 
 def _bare(name: str) -> str:
@@ -91,10 +141,10 @@ def _bare(name: str) -> str:
 def _expressions(lines: list[str]) -> list[str]:
     """Return regular expressions that match the fields of a plain-text log."""
     text = "\n".join(map(without_prefix, lines))
-    node = max(_NODES, key=lambda expression: len(_compiled(expression).findall(text)))
-    if not _compiled(node).search(text):
+    node = _writer([line[:_MAX_HEADER_LENGTH] for line in text.split("\n") if not HEADER.fullmatch(line)])
+    if not node:
         return []
-    roles = [rf"{found} (?<role>{_ROLES_IN[_case(role)]})" for found, role in _found(_BECOMES, text)]
+    roles = [rf"{found}(?<role>{_ROLES_IN[_case(role)]})" for found, role in _found(_BECOMES, text)]
     if not any("andidate" in role for _, role in _found(_BECOMES, text)):
         roles += [f"{found} (?<candidate>{election})" for found, election in _found(_STANDS, text)]
     roles += [f"{found} (?<leader>{election})" for found, election in _found(_WINS, text)]
@@ -104,6 +154,36 @@ def _expressions(lines: list[str]) -> list[str]:
     others = (_first(expressions, text) for expressions in (_STARTS, _COMMITS))
     found = [_first(_TIMES, text), node, *terms, *others, *roles, *votes]
     return list(dict.fromkeys(line for line in found if line))
+
+
+def _writer(lines: list[str]) -> str:
+    """Return an expression for the server that printed a line, or "" if most lines about Raft name only its peers."""
+    about_raft = [line for line in lines if _OF_RAFT.search(line)] or lines
+    counts = Counter([word for line in about_raft for word in set(_WORD.findall(line))])
+    # A word in nearly every line is the name of a logger or a thread.
+    loggers = {word for word, count in counts.items() if count > max(1, 0.8 * len(about_raft))} - _PREPOSITIONS
+    best, most = "", len(about_raft) // 2
+    for node in _NODES:
+        matches = list(filter(None, map(_compiled(node).search, lines)))
+        starts = [match.string[: match.start()] for match in matches if _is_writer(match, loggers)]
+        expression = node
+        if starts and len(starts) < len(matches):
+            # Some lines name only a peer, so the expression must also say where the writer stands.
+            words = Counter([len(re.findall(r"\S+\s+", start)) for start in starts]).most_common(1)[0][0]
+            expression = rf"^(?:\S+\s+){{{words}}}\S*?{node}"
+            matches = list(filter(None, map(_compiled(expression).search, lines)))
+        count = sum([bool(_compiled(expression).search(line)) for line in about_raft])
+        if count > most and all(_is_writer(match, loggers) for match in matches):
+            best, most = expression, count
+    return best
+
+
+def _is_writer(match: re.Match[str], loggers: set[str]) -> bool:
+    """Return whether a server's name stands before the line's message, or in a field for the line's own server."""
+    if field := re.search(r"(\w+)=\w*[_-]?$", match.string[: match.start("node")]):
+        return field[1].lower().startswith(("node", "server", "me", "self", "id"))
+    before = _NAME_END.sub("", match.string[: match.end("node")])
+    return all(word in loggers or _OF_A_HEADER.fullmatch(word) for word in _WORD.findall(before))
 
 
 _ROLES_IN: Final = {

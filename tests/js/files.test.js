@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readText } from "../../static/js/api/client.js";
-import { kindOf, openFile } from "../../static/js/input/files.js";
+import { kindOf, openFile, openFiles } from "../../static/js/input/files.js";
 
 Deno.test("scripts, traces and logs are detected by their first line", () => {
   assert.equal(kindOf("cluster S1 S2 S3\nrun 1s\n"), "script");
@@ -71,4 +71,53 @@ Deno.test("gradebooks in UTF-8 or UTF-16 are read, and other encodings are rejec
   assert.equal(await readText(new Blob([text])), text);
   const latin = Uint8Array.from(text, (letter) => letter.charCodeAt(0));
   await assert.rejects(readText(new Blob([latin])), /This file is not UTF-8/);
+});
+
+/**
+ * Open files, and return the notices and the text that is uploaded.
+ * @param {File[]} files
+ */
+async function upload(files) {
+  /** @type {import("../../static/js/types/view.js").Action[]} */
+  const sent = [];
+  await openFiles(files, (action) => void sent.push(action));
+  const text = await sent.find((action) => action.type === "open_log")?.file.text();
+  return { text, said: sent.flatMap((action) => action.type === "toast" ? [action.says] : []) };
+}
+
+Deno.test("gzipped scrapes are uploaded with their dates and needed metrics, and without the rest", async () => {
+  const kept = [
+    "Wed Dec 30 10:05:32 UTC 2026",
+    "up 0",
+    "etcd_mvcc_db_total_size_in_bytes 20480",
+    "etcd_server_has_leader 0",
+    'grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Put"} 7',
+    'grpc_server_handling_seconds_sum{grpc_method="Txn"} 0.25',
+  ];
+  const unread = [
+    "# TYPE go_threads gauge",
+    "go_threads 9",
+    'etcd_disk_wal_fsync_duration_seconds_bucket{le="1"} 3',
+    'grpc_server_handled_total{grpc_code="Aborted",grpc_method="Put"} 0',
+    'grpc_server_handled_total{grpc_code="OK",grpc_method="Range"} 5',
+  ];
+  const packed = new Blob([[...kept, ...unread].join("\n")]).stream().pipeThrough(new CompressionStream("gzip"));
+  const bytes = await new Response(packed).arrayBuffer();
+  const { text } = await upload([new File([bytes], "m1.prom.gz")]);
+  assert.deepEqual(text?.split("\n").filter(Boolean), ["==> m1.prom.gz <==", ...kept]);
+  assert.match((await upload([new File([bytes.slice(0, -20)], "cut.gz")])).said[0], /^cut.gz cannot be read/);
+});
+
+Deno.test("the static site says that it opens neither logs nor metrics", async () => {
+  const [scrapes, log] = [new File(["etcd_server_has_leader 1\n"], "m1.prom"), new File(["S1 leads\n"], "a.log")];
+  Object.assign(globalThis, { orbitalRaftSite: {} });
+  try {
+    for (const files of [[scrapes], [scrapes, scrapes], [log]]) {
+      const { text, said } = await upload(files);
+      assert.equal(text, undefined);
+      assert.match(said.join(), /^This site .* For logs and etcd’s metrics, install/);
+    }
+  } finally {
+    Object.assign(globalThis, { orbitalRaftSite: undefined });
+  }
 });

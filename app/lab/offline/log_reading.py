@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import Final
 
+from app.lab.offline.compressed import decompress
 from app.lab.offline.imported_log import page_of_import
 from app.lab.offline.metrics.formats import is_operators_output
 from app.lab.offline.metrics.recording import page_of_upload
@@ -18,9 +19,12 @@ from raft_core.observe.lines import lines_of
 from raft_core.observe.observation import MAX_LINES, LogError
 from raft_core.observe.pattern import Pattern, PatternError, pattern_from
 from raft_core.observe.read import read_runs
+from raft_core.observe.suggest import preview
 from raft_core.observe.verdict import Verdict, check_run, reading_notes
 from raft_core.text import TextError, text_of
 
+MAX_LOG_BYTES: Final = 8 * 1024 * 1024
+"""The upload size limit. `orbital-raft import` accepts larger logs."""
 MAX_PATTERN_LENGTH: Final = 20_000
 SAMPLE_LINES: Final = 12
 SAMPLE_WIDTH: Final = 160
@@ -34,7 +38,8 @@ class ParsedLog:
     """The result of parsing a log: its verdicts, or an error with its line number.
 
     Errors are returned as data because exceptions with fields do not pickle reliably. `wants_pattern` is true if no
-    line has a known format. `pattern` is the pattern that was used, or a suggested one. `sample` holds the first lines.
+    line has a known format. `pattern` is the pattern that was used, or a suggested one. `sample` holds the first lines,
+    and `preview` some lines with what a suggested pattern finds in them.
     Metrics and status tables are no logs, and have only a `page`.
     """
 
@@ -47,11 +52,15 @@ class ParsedLog:
     wants_pattern: bool = False
     sample: str = ""
     page: str = ""
+    preview: list[tuple[str, str]] = field(default_factory=list)
 
 
 def read_first(content: bytes, name: str = "log") -> ParsedLog:
     """Decode and parse an uploaded log, and check every run in it."""
     try:
+        content = decompress(content, MAX_LOG_BYTES)
+        if len(content) > MAX_LOG_BYTES:
+            return ParsedLog(line=1, says=f"it has more than {MAX_LOG_BYTES:,} bytes; orbital-raft import takes more")
         text = text_of(content)
     except TextError as error:
         return ParsedLog(line=error.line, says=error.says)
@@ -90,7 +99,8 @@ def _read(text: str, packed: bytes, pattern: str) -> ParsedLog:
         lines = pattern or "\n".join(error.pattern)
         says = f"{error.says} (in {error.file})" if error.file else error.says
         wants = error.wants_pattern or bool(pattern)
-        return ParsedLog(packed, lines, line=error.line, says=says, wants_pattern=wants, sample=sample)
+        read = preview(text, error.pattern)
+        return ParsedLog(packed, lines, line=error.line, says=says, wants_pattern=wants, sample=sample, preview=read)
     except PatternError as error:
         return ParsedLog(packed, pattern, line=1, says=str(error), wants_pattern=True, sample=sample)
     except TimeoutError:

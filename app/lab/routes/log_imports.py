@@ -22,11 +22,9 @@ from app.common.security import new_token
 from app.common.texts import Errors, Legal
 from app.common.workers import Workers
 from app.lab.context import LabContext
-from app.lab.offline.log_reading import MAX_PATTERN_LENGTH, ParsedLog, page_of, read_again, read_first
+from app.lab.offline.log_reading import MAX_LOG_BYTES, MAX_PATTERN_LENGTH, ParsedLog, page_of, read_again, read_first
 from app.lab.offline.page import policy_of
 
-MAX_LOG_BYTES: Final = 8 * 1024 * 1024
-"""The upload size limit. `orbital-raft import` accepts larger logs."""
 MAX_CACHED: Final = 16
 """The maximum number of cached logs, and of cached pages. The oldest is evicted first."""
 MAX_JOBS: Final = 8

@@ -5,16 +5,17 @@
 import { t } from "../words/translate.js";
 import { staticSite } from "../page/base.js";
 import { html, mount } from "../page/html.js";
+import { decompress, isGzip } from "./gzip.js";
 import { textOf } from "./text_of_file.js";
 
 /** Maximum file sizes that the server accepts. */
 const MAX_BYTES = { script: 3 * 1024 * 1024, trace: 3 * 1024 * 1024, log: 8 * 1024 * 1024 };
 /** The number of bytes read to detect a file's type. */
 const HEAD = 64 * 1024;
-const ETCD_METRIC = /^etcd_\w+[ {]/m;
+const ETCD_METRIC = /^etcd_\w+[ {]|^up 0 \d{13}$/m;
 /** The lines of a scrape that the dashboard does not read, which are nearly all. */
 const UNREAD_METRIC =
-  /^(\w+_bucket|(?!etcd_(server|disk_wal|network|snap)_|process_start|grpc_server_handling.*"(Put|Txn)")).+/gm;
+  /^(# (HELP|TYPE) |\w+_bucket|grpc.*\} 0\b(?!\.)|(?!etcd_(server|disk_wal|network|snap|mvcc_db)_|process_start|grpc_server_handl.*"(Put|Txn)")\w+_).*/gm;
 /** The maximum size of scrapes before those lines are removed. */
 const MAX_SCRAPED_BYTES = 256 * 1024 * 1024;
 
@@ -41,6 +42,7 @@ export function kindOf(head, name = "") {
  * @param {Send} send
  */
 export async function openFile(file, send) {
+  if (await isGzip(file)) return openTogether([file], send);
   const head = await textOf(file.slice(0, HEAD)).catch(() => null);
   if (head === null) {
     return send({
@@ -50,6 +52,7 @@ export async function openFile(file, send) {
   }
   if (ETCD_METRIC.test(head)) return openTogether([file], send);
   const kind = kindOf(head, file.name);
+  if (kind === "log" && staticSite()) return refuseOnStaticSite(send);
   if (file.size > MAX_BYTES[kind]) {
     return send({
       type: "toast",
@@ -79,9 +82,15 @@ export async function openFiles(files, send) {
   return await (files.length < 2 ? files[0] && openFile(files[0], send) : openTogether(files, send));
 }
 
+/** @param {Send} send */
+function refuseOnStaticSite(send) {
+  const says = t("This site opens one script or trace at a time. For logs and etcd’s metrics, install Orbital Raft.");
+  send({ type: "toast", says });
+}
+
 /**
  * Return a file's text. In scrapes, empty the lines that are not needed, which keeps the numbers of the others.
- * @param {File} file
+ * @param {Blob} file
  */
 async function neededText(file) {
   const text = await textOf(file);
@@ -93,6 +102,7 @@ async function neededText(file) {
  * @param {Send} send
  */
 async function openTogether(files, send) {
+  if (staticSite()) return refuseOnStaticSite(send);
   const name = files.map((file) => file.name).join(", ");
   const refuse = () =>
     send({
@@ -102,12 +112,17 @@ async function openTogether(files, send) {
         most: MAX_BYTES.log / 1024 / 1024,
       }),
     });
-  if (files.reduce((sum, { size }) => sum + size, 0) > MAX_SCRAPED_BYTES) return refuse();
-  // The server tells the files apart by these headers, which `tail` also prints.
-  const texts = await Promise.all(files.map(async (file) => `==> ${file.name} <==\n${await neededText(file)}\n`)).catch(
-    () => null,
-  );
-  if (texts === null) {
+  const texts = [];
+  let room = MAX_SCRAPED_BYTES;
+  try {
+    for (const file of files) {
+      const content = await decompress(file, room);
+      room -= content.size;
+      if (room < 0) return refuse();
+      // The server tells the files apart by these headers, which `tail` also prints.
+      texts.push(`==> ${file.name} <==\n${await neededText(content)}\n`);
+    }
+  } catch {
     return send({ type: "toast", says: t("{name} cannot be read. If it is a folder, drop a file from it.", { name }) });
   }
   const file = new File(texts, name);
@@ -119,7 +134,7 @@ async function openTogether(files, send) {
 /** @param {Send} send */
 export function pickFile(send) {
   const input = /** @type {HTMLInputElement} */ (mount(
-    html`<input type="file" accept=".raft,.jsonl,.ndjson,.json,.log,.txt,.prom" multiple hidden>`,
+    html`<input type="file" accept=".raft,.jsonl,.ndjson,.json,.log,.txt,.prom,.csv,.gz" multiple hidden>`,
   ));
   input.addEventListener("change", () => {
     openFiles([...input.files ?? []], send);

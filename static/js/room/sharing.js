@@ -2,7 +2,7 @@
 
 /** @import { Lab } from "./lab.js" */
 
-import { at, staticSite } from "../page/base.js";
+import { at } from "../page/base.js";
 import { copy } from "../input/clipboard.js";
 import { enter, NoRoom, openRoom } from "./session.js";
 import { fragmentOf, MAX_LINK_LENGTH } from "./share.js";
@@ -67,7 +67,6 @@ export async function embed(lab) {
  * @param {(says: string) => void} failed
  */
 export async function openLog(file, failed) {
-  if (staticSite()) return failed(t("This site opens scripts and traces. To open a log, install Orbital Raft."));
   const headers = { "content-type": "application/x-ndjson" };
   const answer = await fetch(at(`/api/imports?${new URLSearchParams({ name: file.name })}`), {
     method: "POST",

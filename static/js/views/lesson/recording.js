@@ -18,6 +18,7 @@ function describeFindings({ findings, judged, failed }) {
   if (judged.length === 0) return t("Nothing could be checked: the log shows no terms and no entries.");
   // The introduction says what failed. A log can show less than the test saw.
   if (failed && !findings) return "";
+  if (!findings && judged.length === 1) return t("The one property that can be checked here holds.");
   if (!findings) return t("All {n} properties that can be checked here hold.", { n: judged.length });
   return t("{findings:finding,|findings, each} on the Safety tab once the run gets there.", { findings });
 }

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final
 
 from app.common.settings import Settings
-from app.lab.offline.metrics.formats import COLLECT
+from app.lab.offline.metrics.recipes import COLLECT
 from raft_core.variant import VARIANTS
 from tools.environment import ROOT
 
@@ -58,7 +58,7 @@ def format_settings() -> str:
 
 
 REGIONS: Final[Mapping[str, Mapping[str, Callable[[], str]]]] = {
-    "docs/reference/metrics.md": {"collecting": lambda: f"```text\n{COLLECT}\n```"},
+    "docs/reference/metrics.md": {"collecting": lambda: f"```bash\n{COLLECT}\n```"},
     "docs/reference/settings.md": {"settings": format_settings},
     "docs/reference/variants.md": {"variants": format_variants},
 }

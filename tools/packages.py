@@ -17,6 +17,8 @@ PROGRAMS: Final[Mapping[str, str]] = {
     "pg_ctl": "postgresql",
     "nginx": "nginx-light",
     "etcd": "etcd-server",
+    "prometheus": "prometheus",
+    "curl": "curl",
     "go": "golang-go",
     "firefox-esr": "firefox-esr",
     "WebKitWebDriver": "webkit2gtk-driver",

@@ -4,7 +4,15 @@ import assert from "node:assert/strict";
 import { CHARTS, formatValue } from "../../static/js/views/dashboard/charts.js";
 import { groupMarkers } from "../../static/js/views/dashboard/dashboard.js";
 import { annotate } from "../../static/js/views/dashboard/figure.js";
-import { groupEnds, lineOf, pathOf, periodsOf, ticksOf, topOf } from "../../static/js/views/dashboard/geometry.js";
+import {
+  groupEnds,
+  isFlat,
+  lineOf,
+  pathOf,
+  periodsOf,
+  ticksOf,
+  topOf,
+} from "../../static/js/views/dashboard/geometry.js";
 import { emptyHistory, MAX_SAMPLES, takeStep, visibleRange } from "../../static/js/views/inspector/metric_history.js";
 
 /** @import { Sample, Step } from "../../static/js/types/state.js" */
@@ -87,4 +95,15 @@ Deno.test("a figure's note stands at its first place in a chart, and its other p
       { chart: "commits", server: "S1", time_us: 2e6, target: "commits.S1.2s" },
     ],
   });
+});
+
+Deno.test("a chart is flat if its lines stay within a fifth of its height", () => {
+  assert.equal(isFlat(chart.disk, samplesOf([2, null, 9, 4])), true);
+  assert.equal(isFlat(chart.disk, samplesOf([2, null, 19, 4])), false);
+  assert.equal(isFlat(chart.elections, samplesOf([0, 0, 1])), false);
+});
+
+Deno.test("a lane has a gap where its server was not scraped", () => {
+  const samples = samplesOf([1, 1, 1, 1, 1]).map((each, i) => i === 2 ? { ...each, servers: {} } : each);
+  assert.deepEqual(periodsOf(samples, "S1").map(Object.values), [[0, 1, "leader"], [2, 4, "leader"]]);
 });

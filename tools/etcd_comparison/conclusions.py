@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import median
 from typing import Final
 
-from app.lab.offline.metrics.recording import read_recording
+from app.lab.offline.metrics.recording import Recording, read_recording
 from raft_core import parse
 from raft_core.metrics.sample import LEADS, SILENT, Sample, format_value, values_of
 from raft_core.script.run import run_silently
@@ -59,7 +60,28 @@ def conclude(samples: Sequence[Sample]) -> Conclusion:
 
 def recorded(folder: Path) -> list[Sample]:
     """Return the samples of the scrapes in a folder."""
-    return read_recording([(path.name, path.read_text(encoding="utf-8")) for path in folder.glob("*.prom")]).samples
+    return read_folder(folder, "*.prom").samples
+
+
+def read_folder(folder: Path, files: str) -> Recording:
+    """Import the files in a folder that match a pattern."""
+    return read_recording([(path.name, path.read_text(encoding="utf-8")) for path in sorted(folder.glob(files))])
+
+
+def check_summaries(incident: Incident, folder: Path) -> Iterator[str]:
+    """Yield what the summary of each recording of an incident misses, and the alarms that it should not raise."""
+    for interval_s in incident.intervals_s:
+        for files in ("*.prom", "etcd.json"):
+            recording = read_folder(folder / f"{interval_s}s", files)
+            lines = [f"{each.members}: {each.says}" for each in recording.changes]
+            place = f"{incident.name}/{interval_s}s/{files}"
+            for wanted in incident.summary:
+                if not any(re.search(wanted, line) for line in lines):
+                    yield f"{place} does not say: {wanted}"
+            for line in lines:
+                is_about_fault = not incident.summary or re.search("did not answer|restarted|disk", line)
+                if is_about_fault and not any(re.search(wanted, line) for wanted in incident.summary):
+                    yield f"{place} should not say: {line}"
 
 
 def simulated(incident: Incident, *, is_blocking: bool) -> list[Sample]:

@@ -1,4 +1,4 @@
-"""Three etcd members on loopback, with clients, a scraper and faults. Only processes that it started are signalled."""
+"""Three etcd members on loopback, with clients and faults. Only processes that it started are signalled."""
 
 from __future__ import annotations
 
@@ -8,24 +8,24 @@ import socket
 import subprocess
 import time
 from base64 import b64encode
-from collections.abc import Callable
-from contextlib import ExitStack, closing, suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, closing, contextmanager, suppress
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Event, Thread
 from typing import Final
 
-from app.lab.offline.metrics.scrapes import is_wanted
 from raft_core.sim.load import LOAD_CLIENTS, LOAD_KEYS
 from raft_core.units import parse_duration
+from tools.etcd_comparison.collectors import HOST, Prometheus, run_loop
 from tools.etcd_comparison.incidents import CALM_S, Incident
 
-HOST: Final = "127.0.0.1"
-SCRAPE_S: Final = 1.0
 WRITE_TIMEOUT_S: Final = 2.0
-START_TIMEOUT_S: Final = 30
 START_ATTEMPTS: Final = 3
+POLL_S: Final = 0.2
+QUOTA_BYTES: Final = 16_000_000
+LARGE_VALUE_BYTES: Final = 500_000
 
 
 class Member:
@@ -54,6 +54,7 @@ class Member:
             "initial-advertise-peer-urls": self.peer_url,
             "initial-cluster": ",".join(f"{each.name}={each.peer_url}" for each in members),
             "snapshot-count": snapshot_every,
+            "quota-backend-bytes": QUOTA_BYTES,
             "metrics": "extensive",
         }
         self._options = [f"--{key}={value}" for key, value in options.items()]
@@ -75,63 +76,72 @@ class Member:
             process.wait()
 
     def scrape(self) -> list[str]:
-        """Return the lines of `/metrics` that the dashboard reads, or none if the member does not answer."""
+        """Return the lines of `/metrics`, or none if the member does not answer."""
         if not self.is_running:
             # Its port may belong to another process by now.
             return []
-        with suppress(OSError, HTTPException), closing(HTTPConnection(HOST, self.port, timeout=SCRAPE_S / 2)) as http:
+        with suppress(OSError, HTTPException), closing(HTTPConnection(HOST, self.port, timeout=1)) as http:
             http.request("GET", "/metrics")
-            return [line for line in http.getresponse().read().decode().splitlines() if is_wanted(line)]
+            return http.getresponse().read().decode().splitlines()
         return []
 
     def _run(self, *command: str) -> None:
         self._processes.append(subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
 
 
-def record(incident: Incident, out: Path) -> None:
-    """Cause an incident, and write each member's scrapes into the folder `out`."""
-    out.mkdir(parents=True, exist_ok=True)
+@contextmanager
+def run_cluster(load: int = 10, snapshot_every: int = 10_000) -> Iterator[dict[str, Member]]:
+    """Run three members under `load` writes per second. S1 is the leader, and clients write through S2."""
     with TemporaryDirectory(prefix="etcd-") as folder, ExitStack() as stack:
-        members = _start_cluster(stack, Path(folder), incident.snapshot_every)
-        leader = _wait_for_leader(members)
-        cast = dict(zip(("S1", "S2", "S3"), sorted(members, key=lambda each: each is not leader), strict=True))
+        members = _start_cluster(stack, Path(folder), snapshot_every)
         for number in range(len(LOAD_CLIENTS)):
-            client = _Client(cast["S2"].port, number)
+            client = _Client(members[1].port, number)
             stack.callback(client.close)
-            _repeat(stack, client.write, len(LOAD_CLIENTS) / incident.load, number / incident.load)
-        # The first writes are slow, because they open connections.
-        time.sleep(2)
-        for member in members:
-            _scrape_into(stack, member, out / f"{member.name}.prom")
+            # The first write is slow, because it opens a connection.
+            client.write()
+            _repeat(stack, client.write, len(LOAD_CLIENTS) / load, number / load)
+        yield dict(zip(("S1", "S2", "S3"), members, strict=True))
+
+
+@contextmanager
+def collect(cast: dict[str, Member], out: Path, intervals_s: Sequence[int] = (1,)) -> Iterator[Prometheus]:
+    """Collect metrics with both recipes of the manual. The files of each interval go into a folder such as `out/1s`."""
+    ports = {name: member.port for name, member in cast.items()}
+    with ExitStack() as stack:
+        prometheus = stack.enter_context(Prometheus.run(ports, intervals_s))
+        for interval_s in intervals_s:
+            (out / f"{interval_s}s").mkdir(parents=True, exist_ok=True)
+            for name, port in ports.items():
+                stack.enter_context(run_loop(port, interval_s, out / f"{interval_s}s" / f"{name}.prom"))
+        yield prometheus
+        for interval_s in intervals_s:
+            prometheus.query(interval_s, out / f"{interval_s}s")
+
+
+def record(incident: Incident, out: Path) -> None:
+    """Cause an incident, and write its metrics into the folder `out`."""
+    with run_cluster(incident.load, incident.snapshot_every) as cast, collect(cast, out, incident.intervals_s):
         for line in (f"run {CALM_S}s", *incident.lines):
             _carry_out(line, cast)
 
 
 def _start_cluster(stack: ExitStack, folder: Path, snapshot_every: int) -> list[Member]:
-    """Start three members. One exits if another process has taken its port meanwhile, and then all start again."""
+    """Start three members, and return the leader first. If another process takes a port meanwhile, all start again."""
     for attempt in range(START_ATTEMPTS):
         members = [Member(f"m{number}", folder / str(attempt)) for number in (1, 2, 3)]
         for member in members:
             member.configure(members, snapshot_every)
             stack.callback(member.kill)
             member.start()
-        time.sleep(2)
-        if all(member.is_running for member in members):
-            return members
+        while all(member.is_running for member in members):
+            time.sleep(POLL_S)
+            scrapes = {member: member.scrape() for member in members}
+            leaders = [member for member, lines in scrapes.items() if "etcd_server_is_leader 1" in lines]
+            if leaders and all("etcd_server_has_leader 1" in lines for lines in scrapes.values()):
+                return sorted(members, key=lambda member: member not in leaders)
         for member in members:
             member.kill()
     raise OSError(f"etcd did not start in {START_ATTEMPTS} attempts")
-
-
-def _wait_for_leader(members: list[Member]) -> Member:
-    for _ in range(START_TIMEOUT_S):
-        time.sleep(1)
-        scrapes = {member: member.scrape() for member in members}
-        if all("etcd_server_has_leader 1" in lines for lines in scrapes.values()):
-            for member, lines in scrapes.items():
-                if "etcd_server_is_leader 1" in lines:
-                    return member
-    raise TimeoutError(f"etcd elected no leader within {START_TIMEOUT_S} s")
 
 
 def _carry_out(line: str, cast: dict[str, Member]) -> None:
@@ -146,6 +156,12 @@ def _carry_out(line: str, cast: dict[str, Member]) -> None:
             cast[server].kill()
         case ["restart", server]:
             cast[server].start()
+        case ["fill", server]:
+            with closing(_Client(cast[server].port, 0)) as client:
+                for _ in range(QUOTA_BYTES // LARGE_VALUE_BYTES + 10):
+                    client.write(LARGE_VALUE_BYTES)
+                    # etcd measures its database when it commits a batch.
+                    time.sleep(0.1)
         case _:
             raise ValueError(f"{line!r} cannot be done to etcd")
 
@@ -157,9 +173,9 @@ class _Client:
         self._http = HTTPConnection(HOST, port, timeout=WRITE_TIMEOUT_S)
         self._count = number
 
-    def write(self) -> None:
+    def write(self, length: int = 0) -> None:
         self._count += 1
-        pair = {"key": f"k{self._count % LOAD_KEYS}", "value": str(self._count)}
+        pair = {"key": f"k{self._count % LOAD_KEYS}", "value": str(self._count).ljust(length)}
         body = json.dumps({name: b64encode(text.encode()).decode() for name, text in pair.items()})
         try:
             self._http.request("POST", "/v3/kv/put", body)
@@ -169,16 +185,6 @@ class _Client:
 
     def close(self) -> None:
         self._http.close()
-
-
-def _scrape_into(stack: ExitStack, member: Member, path: Path) -> None:
-    file = stack.enter_context(path.open("w", encoding="utf-8"))
-
-    def scrape() -> None:
-        now_ms = time.time_ns() // 1_000_000
-        file.writelines(f"{line} {now_ms}\n" for line in member.scrape())
-
-    _repeat(stack, scrape, SCRAPE_S, 0)
 
 
 def _repeat(stack: ExitStack, task: Callable[[], None], period_s: float, delay_s: float) -> None:

@@ -64,6 +64,9 @@ def test_dropped_scrapes_open_in_the_dashboard_although_their_unread_lines_excee
     page.get_by_role("button", name="m2: time to write to disk rose").click()
     expect(page.locator('[data-chart="disk"] .dash-ends span')).to_have_text(["m2", "m1 m3"])
     expect(page.locator('[data-chart="leader"] .dash-readout')).to_have_text("m2 leads")
+    expect(page.locator('[data-chart="elections"]')).to_have_count(0)
+    page.get_by_role("button", name="All charts").click()
+    expect(page.locator('[data-chart="elections"]')).to_be_visible()
     for width, height in ((1280, 720), (390, 844)):
         page.set_viewport_size({"width": width, "height": height})
         assert not illegible(page)

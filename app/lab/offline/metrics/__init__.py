@@ -1,5 +1,6 @@
 """The import of etcd's metrics, for the dashboard.
 
-Read `recording` first, which uses the others: `formats` recognises the input, `scrapes` parses it, `samples` computes
-the charts' values, and `changes` summarises them.
+Read `recording` first, which uses the others in this order: `formats` recognises the input, `scrapes` parses it,
+`cluster` finds the members, `timing` decides what the times of their scrapes prove, and `points` computes their values.
+Then `samples` prepares the charts, and `changes` the summary of the `periods` that stand out.
 """

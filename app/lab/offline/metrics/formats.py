@@ -5,21 +5,24 @@ from __future__ import annotations
 import re
 from typing import Final
 
+from app.lab.offline.metrics.recipes import COLLECT
+
 HEAD: Final = 2_000
 """The number of characters that decide what a file is."""
 
-COLLECT: Final = """Scrape each member into a file of its own for a minute or more, and import the files together:
-    while sleep 1; do curl -s http://MEMBER:2379/metrics |
-      awk -v t="$(date +%s)000" '/^(etcd|grpc|process)_/ && !/_bucket/ {print $0, t}'; done > m1.prom
-Or ask Prometheus for the time of the incident:
-    curl -G http://PROMETHEUS:9090/api/v1/query_range -d start=START -d end=END -d step=15 \\
-      --data-urlencode 'query={__name__=~"etcd_(server|disk|network|snap)_.*", __name__!~".*_bucket"}' > etcd.json"""
 _COLLECT_LOGS: Final = """Save each server's log, and import the files together:
     journalctl -u {service} -o cat > server1.log
 The dashboard reads only etcd's metrics. docs/reference/metrics.md has Consul's names for them."""
 
-_TEXT: Final = re.compile(r"\A\s*# (HELP|TYPE) \w+ |^(etcd|grpc_server)_\w+(\{.*\})? [-+\dN]", re.MULTILINE)
-_QUERY: Final = re.compile(r'\s*\{.*"(resultType|errorType)"\s*:', re.DOTALL)
+_TEXT: Final = re.compile(
+    r"\A\s*# (HELP|TYPE) \w+ |^# TYPE \w+ (counter|gauge|histogram|summary)$"
+    r"|^(etcd|grpc_server)_\w+(\{.*\})? [-+\dN]|^up 0 \d{13}$",
+    re.MULTILINE,
+)
+_RESPONSE: Final = re.compile(r'\s*\{\s*"(status|data|error|errorType|warnings|infos)"\s*:')
+_TABLE_START: Final = re.compile(
+    r'(?:sep=.\n)?"?Time"?[,;](?!.*\b(?i:term|role)\b).+\n"?(?:\d{4}-[\d :.TZ-]+|\d{13})(.*)'
+)
 _STATUS: Final = (
     ("etcd", r"\| +ENDPOINT +\||\| +PEER ADDRS +\||^\s*\[\s*\{\s*\"Endpoint\"|^\S+:\d+ is (un)?healthy: "),
     ("etcd", r"^\S+:\d+, [0-9a-f]{8,16}, \d+\.\d+|^[0-9a-f]{8,16}, (un)?started, "),
@@ -40,22 +43,31 @@ class MetricsError(ValueError):
 
 def is_query_result(text: str) -> bool:
     """Return whether a text is a response of Prometheus's HTTP API."""
-    return _QUERY.match(text[:HEAD]) is not None
+    return _RESPONSE.match(text) is not None and ('"resultType"' in text or '"errorType"' in text)
 
 
 def is_operators_output(text: str) -> bool:
     """Return whether a text has metrics or a cluster's status, and so is no log."""
     head = text.lstrip()[:HEAD]
-    return _TEXT.search(head) is not None or is_query_result(head) or _service_of_status(head) is not None
+    return bool(_TEXT.search(head) or is_query_result(text) or _is_table(head) or _service_of_status(head))
 
 
-def refuse_status(name: str, text: str) -> None:
-    """Raise MetricsError if a text is a status table."""
-    service = _service_of_status(text.lstrip()[:HEAD])
+def refuse_table(name: str, text: str) -> None:
+    """Raise MetricsError if a text is a status table, or the table of a chart."""
+    head = text.lstrip()[:HEAD]
+    if _is_table(head):
+        raise MetricsError(f"{name} is the table of a chart, as Grafana exports it. It lacks the counters behind it")
+    service = _service_of_status(head)
     if service is not None:
         advice = COLLECT if service == "etcd" else _COLLECT_LOGS.format(service=service.lower())
         says = f"{name} is a status table of {service}. It shows one moment, and not what changed or when"
         raise MetricsError(says, advice)
+
+
+def _is_table(head: str) -> bool:
+    """Return whether a text is CSV with a time, and then only numbers and their units."""
+    start = _TABLE_START.match(head)
+    return start is not None and all(re.match(r'["\d.-]|$', cell) for cell in re.split("[,;]", start[1]))
 
 
 def _service_of_status(head: str) -> str | None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -13,9 +13,12 @@ from app.common.assets.linker import link_standalone
 from app.common.data import data_folder
 from app.common.languages import ENGLISH
 from app.lab.offline.metrics.changes import Change, find_changes, format_clock
+from app.lab.offline.metrics.cluster import find_members, name_peers
 from app.lab.offline.metrics.formats import MetricsError
+from app.lab.offline.metrics.points import list_points
 from app.lab.offline.metrics.samples import samples_of, thin_out
-from app.lab.offline.metrics.scrapes import read_scrapes
+from app.lab.offline.metrics.scrapes import read_sources
+from app.lab.offline.metrics.timing import Member, time_members
 from app.lab.offline.page import standalone_page
 from raft_core.metrics.sample import CHARTS, LEADS, Sample
 
@@ -23,37 +26,31 @@ ENTRY: Final = "offline/metrics.js"
 MAX_SAMPLES: Final = 600
 """About as many as a chart has pixels."""
 MAX_LESSON_SAMPLES: Final = 120
+_TITLES: Final = {
+    **{name: chart.title.lower() for name, chart in CHARTS.items()},
+    "errors": "failed writes",
+    "quota": "database size",
+}
+"""The charts of an import. The simulator has neither a quota nor status codes."""
 
 
 @dataclass(slots=True, frozen=True)
 class Recording:
-    """The samples of all scrapes, and their summary."""
+    """The samples of all scrapes, their summary, and sentences about its limits."""
 
     samples: list[Sample]
     changes: list[Change]
+    notes: list[str]
 
     @property
     def heading(self) -> str:
         """A sentence that names the members and the time."""
         first, last = self.samples[0], self.samples[-1]
         start, end = (format_clock(each["time_us"], "%Y-%m-%d %H:%M:%S") for each in (first, last))
-        names = [
-            f"{name} (first leader)" if each["state"] == LEADS else name for name, each in first["servers"].items()
-        ]
+        leaders = [name for name, report in first["servers"].items() if report["state"] == LEADS]
+        members = sorted({name for sample in self.samples for name in sample["servers"]})
+        names = [f"{name} (first leader)" if [name] == leaders else name for name in members]
         return f"Metrics of {', '.join(names)}, from {start} to {end.removeprefix(start[:11])} UTC."
-
-    @property
-    def notes(self) -> list[str]:
-        """Sentences about the limits of the summary."""
-        present = {chart for each in self.samples for report in each["servers"].values() for chart in report["values"]}
-        missing = [chart.title.lower() for name, chart in CHARTS.items() if name not in present]
-        compared = "Each member is compared with its first scrapes."
-        notes = [
-            f"{compared} The order of changes proves no cause." if self.changes else f"Nothing changed. {compared}"
-        ]
-        if missing:
-            notes.append(f"The files have no values for: {', '.join(missing)}.")
-        return notes
 
     def lines(self) -> list[str]:
         """Return the summary as plain text."""
@@ -68,11 +65,36 @@ class Recording:
 
 def read_recording(files: Sequence[tuple[str, str]]) -> Recording:
     """Parse and summarise (name, text) pairs. Raises MetricsError."""
-    scrapes = read_scrapes(files)
-    samples = samples_of(scrapes)
-    if len(samples) < 2:
+    notes: list[str] = []
+    sources = find_members(read_sources(files, notes), notes)
+    if all(len(source.scrapes) < 2 for source in sources.values()):
+        raise MetricsError("this is a single scrape. Its counters are totals since the start, and show no change")
+    members = time_members(sources)
+    points = {name: list_points(member, list(members.values())) for name, member in members.items()}
+    samples = samples_of(members, points)
+    if len(samples) < 2 or all(len(member.scrapes) < 3 for member in members.values()):
         raise MetricsError("there are too few scrapes to show a change; a chart needs three or more")
-    return Recording(samples, find_changes(samples, scrapes))
+    changes = find_changes(members, points, name_peers(sources))
+    verdict = "The order of changes proves no cause." if changes else "Nothing changed, and no member stands out."
+    return Recording(samples, changes, [verdict, *_describe_limits(members, samples), *notes])
+
+
+def _describe_limits(members: Mapping[str, Member], samples: Sequence[Sample]) -> Iterator[str]:
+    """Yield a sentence for each thing that the files cannot show."""
+    present = {chart for each in samples for report in each["servers"].values() for chart in report["values"]}
+    if any(member.is_resampled for member in members.values()):
+        present.add("lag")
+        yield (
+            "Entries behind are left out: query_range gives its own times instead of those of the scrapes, "
+            "so the members' indexes cannot be compared. A query for raw samples has the true times."
+        )
+    for name, member in members.items():
+        if gaps := member.unscraped:
+            start, end = (format_clock(time_s * 1e6) for time_s in gaps[0])
+            more = f", or in {len(gaps) - 1:,} more of its gaps" if len(gaps) > 1 else ""
+            yield f"There is no scrape of {name} between {start} and {end}{more}. That alone proves no outage."
+    if missing := [title for chart, title in _TITLES.items() if chart not in present]:
+        yield f"The files have no values for: {', '.join(missing)}."
 
 
 def metrics_script() -> str:

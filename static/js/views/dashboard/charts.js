@@ -108,11 +108,32 @@ export const CHARTS = [
 ];
 
 /**
+ * The charts that only a real etcd has values for.
+ * @type {Chart[]}
+ */
+const IMPORTED_CHARTS = [
+  {
+    name: "errors",
+    title: t("Failed writes per second"),
+    source: "grpc_server_handled_total",
+    meaning: t("The writes that the server answered with an error."),
+    least: 2,
+  },
+  {
+    name: "quota",
+    title: t("Database size"),
+    source: "etcd_mvcc_db_total_size_in_bytes",
+    meaning: t("The share of its quota that the database fills. When it is full, etcd refuses writes."),
+    unit: "%",
+  },
+];
+
+/**
  * Return the charts for which a recording has values.
  * @param {import("../../types/state.js").Sample[]} samples
  */
 export const measuredCharts = (samples) =>
-  CHARTS.filter(({ name }) =>
+  [...CHARTS, ...IMPORTED_CHARTS].filter(({ name }) =>
     name === STATES || samples.some(({ servers }) => Object.values(servers).some(({ values }) => name in values))
   );
 

@@ -75,6 +75,17 @@ export function topOf({ least = 1, clipsPeaks, unit }, lines) {
 }
 
 /**
+ * Return whether all lines of a chart stay within a fifth of its height.
+ * @param {Chart} chart
+ * @param {Sample[]} samples
+ */
+export function isFlat(chart, samples) {
+  const lines = serversOf(samples).map((server) => lineOf(chart, samples, server));
+  const values = lines.flatMap(({ runs }) => runs.flat().map(({ value }) => value));
+  return Math.max(...values) - Math.min(...values) <= topOf(chart, lines) / 5;
+}
+
+/**
  * @param {Span} span
  * @param {number} time_us
  */
@@ -143,7 +154,7 @@ export function periodsOf(samples, server, termAt) {
     const [state, last] = [servers[server]?.state, periods.at(-1)];
     const term = state === "leader" ? termAt?.(server, i) : undefined;
     const from_us = samples[Math.max(0, i - 1)].time_us;
-    if (last && last.state === state && last.term === term) last.to_us = time_us;
+    if (last && last.state === state && last.term === term && last.to_us === from_us) last.to_us = time_us;
     else if (state) periods.push({ from_us, to_us: time_us, state, ...(term && { term }) });
   }
   return periods;

@@ -250,6 +250,7 @@ def test_a_members_name_cannot_end_the_script_of_the_page():
         ("etcd_server_has_leader one 5\n" + text(range(5)), "line 1: this is not Prometheus's text format"),
         ("# HELP consul_raft_apply x\nconsul_raft_apply 5 1700000000000\n", "none of the metrics of etcd"),
         (query_result({}), "the query found none"),
+        (text(range(9)) + text(range(9), leads=True), "several members"),
         (failed(range(9)), "no member of etcd answered"),
         ('etcd_disk_wal_fsync_duration_seconds_bucket{le="1"} 5 1700000000000\n', "not the buckets"),
         ('sep=,\n"Time","a","b"\n2024-01-01 10:00:00,4.2 ms,\n', "Grafana"),

@@ -51,7 +51,7 @@ def find_dips(line: Line, points: Sequence[Point], step_s: float) -> tuple[float
     """Return the usual rate of commits, and the periods below half of it that uneven writes do not explain."""
     if not line:
         return 0, []
-    usual, standstills = baseline(line), _find_standstills(points, step_s)
+    usual, standstills = baseline(line), _find_standstills(points)
     # Unlike the line's values, these rates do not overlap, so their differences show how uneven the writes are.
     rates = [point.added["committed"] / point.length_s for point, _ in line]
     jumps = sorted((after - before) ** 2 / 2 for before, after in pairwise(rates))
@@ -75,13 +75,15 @@ def find_dips(line: Line, points: Sequence[Point], step_s: float) -> tuple[float
     return usual, dips
 
 
-def _find_standstills(points: Sequence[Point], step_s: float) -> set[float]:
+def _find_standstills(points: Sequence[Point]) -> set[float]:
     """Return the times of long runs of scrapes without a commit, after runs in which each had one."""
     measured = (point for point in points if point.added)
     runs = [list(run) for _, run in groupby(measured, key=lambda point: point.added["committed"] > 0)]
     times = set[float]()
     for busy, idle in pairwise(runs):
-        steps = round(sum(point.length_s for point in idle) / step_s)
-        if busy[0].added["committed"] and steps > 2 and comb(len(busy) + steps, min(len(busy), steps, 10)) >= _MIN_ODDS:
+        # A long step may hide a short pause, so the standstill is measured in the longest one before it.
+        steps = round(sum(point.length_s for point in idle) / max(point.length_s for point in busy[-10:]))
+        odds = comb(len(busy) + steps, min(len(busy), steps, 10))
+        if busy[0].added["committed"] and steps > 2 and odds >= _MIN_ODDS:
             times.update(point.time_s for point in idle)
     return times

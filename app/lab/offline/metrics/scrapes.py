@@ -20,6 +20,7 @@ MAX_SCRAPES: Final = 100_000
 """The limit for all members together."""
 MAX_TIME_S: Final = 4e9
 MAX_VALUE: Final = 2.0**53
+_MAX_ROLE_CONFLICTS: Final = 2
 
 NAMES: Final = {
     "up": "up",
@@ -156,6 +157,7 @@ class _Collector:
     def __init__(self) -> None:
         self.count = 0
         self._scrapes = 0
+        self._role_conflicts = 0
         self._sources: dict[_Labels, tuple[Source, dict[float, dict[_Series, float]]]] = {}
 
     def add_source(self, target: _Labels, *, is_query: bool) -> tuple[Source, dict[float, dict[_Series, float]]]:
@@ -174,9 +176,10 @@ class _Collector:
             self._scrapes += 1
             if self._scrapes > MAX_SCRAPES:
                 raise MetricsError(f"there are more than {MAX_SCRAPES:,} scrapes; import a shorter time", "")
-        # A fast loop can scrape twice in one second, but then no counter falls.
+        # A fast loop can scrape twice in one second, but then no counter falls, and the role rarely changes.
         earlier = times[time_s].get(own, value)
-        if (value < earlier and is_counter(own[0])) or (value != earlier and own[0] == "is_leader"):
+        self._role_conflicts += value != earlier and own[0] == "is_leader"
+        if (value < earlier and is_counter(own[0])) or self._role_conflicts > _MAX_ROLE_CONFLICTS:
             raise refuse_mixture(source)
         times[time_s][own] = value
         self.count += 1

@@ -15,6 +15,15 @@ def test_commands_update_and_read_the_store() -> None:
     assert machine.read("x") is None
 
 
+def test_a_fenced_write_needs_a_token_that_is_at_least_the_highest_so_far() -> None:
+    machine = Machine()
+    machine.execute(Command("put", "dish", "west"))
+    writes = ["5:north", "5:east", "10:south", "9:west", "10:up"]
+    assert [machine.execute(Command("fence", "dish", value)) for value in writes] == [True, True, True, False, True]
+    assert machine.read("dish") == "10:up"
+    assert machine.execute(Command("fence", "lamp", "1:on")) is True
+
+
 def test_a_session_remembers_the_answer_to_the_latest_command() -> None:
     machine = Machine()
     command = Command("cas", "x", "1", expected="0", client_id="c1", serial_number=3)

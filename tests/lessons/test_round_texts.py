@@ -17,6 +17,7 @@ from raft_core import event as happened
 from raft_core.script import View
 from tests.catalogue import built_in_lessons
 from tests.lessons.generated_attacks import Run, winning_runs
+from tests.lessons.samples import Room
 
 ROUNDS = built_in_lessons().lesson("invent-raft").scenarios
 
@@ -143,3 +144,15 @@ def test_a_conclusion_is_true_of_any_attack_and_an_accepted_rule_survives_it(rou
         assert find_difference(form, answer, own, scene.world, played, ENGLISH).why, "; ".join(lines)
         views = views_of(played, scene.checks)
         assert next(stands.holds(view) for view in views if falls.holds(view) or stands.holds(view)), "; ".join(lines)
+
+
+@pytest.mark.parametrize("heals_first", [False, True])
+def test_round_4_is_won_by_a_write_after_healing_and_says_why_an_earlier_one_fails(heals_first):
+    room = Room(next(each for each in ROUNDS if each.id == "the-old-leader"))
+    write, heal = "client c2 put x 3 to=S1", "heal"
+    scene = ["timeout S1", "client c1 put x 1 to=S1", "isolate S1", "timeout S2", "client c1 put x 2 to=S2"]
+    for move in scene + ([heal, write] if heals_first else [write, heal, "heartbeat S1"]):
+        room.do(move)
+        room.run(5_000_000)
+    harm = room.progress.mark("harm")
+    assert (harm.met, harm.missed_at is None) == (heals_first, heals_first)

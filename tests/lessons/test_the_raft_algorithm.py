@@ -176,12 +176,11 @@ def test_log_repair_works_with_other_deliveries_and_another_conflict() -> None:
             room.do(f"deliver S1>{follower}", f"deliver {follower}>S1")
     room.do("set network=auto", "heartbeat S1")
     room.until("converged")
-    room.do("crash S1", "timeout S7")
-    room.until_step(8)
-    room.do("partition S6 S7 | S1 S2 S3 S4 S5", "client c1 put x 1 to=S7", "restart S1", "timeout S3")
+    room.until_step(5)
+    room.do("partition S1 S7 | S2 S3 S4 S5 S6", "client c1 put x 1 to=S1", "timeout S3")
     room.until("idle")
     room.do("heal", "heartbeat S3")
-    room.until_step(9)
+    room.until_step(6)
     assert room.progress.is_complete
 
 
@@ -233,26 +232,26 @@ def test_leader_can_be_deposed_by_isolation_or_partition(cut: str, seed: int) ->
     old = room.leader()
     friend, *others = [name for name in SERVERS if name != old]
     room.do(cut.format(old=old, friend=friend, rest=" ".join(others)))
-    room.until_step(2)
+    room.until_step(1)
     room.do("heal", f"isolate {old}", f"isolate {room.leader()}")
-    room.until_step(3)
+    room.until_step(2)
     room.do("heal", f"isolate {old}")
     room.run(8 * SECOND)
     new = room.leader()
     room.do(f"client c1 put y 1 to={old}", f"client c2 put x 2 to={new}")
-    room.until_step(4)
+    room.until_step(3)
     room.do(f"client c3 get x read=index to={old}")
     room.until("c3.last = timeout")
     room.do(f"client c3 get x read=local to={old}")
-    room.until_step(6)
+    room.until_step(5)
     room.do(f"client c1 get y read=local to={old}", "heal")
-    room.until_step(7)
+    room.until_step(6)
     room.until("leaders = 1 and S1.leader_id != none")
     chief = room.leader()
     room.do(f"client c1 put z 1 to={chief}")
     room.until("c1.last = pending and " + stored_by_three(chief))
     room.do(f"crash {chief}")
-    room.until_step(8)
+    room.until_step(7)
     assert room.verdicts()[:4] == [True] * 4
 
 

@@ -11,6 +11,7 @@ import pytest
 from app.learning.lesson_tools.rehearsal import play_detours
 from app.learning.lesson_tools.trial import do_nothing, solve
 from app.learning.lessons import Scenario
+from app.learning.lessons.conditions import operand
 from app.learning.lessons.document import question_document
 from app.learning.lessons.lab_moves import plan_lab_moves
 from raft_core.diagnosis.valence import Valence
@@ -30,7 +31,6 @@ SCENARIOS = [
     "one-log-three-views",
 ]
 SEEDS = range(6)
-FENCING = [("c2", "put dish west"), ("c1", "put dish east"), ("c2", "put dish 2:west"), ("c1", "cas dish 1 1:east")]
 LESSON = built_in_lessons().lesson("why-consensus-is-hard")
 
 
@@ -45,6 +45,9 @@ class Learner(Room):
     def holds(self, predicate: str) -> bool:
         world = self.session.world(self.branch)
         return parse_predicate(predicate).holds(View(world, self.session.checks(self.branch)))
+
+    def value(self, name: str) -> object:
+        return operand(name).value(View(self.session.world(self.branch), self.session.checks(self.branch)))
 
     def until(self, predicate: str) -> None:
         """Advance until a predicate holds."""
@@ -202,7 +205,17 @@ def test_a_split_vote_alone_does_not_win_the_game() -> None:
     while not learner.holds("quiet"):
         learner.do(oldest_delivery(learner))
     assert learner.holds("delivered = 28")
-    assert not learner.progress.mark("twelve").met
+    assert not learner.progress.mark("defused").met
+
+
+def test_twelve_deliveries_do_not_win_the_game_unless_a_deciding_message_was_held_back() -> None:
+    learner = start_game(1)
+    for timeouts, deliveries in ((("timeout S2", "timeout S3"), 8), (("timeout S2",), 4)):
+        learner.do(*timeouts)
+        for _ in range(deliveries):
+            learner.do(oldest_delivery(learner))
+    assert learner.holds("delivered = 28 and outcomes > 1")
+    assert not learner.progress.mark("defused").met
 
 
 @pytest.mark.parametrize("moves", [["timeout S1"] * 4, ["timeout S1", "drop S1>S2"]])
@@ -240,8 +253,14 @@ def test_one_log_three_views_can_be_completed_with_any_seed(seed: int) -> None:
     learner.do("client c1 cas p1 free c1", "client c2 cas p1 free c2")
     learner.until("c1.last = ok and c2.last = ok")
     learner.run(3 * SECOND)
-    for client, command in FENCING:
-        learner.write(client, command)
+    learner.write("c2", "cas p1 c1 c2")
+    learner.write("c2", "put dish west")
+    learner.write("c1", "put dish east")
+    old_token = learner.value("modified.p1")
+    learner.write("c2", f"fence dish {old_token}:north")
+    learner.write("c1", "cas p1 c2 c1")
+    learner.write("c1", f"fence dish {learner.value('modified.p1')}:south")
+    learner.write("c2", f"fence dish {old_token}:west")
     learner.write("c3", "put t7 open")
     learner.hesitate()
     old = learner.leader()

@@ -34,10 +34,11 @@ SECOND_LINES = [
     ("set fsyn=3ms", 5, "'fsyn='", "fsync="),
     # Clients.
     ("client x put x 1", 8, "'x'", "c1"),
-    ("client c1 putt x 1", 11, "'putt'", "put, append, delete, cas, get"),
+    ("client c1 putt x 1", 11, "'putt'", "put, append, delete, cas, fence, get"),
     ("client c1 put x", 16, "the end of the line", "a value"),
     ("client c1 put x a=b", 17, "'a=b'", "quotes"),
     ("client c1 put x 1 at=S1", 19, "'at='", "to="),
+    ("client c1 fence x west", 19, "'west'", "7:west"),
     ("client c1 cas x 1", 18, "the end of the line", "new value"),
     ('client c1 put x "1', 17, "'\"1'", "closing double quote"),
     ('client c1 put x "a\\n"', 19, "'\\n'", '\\"'),

@@ -53,6 +53,10 @@ export function measureScene(panes, measure) {
       return boxes;
     };
     for (const node of pane.querySelectorAll(SOLID)) add(node, [node.getBoundingClientRect()]);
+    // An entry that a log lacks is often the point.
+    for (const node of pane.querySelectorAll(".mx-row > .mx-band")) {
+      if (isDrawn(node)) scene.faint.push(measure(node.getBoundingClientRect()));
+    }
     const texts = document.createTreeWalker(pane, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
       const { textContent, parentElement } = texts.currentNode;

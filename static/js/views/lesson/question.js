@@ -152,7 +152,7 @@ function drawBriefly(question) {
   const name = (/** @type {string} */ answer) => describeAnswer(question, answer);
   // A design has no outcome among its options, and a pick can have several right answers.
   const outcome = isPerBranch(question) || (state === "right" && question.picks) ? chosen : came_true;
-  const answer = outcome && outcome !== "none" ? name(outcome) : null;
+  const answer = outcome && !(question.picks && outcome === "none") ? name(outcome) : null;
   // Two orders would not fit beside the explanation.
   const said = chosen !== null && question.kind !== "order" && t("You said: “{option}”. ", { option: name(chosen) });
   const says = answer === null

@@ -71,10 +71,12 @@ function dueMessage(vm, state, { lit, settles }) {
   if (lit.length < 2 || vm.figure || vm.awaitsAnswer) return null;
   if (!oldest) return html`<p>${t("No message is on its way. Let a timer run out.")}</p>`;
   const [{ from, to, type }, left] = [oldest, MAX_PASSED - countPassed(vm, oldest.id)];
+  const leavesGap = type === "AppendEntries" && (oldest.prev_log_index ?? 0) > state.servers[to].log.entries.length;
   return html`
     <p class="${classes("lamps-due", settles && "warns")}">
       ${t("Oldest, from {from} to {to}: “{says}”", { from, to, says: wordingsOf(oldest, state)[0] ?? type })}<br>
       ${settles && html`<b>${t("Delivering it now would settle it for {id}.", { id: settles })}</b>${" "}`}
+      ${leavesGap && html`${t("It decides nothing: {id} lacks the entry before it.", { id: to })}${" "}`}
       ${left > 0 ? t("It can wait for {n:more move|more moves}.", { n: left }) : t("It must be delivered next.")}
     </p>
   `;

@@ -7,6 +7,7 @@ import os
 import shutil
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Final
 
@@ -128,9 +129,12 @@ def mutate(environment: Environment, arguments: list[str]) -> int:
 
 def install_programs(environment: Environment) -> None:
     """Install the browsers, servers and compilers of the whole suite, as far as this user can."""
-    packages.install(*packages.missing())
-    browser.need(environment, windowless=True)
-    conda.install_missing()
+    # The two package managers spend most of their time waiting for downloads.
+    with ThreadPoolExecutor(1) as thread:
+        from_conda = thread.submit(conda.install_missing)
+        packages.install(*packages.missing())
+        browser.need(environment, windowless=True)
+        from_conda.result()
 
 
 def pass_on(environment: Environment, name: str, arguments: list[str]) -> int:

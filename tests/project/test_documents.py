@@ -94,6 +94,7 @@ def test_the_engine_has_the_version_of_the_package() -> None:
 def test_ci_uses_the_developer_commands() -> None:
     commands = re.findall(r"^make [^|\n]*[^|\s]", text(".ci/run"), re.MULTILINE)
     assert commands == [
+        "make install",
         "make install ARGS=--all",
         "make test ARGS=--junit-xml=test-results/short.xml",
         'make test-all ARGS="--remaining -m plain -n 2 --junit-xml=test-results/plain.xml"',

@@ -167,7 +167,7 @@ def test_an_opened_hint_scrolls_into_view(new_context: NewContext, server: Serve
 def test_logs_show_their_newest_entries_after_several_steps(new_context: NewContext, server: Server) -> None:
     page = new_context(1280, 720).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=one-log-three-views")
-    read_on(lab, steps=4)
+    read_on(lab, steps=5)
     expect(lab.logs.locator(".mx-row").last.locator(".cell", has_text="seq").last).to_be_in_viewport(ratio=1)
     expect(lab.logs.get_by_role("button", name="Newest entries")).to_be_hidden()
 

@@ -1,6 +1,6 @@
 // Finds the place for a note that is nearest to what it describes, and covers nothing. Pure geometry.
 
-import { clamp, crosses, overlaps } from "../stage/geometry.js";
+import { clamp, crosses, overlaps, union } from "../stage/geometry.js";
 
 /** @import { Box, Point } from "../stage/geometry.js" */
 
@@ -166,9 +166,12 @@ export function placeNote(sizes, targets, scene) {
   for (const { area, rank, minCost } of tilesOf(sizes, targets, scene.panes)) {
     if (minCost > lowest) break;
     const nearby = { ...scene, solid: scene.solid.filter((other) => overlaps(area, other, MARGIN)) };
+    // No line leaves the box around the tile and the targets.
+    const reach = union([area, ...near]);
+    const texts = scene.texts.filter((text) => overlaps(reach, text, MARGIN));
     for (const box of boxesIn(area, sizes[rank], GRID)) {
       if (near.some((target) => overlaps(box, target, MIN_LINE / 2)) || !isFree(box, nearby)) continue;
-      const lines = linesTo(box, targets, scene.texts);
+      const lines = linesTo(box, targets, texts);
       const cost = costOf(rank, lines.map(lengthOf));
       if (cost > lowest || lines.length < targets.length) continue;
       const total = cost + clutter(box, lines, scene);

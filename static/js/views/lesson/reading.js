@@ -113,7 +113,9 @@ export function hiddenBelow(text, end) {
  * @param {boolean} calm
  */
 export function scrollTowards(text, end, calm) {
-  const to = text.scrollTop + Math.min(hiddenBelow(text, end) + MARGIN, text.clientHeight - LINE);
+  const left = hiddenBelow(text, end) + MARGIN;
+  // A little less overlap with the previous page is better than a last line that is still cut off.
+  const to = text.scrollTop + (left <= text.clientHeight - LINE / 2 ? left : text.clientHeight - LINE);
   glide(text, () => to - text.scrollTop, calm);
 }
 

@@ -244,16 +244,12 @@ def test_playing_after_restarting_a_step_forks_a_branch(page: Page, server: Serv
 
 def test_skipping_an_action_warns_once(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + WRITE_IT)
-    read_on(lab, steps=1)
-    lab.lesson.get_by_role("button", name="Next").click()
-    lab.lesson.get_by_role("radio").first.check()
-    lab.lesson.get_by_role("button", name="Lock in answer").click()
-    restart = lab.lesson.get_by_role("button", name="Restart S1")
-    restart.click()
-    expect(lab.notices.get_by_text("“Write x = 1” comes first")).to_be_visible()
-    expect(lab.server("S1")).to_have_accessible_name(re.compile(", down, "))
-    restart.click()
+    crash = lab.lesson.get_by_role("button", name="Crash it")
+    crash.click()
+    expect(lab.notices.get_by_text("“Make S1 the leader” comes first")).to_be_visible()
     expect(lab.server("S1")).not_to_have_accessible_name(re.compile(", down, "))
+    crash.click()
+    expect(lab.server("S1")).to_have_accessible_name(re.compile(", down, "))
 
 
 @pytest.mark.parametrize(("scenario", "steps"), [("two-generals", 4), ("the-november-storm", 3)])
@@ -383,22 +379,20 @@ def test_a_play_only_action_stays_done_after_a_reload(page: Page, server: Server
 
 
 def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server) -> None:
-    lab = Lab(page).open(server.url + WRITE_IT)
-    read_on(lab, steps=1)
-    lab.lesson.get_by_role("button", name="Next", exact=True).click()
-    lab.lesson.get_by_role("button", name="Skip").click()
+    lab = Lab(page).open(f"{server.url}{WRITE_IT}&step=persist")
+    lab.lesson.get_by_role("group", name="Step 3 of").wait_for()
     # At the lowest speed, the action is still playing when the key is pressed.
     for key in "---":
         page.keyboard.press(key)
-    lab.lesson.get_by_role("button", name="Write x = 1").click()
+    lab.lesson.get_by_role("button", name="Restart S1").click()
     expect(lab.lesson.locator(".act.goes")).to_be_visible()
     page.keyboard.press("Home")
     following = lab.lesson.locator(".act.next")
     expect(following).to_have_text("Go on: see what follows")
     page.keyboard.press("0")
     lab.lesson.get_by_role("button", name="Go on", exact=True).click()
-    expect(lab.lesson.get_by_role("button", name="Done: Write x = 1")).to_be_visible()
-    expect(following).to_contain_text("Restart S1")
+    expect(lab.lesson.get_by_role("button", name="Done: Restart S1")).to_be_visible()
+    expect(following).to_contain_text("Crash all")
 
 
 def test_scrolling_an_element_into_view_does_not_move_the_lab(new_context: NewContext, server: Server) -> None:

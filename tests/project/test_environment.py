@@ -82,7 +82,7 @@ def bare_machine(monkeypatch):
 def test_system_packages_are_named_before_they_are_installed(bare_machine, monkeypatch):
     monkeypatch.setattr(packages, "tell", bare_machine.append)
     install_programs(Environment())
-    notice, _, installation = bare_machine[:3]
+    notice, _, installation = [each for each in bare_machine if "micromamba" not in each][:3]
     assert all(package in notice and package in installation for package in packages.PROGRAMS.values())
 
 

@@ -39,6 +39,22 @@ def test_a_figure_leaves_with_its_moment_and_comes_back(page, server):
         expect(notes).to_have_count(2)
 
 
+def test_a_verdict_has_its_question_and_the_right_answer_even_if_that_option_is_named_none(page, server):
+    lab = Lab(page).open(
+        f"{server.url}/lab?lesson=the-raft-algorithm&scenario=a-leader-that-does-not-know&step=old-answer"
+    )
+    lab.lesson.get_by_role("group", name="Step 4 of").wait_for()
+    reader = QuickReader(page)
+    while (wanted := reader.next_input()) != "next":
+        if wanted == "answer":
+            reader.answer()
+        else:
+            reader.press(wanted)
+    verdict = lab.lesson.locator(".briefly")
+    expect(verdict).to_be_visible()
+    expect(verdict).to_contain_text("What will the client get? No answer. You said: “The old value”.")
+
+
 def test_a_committed_entry_is_filled_before_its_server_knows_and_says_so(page, server):
     lab = Lab(page).enter(server.url, JUST_COMMITTED)
     expect(lab.logs.get_by_role("rowheader", name="S2, ")).to_contain_text("commit 0")

@@ -29,3 +29,11 @@ def test_the_recap_frames_a_figure_of_each_scenario(client, lesson, scenario):
 
 def test_an_unknown_scenario_has_no_figure(client):
     assert client.get("/api/recap/capstone/no").status_code == 404
+
+
+def test_the_recap_lists_every_work_that_it_cites(client):
+    text, _, sources = client.get("/recap/why-consensus-is-hard").text.partition('id="sources"')
+    works = built_in_lessons().lesson("why-consensus-is-hard").works
+    cited = [name for name in works if f"[{name}]" in text]
+    assert cited
+    assert [name for name in works if f"<dt>[{name}]</dt>" in sources] == cited

@@ -74,3 +74,8 @@ S4 has won.
 :::
 :::
 """
+
+
+def test_a_repairs_figure_has_the_note_about_the_rule_that_changed_the_run(client):
+    repair = client.get("/api/scenario/invent-raft/the-crash").json()["pictures"][-1]["figure"]
+    assert repair["notes"][0]["says"].startswith("S2 refused to vote for S3 in term 2.")

@@ -68,7 +68,7 @@ class InEtcd(Texts):
 
     removed_server = Text("etcd itself prevents this: it rejects the messages of a removed member, which then exits.")
     disruption = Text("etcd itself prevents these elections: PreVote is on by default since version 3.5.")
-    deaf_leader = Text("etcd itself ends this: a leader that hears no majority steps down (dissertation §6.2).")
+    deaf_leader = Text("etcd itself ends this: such a leader steps down.")
     short_timeouts = Text("etcd itself prevents this: it refuses an election timeout of less than five heartbeats.")
     cannot_catch_up = Text("etcd itself guards against this: it keeps its log while it sends a snapshot.")
 

@@ -61,6 +61,19 @@ const lostEntries = (id, before, after) =>
  */
 export const lastRemoved = (vm) => lastRemoval(vm)?.lost.at(-1)?.index ?? 0;
 
+/**
+ * Return the row's label. It may reach under the empty columns, each of which has room for one more server.
+ * @param {string} id
+ * @param {string[]} servers
+ * @param {number} empty
+ */
+function labelOf(id, servers, empty) {
+  if (empty < 1) return t("{id} before", { id });
+  return servers.length > empty + 1
+    ? t("{n} logs before", { n: servers.length })
+    : t("{id} before", { id: servers.join(" ") });
+}
+
 /** Create the row. Screen readers get the same facts from the figure's notes. */
 export function createRemoved() {
   const node = mount(html`<div class="mx-row mx-removed" aria-hidden="true"></div>`);
@@ -74,8 +87,6 @@ export function createRemoved() {
       const removal = lastRemoval(vm);
       if (!removal) return node.remove();
       const { id, before, lost, servers } = removal;
-      // A list of servers reaches under the first column.
-      const named = lost[0].index > first ? servers.join(" ") : id;
       const cells = lost.filter(({ index }) => index > base && index >= first && index <= last).map((entry) =>
         html`
           <span class="${classes("cell stored conflict", termClass(entry.term))}" .style="--i: ${entry.index -
@@ -84,7 +95,7 @@ export function createRemoved() {
           </span>
         `
       );
-      render(html`<span class="mx-g">${t("{id} before", { id: named })}</span>${cells}`, node);
+      render(html`<span class="mx-g">${labelOf(id, servers, lost[0].index - first)}</span>${cells}`, node);
       if (!node.isConnected) matrix.append(node);
     },
   };

@@ -360,7 +360,7 @@ function subjectLines(id, vm, state, subjects, value) {
     : [];
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
   const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
-  const isTableOpen = vm.evidence?.includes("logs") || (!onPhone() && vm.layout?.folded.includes("logs") === false);
+  const isTableOpen = vm.evidence?.includes("logs") || (vm.layout?.folded.includes("logs") === false && !onPhone());
   const hasTable = isTableOpen && omits(vm, new RegExp(`^${id}\\.label$`));
   const hasLog = !isUnknown(server, "log") && !has("disk") && !hasTable;
   const keepsPromise = has("clocks") && !isAsking(vm) && isPromising(server, state.settings, vm.time_us);

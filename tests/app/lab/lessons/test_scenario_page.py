@@ -17,7 +17,7 @@ def test_the_page_has_each_steps_texts_without_its_buttons_and_notes(client):
     page = client.get(PAGE).text
     question, _, answer = page.partition('id="step-restriction"')[2].partition("<details")
     assert "How many votes will S4 get now" in question
-    assert "Answer: 1<" in answer
+    assert "Answer: 1 vote<" in answer
     assert "The others compared these" in answer
     assert 'href="/lab?lesson=invent-raft&amp;scenario=whose-log"' in answer
     assert "Let S4 ask again" not in page

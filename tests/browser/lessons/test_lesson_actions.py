@@ -379,20 +379,20 @@ def test_a_play_only_action_stays_done_after_a_reload(page: Page, server: Server
 
 
 def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server) -> None:
-    lab = Lab(page).open(f"{server.url}{WRITE_IT}&step=persist")
-    lab.lesson.get_by_role("group", name="Step 3 of").wait_for()
+    lab = Lab(page).open(f"{server.url}{WRITE_IT}&step=compact")
+    lab.lesson.get_by_role("group", name="Step 4 of").wait_for()
     # At the lowest speed, the action is still playing when the key is pressed.
     for key in "---":
         page.keyboard.press(key)
-    lab.lesson.get_by_role("button", name="Restart S1").click()
+    lab.lesson.get_by_role("button", name="Let S1 lead").click()
     expect(lab.lesson.locator(".act.goes")).to_be_visible()
     page.keyboard.press("Home")
     following = lab.lesson.locator(".act.next")
     expect(following).to_have_text("Go on: see what follows")
     page.keyboard.press("0")
     lab.lesson.get_by_role("button", name="Go on", exact=True).click()
-    expect(lab.lesson.get_by_role("button", name="Done: Restart S1")).to_be_visible()
-    expect(following).to_contain_text("Crash all")
+    expect(lab.lesson.get_by_role("button", name="Done: Let S1 lead")).to_be_visible()
+    expect(following).to_contain_text("Cut S3 off")
 
 
 def test_scrolling_an_element_into_view_does_not_move_the_lab(new_context: NewContext, server: Server) -> None:

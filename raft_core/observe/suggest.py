@@ -34,7 +34,7 @@ _OF_A_HEADER: Final = re.compile(
     r"|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun",
     re.IGNORECASE,
 )
-"""The words that may stand before the name of the server that prints a line. Any other begins the message."""
+"""The words that may appear before the name of the server that prints a line. Any other begins the message."""
 _PREPOSITIONS: Final = frozenset(("to", "from", "for", "with", "by", "of", "peer", "->", "=>", "<-"))
 _NAME_END: Final = re.compile(r"[A-Za-z]*[ :#_-]{0,3}\d+$")
 _OF_RAFT: Final = re.compile(r"term|lead|follow|candidate|elect|vot|commit|append|heartbeat|\bT\d", re.IGNORECASE)
@@ -168,7 +168,7 @@ def _writer(lines: list[str]) -> str:
         starts = [match.string[: match.start()] for match in matches if _is_writer(match, loggers)]
         expression = node
         if starts and len(starts) < len(matches):
-            # Some lines name only a peer, so the expression must also say where the writer stands.
+            # Some lines name only a peer, so the expression must also say where the writer is named.
             words = Counter([len(re.findall(r"\S+\s+", start)) for start in starts]).most_common(1)[0][0]
             expression = rf"^(?:\S+\s+){{{words}}}\S*?{node}"
             matches = list(filter(None, map(_compiled(expression).search, lines)))
@@ -179,7 +179,7 @@ def _writer(lines: list[str]) -> str:
 
 
 def _is_writer(match: re.Match[str], loggers: set[str]) -> bool:
-    """Return whether a server's name stands before the line's message, or in a field for the line's own server."""
+    """Return whether a server's name appears before the line's message, or in a field for the line's own server."""
     if field := re.search(r"(\w+)=\w*[_-]?$", match.string[: match.start("node")]):
         return field[1].lower().startswith(("node", "server", "me", "self", "id"))
     before = _NAME_END.sub("", match.string[: match.end("node")])

@@ -14,7 +14,7 @@ MAX_EVENTS: Final = 12
 """The maximum number of lines in the overview, which must fit a screen."""
 MAX_QUOTE: Final = 70
 MAX_EXCERPT: Final = 30
-"""The length up to which all lines of a log count as notable, because somebody has already selected them."""
+"""The length up to which all lines of a log count as notable, because the user has already selected them."""
 MAX_KINDS: Final = 40
 """The maximum number of kinds of line in a section. Recognised lines and the others count separately."""
 UNKNOWN_SERVER: Final = "Server not named"

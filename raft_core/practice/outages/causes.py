@@ -24,7 +24,7 @@ class Evidence:
     why: str
     notes: tuple[Note, ...]
     in_etcd: str = ""
-    """What etcd does to prevent the fault, if anything."""
+    """A sentence on how etcd prevents the fault, or empty."""
 
 
 class Charts:

@@ -64,7 +64,7 @@ class Causes(Texts):
 
 
 class InEtcd(Texts):
-    """How etcd prevents a fault that the problem shows under the names of its metrics."""
+    """The ways in which etcd prevents a fault that the problem shows under the names of its metrics."""
 
     removed_server = Text("etcd itself prevents this: it rejects the messages of a removed member, which then exits.")
     disruption = Text("etcd itself prevents these elections: PreVote is on by default since version 3.5.")

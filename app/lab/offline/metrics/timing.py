@@ -14,9 +14,9 @@ from app.lab.offline.metrics.scrapes import Scrape, Source
 
 MIN_STEP_S: Final = 0.01
 MAX_DELAY_S: Final = 3
-"""How late a loop's round may be on a busy host, including the rounding of its times."""
+"""The maximum delay of a loop's round on a busy host, including the rounding of its times."""
 MAX_REPEAT_S: Final = 300
-"""How long `query_range` repeats a scrape."""
+"""The maximum time for which `query_range` repeats a scrape."""
 
 
 @dataclass(slots=True, frozen=True)

@@ -104,5 +104,6 @@ def test_a_question_that_was_never_asked_is_shown_without_placeholders() -> None
 
 def test_the_number_one_has_no_plural_unit():
     question = the_scenario(LESSON, "the-election-restriction").question("who-votes")
-    assert [question.describe(each) for each in "12"] == ["1", "2 votes"]
+    assert [question.describe(each) for each in "12"] == ["1 vote", "2 votes"]
     assert replace(question, unit="ms").describe("1") == "1 ms"
+    assert [replace(question, unit=each).describe("1") for each in ("entries", "票")] == ["1 entry", "1 票"]

@@ -38,7 +38,8 @@ Deno.test("designs and skipped questions have no claim", () => {
   assert.equal(claimFor(question({ kind: "predict", chosen: null, came_true: "a" })), undefined);
 });
 
-Deno.test("a plural unit is left out after 1", () => {
-  const words = (/** @type {string} */ unit) => describeAnswer(question({ kind: "number", unit }), "1");
-  assert.deepEqual(["votes", "ms", "票"].map(words), ["1", "1 ms", "1 票"]);
+Deno.test("the number 1 has its unit in the singular", () => {
+  const votes = question({ kind: "number", unit: "votes", unit_singular: "vote" });
+  assert.deepEqual(["1", "2"].map((answer) => describeAnswer(votes, answer)), ["1 vote", "2 votes"]);
+  assert.equal(describeAnswer(question({ kind: "number", unit: "ms" }), "1"), "1 ms");
 });

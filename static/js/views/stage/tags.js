@@ -360,8 +360,8 @@ function subjectLines(id, vm, state, subjects, value) {
     : [];
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
   const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
-  const isTableOpen = vm.evidence?.includes("logs") || (vm.layout?.folded.includes("logs") === false && !onPhone());
-  const hasTable = isTableOpen && omits(vm, new RegExp(`^${id}\\.label$`));
+  const hasTable = omits(vm, new RegExp(`^${id}\\.label$`)) &&
+    (vm.evidence?.includes("logs") || (vm.layout?.folded.includes("logs") === false && !onPhone()));
   const hasLog = !isUnknown(server, "log") && !has("disk") && !hasTable;
   const keepsPromise = has("clocks") && !isAsking(vm) && isPromising(server, state.settings, vm.time_us);
   /** @type {Partial<Record<Subject, () => Line[]>>} */

@@ -13,7 +13,7 @@ import { isJudged } from "../asking.js";
  * @param {string} number
  * @param {Units} question
  */
-const unitFor = (number, { unit, unit_singular = "" }) => number === "1" ? unit_singular : unit;
+const unitFor = (number, { unit, unit_singular = unit }) => number === "1" ? unit_singular : unit;
 
 /**
  * Round a measured time, which has microseconds.

@@ -1,4 +1,4 @@
-// What a step's figure leaves out, and what its timeline adds.
+// The contents of a step's figure, and the extra marks on its timeline.
 
 import assert from "node:assert/strict";
 import { isAboutOthers, omits, shownViolations } from "../../static/js/views/figure/contents.js";

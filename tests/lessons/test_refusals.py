@@ -1,4 +1,4 @@
-"""Where a step says that a check refuses something, the same check accepts the good case in the same run.
+"""Tests that a check which refuses something in a lesson accepts the good case in the same run.
 
 A script could otherwise stage the refusal with a mechanism that refuses everything.
 """

@@ -10,6 +10,7 @@ import pytest
 from app.lab.offline.metrics.recipes import LOOP, QUERY
 from app.lab.offline.metrics.scrapes import NAMES
 from raft_core.metrics.sample import values_of
+from tests.servers import require
 from tools.environment import ROOT
 from tools.etcd_comparison.collectors import Prometheus, run_loop
 from tools.etcd_comparison.conclusions import read_folder
@@ -36,10 +37,9 @@ def test_both_recipes_keep_every_metric_that_is_read():
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(
-    not all(map(shutil.which, ("etcd", "prometheus", "curl"))), reason="needs etcd-server, prometheus and curl"
-)
 def test_both_recipes_record_a_healthy_cluster_without_an_invented_alarm(tmp_path):
+    for program in ("etcd", "prometheus", "curl"):
+        require(program)
     # The `date` of macOS prints the letter instead of nanoseconds.
     old_date = tmp_path / "date"
     old_date.write_text(f'#!/bin/sh\nexec {shutil.which("date")} "$(echo "$1" | sed s/%N/N/)"\n', encoding="utf-8")

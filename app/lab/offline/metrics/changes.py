@@ -116,7 +116,7 @@ class _Summary:
             yield Change(times[0], self._name, f"had restarted, and its counters began again{again}")
 
     def _counters(self) -> Iterator[Change]:
-        """Yield the counters that stand still in a healthy cluster."""
+        """Yield the increases of counters that are constant in a healthy cluster."""
         for chart, says in _EVENTS.items():
             if periods := find_periods(line := self._line(chart), bool):
                 yield self._change(periods, line, says, chart)

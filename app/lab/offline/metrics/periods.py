@@ -16,7 +16,7 @@ _MIN_LENGTH_S: Final = 3
 _MIN_DEVIATIONS: Final = 6
 """The standard deviations by which commits must fall. Writes that arrive at random have smaller dips."""
 _MIN_ODDS: Final = 1_000
-"""How unlikely it must be that scrapes without a commit follow each other by chance."""
+"""The minimum odds against a run of scrapes without a commit happening by chance."""
 
 Line: TypeAlias = Sequence[tuple[Point, float]]
 """Points in order of time, each with a value."""

@@ -93,7 +93,7 @@ def _measure(member: Member, cluster: Sequence[Member]) -> Iterator[Point]:
 
 
 def _commit_rate(member: Member, first: int, index: int) -> float | None:
-    """Return the commits per second up to a scrape, over so many scrapes that wrong times matter little."""
+    """Return the commits per second up to a scrape, averaged over enough scrapes to hide errors in their times."""
     scrape = member.scrapes[index]
     least_s = (2 if member.is_resampled else 5) * member.error_s
     start = bisect_right(member.scrapes, scrape.time_s - least_s, first, index, key=_TIME) - 1

@@ -75,7 +75,7 @@ def read_recording(files: Sequence[tuple[str, str]]) -> Recording:
     if len(samples) < 2 or all(len(member.scrapes) < 3 for member in members.values()):
         raise MetricsError("there are too few scrapes to show a change; a chart needs three or more")
     changes = find_changes(members, points, name_peers(sources))
-    verdict = "The order of changes proves no cause." if changes else "Nothing changed, and no member stands out."
+    verdict = "The order of changes proves no cause." if changes else "No change is large enough to report."
     return Recording(samples, changes, [verdict, *_describe_limits(members, samples), *notes])
 
 

@@ -1,4 +1,4 @@
-"""What the times of a member's scrapes prove: when it did not answer, when nobody asked, and which times are wrong."""
+"""Classification of the gaps between a member's scrapes: outages, missing scrapes and wrong timestamps."""
 
 from __future__ import annotations
 

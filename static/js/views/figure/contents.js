@@ -1,4 +1,4 @@
-// What belongs in a figure. It starts empty, and gets what its own step has caused and what it names.
+// Selects the contents of a figure: the results of its own step, and the targets that it names.
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
 /** @import { StepFigure } from "../../types/frames.js" */

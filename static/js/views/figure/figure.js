@@ -21,6 +21,7 @@ const omittedParts = (vm) =>
     ? Object.entries({
       commit: omits(vm, /(^|^S\d\.)commit$/),
       remarks: true,
+      // A figure about elections needs none of the lanes below the faults.
       lanes: !omits(vm, /^(leadership|candidates)$/),
       // Messages that wait to be delivered by hand are part of the situation.
       messages: vm.state?.settings.network !== "manual",

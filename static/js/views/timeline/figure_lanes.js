@@ -1,4 +1,4 @@
-// What the timeline adds in a figure. The stage shows only who has won, and the reason is often who started when.
+// The timeline's extra marks in a figure. The stage shows only an election's winner, and not when each candidate started.
 
 import { termClass } from "../../page/term_hues.js";
 

@@ -13,7 +13,7 @@ import pytest
 from app.checking.own_raft import earlier_failures
 from app.common.memory import tune_garbage_collector
 from app.common.monitoring.logging_json import JsonFormatter
-from tests import commands, idle_connections, scheduling, shared_setup
+from tests import commands, idle_connections, scheduling, shared_setup, time_slices
 from tests.servers import Postgres, not_installed
 from tools import browser
 from tools.packages import PROGRAMS
@@ -33,6 +33,8 @@ shared_setup.install()
 idle_connections.keep_open()
 commands.fork_workers()
 commands.use_normal_priority()
+if "PYTEST_XDIST_WORKER" in os.environ:
+    time_slices.lengthen()
 
 
 @pytest.fixture(autouse=True, scope="session")

@@ -149,7 +149,8 @@ class Guide:
         """The index of the last step that has begun on any branch."""
         return max(len(progress.began) for progress in self._progress.values()) - 1
 
-    def _unexpected(self, branch: Branch) -> list[Recorded]:
+    def unexpected(self, branch: Branch) -> list[Recorded]:
+        """Return the learner's interventions on a branch that the lesson did not ask for."""
         began, records = self._progress[branch.id].began, self._session.timeline.recorded(branch)
         return unexpected_records(self.scenario, began, records, lambda position: self._leader_at(branch, position))
 
@@ -170,7 +171,7 @@ class Guide:
             return answer.came_true is None and progress.is_disturbed(question)
         if self.scenario.question(question).rewinds:
             return False
-        later = [record for record in self._unexpected(branch) if record.position > asked.position]
+        later = [record for record in self.unexpected(branch) if record.position > asked.position]
         changed = any(not is_harmless(record.directive) for record in later)
         return changed or progress.is_disturbed(question)
 
@@ -179,7 +180,7 @@ class Guide:
 
         It cannot if interventions outside the lesson have made it another run than the one that they predicted.
         """
-        known, strays = self.scenario.question(question), self._unexpected(seen)
+        known, strays = self.scenario.question(question), self.unexpected(seen)
         before = [each for each in strays if each.position <= position]
         if known.is_per_branch:
             return True
@@ -187,7 +188,7 @@ class Guide:
             # Time alone can lead away from the lesson's run.
             return False
         # A fixed answer is that of the lesson's run, whichever branch decides it.
-        return (known.is_fixed and not before) or before == self._unexpected(branch)
+        return (known.is_fixed and not before) or before == self.unexpected(branch)
 
     def held(self, branch: Branch) -> Question | None:
         """Return the open question that blocks playback, if any."""
@@ -241,7 +242,8 @@ class Guide:
         """Return the test of a repair on a branch, unless it has its verdict."""
         progress = self._progress[branch.id]
         question = None if progress.is_complete else self.scenario.steps[progress.step].question
-        return self._test(branch, question) if question and not progress.is_decided(question.id) else None
+        is_running = question is not None and question.rewinds and not progress.is_decided(question.id)
+        return self._test(branch, question) if question and is_running else None
 
     def _test(self, branch: Branch, question: Question) -> RepairTest | None:
         answer = self._progress[branch.id].answer_to(question.id)
@@ -292,7 +294,7 @@ class Guide:
             points=progress.points,
             possible_points=progress.possible_points,
             began=progress.began,
-            unexpected=[record.directive for record in self._unexpected(branch)[-MAX_UNEXPECTED:]],
+            unexpected=[record.directive for record in self.unexpected(branch)[-MAX_UNEXPECTED:]],
             figures=self._figures(branch),
             **self.visited.frame_fields(branch.id),
         )

@@ -365,24 +365,23 @@ class Room:
         self.metrics.steps.inc()
         findings = self.session.checks(self.branch).findings
         self.clock.follow(step, is_violation=bool(findings) and findings[-1].position == step.position)
-        # A violation does not interrupt playback that has a stopping point from the lesson, an attack or a jump.
-        guide = self.guide
-        is_planned = guide is not None and (guide.scenario.is_round or guide.visited.skipping is not None)
-        is_expected = self.clock.moment is not None or is_planned
-        if stops := self._breaks_something_new(step) and not is_expected:
+        if stops := self._breaks_something_new(step) and not self._has_stopping_point():
             self.clock.hold("violation")
         is_held = self.observe()
         if step.cause.intervention is not None:
             self._tell_intervention()
         return is_held or stops
 
+    def _has_stopping_point(self) -> bool:
+        """Return whether the lesson, an attack or a jump decides where playback stops, so that no violation does."""
+        guide = self.guide
+        is_planned = guide is not None and (guide.scenario.is_round or guide.visited.skipping is not None)
+        return is_planned or self.clock.moment is not None
+
     def _tell_intervention(self) -> None:
         """Send what an intervention can change without changing a goal: whether the lesson expected it."""
-        if self.guide is None:
-            return
-        goals = self.guide.goals(self.branch)
-        if goals.unexpected:
-            self.broadcast.post(goals, "goals", for_newcomers=True)
+        if self.guide is not None and self.guide.unexpected(self.branch):
+            self.broadcast.post(self.guide.goals(self.branch), "goals", for_newcomers=True)
             if (held := self.guide.held(self.branch)) is not None:
                 self.tell_question(held)
 

@@ -94,6 +94,7 @@ def _is_on_the_way(directive: str, step: Step, expected: Sequence[str]) -> bool:
     return False
 
 
+@lru_cache(maxsize=2_048)
 def _canonical(directive: str) -> str:
     """Return the same text for all ways to write one partition."""
     if not directive.startswith("partition "):
@@ -108,8 +109,13 @@ def _canonical(directive: str) -> str:
 def _lines_of(step: Step) -> list[str]:
     if step.solution:
         return []
-    hinted = [read_act(html.unescape(text)) for hint in step.hints for text in _HINTED_ACTION.findall(hint)]
-    return [line for act in (*step.acts, *hinted) for line in act.lines]
+    return [*(line for act in step.acts for line in act.lines), *_hinted_lines(step.hints)]
+
+
+@lru_cache(maxsize=2_048)
+def _hinted_lines(hints: tuple[str, ...]) -> tuple[str, ...]:
+    acts = (read_act(html.unescape(text)) for hint in hints for text in _HINTED_ACTION.findall(hint))
+    return tuple(line for act in acts for line in act.lines)
 
 
 @lru_cache(maxsize=2_048)

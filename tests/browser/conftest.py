@@ -47,6 +47,7 @@ SHARED_LIMITS = {"ORBITAL_MAX_CLASSES": "10000", "ORBITAL_MAX_OPENINGS": "10000"
 tests/app has the tests of these limits.
 """
 HERE = Path(__file__).parent
+NO_PAINTING = HERE / "no_painting.js"
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -273,7 +274,7 @@ class Profile:
         self.context = browser.new_context(accept_downloads=True, **options)
         self.context.set_default_timeout(TIMEOUT_MS)
         if not config.option.save_frames:
-            self.context.add_init_script(path=HERE / "no_painting.js")
+            self.context.add_init_script(path=NO_PAINTING)
         if config.option.late_frames:
             self.context.add_init_script(path=HERE / "late_frames.js")
         self._resident = self.context.new_page()

@@ -7,6 +7,7 @@ import pytest
 
 from app.cli import main
 from app.common.site import read_manifest
+from tests.browser.conftest import NO_PAINTING
 from tools.bench.static_host import static_host
 from tools.environment import ROOT, is_offline
 
@@ -41,6 +42,7 @@ def open_context(browser, watch, **options):
     """Return a new browser profile. The usual ones are reused, which would keep a shared worker alive."""
     context = browser.new_context(**{"viewport": {"width": 1440, "height": 900}, "reduced_motion": "reduce", **options})
     context.set_default_timeout(START_MS)
+    context.add_init_script(path=NO_PAINTING)
     context.on("page", watch.look_at)
     return context
 

@@ -37,8 +37,8 @@ def whole_raft(folder):
     return folder
 
 
-def broken_scripts(command, stages=STAGES):
-    with ProgramProcesses(command, Timeouts()) as processes:
+def broken_scripts(command, stages=STAGES, kind=ProgramProcesses):
+    with kind(command, Timeouts()) as processes:
         return [
             scene.name
             for stage in stages

@@ -6,9 +6,11 @@ import shutil
 import subprocess
 import tomllib
 from functools import cache
+from unittest.mock import patch
 
 import pytest
 
+from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.project_briefs import project_briefs
 from app.checking.own_raft.typed_starters import TYPED_STARTERS, find_project
 from app.cli import main
@@ -137,11 +139,27 @@ def test_a_failure_names_the_line(language, whole_raft, tmp_path, capsys):
     assert '{"' not in out
 
 
+class ReplayingInOneProcess(ProgramProcesses):
+    """Checks determinism against one more process, instead of starting a slow JVM for each server of each script."""
+
+    _replayer = None
+
+    def contradiction(self):
+        self._replayer = self._replayer or self._spawn()
+        with patch.object(self, "_spawn", lambda: self._replayer), patch.object(self._replayer, "end"):
+            return super().contradiction()
+
+    def rest(self):
+        if self._replayer is not None:
+            self._replayer.end()
+        super().rest()
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
 def test_a_whole_raft_passes_every_script(language, whole_raft):
     _, command = whole_raft(language)
-    assert broken_scripts(command) == []
+    assert broken_scripts(command, kind=ReplayingInOneProcess if language == "java" else ProgramProcesses) == []
 
 
 @pytest.mark.slow

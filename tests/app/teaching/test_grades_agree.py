@@ -131,7 +131,9 @@ def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_pa
             in_lab[name][scenario] = served.run(play_alone(room, choose))
             trace = who.client.get(f"/api/rooms/{room.id}/trace?key={seat['key']}&branch={room.branch.id}").text
             (autograder.submission / f"{scenario}.trace.jsonl").write_text(trace, encoding="utf-8")
-            uploader.ask("POST", f"/api/homework/{uploaded['homework']}/files", {"text": trace})
+        # Each upload starts a grading of all files, unless one is running. So upload them in quick succession.
+        for file in sorted(autograder.submission.iterdir()):
+            uploader.ask("POST", f"/api/homework/{uploaded['homework']}/files", {"text": file.read_text("utf-8")})
         hand_in(who, played)
         result = autograder.run()
         assert result["score"] == sum(in_lab[name].values())

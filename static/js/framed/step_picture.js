@@ -6,6 +6,8 @@ import { at } from "../page/base.js";
 import { html, mount } from "../page/html.js";
 import { setData } from "../page/shell.js";
 import { describe } from "../raft/describe.js";
+import { rulebook, setRulesLoader } from "../raft/rulebook.js";
+import { fetchRules } from "../room/session.js";
 import { panelOf, PANELS } from "../state/layout.js";
 import { pictureOf } from "../views/figure/step_picture.js";
 import { list } from "../words/punctuation.js";
@@ -105,7 +107,11 @@ function open({ pictures, recording: lines }) {
 document.documentElement.dataset.motion = "reduce";
 mount(html`<h1 class="vh">${document.body.dataset.title}</h1>`, landmark("bar"));
 const run = document.body.dataset.run ?? frameElement?.getAttribute("data-run");
+setRulesLoader(fetchRules);
+// Without the rulebook, a changed rule is shown by its name.
+const rules = rulebook().catch(() => null);
 const response = run ? await fetch(at(`/api/scenario/${run}`)).catch(() => null) : null;
+await rules;
 const draw = response?.ok ? open(await response.json()) : null;
 if (!draw) {
   const says = t("The figure could not be loaded. Reload the page to try again.");

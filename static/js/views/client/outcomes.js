@@ -107,7 +107,7 @@ function mark(outcome) {
 export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong, named = [], choose }) {
   const ranked = mostImportant(outcomes, wrong, named);
   const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client);
-  const hasServers = new Set(ranked.map(({ operation }) => operation.server)).size > 1;
+  const hasServers = named.length > 0 || new Set(ranked.map(({ operation }) => operation.server)).size > 1;
   const hasKinds = !isPlain ||
     new Set(outcomes.flatMap(({ operation: { op, read } }) => op === "get" ? [read] : [])).size > 1;
   /** @param {Outcome} outcome */

@@ -33,8 +33,14 @@ import { lookOf, namesOf, plotOf } from "./plot.js";
  * @property {number} [playhead] the index of the current sample, if it is not the last
  */
 
-/** The distance below which two markers share a number, in percent of the plot. */
+/** The distance below which two markers share a letter, in percent of the plot. */
 const MARKER_DISTANCE = 5;
+
+/**
+ * Return the letter of a marker. Numbers belong to a figure's notes.
+ * @param {number} index
+ */
+const letterOf = (index) => String.fromCharCode("A".charCodeAt(0) + index);
 
 export class Dashboard {
   node = mount(html`<div class="dash"></div>`);
@@ -97,7 +103,7 @@ export class Dashboard {
     const singled = this.#singled ? `--others: .15; --${lookOf(this.#data.servers, this.#singled)}: 1` : "";
     const figures = charts.map((chart) => this.#chart(chart, index === undefined ? null : samples[index], markers));
     const list = markers.map(({ time_us, says }, i) =>
-      html`<li><i>${i + 1}</i><span class="vh">${clock.format(time_us)}: </span>${says}</li>`
+      html`<li><i>${letterOf(i)}</i><span class="vh">${clock.format(time_us)}: </span>${says}</li>`
     );
     const content = html`
       <div class="dash-bar">
@@ -238,7 +244,7 @@ export class Dashboard {
         @click="${(/** @type {MouseEvent} */ event) => this.#choose(this.#sampleAt(event))}">
         ${guard([plot], () => plot.drawing)}
         ${markers.map(({ time_us }, i) =>
-          html`<i class="dash-marker" data-number="${i + 1}" .style="${at(time_us)}"></i>`
+          html`<i class="dash-marker" data-letter="${letterOf(i)}" .style="${at(time_us)}"></i>`
         )}
         ${placed.map(({ x, y, target }) =>
           html`<i class="dash-ring" data-target="${target}" .style="--x: ${x}%; --y: ${y}%"></i>`

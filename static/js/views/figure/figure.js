@@ -21,6 +21,8 @@ const omittedParts = (vm) =>
     ? Object.entries({
       commit: omits(vm, /(^|^S\d\.)commit$/),
       remarks: true,
+      timers: true,
+      disks: !vm.subjects?.includes("disk"),
       // A figure about elections needs none of the lanes below the faults.
       lanes: !omits(vm, /^(leadership|candidates)$/),
       // Messages that wait to be delivered by hand are part of the situation.

@@ -45,10 +45,14 @@ const drawNote = ({ says }, index) =>
   `);
 
 /**
- * Draw a line. It has no dot or arrowhead, which could cover a label beside its target.
+ * Draw a line. Its end has a dot, because a line between the entries of logs passes many other frames.
  * @param {Point[]} line
  */
-const drawLine = ([from, to]) => svg`<path d="M${from.x},${from.y}L${to.x},${to.y}" />`;
+const drawLine = ([from, to]) =>
+  svg`
+    <path d="M${from.x},${from.y}L${to.x},${to.y}" />
+    <circle cx="${to.x}" cy="${to.y}" r="3.5" />
+  `;
 
 /**
  * @param {Box} box

@@ -59,7 +59,8 @@ export function committedEnd({ verbs, viewpoint }, state, server) {
   // After a broken rule, servers go on committing entries that follow another history than the band's.
   const shared = Object.values(state.servers).map((other) => {
     const index = Math.min(knownCommit(other), lastIndex(server));
-    return entryAt(other, index)?.term === entryAt(server, index)?.term ? index : 0;
+    const [theirs, own] = [entryAt(other, index), entryAt(server, index)];
+    return (theirs && own ? isSameEntry(own, theirs) : theirs === own) ? index : 0;
   });
   return Math.max(end, ...shared);
 }

@@ -117,6 +117,18 @@ export function sizeForNotes(usual, wanted, range, base, measure) {
 }
 
 /**
+ * Return a size that shows the commands instead of only the terms, if a figure's entries are still in view together.
+ * @param {ReturnType<typeof cellSize>} usual
+ * @param {Parameters<typeof cellSize>[0]} wanted
+ * @param {[number, number]} range the first and the last index that the figure names
+ * @param {(range: [number, number]) => LabelWidths} measure
+ */
+export function sizeForCommands(usual, wanted, range, measure) {
+  const wider = cellSize({ ...wanted, labels: measure(range), prefersTerms: false });
+  return (range[1] - range[0] + 1 + SPARE_SHARE) * wider.width <= wanted.room ? wider : usual;
+}
+
+/**
  * Estimate how many entries a scenario's actions append, so that the panel can keep one width from the start.
  * @param {import("../../types/frames.js").Lesson} lesson
  */

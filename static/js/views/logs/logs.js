@@ -8,7 +8,7 @@ import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { html, icon, mount, render } from "../../page/html.js";
 import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
-import { shownViolations } from "../figure/contents.js";
+import { figureStart, isAboutOthers, isStepFigure, shownViolations } from "../figure/contents.js";
 import { currentHarm, currentTrace } from "../harm.js";
 import { createRemoved, lastRemoved } from "./removed.js";
 import { createTrace } from "./trace.js";
@@ -22,7 +22,7 @@ import { carried, hoveredServer, incoming, moveBy, preview, progressShown } from
 import { pickableIn } from "../../raft/picking.js";
 import { notesOf, placeNotes } from "./notes.js";
 import { columnOf, createRow } from "./row.js";
-import { drawPointed, notedRange } from "./pointed.js";
+import { drawPointed, notedRange, rangeWithCommands } from "./pointed.js";
 import { textWidth } from "../stage/measure.js";
 import {
   cellSize,
@@ -30,6 +30,7 @@ import {
   MIN_WIDTHS,
   neededWidth,
   plannedEntries,
+  sizeForCommands,
   sizeForNotes,
   TALL_ROW_PX,
   TEXT_PX,
@@ -388,14 +389,12 @@ class LogMatrix {
           ? Object.keys(state.servers).length > FEW_SERVERS
           : Object.values(vm.origin?.servers ?? {}).some(({ log }) => log.entries.length > 0)),
     };
-    const usual = cellSize(wanted);
-    const { width, look } = sizeForNotes(
-      usual,
-      wanted,
-      notedRange(vm),
-      this.#columns.base,
-      (range) => labelWidths(state, range, { least: MIN_WIDTHS, isFull: false, measure }),
-    );
+    const measureRange = (/** @type {[number, number]} */ range) =>
+      labelWidths(state, range, { least: MIN_WIDTHS, isFull: false, measure });
+    const whole = cellSize(wanted);
+    const commands = whole.look === "term" ? rangeWithCommands(vm) : null;
+    const usual = commands ? sizeForCommands(whole, wanted, commands, measureRange) : whole;
+    const { width, look } = sizeForNotes(usual, wanted, notedRange(vm), this.#columns.base, measureRange);
     setAttribute(this.root, "data-cell", look);
     this.root.classList.toggle("tall", space.rowHeight >= TALL_ROW_PX * space.scale);
     setProperty(this.root, "--cell-w", `${width}px`);
@@ -458,6 +457,9 @@ class LogMatrix {
     const isAhead = (/** @type {string} */ id) =>
       pointed.length > 0 && (comparesEnds || !pointed.includes(id)) && Boolean(vm.lesson) &&
       state.violations.length === 0;
+    // A figure leaves out the harm of earlier steps, which would end the band where the histories have parted.
+    const isHarmOver = isStepFigure(vm) && state.violations.length > 0 && shownViolations(vm).length === 0 &&
+      !hasTrace;
     const shared = {
       marksOf: progressShown(vm, state),
       repeats: Object.keys(committedIn(state)?.repeats ?? {}).length,
@@ -468,7 +470,10 @@ class LogMatrix {
       ...this.#rowProps(vm, state, { id, order, animates, active }),
       ...shared,
       broken: broken?.get(id),
-      band: committed && rowBand(state, state.servers[id], committed),
+      band: committed &&
+        (isHarmOver
+          ? { end: committedEnd(vm, state, state.servers[id]), differsFrom: null }
+          : rowBand(state, state.servers[id], committed)),
       filledTo: committedEnd(vm, state, state.servers[id]),
       marksConflicts: !this.#columns.asked && !isAhead(id),
     }));
@@ -533,6 +538,7 @@ class LogMatrix {
       ghosts: incoming(vm, state, id),
       carried: carried(vm, state, id),
       calm: vm.calm,
+      commitBefore: vm.figure && isAboutOthers(vm.figure, id) ? undefined : figureStart(vm)?.servers[id]?.commit_index,
       isRemoteView: Boolean(vm.viewpoint) && vm.viewpoint !== id,
     };
   }

@@ -2,7 +2,9 @@
 // does not look like an entry.
 
 import { el, setProperty } from "../../page/elements.js";
+import { targetsOf } from "../figure/contents.js";
 import { pointedEntries } from "../pointing.js";
+import { heldEntry } from "./model.js";
 import { lastRemoved } from "./removed.js";
 
 /**
@@ -16,6 +18,18 @@ export function notedRange(vm) {
   const indices = Object.keys(state?.servers ?? {}).flatMap((id) => pointedEntries(targets, id, null)).flat();
   if (targets.some((target) => target.endsWith("removed")) && lastRemoved(vm) > 0) indices.push(lastRemoved(vm));
   return indices.length > 0 ? [Math.min(...indices), Math.max(...indices)] : null;
+}
+
+/**
+ * Return the first and the last index that a figure names, or null unless a log has a write or a configuration there.
+ * @param {import("../../types/view.js").ViewModel} vm
+ * @returns {[number, number]|null}
+ */
+export function rangeWithCommands({ figure, state }) {
+  if (!figure || !state) return null;
+  const indices = Object.keys(state.servers).flatMap((id) => pointedEntries(targetsOf(figure), id, null)).flat();
+  const hasCommands = Object.values(state.servers).some((one) => indices.some((index) => heldEntry(one, index)?.data));
+  return hasCommands ? [Math.min(...indices), Math.max(...indices)] : null;
 }
 
 /**

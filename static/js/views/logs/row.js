@@ -53,6 +53,7 @@ const SNAPSHOT_FRAME_PX = 8;
  * @property {number|null} [doubleCommit] the first index at which two different entries were committed
  * @property {string|null} marksOf the leader whose matchIndex and nextIndex are shown
  * @property {boolean} isRemoteView whether the row shows only what another server knows of this one
+ * @property {number} [commitBefore] the server's commitIndex when the step of a figure began
  * @property {boolean} isPaused
  * @property {number} repeats the number of repeated requests so far
  * @property {import("./broken.js").Broken} [broken] the committed entries that are being overwritten or have been
@@ -189,18 +190,26 @@ function updateHeader(parts, props, shown) {
   const before = shown?.server;
   if (
     before && before.term === server.term && before.role === server.role && before.up === server.up &&
-    before.unknown === server.unknown && before.commit_index === server.commit_index
+    before.unknown === server.unknown && before.commit_index === server.commit_index &&
+    shown?.commitBefore === props.commitBefore
   ) return;
   const name = `${props.id} ${props.label}`.trim();
   const chip = termChip(server.term, termLabel(server));
-  render(html`${roleGlyph(server)}<b>${name}</b>${chip}<small>${commitLabel(server)}</small>`, parts.header);
+  render(
+    html`${roleGlyph(server)}<b>${name}</b>${chip}<small>${commitLabel(server, props.commitBefore)}</small>`,
+    parts.header,
+  );
   parts.node.classList.toggle("down", !server.up);
 }
 
-/** @param {Server} server */
-function commitLabel(server) {
+/**
+ * @param {Server} server
+ * @param {number} before
+ */
+function commitLabel(server, before = server.commit_index) {
   if (!server.up) return t("down");
-  return isUnknown(server, "commit") ? "" : t("commit {index}", { index: server.commit_index });
+  const index = before === server.commit_index ? before : `${before}→${server.commit_index}`;
+  return isUnknown(server, "commit") ? "" : t("commit {index}", { index });
 }
 
 /**

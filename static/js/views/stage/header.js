@@ -9,6 +9,8 @@ import { classes, html, icon, mount, render } from "../../page/html.js";
 import { anythingToHeal } from "../../raft/links.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { t } from "../../words/translate.js";
+import { isStepFigure } from "../figure/contents.js";
+import { describeChangedSettings } from "../figure/earlier.js";
 import { isBeginner } from "./tags.js";
 
 /** @param {string} name */
@@ -21,12 +23,15 @@ const ruleChanged = (name) => t("Rule changed: {name}", { name: name.replaceAll(
  * @param {Send} send
  */
 function ruleChip(name, vm, send) {
-  if (vm.recorded) return html`<li class="chip fault">${icon("scissors")}${ruleChanged(name)}</li>`;
+  const variant = knownVariant(name);
+  // A variant that violates nothing, such as the paper's slow repair of logs, is no broken rule.
+  const isHarmless = variant?.violates.length === 0;
+  const look = classes("chip", !isHarmless && "fault");
+  const content = html`${isHarmless ? null : icon("scissors")}<span>${variant?.title ?? ruleChanged(name)}</span>`;
+  if (vm.recorded) return html`<li class="${look}">${content}</li>`;
   return html`
     <li>
-      <button class="chip fault" type="button" @click="${() => send({ type: "side", side: "rules" })}">
-        ${icon("scissors")}<span>${knownVariant(name)?.title ?? ruleChanged(name)}</span>
-      </button>
+      <button class="${look}" type="button" @click="${() => send({ type: "side", side: "rules" })}">${content}</button>
     </li>
   `;
 }
@@ -100,8 +105,9 @@ export function createHeader(send, key, redraw) {
       }
       // Logs imported from other implementations contain no settings.
       const options = vm.recorded?.imported ? [] : optionsOf(settings, vm.full ?? false, vm.lesson !== null);
+      const facts = isStepFigure(vm) ? describeChangedSettings(vm).map((text) => [text]) : options;
       const content = html`
-        <ul class="facts" ?hidden="${isBeginner(vm)}">${options.map(([text, means]) =>
+        <ul class="facts" ?hidden="${isBeginner(vm) && !isStepFigure(vm)}">${facts.map(([text, means]) =>
           html`<li title="${means}">${text}</li>`
         )}</ul>
         <ul class="rulechips" ?hidden="${isBeginner(vm)}">${settings.variant.map((name) =>

@@ -26,6 +26,7 @@ import { t, tc } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
 import { list } from "../../words/punctuation.js";
 import { figureStart, isAboutOthers, isStepFigure, omits } from "../figure/contents.js";
+import { describePast } from "../figure/earlier.js";
 import { doubleVote, wrongServers } from "../harm.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
 import { clockFigure, isPromising } from "./figures/clock.js";
@@ -467,5 +468,8 @@ export function tagOf(id, vm, state) {
     ? subjectLines(id, vm, state, subjects, value)
     : memberLines(id, vm, state, value);
   const isPlain = role[0] === ROLE_LABELS.follower;
-  return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: [...culprit, ...lines] };
+  const past = isBare
+    ? []
+    : describePast(id, vm, state).flatMap(([text, ...shorter]) => line("note", text, ...shorter));
+  return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: [...culprit, ...lines, ...past] };
 }

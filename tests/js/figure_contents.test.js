@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { isAboutOthers, omits, shownViolations } from "../../static/js/views/figure/contents.js";
-import { describeChangedSettings, describePast } from "../../static/js/views/figure/earlier.js";
+import { describeChangedSettings, describePast, describeReceived } from "../../static/js/views/figure/earlier.js";
 import { sizeForCommands } from "../../static/js/views/logs/cell_size.js";
 import { electionLabels, latestGap } from "../../static/js/views/timeline/figure_lanes.js";
 
@@ -66,6 +66,18 @@ Deno.test("a figure says how a server was different earlier in its step, and not
   assert.deepEqual(past("S1", { kind: "BecameLeader", server: "S1", term: 3 }), ["was leader in term 3"]);
   assert.deepEqual(past("S3", { kind: "BecameLeader", server: "S3", term: 2 }), []);
   assert.deepEqual(describePast("S2", { ...after(heal, earlier), figure: null }, state), []);
+});
+
+Deno.test("a follower whose label or bar is named says which messages have decided", () => {
+  /** @type {any} */
+  const state = { servers: { S2: { up: true, role: "follower", leader_id: "S1", commit_index: 3 } } };
+  const rejections = [10, 7, 7].map((index) => ({ kind: "EntriesRejected", server: "S2", prev_log_index: index }));
+  const run = after({ kind: "TermChanged" }, ...rejections, { kind: "CommitAdvanced", server: "S2", new: 3 });
+  const named = (/** @type {string} */ target) =>
+    describeReceived("S2", { ...run, figure: { start: 1, focus: [target], notes: [] } }, state).map(([text]) => text);
+  assert.deepEqual(named("S2.label"), ["rejected prevLogIndex 10, 7"]);
+  assert.deepEqual(named("S2.commit"), ["S1 sent leaderCommit 3"]);
+  assert.deepEqual(named("S2"), []);
 });
 
 Deno.test("a figure lists the latest value of each setting that its step has changed", () => {

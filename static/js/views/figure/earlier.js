@@ -7,7 +7,7 @@
 import { describeSetting } from "../../raft/setting_sentences.js";
 import { t } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
-import { figureStart } from "./contents.js";
+import { figureStart, targetsOf } from "./contents.js";
 
 /** The settings that decide how the lab is operated, or that have a chip of their own. */
 const NOT_LISTED = ["variant", "network", "timers"];
@@ -49,6 +49,32 @@ export function describePast(id, vm, state) {
   else if (has("ServerResumed") && !server.paused) texts.push([t("was paused")]);
   else if (healed.size > Object.keys(state.servers).length / 2) texts.push([t("was cut off")]);
   return texts;
+}
+
+/**
+ * Describe the messages that have decided for a server in a figure's step, if the figure names its label or its bar.
+ * @param {string} id
+ * @param {Pick<ViewModel, "figure"|"steps"|"position">} vm
+ * @param {State} state
+ * @returns {string[][]}
+ */
+export function describeReceived(id, vm, state) {
+  const targets = vm.figure ? targetsOf(vm.figure) : [];
+  const [namesLabel, namesBar] = [targets.includes(`${id}.label`), targets.includes(`${id}.commit`)];
+  const { up, role, leader_id: leader, commit_index: index } = state.servers[id];
+  if (!up || role !== "follower" || !(namesLabel || namesBar)) return [];
+  const own = eventsOfStep(vm).filter((event) => "server" in event && event.server === id);
+  if (namesBar) {
+    if (!leader || !own.some((event) => event.kind === "CommitAdvanced" && event.new === index)) return [];
+    return [[t("{leader} sent leaderCommit {index}", { leader, index }), `leaderCommit ${index}`]];
+  }
+  const read = own.flatMap((event) => event.kind === "ReadServed" && event.how === "follower" ? event : []).at(-1);
+  if (read) return [[t("got read index {index} from the leader", read), t("read index {index}", read)]];
+  const ignored = own.flatMap((event) => event.kind === "CandidateIgnored" ? event : []).at(-1);
+  if (ignored) return [[t("ignored {candidate} in term {term}", ignored), t("ignored {candidate}", ignored)]];
+  const rejected = new Set(own.flatMap((event) => event.kind === "EntriesRejected" ? event.prev_log_index : []));
+  const indices = [...rejected].join(", ");
+  return indices ? [[t("rejected prevLogIndex {indices}", { indices }), t("rejected {indices}", { indices })]] : [];
 }
 
 /**

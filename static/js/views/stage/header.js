@@ -63,6 +63,15 @@ function optionsOf({ pre_vote, check_quorum, network, timers }, isFull, isGuided
 }
 
 /**
+ * Return what a figure says in place of the options, so that it can be read without its lesson.
+ * @param {ViewModel} vm
+ */
+const figureFacts = (vm) => [
+  ...vm.viewpoint ? [t("Only what {id} knows", { id: vm.viewpoint })] : [],
+  ...describeChangedSettings(vm),
+];
+
+/**
  * The buttons keep their places while idle, so that the first cut does not move the servers.
  * @param {ViewModel} vm
  * @param {State} state
@@ -105,7 +114,7 @@ export function createHeader(send, key, redraw) {
       }
       // Logs imported from other implementations contain no settings.
       const options = vm.recorded?.imported ? [] : optionsOf(settings, vm.full ?? false, vm.lesson !== null);
-      const facts = isStepFigure(vm) ? describeChangedSettings(vm).map((text) => [text]) : options;
+      const facts = isStepFigure(vm) ? figureFacts(vm).map((text) => [text]) : options;
       const content = html`
         <ul class="facts" ?hidden="${isBeginner(vm) && !isStepFigure(vm)}">${facts.map(([text, means]) =>
           html`<li title="${means}">${text}</li>`

@@ -26,7 +26,7 @@ import { t, tc } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
 import { list } from "../../words/punctuation.js";
 import { figureStart, isAboutOthers, isStepFigure, omits } from "../figure/contents.js";
-import { describePast } from "../figure/earlier.js";
+import { describePast, describeReceived } from "../figure/earlier.js";
 import { doubleVote, wrongServers } from "../harm.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
 import { clockFigure, isPromising } from "./figures/clock.js";
@@ -468,8 +468,7 @@ export function tagOf(id, vm, state) {
     ? subjectLines(id, vm, state, subjects, value)
     : memberLines(id, vm, state, value);
   const isPlain = role[0] === ROLE_LABELS.follower;
-  const past = isBare
-    ? []
-    : describePast(id, vm, state).flatMap(([text, ...shorter]) => line("note", text, ...shorter));
+  const earlier = isBare ? [] : [...describeReceived(id, vm, state), ...describePast(id, vm, state)];
+  const past = earlier.flatMap(([text, ...shorter]) => line("note", text, ...shorter));
   return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: [...culprit, ...lines, ...past] };
 }

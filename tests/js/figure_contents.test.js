@@ -75,7 +75,7 @@ Deno.test("a follower whose label or bar is named says which messages have decid
   const run = after({ kind: "TermChanged" }, ...rejections, { kind: "CommitAdvanced", server: "S2", new: 3 });
   const named = (/** @type {string} */ target) =>
     describeReceived("S2", { ...run, figure: { start: 1, focus: [target], notes: [] } }, state).map(([text]) => text);
-  assert.deepEqual(named("S2.label"), ["rejected prevLogIndex 10, 7"]);
+  assert.deepEqual(named("S2.label"), ["rejected: no match at index 10, 7"]);
   assert.deepEqual(named("S2.commit"), ["S1 sent leaderCommit 3"]);
   assert.deepEqual(named("S2"), []);
 });

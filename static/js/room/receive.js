@@ -9,6 +9,7 @@ import { adoptPace } from "./actions/playback.js";
 import { sync } from "./actions/requests.js";
 import { precedes, withAct } from "./acted.js";
 import { ask, REFUSAL, VIOLATION, WAIT } from "./lab.js";
+import { onPhone } from "../page/shell.js";
 import { setPhrases, translate } from "../raft/phrases.js";
 import { citation } from "../raft/citations.js";
 import { harmsIn } from "../raft/harm.js";
@@ -178,6 +179,8 @@ function notifyViolation(lab) {
   // The headline names a new harm, and the property with it.
   const [before, now] = [1, 0].map((back) => store.stateAt(playhead.branch, playhead.edge.position - back));
   if (!found || (before && now && harmsIn(now).length > harmsIn(before).length)) return;
+  // On a phone, the notice would cover the cluster. The headline names the violation too.
+  if (onPhone()) return;
   const says = t("Broken: {property}. {says}", { property: propertyName(found.property), says: found.says });
   lab.notify({ says, action: { says: t("Show"), does }, about: VIOLATION, stays: true, silent: true });
 }

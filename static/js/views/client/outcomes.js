@@ -42,10 +42,10 @@ export function describeAnswer({ kind, note, operation, wrong, lackingLeader }, 
   if (kind === "pend" || kind === "redirected") {
     return operation.server ? describeWait(operation, state) : tc("client", "waits");
   }
-  if (kind === "disputed") {
-    const [id, other] = wrong?.servers ?? [];
-    return id && !other ? t("OK, but lost on {id}", { id }) : t("OK, but disputed");
-  }
+  const [id, other] = wrong?.servers ?? [];
+  // Beside logs that still have the write, "lost" alone would look wrong.
+  const isHeld = kind === "disputed" || (kind === "gone" && Boolean(wrong?.holders.length));
+  if (isHeld && id && !other) return t("OK, but lost on {id}", { id });
   const value = abridged(String(operation.result ?? t("none")));
   return {
     ok: t("OK"),
@@ -53,6 +53,7 @@ export function describeAnswer({ kind, note, operation, wrong, lackingLeader }, 
     refusal: t("refused"),
     denied: t("refused, but done"),
     gone: t("OK, but lost"),
+    disputed: t("OK, but disputed"),
     twice: t("ran twice"),
     read: value,
     stale: t("{value}, stale", { value }),

@@ -74,7 +74,9 @@ export function describeReceived(id, vm, state) {
   if (ignored) return [[t("ignored {candidate} in term {term}", ignored), t("ignored {candidate}", ignored)]];
   const rejected = new Set(own.flatMap((event) => event.kind === "EntriesRejected" ? event.prev_log_index : []));
   const indices = [...rejected].join(", ");
-  return indices ? [[t("rejected prevLogIndex {indices}", { indices }), t("rejected {indices}", { indices })]] : [];
+  return indices
+    ? [[t("rejected: no match at index {indices}", { indices }), t("no match at {indices}", { indices })]]
+    : [];
 }
 
 /**

@@ -32,7 +32,9 @@ function alternatives(target) {
   const [node, row] = [`.node[data-server="${server}"]`, `.mx-g[data-server="${server}"] > b`];
   if (/^c\d+$/.test(target)) return [`.outcomes > [data-client="${target}"]`];
   if (target.includes(">")) return [`.msg[data-from="${server}"][data-to="${other}"] .shape`, `${node} > .body`, row];
-  if (other) return [selectorsOf(target, null).map((link) => `${link} .ln`).join(), row];
+  // The box around a slanted link is mostly empty, so a line leads to the mark of its cut if it has one.
+  const marks = (/** @type {string} */ link) => `${link} .xmark, ${link}:not(:has(.xmark)) .ln`;
+  if (other) return [selectorsOf(target, null).map(marks).join(), row];
   if (part[0] === "meter") return [`${node} .meter`, `${node} > .body`, row];
   if (part[0] === "label") return [`${node} > .tag`, row];
   if (part[0] === "commit" && server) return [`.mx-row[data-server="${server}"] > .front`, `${node} > .body`];

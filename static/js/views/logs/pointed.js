@@ -4,7 +4,7 @@
 import { el, setProperty } from "../../page/elements.js";
 import { targetsOf } from "../figure/contents.js";
 import { pointedEntries } from "../pointing.js";
-import { heldEntry } from "./model.js";
+import { heldEntry, shortText } from "./model.js";
 import { lastRemoved } from "./removed.js";
 
 /**
@@ -28,7 +28,11 @@ export function notedRange(vm) {
 export function rangeWithCommands({ figure, state }) {
   if (!figure || !state) return null;
   const indices = Object.keys(state.servers).flatMap((id) => pointedEntries(targetsOf(figure), id, null)).flat();
-  const hasCommands = Object.values(state.servers).some((one) => indices.some((index) => heldEntry(one, index)?.data));
+  const entries = Object.values(state.servers).flatMap((one) =>
+    indices.flatMap((index) => heldEntry(one, index) ?? [])
+  );
+  // The entries of a log that a script has given have only terms.
+  const hasCommands = entries.some((entry) => entry.kind !== "noop" && shortText(entry) !== "");
   return hasCommands ? [Math.min(...indices), Math.max(...indices)] : null;
 }
 

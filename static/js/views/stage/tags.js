@@ -361,7 +361,7 @@ function subjectLines(id, vm, state, subjects, value) {
     : [];
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
   const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
-  const hasTable = omits(vm, new RegExp(`^${id}\\.label$`)) &&
+  const hasTable = isStepFigure(vm) && !vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.label`)) &&
     (vm.evidence?.includes("logs") || (vm.layout?.folded.includes("logs") === false && !onPhone()));
   const hasLog = !isUnknown(server, "log") && !has("disk") && !hasTable;
   const keepsPromise = has("clocks") && !isAsking(vm) && isPromising(server, state.settings, vm.time_us);

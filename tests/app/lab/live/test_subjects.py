@@ -62,6 +62,15 @@ def test_only_the_server_that_skipped_an_entry_is_marked():
     assert "was stored" not in pictures(script, awaitsAnswer=True)[-1]["first"]
 
 
+def test_a_write_that_only_one_of_two_leaders_lacks_is_lost_on_that_one():
+    attack = (
+        "cut S2-S3; timeout S3; timeout S2; settle; client c1 put x 2 to=S3; settle; client c1 put x 3 to=S2; settle"
+    )
+    script = f"cluster S1 S2 S3 S4 timers=manual noop=off variant=votes_twice,elects_with_half{WRITTEN}{attack}"
+    end = pictures(script, subjects=["client"], lessonStep="a")[-1]
+    assert "Write x = 2: OK, but lost on S2" in end["answers"]
+
+
 def test_a_stale_local_read_is_the_headline_until_the_next_move():
     script = f"{THREE}{WRITTEN}isolate S3; client c1 put x 2; run 1s; client c2 get x read=local to=S3; crash S2"
     steps = pictures(script)

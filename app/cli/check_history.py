@@ -52,13 +52,14 @@ def execute(args: argparse.Namespace) -> int:
     except BadLineError as error:
         print_error(f"{args.file}:{'' if str(error)[0].isdigit() else ' '}{error}")
         return BAD_INPUT
-    status = _check(history, args.seconds, shows_order=args.order)
+    status = report_history(history, args.seconds, shows_order=args.order)
     for note in history.notes:
         tell(note)
     return status
 
 
-def _check(history: History, seconds: float, *, shows_order: bool) -> int:
+def report_history(history: History, seconds: float, *, shows_order: bool = False) -> int:
+    """Check a history for at most some seconds, print the verdict, and return the exit code."""
     from app.checking.histories.report import format_counterexample
     from raft_core.check import PENDING
     from raft_core.check.counterexample import shrink

@@ -5,6 +5,7 @@ import re
 import shutil
 import subprocess
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
@@ -35,6 +36,22 @@ def whole_raft(folder):
     shutil.copy(PROGRAMS / "raft.rs", new("rust", folder) / "src")
     edit(folder / "src/types.rs", "pub log: Vec<Entry>,", "pub log: Vec<Entry>, pub snapshot: Option<crate::Snapshot>,")
     return folder
+
+
+class ReplayingInOneProcess(ProgramProcesses):
+    """Checks determinism against one more process, instead of a new one for each server of each script."""
+
+    _replayer = None
+
+    def contradiction(self):
+        self._replayer = self._replayer or self._spawn()
+        with patch.object(self, "_spawn", lambda: self._replayer), patch.object(self._replayer, "end"):
+            return super().contradiction()
+
+    def rest(self):
+        if self._replayer is not None:
+            self._replayer.end()
+        super().rest()
 
 
 def broken_scripts(command, stages=STAGES, kind=ProgramProcesses):

@@ -6,7 +6,6 @@ import shutil
 import subprocess
 import tomllib
 from functools import cache
-from unittest.mock import patch
 
 import pytest
 
@@ -14,7 +13,7 @@ from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.project_briefs import project_briefs
 from app.checking.own_raft.typed_starters import TYPED_STARTERS, find_project
 from app.cli import main
-from tests.own_raft.test_rust_starter import PROGRAMS, START, broken_scripts, edit, talk_to
+from tests.own_raft.test_rust_starter import PROGRAMS, START, ReplayingInOneProcess, broken_scripts, edit, talk_to
 from tests.own_raft.test_starters import build, elects, new
 from tools.environment import ROOT
 
@@ -137,22 +136,6 @@ def test_a_failure_names_the_line(language, whole_raft, tmp_path, capsys):
     assert line_at(language, tmp_path, number) == code
     assert f"{starter.public_name('vote_granted')}: true" in out
     assert '{"' not in out
-
-
-class ReplayingInOneProcess(ProgramProcesses):
-    """Checks determinism against one more process, instead of starting a slow JVM for each server of each script."""
-
-    _replayer = None
-
-    def contradiction(self):
-        self._replayer = self._replayer or self._spawn()
-        with patch.object(self, "_spawn", lambda: self._replayer), patch.object(self._replayer, "end"):
-            return super().contradiction()
-
-    def rest(self):
-        if self._replayer is not None:
-            self._replayer.end()
-        super().rest()
 
 
 @pytest.mark.slow

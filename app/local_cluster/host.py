@@ -1,0 +1,182 @@
+"""The host of one program: it passes on timers, messages and requests, and carries out the answers.
+
+As in the simulator, an answer takes effect only when everything that the program has written so far is on disk. The
+inputs that arrive together share one sync. Asking the program and syncing block the event loop, because a server
+handles one input at a time anyway.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import secrets
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any, Final, TextIO
+from urllib.parse import quote, unquote
+
+from app.checking.own_raft.process import Responder, shown
+from app.local_cluster.disk import Disk
+from raft_core.ids import NOBODY, SERVER_NAMES
+from raft_core.machine import Command, Machine, Result
+from raft_core.programs.answer import Answer, AnswerFormatError, Entry, read_answer
+from raft_core.programs.moment import ProgramError
+
+ELECTION_TIMEOUT_US: Final = (500_000, 1_000_000)
+"""Longer than in the tests, because the servers share their processors and their disk."""
+HEARTBEAT_US: Final = 100_000
+SNAPSHOT_EVERY: Final = 200
+"""The starters save their whole log with each entry, so it has to stay short."""
+MAX_BATCH: Final = 32
+
+Input = dict[str, Any]
+
+
+@dataclass(slots=True, frozen=True)
+class NotLeader:
+    """The refusal of a request, with the leader if the server knows one."""
+
+    leader: str | None
+
+
+@dataclass(slots=True)
+class Status:
+    """The state that the program has reported, or None for what it does not report."""
+
+    role: str | None = None
+    term: int | None = None
+    commit: int | None = None
+
+
+class Host:
+    """A running program with its timers and its state machine. `log` receives what the program prints to stderr."""
+
+    def __init__(self, program: Responder, disk: Disk, send: Callable[[str, object], None], log: TextIO) -> None:
+        self.status = Status()
+        self._program = program
+        self._disk = disk
+        self._send = send
+        self._log = log
+        self._inputs: asyncio.Queue[Input] = asyncio.Queue()
+        self._timers: dict[str, asyncio.TimerHandle] = {}
+        self._waiting: dict[str, asyncio.Future[Result | NotLeader]] = {}
+        self._machine = Machine()
+        self._applied = self._snapshot_index = 0
+        self._takes_snapshots = False
+
+    def start(self, name: str, servers: Sequence[str]) -> None:
+        """Start the program with what is on its disk. Raises ProgramError or ClusterError."""
+        timing = {"election_timeout": ELECTION_TIMEOUT_US, "heartbeat": HEARTBEAT_US, "random": secrets.randbits(31)}
+        self._handle([{"start": {"protocol": 1, "you": name, "servers": servers, **timing, "disk": self._disk.read()}}])
+
+    async def run(self) -> None:
+        """Handle inputs until cancelled. Raises ProgramError or ClusterError."""
+        while True:
+            inputs = [await self._inputs.get()]
+            inputs += [self._inputs.get_nowait() for _ in range(min(self._inputs.qsize(), MAX_BATCH - 1))]
+            self._handle(inputs)
+            if self._takes_snapshots and self._applied >= self._snapshot_index + SNAPSHOT_EVERY:
+                self._snapshot_index = self._applied
+                self._handle([{"snapshot": {"index": self._applied, "data": json.dumps(self._machine.values)}}])
+            # A queue that is never empty would keep the sockets waiting.
+            await asyncio.sleep(0)
+
+    def deliver(self, sender: str, message: object) -> None:
+        """Queue a message from another server."""
+        self._inputs.put_nowait({"receive": {"from": sender, "message": message}})
+
+    async def execute(self, op: str, key: str, value: str = "") -> Result | NotLeader:
+        """Submit a command, and wait until this server has applied or refused it. That may never happen."""
+        # Each request is a client of its own, so the state machine needs no sessions.
+        text = f"c{secrets.randbits(48)}/1 {op} {quote(key)} {quote(value)}".rstrip()
+        self._waiting[text] = asyncio.get_running_loop().create_future()
+        self._inputs.put_nowait({"request": text})
+        try:
+            return await self._waiting[text]
+        finally:
+            del self._waiting[text]
+
+    def _handle(self, inputs: Sequence[Input]) -> None:
+        # A timer that has been set again since it ran out no longer counts.
+        answers = [(each, self._ask(each)) for each in inputs if "timer" not in each or self._take_timer(each)]
+        if changes := {key: value for _, answer in answers for key, value in (answer.write or {}).items()}:
+            self._disk.write(changes)
+        for told, answer in answers:
+            self._carry_out(told, answer)
+
+    def _take_timer(self, told: Input) -> bool:
+        is_current = self._timers.get(told["timer"]) is told.pop("handle")
+        if is_current:
+            del self._timers[told["timer"]]
+        return is_current
+
+    def _ask(self, told: Input) -> Answer:
+        line = json.dumps({"now": time.monotonic_ns() // 1000, **told}, separators=(",", ":")).encode()
+        try:
+            text, remarks = self._program.ask(line + b"\n")
+            self._log.write(remarks)
+            answer = read_answer(text.decode(errors="replace"))
+            if answer.error is not None:
+                raise ProgramError(f"it found something wrong with itself: {answer.error}")
+        except (ProgramError, AnswerFormatError) as error:
+            raise ProgramError(f"{str(error).rstrip()}\nThe input was {shown(line)}") from None
+        for name, span in answer.timers.items():
+            self._set_timer(name, span)
+        return answer
+
+    def _set_timer(self, name: str, span: tuple[int, int] | None) -> None:
+        if earlier := self._timers.pop(name, None):
+            earlier.cancel()
+        if span is not None:
+            told: Input = {"timer": name}
+            delay_s = (span[0] + secrets.randbelow(span[1] - span[0] + 1)) / 1e6
+            timer = asyncio.get_running_loop().call_later(delay_s, self._inputs.put_nowait, told)
+            self._timers[name] = told["handle"] = timer
+
+    def _carry_out(self, told: Input, answer: Answer) -> None:
+        if "start" in told:
+            self._takes_snapshots = "snapshot" in answer.wants
+        if answer.restore is not None:
+            self._restore(*answer.restore)
+        for entry in answer.apply:
+            self._apply(entry)
+        for target, message in answer.send:
+            self._send(SERVER_NAMES[target], message)
+        if "request" in told and answer.leader is not None:
+            self._reply(told["request"], NotLeader(None if answer.leader == NOBODY else SERVER_NAMES[answer.leader]))
+        self._update_status(answer)
+
+    def _restore(self, index: int, data: str) -> None:
+        try:
+            self._machine = Machine.holding(dict(json.loads(data)), {})
+        except (ValueError, TypeError):
+            raise ProgramError("it restores the data of a snapshot that nobody took") from None
+        self._applied = self._snapshot_index = index
+
+    def _apply(self, entry: Entry) -> None:
+        if entry.index != self._applied + 1:
+            raise ProgramError(f"it applies index {entry.index} right after index {self._applied}")
+        self._applied = entry.index
+        if entry.command is not None:
+            self._reply(entry.command, self._machine.execute(_parse_command(entry.command)))
+
+    def _reply(self, request: str, result: Result | NotLeader) -> None:
+        if (waiting := self._waiting.get(request)) and not waiting.done():
+            waiting.set_result(result)
+
+    def _update_status(self, answer: Answer) -> None:
+        status = self.status
+        if answer.term is not None and answer.term != status.term:
+            status.term, status.role = answer.term, status.role and "follower"
+        status.role = answer.role or status.role
+        # Whatever is applied is committed, also for a program that does not report its commitIndex.
+        status.commit = max(answer.commit or 0, status.commit or 0, self._applied)
+
+
+def _parse_command(text: str) -> Command:
+    try:
+        _, op, key, *value = text.split(" ")
+    except ValueError:
+        raise ProgramError(f"it applies a command that no client sent: {shown(text.encode())}") from None
+    return Command(op, unquote(key), unquote("".join(value)))

@@ -206,6 +206,7 @@ def _run(plan: Plan, named: tuple[str, ...], out: Path | None, executor: Executo
             show(console.stage(report, runner.profile))
     if any(report.says == STOPPED for report in reports):
         show(["The run stops here, because the program could not answer. --keep-going runs the other checks anyway."])
+    show(console.total(reports, is_partial=bool(plan.check) or not plan.crashes))
     return reports
 
 

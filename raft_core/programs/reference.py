@@ -34,6 +34,7 @@ from raft_core.programs.player import Player
 from raft_core.programs.program_messages import logged_message_of
 from raft_core.programs.removed_configurations import RemovedConfigurations
 from raft_core.programs.requirements import APPLIED, SENT, compare_requirements
+from raft_core.protocol.commit import advance_commit
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
 from raft_core.reaction import Reaction
@@ -328,6 +329,12 @@ def _run_reference(
         on_election_by_hand(reaction, None)
         if after.role.kind == CANDIDATE and exchange.timer == "election":
             timer = [_compare_timer(moment, is_due=True, otherwise="stopped")]
+    elif _is_commit_on_a_tick(player, before, exchange, match):
+        before.role = _as_leader(before, match)
+        advance_commit(reaction)
+        # A program may commit the rest on a later tick.
+        allowed = min(before.commit_index, after.commit_index)
+        return [Compared("commitIndex", str(after.commit_index), str(allowed))], _once(listener.verdicts)
     else:
         return [], []
     mine = _state(after, cause, _sent(world.events))
@@ -465,6 +472,16 @@ def _is_election_timeout(before: Node, after: Node, moment: Moment, cause: objec
     # Another timer is the election timer if it starts an election, and no queued message has raised the term too.
     stands = timer is not None and after.role.kind != FOLLOWER and after.current_term == before.current_term + 1
     return before.id in voters and len(voters) > 1 and (timer == "election" or stands)
+
+
+def _is_commit_on_a_tick(player: Player, before: Node, exchange: Exchange, match: Mapping[ServerId, int]) -> bool:
+    """Return whether a leader has committed at a timer, and the tests know which replies it could count."""
+    after = exchange.after
+    stays_leader = before.role.kind == after.role.kind == LEADER and before.current_term == after.current_term
+    is_comparable = player.tells >= {"log", "commit"} and any(match.values())
+    has_committed = before.commit_index < after.commit_index <= before.log.last_index
+    is_same_cluster = before.configuration.voters == after.configuration.voters
+    return bool(exchange.timer) and stays_leader and is_comparable and has_committed and is_same_cluster
 
 
 def _as_leader(node: Node, match: Mapping[ServerId, int]) -> Leader:

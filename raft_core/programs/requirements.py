@@ -71,7 +71,7 @@ def _compare_snapshot(exchange: Exchange) -> Iterator[Compared]:
             yield Compared("restored index", restored, str(answer.snapshot[0]), rule=rule)
     elif node.snapshot is was.snapshot:
         # A program may adopt a snapshot in a later answer, so `Duties` watches for those that it never does.
-        return
+        yield from _check_commit_by_snapshot(exchange)
     elif isinstance(cause, InstallSnapshot):
         index, term = cause.last_included_index, cause.last_included_term
         if cause.term < was.current_term or index < was.last_applied:
@@ -84,6 +84,20 @@ def _compare_snapshot(exchange: Exchange) -> Iterator[Compared]:
         index = node.snapshot.index
         yield Compared("snapshot", yours, describe_place(index, log.term_at(index)), rule=_TAKE)
         yield compare_logs(node.log, _after(log, index), _TAKE)
+
+
+def _check_commit_by_snapshot(exchange: Exchange) -> Iterator[Compared]:
+    """Check a follower that raises its commitIndex instead of installing a snapshot."""
+    was, node, cause = exchange.before, exchange.after, exchange.cause
+    if not isinstance(cause, InstallSnapshot) or not cause.last_included_term or node.commit_index <= was.commit_index:
+        return
+    index, term = cause.last_included_index, cause.last_included_term
+    if was.commit_index < index <= node.log.last_index and node.log.term_at(index) != term:
+        rule = (
+            f"The snapshot ends at index {index} in term {term}, but this log has term {node.log.term_at(index)} "
+            "there. Only a log that has the same index and term may be kept (Figure 13, step 6)."
+        )
+        yield Compared("last committed index", str(node.commit_index), str(was.commit_index), rule=rule, index=index)
 
 
 def _after(log: Log, index: int) -> Log:

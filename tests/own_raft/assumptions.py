@@ -17,6 +17,7 @@ FREEDOMS: Final = {
     "keep one request in flight for each follower": {"features": ("one request in flight",)},
     "send new entries only with heartbeats": {"sends": "with heartbeats"},
     "pipeline its requests": {"features": ("pipelining",)},
+    "probe a follower before it pipelines": {"features": ("probes",)},
     "limit the entries in a request": {"batch": 8},
     "go back by one entry or by many": {"steps_back": "one"},
     "omit the no-op": {"has_no_op": False},

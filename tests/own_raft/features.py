@@ -107,6 +107,42 @@ class Server(Server):
         if message["type"] == "AppendEntries":
             self.next[to] += len(message["entries"])
 """
+_PROBES: Final = """
+class Server(Server):
+    def become(self, role):
+        super().become(role)
+        self.streaming, self.paused = set(), set()
+
+    def replicate(self, peer):
+        if peer not in self.paused:
+            super().replicate(peer)
+
+    def send(self, to, **message):
+        if message["type"] == "AppendEntries" and to in self.streaming:
+            self.next[to] += len(message["entries"])
+        elif message["type"] in ("AppendEntries", "InstallSnapshot"):
+            self.streaming.discard(to)
+            self.paused.add(to)
+            message |= {"entries": message["entries"][:1]} if "entries" in message else {}
+        super().send(to, **message)
+
+    def on_timer(self, name):
+        if name == "heartbeat":
+            self.paused = set()  # a probe may have been lost
+        super().on_timer(name)
+
+    def on_append_entries_reply(self, peer, reply):
+        if self.role == "leader" and reply["term"] == self.term:
+            self.paused.discard(peer)
+            self.streaming.add(peer) if reply["success"] else self.streaming.discard(peer)
+        super().on_append_entries_reply(peer, reply)
+
+    def on_append_entries(self, leader, asked):
+        if asked["prev_index"] < self.commit and self.follow(leader, asked):
+            self.send(leader, type="AppendEntriesReply", success=True, match=self.commit)
+        else:
+            super().on_append_entries(leader, asked)
+"""
 _OWN_TIMERS: Final = """
 class Server(Server):
     def set_timer(self, **after):
@@ -258,6 +294,7 @@ FEATURES: Final = {
     "pipelining": _PIPELINING,
     "CheckQuorum at heartbeats": _CHECK_QUORUM + _AT_HEARTBEATS,
     "stickiness until the timeout": _STICKINESS + _UNTIL_TIMEOUT,
+    "probes": _PROBES,
     "own timer names": _OWN_TIMERS,
     "a timer for each follower": _FOLLOWER_TIMERS,
     "one ticking timer": _TICKS,
@@ -281,7 +318,7 @@ def changes_for(features):
         ("def react(", "".join([_COMMON, *(FEATURES[name] for name in features), "\n\ndef react("])),
         (_PLAIN_DISPATCH, _DISPATCH),
     ]
-    if "pipelining" in features:
+    if "pipelining" in features or "probes" in features:
         changes += [
             ("self.next[peer] = self.match[peer] + 1", "self.next[peer] = max(self.next[peer], self.match[peer] + 1)"),
         ]

@@ -46,3 +46,9 @@ def test_votes_of_an_earlier_election_are_not_blamed_on_the_configuration_or_the
 def test_votes_of_an_earlier_election_are_found_if_only_a_reply_counts_them():
     check = first_failure(student("self.votes = {self.me}", "self.votes.add(self.me)"), "election", "its own votes")
     assert "only its own vote" in check.rule
+
+
+def test_every_hint_has_a_condition():
+    assert [
+        scene.name for stage in STAGES for scene in scenes(stage.name) if scene.hints and not any(scene.symptoms)
+    ] == []

@@ -93,7 +93,7 @@ class Member:
 def run_cluster(load: int = 10, snapshot_every: int = 10_000) -> Iterator[dict[str, Member]]:
     """Run three members under `load` writes per second. S1 is the leader, and clients write through S2."""
     with TemporaryDirectory(prefix="etcd-") as folder, ExitStack() as stack:
-        members = _start_cluster(stack, Path(folder), snapshot_every)
+        members = start_cluster(stack, Path(folder), snapshot_every)
         for number in range(len(LOAD_CLIENTS)):
             client = _Client(members[1].port, number)
             stack.callback(client.close)
@@ -125,7 +125,7 @@ def record(incident: Incident, out: Path) -> None:
             _carry_out(line, cast)
 
 
-def _start_cluster(stack: ExitStack, folder: Path, snapshot_every: int) -> list[Member]:
+def start_cluster(stack: ExitStack, folder: Path, snapshot_every: int) -> list[Member]:
     """Start three members, and return the leader first. If another process takes a port meanwhile, all start again."""
     for attempt in range(START_ATTEMPTS):
         members = [Member(f"m{number}", folder / str(attempt)) for number in (1, 2, 3)]

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import shlex
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
 from app.checking.own_raft.profile import STATE, TIMING, Profile
 from app.checking.own_raft.running import StageReport
-from app.checking.own_raft.stage import SCHEDULES, Stage
+from app.checking.own_raft.stage import SCHEDULES, STAGES, Stage
 from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wording import Wording
 from app.checking.own_raft.wrong_step import WrongStep
@@ -124,6 +125,35 @@ class Console:
                 yield "    The program saves nothing yet, which is fine until persistence (or with --no-crashes)."
         else:
             yield from self._pass(report)
+
+    def total(self, reports: Sequence[StageReport], *, is_partial: bool) -> Iterator[str]:
+        """Yield the last lines: the total, and what to do next. A run `is_partial` if it has left out checks."""
+        checks = Counter(check.state for report in reports for check in report.checks)
+        counts = [f"{checks['passed']} passed", f"{checks['failed']} failed"]
+        if untested := sum(len(report.skipped) for report in reports):
+            counts.append(f"{untested} not tested")
+        passed = sum(report.state == "passed" for report in reports)
+        yield ""
+        yield f"Total: {passed} of {len(reports)} stage{'s' * (len(reports) > 1)} passed. Checks: {', '.join(counts)}."
+        yield f"Next: {self._next_step(reports, is_partial=is_partial)}"
+
+    def _next_step(self, reports: Sequence[StageReport], *, is_partial: bool) -> str:
+        def command(*words: str) -> str:
+            return shlex.join(["orbital-raft", *words, *self._command])
+
+        for state, advice in (("failed", "fix the first failure of"), ("incomplete", "let more checks run in")):
+            if name := next((report.stage.name for report in reports if report.state == state), None):
+                return f"{advice} {name}, and run: {command('test', '--only', name, *self._options)}"
+        later = STAGES[[stage.name for stage in STAGES].index(reports[-1].stage.name) + 1 :]
+        if is_partial:
+            return f"run all checks of this stage: {command('test', '--only', reports[-1].stage.name)}"
+        if later:
+            return f"write {later[0].name}, and run: {command('test', '--stage', later[0].name)}"
+        if len(reports) == 1:
+            return f"run all stages: {command('test')}"
+        if self._command[0].startswith("--"):
+            return "nothing. Your Raft has passed."
+        return f"run your Raft as real servers: {command('cluster')}"
 
     def _pass(self, report: StageReport) -> Iterator[str]:
         if report.state == "incomplete":

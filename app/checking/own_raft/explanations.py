@@ -22,11 +22,11 @@ class Explanations:
         self._schedules_name = schedules_name
         self._checks: dict[tuple[str, str, int, bool], Check] = {}
         self._causes: set[str] = set()
-        self._harmless: set[str] = set()
+        self._harmless: dict[str, Deviation] = {}
 
     def add_harmless(self, deviations: Iterable[Deviation]) -> None:
         """Record the differences from Figure 2 in a script that did not fail."""
-        self._harmless.update(each.kind for each in deviations)
+        self._harmless |= {each.kind: each for each in deviations}
 
     def explain(
         self, players: ProgramCluster, stage: Stage, scene: Scene | None, broken: Broken, *, shrinks: bool = True
@@ -40,8 +40,12 @@ class Explanations:
             else:
                 check = of_schedule(players, name, self._seed, broken, shrinks=shrinks, stage=stage)
             self._checks[key] = self._wording.failure(check, scene)
-        # Failures that share only a harmless difference have different causes.
-        return replace(self._checks[key], causes=self._checks[key].causes - self._harmless)
+        check = self._checks[key]
+        # Failures that share only a harmless difference have different causes. But an unsafe one that is blamed here
+        # has only been lucky in other scripts.
+        blamed = check.step.kind if check.cause is not None and check.step is not None else ""
+        harmless = {kind for kind, each in self._harmless.items() if kind != blamed or each.is_cautious}
+        return replace(check, causes=check.causes - harmless)
 
     def explain_next(self, players: ProgramCluster, stage: Stage, scene: Scene | None, broken: Broken) -> Check:
         """Explain the report's next failure, and shrink it only if no earlier one had the same cause."""

@@ -92,8 +92,8 @@ class Scene:
     - `# event:` what the script is about, in words, and `# when:` the same as a condition (see `Event`). A script has
       at least one of these `events`, and passes only if each happens, from the next directive on.
     - `# else:` the failure message of the next directive. `sentences` has them by line number.
-    - `# hint:` the usual reason for that failure, which is added to the message unless the run shows another reason.
-      `hints` has them by line number.
+    - `# hint:` the usual reason for that failure, which is added to the message only if the run's cause is among the
+      `symptoms`. `hints` has them by line number.
     - `# given:` what the next directive assumes. If it fails, or an event does not happen, the script runs again
       with detours, and is otherwise reported as not tested. `premises` has them by line number.
     - `# repeat:` increasing numbers of times to run the next line, which is `repeated_line`. While an event does not

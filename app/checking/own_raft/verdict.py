@@ -9,6 +9,7 @@ from typing import Final
 
 from app.checking.own_raft.attempt import FoundError
 from app.checking.own_raft.cause import Cause, can_lead_to_error, find_suspects
+from app.checking.own_raft.observations import Observations
 from app.checking.own_raft.stage import STAGES, Scene, Stage
 from app.checking.own_raft.trial import Broken, play
 from app.checking.own_raft.wrong_step import WrongStep
@@ -169,9 +170,9 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
     if broken.finding is not None and not _can_repeat(broken):
         return _of_program(scene.name, broken.finding, whole)
     reference, transcript = watch(players, stage)
-    is_cut = False
+    observations, is_cut = Observations(), False
     if broken.failure is not None:
-        players.witnesses += (_Limit(reference),)
+        players.witnesses += (_Limit(reference), observations)
     try:
         failure = play(players, scene, broken.number, stage).failure
     except _CauseFoundError:
@@ -192,8 +193,11 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
     is_waiting = failure.directive.startswith("run until")
     waits = _why_stuck(transcript.text) if is_waiting and not is_cut else ""
     deviations = find_suspects(reference, None)
-    fits_hint = _is_symptom(scene, deviations[0].kind) if deviations else not waits
-    says = f"{observed} {scene.hints[line]}" if fits_hint and line in scene.hints else observed
+    if not deviations:
+        more = [] if waits else observations.describe(failure.directive)
+    else:
+        more = [scene.hints[line]] if line in scene.hints and _is_symptom(scene, deviations[0].kind) else []
+    says = " ".join([observed, *more])
     return Check(
         scene.name,
         "failed",

@@ -15,7 +15,7 @@ the step that a failure shows:
   false cause  it is blamed, although the correct Raft gives the same answer
   no step      no step is blamed
 
-Before the slips, `tests/own_raft/sweep.py` crosses the planted faults with 72 designs.
+Before the slips, `tests/own_raft/sweep.py` crosses the planted faults with 73 designs.
 
 Two gaps are known. A mistake that only a backlog longer than a batch shows is missed with batches of hundreds of
 entries. A newer term that restarts a follower's timer fails only in `liveness`.

@@ -6,7 +6,7 @@ import argparse
 import json
 import os
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -20,6 +20,7 @@ from raft_core import ENGINE_VERSION
 if TYPE_CHECKING:
     from concurrent.futures import Executor
 
+    from app.checking.own_raft.live import FailedRun
     from app.checking.own_raft.running import Plan, StageReport
     from app.checking.own_raft.stage import Stage
     from app.checking.own_raft.verdict import Check
@@ -131,7 +132,7 @@ def execute(args: argparse.Namespace) -> int:
 
 def _open_lab(command: tuple[str, ...], reports: list[StageReport]) -> None:
     """Serve the first failure until Ctrl+C, with a port and a folder of its own, because another lab may be running."""
-    from app.checking.own_raft.live import LOOPBACK, FailedRun, GuestProgram
+    from app.checking.own_raft.live import LOOPBACK, GuestProgram
     from app.common.settings import Settings
     from app.server.serving import serve
 
@@ -139,13 +140,21 @@ def _open_lab(command: tuple[str, ...], reports: list[StageReport]) -> None:
     if check is None or check.script is None:
         print("There is no failed run to open in the lab.")
         return
-    failure = FailedRun(check.script, check.title or check.name, f"{check.says} {check.waits}".rstrip(), check.position)
-    if check.cause is not None and check.step is not None:
-        code = tuple(_locate(command, check.step))
-        failure = replace(failure, cause=check.cause.says, code=code, position=check.step.position)
+    failure = failed_run(check, _locate(command, check.step) if check.step is not None else ())
     with TemporaryDirectory(prefix="orbital-raft-") as folder:
         settings = Settings(host=LOOPBACK[0], port=0, data_dir=Path(folder), log_level="warning")
         serve(settings, guest=GuestProgram(command, failure=failure))
+
+
+def failed_run(check: Check, code: Sequence[str]) -> FailedRun:
+    """Describe a failed check for the lab. Its own title fits only if the program has broken the check's own rule."""
+    from app.checking.own_raft.live import FailedRun
+    from app.checking.own_raft.verdict import heading_of
+
+    title = check.title if check.rule else heading_of(check)
+    says = " ".join(filter(None, (check.says, check.waits, "" if check.cause else check.figure_2)))
+    cause, position = (check.cause.says, check.step.position) if check.cause and check.step else ("", None)
+    return FailedRun(check.script or "", title, says, check.position, cause, tuple(code), position)
 
 
 def _locate(command: tuple[str, ...], step: WrongStep) -> list[str]:

@@ -31,7 +31,7 @@ def now_us() -> int:
 class Workload:
     """The operations of all clients. Each write appends a word of its own, so a later read shows whether it is lost.
 
-    The keys change as the run goes on, which keeps their values and the search for a valid order short.
+    The keys change during the run, which keeps their values and the search for a valid order short.
     """
 
     def __init__(self) -> None:

@@ -27,7 +27,7 @@ PATIENCE_S: Final = 30.0
 
 @dataclass(slots=True)
 class Outcome:
-    """What a run has shown. `problems` say why it has ended early. `lost` has the confirmed writes that are gone."""
+    """The results of a run. `problems` say why it has ended early. `lost` has the confirmed writes that are gone."""
 
     calls: list[Call]
     kills: int = 0

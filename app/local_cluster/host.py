@@ -170,7 +170,7 @@ class Host:
         if answer.term is not None and answer.term != status.term:
             status.term, status.role = answer.term, status.role and "follower"
         status.role = answer.role or status.role
-        # Whatever is applied is committed, also for a program that does not report its commitIndex.
+        # Applied entries are committed, also in a program that does not report its commitIndex.
         status.commit = max(answer.commit or 0, status.commit or 0, self._applied)
 
 

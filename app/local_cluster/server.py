@@ -42,7 +42,7 @@ async def _run(layout: Layout, name: str, command: tuple[str, ...]) -> None:
         _report({"error": str(error)})
     except OSError as error:
         _report({"error": f"cannot use {error.filename or layout.folder}: {error.strerror}"})
-    # A failed server must not answer anybody while it shuts down, so it ends as in a crash. That ends the program too.
+    # A failed server must answer no more requests, so it ends as in a crash. That ends the program too.
     os._exit(1)
 
 

@@ -32,7 +32,7 @@ def module_command(module: str) -> tuple[str, ...]:
 
 @dataclass(slots=True, frozen=True)
 class Row:
-    """What the terminal shows of a server. `state` is its role, or says why it has none."""
+    """A server's line in the terminal. `state` is its role, or says why it has none."""
 
     name: str
     state: str
@@ -92,7 +92,7 @@ class Server:
         self._is_paused = True
 
     def resume(self) -> None:
-        """Let a paused process continue."""
+        """Resume a paused process."""
         self._process.send_signal(signal.SIGCONT)
         self._is_paused, self._heard_s = False, time.monotonic()
 
@@ -104,7 +104,7 @@ class Server:
                     self.error = report["error"]
                     continue
                 now_s = time.monotonic()
-                # Somebody else has resumed it.
+                # A report after a long silence means that the user has sent SIGCONT.
                 self._is_paused &= now_s - self._heard_s < SILENCE_S
                 self._row = Row(self.name, report["role"] or "running", report["term"], report["commit"], process.pid)
                 self._heard_s = now_s

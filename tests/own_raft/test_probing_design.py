@@ -13,6 +13,7 @@ from app.checking.own_raft.trial import try_once
 from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wording import Wording
 from app.cli import main
+from app.cli.test_program import failed_run
 from tests.own_raft.faults import IN_FEATURES, fault
 from tests.own_raft.sweep import LIBRARY, PLAIN
 from tests.own_raft.test_situations import failure, script
@@ -76,6 +77,13 @@ def test_a_commit_on_a_tick_is_compared_with_the_replies():
     counts_sent = "else self.match.get(server, 0) for", "else self.next.get(server, 1) - 1 for"
     check = failure(TICKING.build(changed(*COMMITS_ON_TICKS, *counts_sent)), "half of the servers")
     assert "had its tick timer run out. Your program's commitIndex is" in check.cause.says
+
+
+def test_the_lab_names_what_has_broken_and_shows_the_rule_and_lines_without_a_cause():
+    check = Check("a", "failed", "commit_backing", "Too few copies.", "cluster S1", "A majority.", title="another rule")
+    shown = failed_run(check, ["raft.py:7"])
+    assert (shown.title, shown.says) == ("commit backing is broken", "Too few copies. A majority.")
+    assert (shown.cause, shown.code) == ("", ("raft.py:7",))
 
 
 @pytest.mark.slow

@@ -107,6 +107,10 @@ def check_a_crash_names_its_line(language, folder, command):
     number = re.search(rf"[Rr]aft\.{language}:(\d+)", crashed.stderr)[1]
     assert re.search(r"state\.log\(\)[.[]", line_at(language, folder, number), re.IGNORECASE)
     assert "protocol" not in crashed.stderr
+    if language == "cpp" and shutil.which("addr2line"):
+        callers = [line_at(language, folder, each) for each in re.findall(r"(?m)^  at raft.cpp:(\d+)", crashed.stderr)]
+        assert len(callers) > 1
+        assert "term_at(index)" in callers[-1]
 
 
 @pytest.mark.slow

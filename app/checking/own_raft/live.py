@@ -19,7 +19,7 @@ LIVE: Final = Timeouts(2.0, 5.0, 1.0)
 class FailedRun:
     """The script and report of a check that failed at the position `end`.
 
-    `position` is that of its `cause`, and `code` has the lines behind that.
+    `position` is that of its `cause`, and `code` has the lines behind that, or else behind the failure.
     """
 
     script: str

@@ -1,7 +1,8 @@
 CXXFLAGS ?= -O1
 # With these assertions, an index outside a vector stops the program instead of reading other memory.
 ASSERTIONS = -D_GLIBCXX_ASSERTIONS -D_LIBCPP_HARDENING_MODE=_LIBCPP_HARDENING_MODE_FAST
-COMPILE = $(CXX) -std=c++20 -Wall $(ASSERTIONS) $(CXXFLAGS)
+# -g1 records only line numbers, for the call stack of a crash.
+COMPILE = $(CXX) -std=c++20 -Wall -g1 $(ASSERTIONS) $(CXXFLAGS)
 OBJECTS = $(patsubst %.cpp,build/%.o,$(filter-out main.cpp,$(wildcard *.cpp)))
 
 my-raft: $(OBJECTS) build/main.o

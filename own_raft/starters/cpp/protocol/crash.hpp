@@ -1,4 +1,4 @@
-// The line that a crash names, because C++20 has no stack traces.
+// The lines that a crash names, because C++20 has no stack traces.
 #pragma once
 
 #include <signal.h>
@@ -7,6 +7,7 @@
 #include <charconv>
 #include <string_view>
 
+#include "call_stack.hpp"
 #include "source_lines.hpp"
 
 namespace protocol {
@@ -22,11 +23,13 @@ inline void print_last_caller(int signal) {
         print({digits, std::to_chars(digits, std::end(digits), last_caller.line()).ptr});
         print("\n");
     }
+    print_call_stack();
     raise(signal);
 }
 
 // Handles failed assertions, uncaught exceptions and memory errors, unless a sanitizer already does.
 inline void report_crashes() {
+    prepare_call_stack();
     for (int signal : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTRAP}) {
         struct sigaction action {};
         sigaction(signal, nullptr, &action);

@@ -28,6 +28,7 @@ export function failedTestPanel({ title, says, cause, code, branch, position, en
   };
   const play = () =>
     send({ type: "directive", text: "set timers=auto network=auto", accepted: () => send({ type: "play" }) });
+  const lines = code.map((line) => html`<code>${line}</code>`);
   return html`
     <div class="lesson-head">
       <span class="eyebrow">${t("Failed test")}</span>
@@ -37,12 +38,13 @@ export function failedTestPanel({ title, says, cause, code, branch, position, en
       <section>
         <h2 class="eyebrow">${t("How the test ends")}</h2>
         <p class="narr" lang="en">${says}</p>
+        ${cause ? null : lines}
         ${button(t("Go to the failure"), () => show(end), { look: "sm" })}
       </section>
       <section ?hidden="${!cause}">
         <h2 class="eyebrow">${t("Probable cause")}</h2>
         <p lang="en">${cause}</p>
-        ${code.map((line) => html`<code>${line}</code>`)}
+        ${cause ? lines : null}
         ${button(t("Go to this step"), () => show(position), { look: "sm" })}
       </section>
       <p class="faint">${t("Your program runs these servers. Go back to any moment, and change what happens next.")}</p>

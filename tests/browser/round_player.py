@@ -114,7 +114,7 @@ class RoundPlayer:
         """Test an accepted rule, which ends the round on its figure, and find it on the sheet."""
         option = self.repair.option(self.repair.right_choice)
         self.test(option.id)
-        self.page.locator(".figure-note:not([data-lost])").wait_for()
+        self.page.locator(".figure-note:not([data-lost])").first.wait_for()
         self.see("Your rule stops your attack.")
         expect(self.panel.locator(".btn.next.ready")).to_be_visible()
         self.use(self.panel.locator(".own-sheet > summary"))

@@ -65,7 +65,7 @@ def carry_out(cluster: Cluster, verb: str, *targets: str) -> str:
 
 def format_table(cluster: Cluster, rows: Sequence[Row]) -> Iterator[str]:
     """Yield the lines of the table of servers."""
-    table = [("server", "role", "term", "commit", "process", "address")]
+    table: list[tuple[object, ...]] = [("server", "role", "term", "commit", "process", "address")]
     table += [(*("-" if cell is None else cell for cell in astuple(row)), cluster.layout.url(row.name)) for row in rows]
     return ("{:<7} {:<14} {:>5} {:>8} {:>8}  {}".format(*cells) for cells in table)
 

@@ -127,7 +127,7 @@ STATED = {
         *("the last new entry, and never lowers it", "commits all earlier entries", "the entries from nextIndex on"),
         *("replies with that as matchIndex", "the last new entry, and never lowers it"),
         *("the last new entry, and never lowers it", "with equal terms the longer log"),
-        "the last new entry, and never lowers it",
+        *("the last new entry, and never lowers it", "late request removes nothing"),
     ],
     "persistence": [
         *("Save voted_for", "applies its entries again", "Save log", "even if you grant no vote", "vote for yourself"),
@@ -140,7 +140,7 @@ STATED = {
         *("it saves the snapshot", "at or before its commit_index"),
         *("together with the shortened log", "Keep only the later entries", "sends InstallSnapshot"),
         *("sets both attributes", "Terms and the election timer work", "keeps the entries after", "is sent again"),
-        *("the end of that snapshot", "the end of that snapshot"),
+        *("the end of that snapshot", "the end of that snapshot", "keeps the entries after"),
     ],
     "membership": [
         *("A new server starts", "latest configuration", "steps down once", "until the previous one is committed"),

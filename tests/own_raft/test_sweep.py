@@ -54,7 +54,7 @@ def test_going_back_only_to_the_commit_index_does_not_hide_a_fault():
 
 
 def test_every_fault_can_be_planted_in_every_design():
-    assert len(set(DESIGNS)) == 72
+    assert len(set(DESIGNS)) == 73
     # The size of a batch is only a number, so one size has all the changes of the source.
     for design in [*DESIGNS[:8], LIBRARY]:
         assert len({design.source(fault) for fault in (None, *PLANTED)}) == len(PLANTED) + 1

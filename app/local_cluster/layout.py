@@ -49,10 +49,13 @@ class Layout:
 def listen(port: int) -> socket.socket:
     """Open a listening socket on loopback. Raises ClusterError."""
     try:
-        return socket.create_server((HOST, port))
+        listener = socket.create_server((HOST, port))
     except OSError as error:
         reason = str(error.strerror).partition(" (")[0].lower()
         raise ClusterError(f"cannot listen on port {port}: {reason}. Choose other ports with --port") from None
+    # Connections inherit this. Without it, a response's body waits 40 ms for the acknowledgement of its headers.
+    listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    return listener
 
 
 def find_ports(first: int, size: int) -> int:

@@ -133,15 +133,15 @@ def test_data_survives_killing_all_servers_and_ctrl_c_leaves_no_process(tmp_path
 
 
 @pytest.mark.ci_sample("python-5", "rust-5")
-@pytest.mark.parametrize("kills", [5, 50])
+@pytest.mark.parametrize("count", [5, 50])
 @pytest.mark.parametrize("language", ["python", "rust"])
-def test_a_correct_program_loses_nothing_when_it_is_killed_under_load(language, kills, tmp_path):
+def test_a_correct_program_loses_nothing_when_it_is_killed_under_load(language, count, tmp_path):
     command = build(language, {"python": python_raft, "rust": whole_raft}[language](tmp_path / "mine"))
     with run_cluster(command, tmp_path / "data", 3, 0) as cluster:
         # The run ends by killing all three.
-        outcome = faults.FaultRun(cluster, print).run(lambda so_far: so_far.kills + 3 >= kills)
+        outcome = faults.FaultRun(cluster, print).run(lambda so_far: so_far.kills + 3 >= count)
     assert (outcome.problems, outcome.lost) == ([], [])
-    assert outcome.kills >= kills
+    assert outcome.kills >= count
     assert outcome.writes > 0
     assert linearizable(outcome.calls) == "yes"
 

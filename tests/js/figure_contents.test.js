@@ -60,6 +60,7 @@ Deno.test("a figure says how a server was different earlier in its step, and not
     describePast(id, after(earlier, ...events), state).map(([longest]) => longest);
   assert.deepEqual(past("S2", heal), []);
   assert.deepEqual(past("S2", heal, { ...heal, from: "S1" }), ["was cut off"]);
+  assert.deepEqual(past("S2", heal, { ...heal, from: "S1" }, { ...heal, kind: "LinkCut" }), []);
   assert.deepEqual(past("S2", earlier), ["crashed and restarted"]);
   assert.deepEqual(past("S2", { kind: "DiskWiped", server: "S2" }, earlier), ["restarted with an empty disk"]);
   assert.deepEqual(past("S1", heal), ["was leader in term 1"]);

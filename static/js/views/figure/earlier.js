@@ -11,6 +11,14 @@ import { figureStart, targetsOf } from "./contents.js";
 
 /** The settings that decide how the lab is operated, or that have a chip of their own. */
 const NOT_LISTED = ["variant", "network", "timers"];
+/**
+ * The extensions, by the names that the lessons use.
+ * @type {Record<string, Record<string, string>>}
+ */
+const SWITCHES = {
+  pre_vote: { on: t("PreVote on"), off: t("PreVote off") },
+  check_quorum: { on: t("CheckQuorum on"), off: t("CheckQuorum off") },
+};
 
 /**
  * Return the events from the start of a figure's step up to the shown position, or none if no such figure is shown.
@@ -38,7 +46,11 @@ export function describePast(id, vm, state) {
   const before = figureStart(vm)?.servers[id];
   const won = events.flatMap((event) => event.kind === "BecameLeader" && event.server === id ? event.term : []);
   const term = won.at(-1) ?? (before?.up && before.role === "leader" ? before.term : null);
-  const healed = new Set(events.flatMap((event) => event.kind === "LinkHealed" && event.to === id ? event.from : []));
+  const healed = new Set();
+  for (const event of events) {
+    if (event.kind === "LinkHealed" && event.to === id) healed.add(event.from);
+    if (event.kind === "LinkCut" && event.to === id) healed.delete(event.from);
+  }
   const texts = [];
   if (term !== null && !(server.up && server.role === "leader")) {
     texts.push([t("was leader in term {term}", { term }), t("led term {term}", { term })]);
@@ -86,5 +98,5 @@ export function describeReceived(id, vm, state) {
 export function describeChangedSettings(vm) {
   const changes = eventsOfStep(vm).flatMap((event) => event.kind === "SettingChanged" ? event : []);
   return [...new Map(changes.map(({ key, value }) => [key, value]))]
-    .flatMap(([key, value]) => NOT_LISTED.includes(key) ? [] : describeSetting(key, value));
+    .flatMap(([key, value]) => NOT_LISTED.includes(key) ? [] : SWITCHES[key]?.[value] ?? describeSetting(key, value));
 }

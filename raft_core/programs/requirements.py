@@ -92,7 +92,7 @@ def _check_commit_by_snapshot(exchange: Exchange) -> Iterator[Compared]:
     if not isinstance(cause, InstallSnapshot) or not cause.last_included_term or node.commit_index <= was.commit_index:
         return
     index, term = cause.last_included_index, cause.last_included_term
-    if was.commit_index < index <= node.log.last_index and node.log.term_at(index) != term:
+    if was.commit_index < index <= min(node.commit_index, node.log.last_index) and node.log.term_at(index) != term:
         rule = (
             f"The snapshot ends at index {index} in term {term}, but this log has term {node.log.term_at(index)} "
             "there. Only a log that has the same index and term may be kept (Figure 13, step 6)."

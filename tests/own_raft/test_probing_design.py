@@ -111,6 +111,7 @@ def test_a_cause_is_printed_once_although_other_scripts_have_survived_it():
             "failure of election, and run: .* --only election raft",
         ),
         (["passed", "incomplete"], False, "1 of 2 stages", "let more checks run in election"),
+        (["passed"] * 7 + ["not_attempted"], False, "7 of 8 stages", "^Next: liveness was not attempted"),
         (["passed"], True, "1 of 1 stage ", "all checks of this stage: orbital-raft test --only talk raft"),
         (["passed"] * 2, False, "2 of 2 stages", "write replication, and run: .* --stage replication raft"),
         (["passed"] * 8, False, "8 of 8 stages passed. Checks: 8 passed, 0 failed.", ": orbital-raft cluster raft$"),

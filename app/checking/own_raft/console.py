@@ -144,6 +144,8 @@ class Console:
         for state, advice in (("failed", "fix the first failure of"), ("incomplete", "let more checks run in")):
             if name := next((report.stage.name for report in reports if report.state == state), None):
                 return f"{advice} {name}, and run: {command('test', '--only', name, *self._options)}"
+        if left_out := next((report for report in reports if report.state == "not_attempted"), None):
+            return f"{left_out.stage.name} was not attempted, because {left_out.says}."
         later = STAGES[[stage.name for stage in STAGES].index(reports[-1].stage.name) + 1 :]
         if is_partial:
             return f"run all checks of this stage: {command('test', '--only', reports[-1].stage.name)}"

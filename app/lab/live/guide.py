@@ -176,7 +176,7 @@ class Guide:
         return changed or progress.is_disturbed(question)
 
     def is_same_run(self, question: str, seen: Branch, position: int, branch: Branch) -> bool:
-        """Return whether `branch` can judge an answer that somebody gave while watching `seen` at a position.
+        """Return whether `branch` can judge an answer that a viewer gave while watching `seen` at a position.
 
         It cannot if interventions outside the lesson have made it another run than the one that they predicted.
         """

@@ -1,4 +1,4 @@
-// What has happened in a figure's step before its moment. The state alone does not show that a follower has just stepped
+// Describes the earlier events of a figure's step. The state alone does not show that a follower has just stepped
 // down or restarted, although that is often the figure's cause.
 
 /** @import { Event, State } from "../../types/state.js" */

@@ -56,7 +56,7 @@ export function committedEnd({ verbs, viewpoint }, state, server) {
   if (!committed) return 0;
   const { end, differsFrom } = rowBand(state, server, committed);
   if (differsFrom === null || state.violations.length === 0) return end;
-  // After a broken rule, servers go on committing entries that follow another history than the band's.
+  // After a broken rule, servers keep committing entries that follow another history than the band's.
   const shared = Object.values(state.servers).map((other) => {
     const index = Math.min(knownCommit(other), lastIndex(server));
     const [theirs, own] = [entryAt(other, index), entryAt(server, index)];

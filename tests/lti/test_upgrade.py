@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+import threading
 import time
 from dataclasses import asdict, replace
 
@@ -14,6 +16,8 @@ from app.lab.live.opening import open_room as open_lesson_room
 from app.teaching.class_lists.people import Person
 from app.teaching.classroom.classes import Account
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
+from app.teaching.lti.connection import Connection
+from app.teaching.lti.grade_sync import POLL_S
 from app.teaching.roster.resource_link import ResourceLink
 from tests.app.classmates import LESSON, SCENARIO, act, person
 from tests.app.homework import work
@@ -92,3 +96,31 @@ def test_linked_homework_of_an_earlier_version_moves_into_a_course(served, serve
         act(line, f"crash {server}")
     assert wait_for_score(school, 3)["userId"] == "ada"
     assert teacher.ask("GET", course_api(upgraded))["students"] == 2
+
+
+@pytest.mark.slow
+def test_a_slow_upgrade_does_not_send_a_score_again(served, serve, school, monkeypatch):
+    store_linked_work(served, school)
+    served.stop()
+    record_delivery, may_go_on = Connection.record_delivery, threading.Event()
+
+    async def record_late(self, link, student, delivery):
+        if not self.is_upgraded and not delivery.comment:
+            await asyncio.to_thread(may_go_on.wait, 120)
+        await record_delivery(self, link, student, delivery)
+
+    async def grade_and_poll(context):
+        await context.courses.gradebook(context.courses.all[0]).settle()
+        await asyncio.sleep(3 * POLL_S)
+
+    monkeypatch.setattr(Connection, "record_delivery", record_late)
+    upgraded = serve()
+    school.register(upgraded.http)
+    try:
+        wait_until(lambda: [each for each in connections_of(upgraded) if each.links])
+        upgraded.run(grade_and_poll(upgraded.context))
+    finally:
+        may_go_on.set()
+    wait_until(lambda: [each for each in connections_of(upgraded) if each.is_upgraded])
+    wait_until_sent(upgraded)
+    assert school.scores == []

@@ -137,9 +137,16 @@ class GradeSync:
         for key in [key for key, job in self._jobs.items() if job.run_at <= now and key not in self._running]:
             if len(self._running) >= MAX_CONCURRENT:
                 return
+            if self._links_are_changing(key.course):
+                continue
             job = self._jobs.pop(key)
             if (unsent := self._find_unsent(key, job)) is not None:
                 self._running[key] = asyncio.create_task(self._run(key, job, *unsent))
+
+    def _links_are_changing(self, course_id: str) -> bool:
+        """Return whether a course's links may be incomplete. An upgrade stores a link before its sent scores."""
+        connection = self._connections.get(course_id)
+        return connection is not None and self._connections.lock(connection.resource_link()).locked()
 
     def _find_unsent(self, key: GradeKey, job: _Job) -> tuple[Connection, Link, Score] | None:
         """Return the score if it has to be sent now. If it is not final yet, schedule the job again."""

@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { isAboutOthers, omits, shownViolations } from "../../static/js/views/figure/contents.js";
-import { describeChangedSettings, describePast, describeReceived } from "../../static/js/views/figure/earlier.js";
+import { describeChangedSettings, describePast, describeTiming } from "../../static/js/views/figure/earlier.js";
+import { describeReceived } from "../../static/js/views/figure/messages.js";
 import { sizeForCommands } from "../../static/js/views/logs/cell_size.js";
-import { electionLabels, latestGap } from "../../static/js/views/timeline/figure_lanes.js";
+import { electionLabels, figureRange, latestGap } from "../../static/js/views/timeline/figure_lanes.js";
 
 /** @type {any} */
 const figure = { start: 10, focus: ["S1"], notes: [{ says: "Here.", targets: ["S2.commit", "S3>S4"] }] };
@@ -47,7 +48,7 @@ Deno.test("an election is labelled with its candidates, or with its term if they
 const after = (...events) => ({
   figure: { ...figure, start: 1 },
   position: events.length,
-  steps: events.map((event, i) => ({ position: i + 1, events: [event] })),
+  steps: events.map((event, i) => ({ position: i + 1, time_us: 3e6, cause: {}, delta: {}, events: [event] })),
   stateAt: () => ({ servers: { S1: { up: true, role: "leader", term: 1 }, S2: { up: true, role: "follower" } } }),
 });
 
@@ -69,16 +70,91 @@ Deno.test("a figure says how a server was different earlier in its step, and not
   assert.deepEqual(describePast("S2", { ...after(heal, earlier), figure: null }, state), []);
 });
 
-Deno.test("a follower whose label or bar is named says which messages have decided", () => {
+/**
+ * Return the longest wordings of what has decided for S2, whose timer was set at 1 s to run out at 3.5 s.
+ * @param {string} target
+ * @param {object[]} steps each with its `event`, and optionally its `message` and the `reply`
+ * @param {string[]} [variant]
+ */
+function received(target, steps, variant = []) {
+  const log = { snapshot: { index: 0, term: 0 }, entries: [] };
+  const timer = { kind: "election", armed_at_us: 1e6, fires_at_us: 3.5e6 };
   /** @type {any} */
-  const state = { servers: { S2: { up: true, role: "follower", leader_id: "S1", commit_index: 3 } } };
-  const rejections = [10, 7, 7].map((index) => ({ kind: "EntriesRejected", server: "S2", prev_log_index: index }));
-  const run = after({ kind: "TermChanged" }, ...rejections, { kind: "CommitAdvanced", server: "S2", new: 3 });
-  const named = (/** @type {string} */ target) =>
-    describeReceived("S2", { ...run, figure: { start: 1, focus: [target], notes: [] } }, state).map(([text]) => text);
-  assert.deepEqual(named("S2.label"), ["rejected: no match at index 10, 7"]);
-  assert.deepEqual(named("S2.commit"), ["S1 sent leaderCommit 3"]);
-  assert.deepEqual(named("S2"), []);
+  const state = {
+    settings: { variant },
+    servers: { S2: { up: true, role: "follower", leader_id: "S1", commit_index: 3, log, timer } },
+  };
+  /** @type {any} */
+  const run = {
+    figure: { start: 0, focus: [target], notes: [] },
+    position: steps.length,
+    steps: steps.map((/** @type {any} */ { event, message, reply }, i) => ({
+      position: i + 1,
+      time_us: 3e6,
+      cause: { kind: message ? "message" : "timer", message },
+      delta: { messages: { add: reply ? [{ type: "AppendEntriesReply", from: "S2", success: false, ...reply }] : [] } },
+      events: [{ server: "S2", ...event }],
+    })),
+    stateAt: () => state,
+  };
+  return describeReceived("S2", run, state).map(([text]) => text);
+}
+
+Deno.test("a named label lists the rejections, or their hints if the leader uses those", () => {
+  const steps = [[10, 0, 8], [7, 4, 4], [7, 4, 4]].map(([prev_log_index, conflict_term, conflict_index]) => ({
+    event: { kind: "EntriesRejected", prev_log_index },
+    reply: { conflict_term, conflict_index },
+  }));
+  assert.deepEqual(received("S2.label", steps, ["backs_up_one_by_one"]), ["rejected: no match at index 10, 7"]);
+  assert.deepEqual(received("S2.label", steps), ["replied: my log ends at 7", "replied: term 4 from index 4"]);
+  assert.deepEqual(received("S2", steps), []);
+  const event = { kind: "EntriesRejected", detail: { key: "objections.old_term" } };
+  assert.deepEqual(received("S2.label", [{ event, message: { from: "S1", term: 1 } }]), [
+    "refused S1's entries of term 1",
+  ]);
+});
+
+Deno.test("a named timer says how it stood at the latest election or vote", () => {
+  const [start, vote] = [{ kind: "ElectionStarted" }, { kind: "VoteGranted" }];
+  assert.deepEqual(received("S2.timer", [{ event: start }]), ["timed out after 2.0 s"]);
+  assert.deepEqual(received("S2.timer", [{ event: start }, { event: vote, message: {} }]), [
+    "its timer had 0.5 s left",
+  ]);
+  const message = { type: "TimeoutNow", from: "S1" };
+  assert.deepEqual(received("S2.timer", [{ event: start, message }]), ["S1 said: start an election now"]);
+});
+
+Deno.test("a named bar or log says what the latest leader has sent", () => {
+  assert.deepEqual(received("S2.commit", [{ event: { kind: "CommitAdvanced", new: 3 } }]), ["S1 sent leaderCommit 3"]);
+  const steps = /** @type {const} */ ([["S3", 2], ["S1", 4], ["S1", 5]]).map(([from, index]) => ({
+    event: { kind: "EntriesAppended", first_index: index, last_index: index },
+    message: { type: "AppendEntries", from },
+  }));
+  assert.deepEqual(received("S2.received", steps), ["got entries 4–5 from S1"]);
+});
+
+Deno.test("a named server says that it has given up by itself, unless it has won since", () => {
+  const event = { kind: "SteppedDown", said: { key: "because.no_quorum_heard" } };
+  assert.deepEqual(received("S2", [{ event }]), ["stepped down: heard no majority"]);
+  assert.deepEqual(received("S2", [{ event }, { event: { kind: "BecameLeader" } }]), []);
+  assert.deepEqual(received("S1", [{ event }]), []);
+});
+
+Deno.test("a figure that names the timing has it in place of the changes to it", () => {
+  const run = after({ kind: "TermChanged" }, { kind: "SettingChanged", key: "latency", value: "3s" });
+  run.figure.focus = ["timing"];
+  /** @type {any} */
+  const state = { settings: { election_timeout: [2e6, 4e6], latency: [3e6, 3e6] } };
+  assert.deepEqual(describeTiming(run, state), ["Election timeout: 2 s–4 s", "Each message: 3 s"]);
+  assert.deepEqual(describeChangedSettings(run), []);
+});
+
+Deno.test("a figure's time has its step and the last three elections", () => {
+  /** @type {any} */
+  const candidacies = [[10, 1], [100, 2], [101, 2], [150, 3], [190, 4], [300, 5]]
+    .map(([time_us, term]) => ({ time_us, term }));
+  assert.deepEqual(figureRange(candidacies, 180, 200), [78, 205]);
+  assert.deepEqual(figureRange(candidacies, 0, 200), [0, 210]);
 });
 
 Deno.test("a figure lists the latest value of each setting that its step has changed", () => {

@@ -134,7 +134,7 @@ def annotated(figure: StepFigure, test: RepairTest | None) -> StepFigure:
     if difference is None or difference.position != figure.position:
         return figure
     says = " ".join(filter(None, (difference.now, difference.why))).replace("。 ", "。")
-    note = FigureNote(says=says, targets=[difference.server] if difference.server else [])
+    note = FigureNote(says=says, targets=[f"{difference.server}.label"] if difference.server else [])
     return figure.model_copy(update={"notes": [note, *figure.notes][:MAX_NOTES]})
 
 

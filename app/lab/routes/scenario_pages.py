@@ -81,7 +81,7 @@ def scenario_pages_router(context: LabContext, find_reading: FindReading | None 
             "scenario.html",
             words,
             reading=reading,
-            steps=[step_texts(step, questions.get(step.id)) for step in reading.scenario.steps],
+            steps=[step_texts(step, questions.get(step.id), words) for step in reading.scenario.steps],
             resolve_links=resolve_links,
             is_public=not is_private(lesson_id),
             texts=TranslatedTexts(ScenarioTexts, words),

@@ -6,8 +6,10 @@ import re
 from dataclasses import dataclass
 from typing import Any, Final
 
+from app.common.languages import Words
 from app.learning.lessons.model import Step
 from app.learning.lessons.questions.base import Question
+from app.learning.lessons.questions.pick import NOBODY, Pick
 from raft_core.phrase import Text, Texts
 
 _TASK: Final = re.compile(r'<div class="task">.*?</div>', re.DOTALL)
@@ -25,6 +27,8 @@ class ScenarioTexts(Texts):
     print = Text("Print")
     goal = Text("Goal: {goal}")
     answer = Text("Answer: {answer}")
+    entry = Text("entry {index}")
+    any_of = Text("any of these: {picks}")
     show_answer = Text("Show the answer")
     hide_answer = Text("Hide the answer")
     for_presenter = Text("For the presenter")
@@ -63,11 +67,11 @@ class StepTexts:
         return self.step.question is not None and self.step.question.points == 0
 
 
-def step_texts(step: Step, asked: dict[str, Any] | None) -> StepTexts:
+def step_texts(step: Step, asked: dict[str, Any] | None, words: Words) -> StepTexts:
     """Return the texts of a step. `asked` is the document of its question, after a right answer."""
     is_open_ended = step.question is None and bool(step.solution or step.moves or not step.acts)
     goals = [goal.title for goal in step.goals if goal.required and is_open_ended]
-    answer = _answer(step.question, asked) if step.question is not None and asked is not None else []
+    answer = _answer(step.question, asked, words) if step.question is not None and asked is not None else []
     return StepTexts(step, _prose(step.html), _prose(step.reveal), goals, asked, answer)
 
 
@@ -81,12 +85,17 @@ def _prose(html: str) -> str:
     return _RECORDING.sub(r"\1", _WHY.sub("", _TASK.sub("", html)))
 
 
-def _answer(question: Question, asked: dict[str, Any]) -> list[str]:
+def _answer(question: Question, asked: dict[str, Any], words: Words) -> list[str]:
     # The outcome of a design only says that it has worked.
     right = question.right_choice if question.is_per_branch else asked["came_true"] or question.answer
     options = {option["id"]: option["says"] for option in asked["options"]}
     if re.fullmatch(r"\d+\.\d+", right):
         # A measured time has microseconds.
         right = f"{round(float(right), 2):g}"
+    if isinstance(question, Pick) and right != NOBODY:
+        picks = question.describe(right).split(", ")
+        if question.of == "entries":
+            picks = [words(ScenarioTexts.entry(index=each)) for each in picks]
+        return [picks[0] if len(picks) == 1 else words(ScenarioTexts.any_of(picks=", ".join(picks)))]
     ids = re.split("[,=]", right.partition("/")[0])
     return [options[each] for each in ids] if options.keys() >= set(ids) else [question.describe(right)]

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
+from html import unescape
 from typing import Any, Final
 
 from app.learning.lessons.answers import Answer
@@ -16,6 +18,7 @@ from app.learning.lessons.views import introduced_parts, needed_views
 from app.learning.lessons.words import explained
 
 _REASONS_SHOWN: Final = 10
+_QUOTE: Final = re.compile(r"<blockquote>\s*<p>([^<]+)</p>")
 
 
 def catalogue_document(catalogue: Catalogue) -> list[dict[str, Any]]:
@@ -142,7 +145,7 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "hints": list(step.hints),
         "solution": {"html": step.solution, "moves": _count_moves(step)} if step.solution else None,
         "reveal": step.reveal,
-        "figure": _figure_document(step.figure, step) if step.figure is not None else None,
+        "figure": _figure_document(step.figure, steps, at) if step.figure is not None else None,
         "is_detour": step.is_detour,
         **({"dashboard": dashboard_document(step.dashboard)} if step.dashboard is not None else {}),
     }
@@ -172,8 +175,18 @@ def _goal(goal: Goal, progress: Progress) -> dict[str, Any]:
     }
 
 
-def _figure_document(figure: Figure, step: Step) -> dict[str, Any]:
-    return {"subjects": list(figure.subjects or step.subjects), "hides_values": not figure.needs_values}
+def _figure_document(figure: Figure, steps: Sequence[Step], at: int) -> dict[str, Any]:
+    document = {"subjects": list(figure.subjects or steps[at].subjects), "hides_values": not figure.needs_values}
+    rule = _attacked_rule(steps, at)
+    return document if rule is None else {**document, "rule": rule}
+
+
+def _attacked_rule(steps: Sequence[Step], at: int) -> str | None:
+    """Return the rule that a round has quoted last, if the step comes before the round's repair."""
+    if not any(step.question is not None and step.question.rewinds for step in steps[at + 1 :]):
+        return None
+    quotes = [quote for step in steps[: at + 1] for quote in _QUOTE.findall(step.html)]
+    return unescape(quotes[-1]) if quotes else None
 
 
 def figures_document(progress: Progress, branch: str) -> list[dict[str, Any]]:

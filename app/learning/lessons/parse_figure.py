@@ -21,9 +21,9 @@ MAX_LABELLED_MESSAGES: Final = 2
 
 _SERVER: Final = r"(?:S[1-9]|leader)"
 _INDEX: Final = r"(?:\d{1,6}|last)"
-_NAMES: Final = (*NAMED_TARGETS, "band", "candidates", "losses", "removed")
+_NAMES: Final = (*NAMED_TARGETS, "band", "candidates", "losses", "removed", "timing")
 _TARGET: Final = re.compile(
-    rf"{_SERVER}(?:[->]{_SERVER}|\.(?:meter|label|commit|removed)|:(?:\d{{1,6}}\.\.)?{_INDEX})?"
+    rf"{_SERVER}(?:[->]{_SERVER}|\.(?:meter|label|commit|removed|timer|received)|:(?:\d{{1,6}}\.\.)?{_INDEX})?"
     rf"|all:\d{{1,6}}(?:\.\.\d{{1,6}})?|c\d+"
     rf"|(?:{'|'.join(VIEWS)})(?:\.[\w.-]+)?|{'|'.join(_NAMES)}"
 )

@@ -254,6 +254,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     targets: cause ? cause.focus : uiState.needs?.targets,
     subjects: uiState.needs?.subjects,
     hidesValues: uiState.needs?.hidesValues && !uiState.full && !uiState.pinned?.includes("values"),
+    rule: uiState.needs?.rule,
     pinned: uiState.pinned,
     awaitsAnswer: uiState.needs?.awaitsAnswer,
     gestures: uiState.needs?.gestures,

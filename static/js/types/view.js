@@ -69,6 +69,7 @@
  * @property {string[]} targets
  * @property {Subject[]} [subjects]
  * @property {boolean} [hidesValues] whether to leave out the data of the state machines
+ * @property {string} [rule] the rule that a round's figure shows at work, in the lesson's words
  * @property {string|null} [viewpoint]
  * @property {StepDashboard} [dashboard]
  * @property {import("./frames.js").StepFigure|null} [figure] the branch and position, with the focus and the notes
@@ -148,6 +149,7 @@
  * @property {import("./frames.js").StepFigure|null} [figure] the figure that the picture shows
  * @property {import("./frames.js").StepFigure|null} [cause] that figure, if it is a moment of the answer in the Why tab
  * @property {boolean} [hidesValues]
+ * @property {string} [rule]
  * @property {string} [lessonStep] the ID of the lesson step on screen
  * @property {StepDashboard} [dashboard] that step's charts
  * @property {boolean} [mayPass] whether Play passes the question that holds the run

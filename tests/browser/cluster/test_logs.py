@@ -45,7 +45,8 @@ def test_the_band_leaves_out_an_entry_that_will_be_overwritten(page, server):
 
 def test_a_repeated_request_is_marked_and_the_client_names_the_first_index(page, server):
     lab = Lab(page).enter(server.url, RETRIED)
-    expect(lab.cell("S2", "x=1 repeat", "applied, a repeat of the request at index 2")).to_contain_text("repeat")
+    expect(lab.cell("S2", "x=1 #1 again", "applied, a repeat of the request at index 2")).to_contain_text("#1 again")
+    expect(lab.logs.locator("#cell-S2-2")).to_contain_text("#1")
     expect(lab.outcome("x = 1")).to_contain_text("index 2")
 
 
@@ -56,8 +57,8 @@ def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):
         page.get_by_role("menuitem", name="Offline page").click()
     lab.open(lab.save(download.value, tmp_path).as_uri())
     page.keyboard.press("End")
-    expect(lab.cell("S1", "x=1", "stored, committed in fact")).to_be_visible()
-    expect(lab.cell("S2", "x=1 repeat", "applied, a repeat")).to_be_visible()
+    expect(lab.cell("S1", "x=1 #1", "stored, committed in fact")).to_be_visible()
+    expect(lab.cell("S2", "x=1 #1 again", "applied, a repeat")).to_be_visible()
 
 
 def test_match_index_and_next_index_appear_only_for_a_selected_leader(page, server):

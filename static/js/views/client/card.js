@@ -13,7 +13,7 @@ import { nextValue, stepOf } from "../../raft/outcomes.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t } from "../../words/translate.js";
 import { placeCard } from "../cards.js";
-import { isStepFigure, namedOutcomes } from "../figure/contents.js";
+import { isStepFigure, namedOutcomes, omits } from "../figure/contents.js";
 import { currentHarm, shownOutcomes } from "../harm.js";
 import { clientPresence } from "../stage/subjects.js";
 import { isBeginner } from "../stage/tags.js";
@@ -205,6 +205,7 @@ class ClientCard {
       hasNotes: !isBeginner(vm) && (subjects.length === 0 || Boolean(vm.full)),
       wrong: currentHarm(vm)?.outcome,
       named: namedOutcomes(vm, outcomes),
+      hasTimes: isStepFigure(vm) && !omits(vm, /^leadership$/),
       choose: (outcome) => this.#showStep(outcome),
     });
     const key = keyOf(draft);

@@ -6,6 +6,7 @@
 import { classes, html, icon, repeat } from "../../page/html.js";
 import { missedWrite } from "../../raft/harm.js";
 import { abridged, describeWait, describeWrite, isHarmed, outcomesOf } from "../../raft/outcomes.js";
+import { seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
 
@@ -102,10 +103,11 @@ function mark(outcome) {
  * @param {Outcome[]} outcomes the newest first
  * @param {State} state
  * @param {{isPlain: boolean, isRound?: boolean, hasNotes: boolean, wrong?: Outcome, named?: Outcome[],
- *   choose: (outcome: Outcome) => void}} options
- *   `isPlain` leaves out the kind of a read while there is only one. In a round, the learner's rule decides the kind
+ *   hasTimes?: boolean, choose: (outcome: Outcome) => void}} options
+ *   `isPlain` leaves out the kind of a read while there is only one. In a round, the learner's rule decides the kind.
+ *   `hasTimes` adds how long each answer took
  */
-export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong, named = [], choose }) {
+export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong, named = [], hasTimes, choose }) {
   const ranked = mostImportant(outcomes, wrong, named);
   const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client);
   const hasServers = named.length > 0 || new Set(ranked.map(({ operation }) => operation.server)).size > 1;
@@ -119,6 +121,8 @@ export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong
     const answer = describeAnswer(outcome, state);
     const details = [
       hasServers && server && operation.outcome !== "pending" && t("at {id}", { id: server }),
+      hasTimes && kind === "ok" && operation.completed_at_us !== null &&
+      t("took {seconds} s", { seconds: seconds(operation.completed_at_us - operation.invoked_at_us, 1) }),
       hasNotes && !isHarmed(outcome) && note !== answer && note,
     ];
     return html`

@@ -5,6 +5,7 @@
 /** @import { ViewModel } from "../../types/view.js" */
 
 import { outcomesOf } from "../../raft/outcomes.js";
+import { countUpTo } from "../fold.js";
 
 /** @param {string} target */
 export const serversIn = (target) => target.match(/^S\d+|(?<=^S\d+[->])S\d+/g) ?? [];
@@ -44,6 +45,15 @@ export const isAboutOthers = (figure, id) =>
  */
 export const figureStart = ({ figure, stateAt }) =>
   figure?.start === undefined ? null : stateAt?.(figure.start) ?? null;
+
+/**
+ * Return the run's steps from the start of a figure's step to the shown position, or none without such a figure.
+ * @param {Pick<ViewModel, "figure"|"steps"|"position">} vm
+ */
+export function stepsOfFigure({ figure, steps, position }) {
+  if (figure?.start === undefined) return [];
+  return steps.slice(...[figure.start, position].map((limit) => countUpTo(steps, limit, (step) => step.position)));
+}
 
 /**
  * Return the violations so far. A figure leaves out those of earlier steps.

@@ -17,7 +17,7 @@ function viewsFor(target) {
   if (/:|^S\d\.commit$|removed$|^(band|commit|progress)$/.test(target)) return ["logs"];
   if (/^c\d+$/.test(target)) return ["stage", "clients"];
   if (target === "leadership" || target === "candidates") return ["timeline"];
-  return [/^(S\d|leader|majority|losses)/.test(target) ? "stage" : target.split(".")[0]];
+  return [/^(S\d|leader|majority|losses|timing)/.test(target) ? "stage" : target.split(".")[0]];
 }
 
 /**
@@ -40,6 +40,7 @@ export function pictureOf(step, figure, picks = null) {
     targets: figure ? pointedAt(figure) : step.targets,
     subjects: (figure ? step.figure?.subjects : step.subjects)?.filter(isSubject),
     hidesValues: Boolean(figure && step.figure?.hides_values),
+    rule: figure ? step.figure?.rule : undefined,
     viewpoint: step.viewpoint,
     dashboard: step.dashboard,
     figure,

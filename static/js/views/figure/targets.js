@@ -12,6 +12,7 @@ const NAMED = {
   leadership: ".ll .gap",
   candidates: ".le .election:last-child",
   losses: ".loss",
+  timing: ".stage-h .facts",
   majority: ".meter",
   progress: ".mx-row > .mk",
   clients: ".ccard",
@@ -36,7 +37,7 @@ function alternatives(target) {
   const marks = (/** @type {string} */ link) => `${link} .xmark, ${link}:not(:has(.xmark)) .ln`;
   if (other) return [selectorsOf(target, null).map(marks).join(), row];
   if (part[0] === "meter") return [`${node} .meter`, `${node} > .body`, row];
-  if (part[0] === "label") return [`${node} > .tag`, row];
+  if (server && ["label", "timer", "received"].includes(part[0])) return [`${node} > .tag`, row];
   if (part[0] === "commit" && server) return [`.mx-row[data-server="${server}"] > .front`, `${node} > .body`];
   if (target.endsWith("removed")) return [".mx-removed > .cell"];
   if (server) return [`${node} > .body`, row];

@@ -1,6 +1,7 @@
-// The captions of the entries that need more than their own content: a configuration's change, and a request without effect.
+// The captions of the entries that need more than their own content: a configuration's change, a request without
+// effect, and the serial number of a request that is in the log twice.
 
-/** @import { Configuration, Entry, Server, State } from "../../types/state.js" */
+/** @import { Command, Configuration, Entry, Server, State } from "../../types/state.js" */
 
 import { committedEntry, committedIn } from "../../raft/committed.js";
 import { namedAuthor } from "../../raft/lamps.js";
@@ -31,12 +32,16 @@ export function captionOf(state, server, entry) {
   const original = committed?.repeats[entry.index];
   const known = committed && committedEntry(committed, entry.index);
   const hasNoEffect = known && (original !== undefined || known.failed) && isSameEntry(entry, known);
-  if (!hasNoEffect) return { text, detail: "", meaning: "" };
+  const { serial } = /** @type {Command} */ (entry.data ?? {});
+  if (!hasNoEffect) {
+    const isRepeated = known && isSameEntry(entry, known) && Object.values(committed.repeats).includes(entry.index);
+    return { text, detail: isRepeated ? `#${serial}` : "", meaning: "" };
+  }
   if (known.failed) return { text, detail: t("no effect"), meaning: t("the comparison failed, so it changed nothing") };
   const meaning = original
     ? t("a repeat of the request at index {index}, not applied again", { index: original })
     : t("an outdated request, not applied");
-  return { text, detail: original ? t("repeat") : t("skipped"), meaning };
+  return { text, detail: original ? t("#{serial} again", { serial: serial ?? "" }) : t("skipped"), meaning };
 }
 
 /**

@@ -139,7 +139,7 @@ function isSame(a, b) {
     a.selected === b.selected && a.hovered === b.hovered && String(a.carried) === String(b.carried) &&
     a.picked === b.picked && a.active === b.active && a.pickable === b.pickable && a.pickVotes === b.pickVotes &&
     JSON.stringify(a.broken) === JSON.stringify(b.broken) && a.ghosts?.[0] === b.ghosts?.[0] &&
-    a.ghosts?.[1] === b.ghosts?.[1];
+    a.ghosts?.[1] === b.ghosts?.[1] && a.commitBefore === b.commitBefore;
 }
 
 /**
@@ -233,7 +233,7 @@ function updateCells(node, cells, props, shown) {
     props.pickable ? props.pickable.split(",").map((index) => [Number.parseInt(index), index.endsWith("!")]) : [],
   );
   const isClipped = (/** @type {number} */ index) => index < props.whole[0] || index > props.whole[1];
-  const isRecounted = shown?.pickVotes !== props.pickVotes;
+  const isRecounted = shown?.pickVotes !== props.pickVotes || shown?.repeats !== props.repeats;
   const rebased = shown !== null && shown.columns.base !== columns.base;
   for (let index = Math.max(props.first, start); index <= Math.min(props.last, end); index++) {
     const cell = cellAt(server, leaderToCompare(props, index), index, props.filledTo);
@@ -253,7 +253,7 @@ function updateCells(node, cells, props, shown) {
     if (outdated && !cell.conflict && !follows) look += props.state.violations.length === 0 ? " conflict" : " differs";
     if (isClipped(index)) look += " clipped";
     if (index <= (props.band?.end ?? 0)) look += " in-band";
-    if (caption.detail && cell.entry.kind === "command") look += " repeat";
+    if (caption.detail && cell.entry.kind === "command") look += caption.meaning ? " detailed repeat" : " detailed";
     if (props.picked === index) look += " picked";
     if (props.carried && index >= props.carried[0] && index <= props.carried[1]) look += " carried";
     if (props.active === index) look += " active";

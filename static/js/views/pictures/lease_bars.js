@@ -22,6 +22,9 @@ const toSeconds = (ms) => Number((ms / 1000).toFixed(2));
 export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control } = {}) {
   const length = axisMs ?? Math.max(...clocks.map(({ until_ms }) => until_ms ?? 0));
   const leaseEnd = clocks[0].until_ms ?? 0;
+  // If only the leader's clock is wrong, its lease is to blame, and not the promises that end before it.
+  const isOutlasting = is_real_time && clocks[0].rate < 100 && clocks.every(({ rate }) => rate <= 100) &&
+    clocks.some(({ until_ms }) => until_ms !== null && until_ms < leaseEnd);
 
   /**
    * Return the style that places an element on the axis.
@@ -42,10 +45,13 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
    * @param {Clock} clock
    * @param {boolean} isLeader
    */
-  function track({ server, lasts_ms, from_ms, until_ms, ticks_ms }, isLeader) {
+  function track({ server, rate, lasts_ms, from_ms, until_ms, ticks_ms }, isLeader) {
     if (from_ms === null || until_ms === null) return html`<p>${t("no promise to this leader is left")}</p>`;
     const own = pins.filter((each) => each.server === server);
     const isEarly = is_real_time && until_ms < leaseEnd;
+    const remark = isLeader
+      ? isOutlasting && tc("lease", "too late")
+      : isEarly && rate > 100 && tc("promise", "too early");
     // In a problem, a promise starts half a round trip late, and the explanation compares durations.
     const realTime = clocks.some(({ round_trip_ms }) => round_trip_ms > 0)
       ? t("{seconds} s in real time", { seconds: toSeconds(until_ms - from_ms) })
@@ -55,6 +61,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
         ? t("lease: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) })
         : t("promise: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) }),
       is_real_time && realTime,
+      isEarly && rate <= 100 && !isOutlasting && tc("promise", "not renewed"),
     ].filter(
       Boolean,
     ).join(", ");
@@ -64,7 +71,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
       }</span>`
     );
     return html`
-      <p>${caption}${isEarly && html`<b>${` ${tc("promise", "too early")}`}</b>`}</p>
+      <p>${caption}${remark && html`<b>${` ${remark}`}</b>`}</p>
       <div class="lease-lane" aria-hidden="true">
         ${isEarly && html`<span class="lease-gap" .style="${place(until_ms, leaseEnd)}"></span>`}
         <span class="lease-bar" data-target="${server}" ?data-leader="${isLeader}" .style="${place(

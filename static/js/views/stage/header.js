@@ -7,10 +7,11 @@ import { canSend } from "../../input/gestures.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon, mount, render } from "../../page/html.js";
 import { anythingToHeal } from "../../raft/links.js";
+import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { t } from "../../words/translate.js";
 import { isStepFigure } from "../figure/contents.js";
-import { describeChangedSettings } from "../figure/earlier.js";
+import { describeChangedSettings, describeTiming } from "../figure/earlier.js";
 import { isBeginner } from "./tags.js";
 
 /** @param {string} name */
@@ -28,12 +29,26 @@ function ruleChip(name, vm, send) {
   const isHarmless = variant?.violates.length === 0;
   const look = classes("chip", !isHarmless && "fault");
   const content = html`${isHarmless ? null : icon("scissors")}<span>${variant?.title ?? ruleChanged(name)}</span>`;
-  if (vm.recorded) return html`<li class="${look}">${content}</li>`;
+  if (vm.recorded || isBeginner(vm)) return html`<li class="${look}">${content}</li>`;
   return html`
     <li>
       <button class="${look}" type="button" @click="${() => send({ type: "side", side: "rules" })}">${content}</button>
     </li>
   `;
+}
+
+/**
+ * Return the chips of the changed rules. A beginner has them only in a figure, and there in the lesson's words, because
+ * the titles of a round's variants would give its repair away.
+ * @param {ViewModel} vm
+ * @param {string[]} variants
+ * @param {Send} send
+ */
+function ruleChips(vm, variants, send) {
+  if (!isBeginner(vm)) return variants.map((name) => ruleChip(name, vm, send));
+  if (!isStepFigure(vm)) return [];
+  if (vm.rule) return [html`<li class="chip fault">${icon("scissors")}<span>${vm.rule}</span></li>`];
+  return variants.filter((name) => name === MANUAL_FAILOVER).map((name) => ruleChip(name, vm, send));
 }
 
 /**
@@ -65,10 +80,12 @@ function optionsOf({ pre_vote, check_quorum, network, timers }, isFull, isGuided
 /**
  * Return what a figure says in place of the options, so that it can be read without its lesson.
  * @param {ViewModel} vm
+ * @param {State} state
  */
-const figureFacts = (vm) => [
+const figureFacts = (vm, state) => [
   ...vm.viewpoint ? [t("Only what {id} knows", { id: vm.viewpoint })] : [],
   ...describeChangedSettings(vm),
+  ...describeTiming(vm, state),
 ];
 
 /**
@@ -114,14 +131,13 @@ export function createHeader(send, key, redraw) {
       }
       // Logs imported from other implementations contain no settings.
       const options = vm.recorded?.imported ? [] : optionsOf(settings, vm.full ?? false, vm.lesson !== null);
-      const facts = isStepFigure(vm) ? figureFacts(vm).map((text) => [text]) : options;
+      const facts = isStepFigure(vm) ? figureFacts(vm, state).map((text) => [text]) : options;
+      const chips = ruleChips(vm, settings.variant, send);
       const content = html`
         <ul class="facts" ?hidden="${isBeginner(vm) && !isStepFigure(vm)}">${facts.map(([text, means]) =>
           html`<li title="${means}">${text}</li>`
         )}</ul>
-        <ul class="rulechips" ?hidden="${isBeginner(vm)}">${settings.variant.map((name) =>
-          ruleChip(name, vm, send)
-        )}</ul>
+        <ul class="rulechips" ?hidden="${chips.length === 0}">${chips}</ul>
         <div class="mend">${mendButtons(vm, state, send)}</div>
         ${key}
       `;

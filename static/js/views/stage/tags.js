@@ -26,7 +26,8 @@ import { t, tc } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
 import { list } from "../../words/punctuation.js";
 import { figureStart, isAboutOthers, isStepFigure, omits } from "../figure/contents.js";
-import { describePast, describeReceived } from "../figure/earlier.js";
+import { describePast } from "../figure/earlier.js";
+import { describeReceived } from "../figure/messages.js";
 import { doubleVote, wrongServers } from "../harm.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
 import { clockFigure, isPromising } from "./figures/clock.js";
@@ -134,8 +135,9 @@ const describeTimeout = ({ election_timeout_us: range }) =>
  * @param {Server} server
  * @param {Settings} settings
  * @param {boolean} [hasClock] whether a clock is drawn, which shows its own drift
+ * @param {number} [slow_us] the time up to which a disk is not worth mentioning
  */
-function hardwareFaults(server, settings, hasClock = false) {
+function hardwareFaults(server, settings, hasClock = false, slow_us = -1) {
   const faults = [];
   if (!server.up && server.wiped) faults.push(t("lost its disk"));
   if (server.clock_rate_percent !== 100 && !hasClock) {
@@ -144,7 +146,7 @@ function hardwareFaults(server, settings, hasClock = false) {
   if (server.disk === "hangs") faults.push(t("disk hangs"));
   if (server.disk === "full") faults.push(t("disk full"));
   const [usual, own] = [settings.fsync, server.fsync_us];
-  if (own && (own[0] !== usual[0] || own[1] !== usual[1])) {
+  if (own && own[1] > slow_us && (own[0] !== usual[0] || own[1] !== usual[1])) {
     faults.push(t("disk takes {duration}", { duration: formatDuration(own[1]) }));
   }
   return faults;
@@ -326,7 +328,7 @@ function voteLines(id, server, vm) {
  * @param {string} id
  * @param {ViewModel} vm
  */
-const omitsLabel = (id, vm) => omits(vm, new RegExp(`^${id}(\\.label)?$`));
+const omitsLabel = (id, vm) => omits(vm, new RegExp(`^${id}(\\.(label|timer|received))?$`));
 
 /**
  * Return the line with the voters that a server believes in, unless they are the leader's.
@@ -361,7 +363,8 @@ function subjectLines(id, vm, state, subjects, value) {
     : [];
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
   const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
-  const hasTable = isStepFigure(vm) && !vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.label`)) &&
+  const isAboutStrip = !isInventing(vm) && vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.label`));
+  const hasTable = isStepFigure(vm) && !isAboutStrip &&
     (vm.evidence?.includes("logs") || (vm.layout?.folded.includes("logs") === false && !onPhone()));
   const hasLog = !isUnknown(server, "log") && !has("disk") && !hasTable;
   const keepsPromise = has("clocks") && !isAsking(vm) && isPromising(server, state.settings, vm.time_us);
@@ -377,7 +380,7 @@ function subjectLines(id, vm, state, subjects, value) {
   const isLeading = server.up && server.role === "leader";
   const faults = [
     isFree && isLeading && !isUnknown(server, "quorum") && describeReach(id, state),
-    ...hardwareFaults(server, state.settings, has("clocks")),
+    ...hardwareFaults(server, state.settings, has("clocks"), isStepFigure(vm) ? state.settings.latency[0] : -1),
   ];
   // A tag drops its last lines if it lacks room, and a note needs its target.
   return [
@@ -410,6 +413,13 @@ const isShownAsRemoved = (id, vm, state) =>
   !(isStepFigure(vm) && leadersOf(state).some(([, { configuration }]) => membersOf(configuration).includes(id)));
 
 /**
+ * Return whether any server has a lease or a wrong clock.
+ * @param {State} state
+ */
+const usesClocks = ({ servers }) =>
+  Object.values(servers).some((server) => server.lease_until_us !== null || server.clock_rate_percent !== 100);
+
+/**
  * Return the wordings of a member's role.
  * @param {string} id
  * @param {ViewModel} vm
@@ -432,7 +442,7 @@ function roleWordings(id, vm, state) {
  */
 export function tagOf(id, vm, state) {
   const server = state.servers[id];
-  const subjects = subjectsOf(vm);
+  const subjects = subjectsOf(vm)?.filter((each) => each !== "clocks" || !isStepFigure(vm) || usesClocks(state));
   const isBare = Boolean(vm.figure && isStepFigure(vm) && isAboutOthers(vm.figure, id));
   const hasValues = subjects?.includes("values") !== false && !vm.hidesValues && !isBare;
   const values = !hasValues ? [] : valueTexts(server, newestKey(state));
@@ -468,7 +478,11 @@ export function tagOf(id, vm, state) {
     ? subjectLines(id, vm, state, subjects, value)
     : memberLines(id, vm, state, value);
   const isPlain = role[0] === ROLE_LABELS.follower;
-  const earlier = isBare ? [] : [...describeReceived(id, vm, state), ...describePast(id, vm, state)];
-  const past = earlier.flatMap(([text, ...shorter]) => line("note", text, ...shorter));
-  return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: [...culprit, ...lines, ...past] };
+  const [received, past] = [describeReceived, describePast].map((describe) =>
+    isBare ? [] : describe(id, vm, state).flatMap(([text, ...shorter]) => line("note", text, ...shorter))
+  );
+  // What the figure names must not be dropped for lack of room, but a meter or a drawing stays next to the role.
+  const drawn = lines.findLastIndex(({ look }) => look === "meter" || look === "figure") + 1;
+  const all = [...culprit, ...lines.toSpliced(drawn, 0, ...received), ...past];
+  return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: all };
 }

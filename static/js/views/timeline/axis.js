@@ -105,6 +105,14 @@ export class Axis {
     this.#view(this.from_us + by, this.to_us + by);
   }
 
+  /**
+   * @param {number} from_us
+   * @param {number} to_us
+   */
+  show(from_us, to_us) {
+    this.#view(from_us, to_us);
+  }
+
   showWhole() {
     this.#view(0, this.#reach_us);
   }

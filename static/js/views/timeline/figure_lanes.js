@@ -8,6 +8,27 @@ import { termClass } from "../../page/term_hues.js";
  * @import { Measure, Piece } from "./lanes.js"
  */
 
+/** The number of elections that a figure shows at least, because one is often compared with those before it. */
+const MIN_ELECTIONS = 3;
+/** The margins of a figure's time, as shares of it. The first election's label needs the left one. */
+const [MARGIN_BEFORE, MARGIN_AFTER] = [0.22, 0.05];
+
+/**
+ * Return the start and end of the time that a figure shows: its step, and the latest elections.
+ * @param {Lanes["candidacies"]} candidacies
+ * @param {number} start_us the start of the step
+ * @param {number} time_us
+ * @returns {[number, number]}
+ */
+export function figureRange(candidacies, start_us, time_us) {
+  const elections = [
+    ...Map.groupBy(candidacies.filter((each) => each.time_us <= time_us), ({ term }) => term).values(),
+  ];
+  const from_us = Math.min(start_us, elections.at(-MIN_ELECTIONS)?.[0].time_us ?? 0);
+  const span_us = time_us - from_us;
+  return [Math.max(0, from_us - MARGIN_BEFORE * span_us), time_us + MARGIN_AFTER * span_us];
+}
+
 /**
  * Return the start and end of the latest time without a leader, preferably one that followed a leader.
  * @param {Slice[]} slices

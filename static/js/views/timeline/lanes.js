@@ -209,7 +209,8 @@ export class LaneDrawing {
     /** @type {Measure} */
     const measure = (label) => textWidth(label, textPx, 700) + LABEL_PADDING_PX;
     const [from_us, to_us] = latestGap(slices, time_us);
-    const [left, width] = [axis.x(from_us), axis.x(to_us) - axis.x(from_us)];
+    const left = Math.max(0, axis.x(from_us));
+    const width = axis.x(to_us) - left;
     Object.assign(this.#gap.style, { left: `${left}px`, width: `${Math.max(1, width)}px` });
     const length = t("{seconds} s", { seconds: seconds(to_us - from_us, 1) });
     setText(this.#gap, measure(length) <= width ? length : "");

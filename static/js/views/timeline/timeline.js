@@ -9,11 +9,12 @@ import { createFold } from "../fold.js";
 import { markTargets } from "../pointing.js";
 import { emptyLanes, takeStep } from "./lane_model.js";
 import { LinearAnimation } from "../stage/message_animation.js";
-import { isStepFigure } from "../figure/contents.js";
+import { figureStart, isStepFigure, omits } from "../figure/contents.js";
 import { Axis } from "./axis.js";
 import { BranchLane, Forks } from "./branches.js";
 import { createCauseMarks } from "./cause_marks.js";
 import { LookAhead } from "./future.js";
+import { figureRange } from "./figure_lanes.js";
 import { LaneDrawing } from "./lanes.js";
 import { createTransport } from "./transport.js";
 
@@ -58,6 +59,7 @@ class Timeline {
   #drawn = "";
   #textPx = 0;
   #spoken = 0;
+  #zoomedTo = "null";
   #pointerMoved_ms = -HOVER_FREEZE_MS;
   /**
    * @param {HTMLElement} root
@@ -110,8 +112,23 @@ class Timeline {
     else if (now - this.#pointerMoved_ms >= HOVER_FREEZE_MS) {
       this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now);
     }
+    this.#zoomToFigure(vm, this.#lanes);
     this.#draw();
     markTargets(this.#slider, vm);
+  }
+
+  /**
+   * Zoom in once for a figure about elections, and out again when it is left.
+   * @param {ViewModel} vm
+   * @param {import("./lane_model.js").Lanes} lanes
+   */
+  #zoomToFigure(vm, { candidacies }) {
+    const start = omits(vm, /^(leadership|candidates)$/) ? null : figureStart(vm);
+    const range = start && figureRange(candidacies, start.time_us, vm.time_us);
+    if (String(range) === this.#zoomedTo) return;
+    this.#zoomedTo = String(range);
+    if (range) this.#axis.show(...range);
+    else this.#axis.showWhole();
   }
 
   /**

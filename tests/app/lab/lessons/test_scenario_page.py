@@ -27,6 +27,19 @@ def test_the_page_has_each_steps_texts_without_its_buttons_and_notes(client):
     assert "/lab?lesson=the-raft-algorithm&amp;scenario=the-election-restriction&amp;step=longest" in page
 
 
+def test_the_answer_to_a_pick_names_entries_as_such_and_says_that_one_of_several_is_enough(client):
+    page = client.get("/scenario/the-raft-algorithm/log-repair").text
+    assert "Answer: any of these: S4, S5<" in page
+    assert "Answer: any of these: entry 11, entry 12<" in page
+    assert "Answer: entry 4<" in page
+
+
+def test_a_rounds_figures_have_the_attacked_rule_until_the_repair(client):
+    pictures = client.get("/api/scenario/invent-raft/the-older-entry").json()["pictures"]
+    rules = [picture["step"]["figure"].get("rule") for picture in pictures]
+    assert rules == ["Any entry is committed once a majority has it."] * 4 + [None]
+
+
 def test_a_detour_has_its_own_branch_and_a_question_comes_before_its_figure(client):
     detour, step, *_ = client.get(f"/api{PAGE}").json()["pictures"]
     assert detour["figure"]["branch"] != step["figure"]["branch"] == step["asked"]["branch"]

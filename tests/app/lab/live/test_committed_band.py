@@ -106,7 +106,7 @@ def check_captions(server, captions, committed, repeats, seen):
         if not isinstance(entry.data, Configuration):
             is_repeat = index in repeats and same_entry(entry, committed[index - 1])
             assert (index in shown) == is_repeat
-            if is_repeat and shown[index]["detail"] == "repeat":
+            if is_repeat and shown[index]["detail"].endswith(" again"):
                 first = [one.data for one in committed].index(entry.data) + 1
                 assert f"at index {first}," in shown[index]["meaning"]
                 seen["repeat"] += 1

@@ -13,7 +13,8 @@ from raft_core.quorum import majority
 
 def why_stuck(run: Observed) -> list[str]:
     """Explain why no leader is elected or an entry is uncommitted at the end of a run. The list may be empty."""
-    if run.voters_change or not any(line.role for line in run.lines):
+    has_changed = any(set(server.node.configuration.voters) != set(run.voters) for server in run.end.members())
+    if run.voters_change or has_changed or not any(line.role for line in run.lines):
         return []  # the quorum or the leader is unknown
     end = _End(run)
     if not end.known_term:

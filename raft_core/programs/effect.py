@@ -109,6 +109,9 @@ def _report(player: Player, world: World, machine: Server, answer: Answer, cause
         report.entries(player.context.texts)
     if "commit" in player.tells:
         report.commit()
+    elif resigns and answer.apply and "log" in player.tells:
+        # A leader that commits its own removal has counted the copies while it still led.
+        _infer_commit(world, node, answer.apply[-1].index)
     if resigns:
         report.role()
     if answer.write or starts:
@@ -152,9 +155,8 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
         for told in answer.apply:
             entry = texts.entry(entry, Entry(told.index, 0, told.command, told.servers))
             append_applied_entry(node, told.index, entry)
-    if "commit" not in player.tells and last > node.commit_index:
-        world.events.append(happened.CommitAdvanced(node.id, node.commit_index, last))
-        node.commit_index = last
+    if "commit" not in player.tells:
+        _infer_commit(world, node, last)
     repeated: list[int] = []
     for told in answer.apply:
         if "log" in player.tells:
@@ -163,6 +165,13 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
             _execute(player, world, machine, texts.command(told.command), told.index, repeated)
     node.last_applied = last
     world.events.append(happened.EntriesApplied(node.id, first, last, repeated))
+
+
+def _infer_commit(world: World, node: Node, applied: int) -> None:
+    """Raise the commitIndex of a program that does not report it to the index that it has applied."""
+    if applied > node.commit_index:
+        world.events.append(happened.CommitAdvanced(node.id, node.commit_index, applied))
+        node.commit_index = applied
 
 
 def _compare(player: Player, node: Node, told: Entry) -> None:

@@ -52,7 +52,7 @@ class Exchange:
             "start": "restarted" if self.before.current_term else "started",
             "timer": f"had its {self.timer} timer run out",
             "request": "received a client's command",
-            "snapshot": "was handed a snapshot",
+            "snapshot": "was asked to take a snapshot",
             "change": "was asked to change the members",
         }.get(self.input_kind, "received a message")
 

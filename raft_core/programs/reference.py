@@ -7,7 +7,7 @@ from typing import Final
 
 from raft_core.event import Event, MessageSent
 from raft_core.explain import Verdict
-from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
+from raft_core.ids import NOBODY, SERVER_NAMES, ServerId, server_names
 from raft_core.listener import Listener
 from raft_core.messages import (
     AppendEntries,
@@ -56,7 +56,6 @@ DECIDES: Final[dict[str, tuple[str, ...]]] = {
 }
 """The rules that determine each compared value."""
 TIMER: Final = "election timer"
-CLEARED_VOTE: Final = "Your program cleared its vote"
 REMOVED_CANDIDATE: Final = (
     "A server that the latest configuration removes still stands for election until it knows that to be committed, "
     "without counting its own vote (dissertation 4.2.2)."
@@ -217,7 +216,7 @@ class Reference:
             name = SERVER_NAMES[was.voted_for]
             clause = f"A new term clears votedFor, which was {name} in term {was_in} (Figure 2, State). {clause}"
         elif row.what == "votedFor" and was.voted_for and not node.voted_for and node.current_term == was_in:
-            differs = f"{CLEARED_VOTE} within term {was_in}"
+            differs = f"Your program cleared its vote within term {was_in}"
         elif (row.yours, row.reference) == ("leader", "candidate") and not node.configuration.is_voter(node.id):
             clause = f"{node.name} is no longer a member. {REMOVED_CANDIDATE}"
         elif exchange.timer == "election" and not exchange.sent and node.current_term == was_in:
@@ -228,6 +227,9 @@ class Reference:
             if node.commit_index < was.commit_index:
                 differs = f"Your program lowered commitIndex from {was.commit_index} to {node.commit_index}"
             kind += " later" if is_cautious else ""
+        has_counted = (row.what == "commitIndex" and was.role.kind == LEADER) or row.yours == "leader"
+        if has_counted and not is_cautious:
+            clause = " ".join(filter(None, (clause, self._describe_count(row, was, node))))
         deviation = Deviation(exchange, row, differs, clause, kind, _index(row, cause), is_cautious)
         self.deviations.append(deviation)
         is_sticky = is_cautious and isinstance(cause, RequestVote) and self._has_live_leader(world, was)
@@ -254,6 +256,20 @@ class Reference:
                     "entry. A leader ignores replies of earlier terms (5.1)."
                 )
         return ""
+
+    def _describe_count(self, row: Compared, was: Node, node: Node) -> str:
+        """Describe the replies behind a leader's commit, and its voters if a change to them is not committed yet."""
+        sentences, voters = [], node.configuration.voters
+        match = self._match[was.id, was.current_term]
+        known = [f"{match.get(peer, 0)} for {SERVER_NAMES[peer]}" for peer in voters if peer != node.id]
+        if row.what == "commitIndex" and node.commit_index > was.commit_index and known:
+            sentences.append(f"By the replies of this term, matchIndex is {', '.join(known)}.")
+        if (index := node.configurations[-1][0]) > was.commit_index:
+            sentences.append(
+                f"Its voters are {server_names(voters)}, from index {index}: a server uses the latest configuration in "
+                "its log, committed or not (6)."
+            )
+        return " ".join(sentences)
 
     def _has_live_leader(self, world: World, node: Node) -> bool:
         """Return whether a server may ignore candidates, because it has just heard from a leader (diss. 4.2.3)."""
@@ -622,8 +638,5 @@ def _clause(verdicts: Sequence[Verdict], name: str) -> str:
                 says = deciding.says[:1].upper() + deciding.says[1:]
                 return f"{says} ({deciding.citation})."
     if name == "commitIndex":
-        return (
-            "A leader commits the highest index of its own term that a majority has acknowledged. A follower's "
-            "matchIndex starts at 0, and rises only as far as its replies say (5.3)."
-        )
+        return "A leader commits the highest index of its own term that a majority has acknowledged (5.3)."
     return ""

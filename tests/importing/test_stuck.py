@@ -117,3 +117,8 @@ def test_majority_is_a_lower_bound_when_membership_is_unknown() -> None:
     assert sentence == (
         "a stands for election in term 2. It has 1 vote and needs at least 2 (5.2): b printed nothing in term 2."
     )
+
+
+def test_no_explanation_counts_the_first_voters_after_they_have_changed() -> None:
+    change = {"term": 1, "servers": ["n1", "n2"]}
+    assert said(*LED, line("n1", log=log(1, change), commit=0), line("n3", log=log(1, change))) == []

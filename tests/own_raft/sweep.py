@@ -1,8 +1,8 @@
 """Crosses every planted fault with the designs that students choose, and tests each program as its stage would.
 
 `make mutate-rafts` runs the whole sweep. A harmful combination has to fail a script of the stage that teaches its
-rule, unless the design reports too little for that script. A correct or harmless one has to pass. No random schedules
-run. With `--sample N`, each fault meets only N of the designs that come from `assumptions`.
+rule or of an earlier one, unless the design reports too little for that script. A correct or harmless one has to pass.
+No random schedules run. With `--sample N`, each fault meets only N of the designs that come from `assumptions`.
 """
 
 from __future__ import annotations
@@ -128,6 +128,11 @@ _COMBINATIONS: Final = [
 DESIGNS: Final = list(dict.fromkeys(_COMBINATIONS + FROM_ASSUMPTIONS))
 PLANTED: Final = (*FAULTS, *SUBTLE, *AFTER_CHANGES)
 NEEDED_FEATURE: Final = {fault: feature for feature, faults in IN_FEATURES.items() for fault in faults}
+ABOUT_OLD_TERMS: Final = (
+    *("candidate_obeys_old_leader", "counts_old_votes", "believes_old_acks", "accepts_old_leaders"),
+    *("votes_for_old_candidates", "old_leader_installs_snapshot", "ignores_term_of_replies"),
+    "ignores_term_of_vote_replies",
+)
 HARMLESS: Final[dict[str, Callable[[Design], bool]]] = {
     # Every request that a follower can accept ends with an entry of the leader's term.
     "counts_old_terms": lambda design: design.has_no_op and design.batch is None,
@@ -147,9 +152,13 @@ HARMLESS: Final[dict[str, Callable[[Design], bool]]] = {
     # The pre-vote has just restarted the timer.
     "stands_only_once": lambda design: design.has("pre-vote"),
     # A deposed leader stops its heartbeats within an election timeout or two.
-    "old_leader_restarts_timer": lambda design: design.has("CheckQuorum"),
-    # No message of an older term gets as far as the faulty line.
-    "candidate_obeys_old_leader": lambda design: design.has("ignores old terms"),
+    "old_leader_restarts_timer": lambda design: design.has("CheckQuorum") or design.has("ignores old terms"),
+    # No message of an older term gets as far as the faulty line, so no reply has a newer term either.
+    **dict.fromkeys(ABOUT_OLD_TERMS, lambda design: design.has("ignores old terms")),
+    # The follower answers a request from before its commitIndex without looking at the entries.
+    "request_before_snapshot": lambda design: design.has("probes"),
+    # Only the program sees its commitIndex, and it applies nothing twice.
+    "commit_goes_back": lambda design: design.withholds == "`commit`",
 }
 """The designs in which a fault cannot do harm, each with the reason."""
 
@@ -173,13 +182,16 @@ def is_switched_off(design: Design, scene: Scene) -> bool:
     return stage is None or bool(profile.why_not(scene.reads) or try_once(design.build(), stage, scene, SEEDS[0]).unmet)
 
 
-def find_failure(program: InProcessCluster, stage: Stage, scripts: Sequence[Scene]) -> Scene | None:
+def find_failure(
+    program: InProcessCluster, stage: Stage, scripts: Sequence[Scene], seeds: Sequence[int] = SEEDS[:1]
+) -> Scene | None:
     """Return the first script that fails, if any."""
-    return next((scene for scene in scripts if try_once(program, stage, scene, SEEDS[0]).broken), None)
+    runs = ((scene, seed) for seed in seeds for scene in scripts if seed == SEEDS[0] or not scene.runs_once)
+    return next((scene for scene, seed in runs if try_once(program, stage, scene, seed).broken), None)
 
 
 def judge_fault(fault: Fault, designs: Sequence[Design]) -> dict[Design, str]:
-    """Return the outcome of a fault in each design: "caught", "harmless", "switched off", "MISSED" or "NOT HARMLESS".
+    """Return the outcome of a fault in each design. Those of a wrong verdict are in upper case, such as "MISSED".
 
     To save time, the scripts that have caught the fault run first, and where it is harmless, no others do.
     """
@@ -194,10 +206,16 @@ def judge_fault(fault: Fault, designs: Sequence[Design]) -> dict[Design, str]:
             outcomes[design] = "NOT HARMLESS" if find_failure(design.build(fault), stage, proven) else "harmless"
         else:
             others = [scene for _, scene in quickest_first([stage]) if scene not in proven]
-            failed = find_failure(design.build(fault), stage, proven + others)
-            outcomes[design] = "caught" if failed else "MISSED"
+            failed = find_failure(design.build(fault), stage, proven + others, SEEDS)
+            outcomes[design] = "caught" if failed else _judge_earlier_stages(design.build(fault), stage)
             proven += [failed] if failed in others else []
     return outcomes
+
+
+def _judge_earlier_stages(program: InProcessCluster, stage: Stage) -> str:
+    """Return "caught earlier" if a design makes a fault show before its own stage, and "MISSED" otherwise."""
+    is_caught = any(find_failure(program, each, scenes(each.name)) for each in STAGES[: STAGES.index(stage)])
+    return "caught earlier" if is_caught else "MISSED"
 
 
 def _judge_withheld(fault: Fault, stage: Stage, design: Design) -> str:

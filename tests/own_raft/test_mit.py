@@ -192,7 +192,7 @@ class TestWithGo:
         out, report = tmp_path / "found", tmp_path / "report.json"
         code, said = run(capsys, folder, "--check", "a vote is kept", "--out", str(out), "--json", str(report))
         assert code == 1
-        assert "S3 voted for S1 in term 1, but its disk no longer has that vote" in said
+        assert "S3 voted for S1 in term 1, but it no longer has that vote" in said
         assert "No snapshots are tested" in said
         assert "data races" in said
         assert f"--replay {out}/persistence-a-vote-is-kept.raft --mit-6.5840 {folder}" in said

@@ -127,7 +127,7 @@ STATED = {
         *("the last new entry, and never lowers it", "commits all earlier entries", "the entries from nextIndex on"),
         *("replies with that as matchIndex", "the last new entry, and never lowers it"),
         *("the last new entry, and never lowers it", "with equal terms the longer log"),
-        *("the last new entry, and never lowers it", "late request removes nothing"),
+        *("the last new entry, and never lowers it", "late request removes nothing", "lowers nextIndex"),
     ],
     "persistence": [
         *("Save voted_for", "applies its entries again", "Save log", "even if you grant no vote", "vote for yourself"),

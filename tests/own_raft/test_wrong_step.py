@@ -30,7 +30,7 @@ SLIPS = {
     ),
     "saves a snapshot without the log": (
         ("self.snapshot_data, log=self.log)", "self.snapshot_data)"),
-        ("shortened log", "was handed a snapshot. Its log is now empty", "self.save(snapshot_data=", True),
+        ("shortened log", "was asked to take a snapshot. Its log is now empty", "self.save(snapshot_data=", True),
     ),
     "saves no no-op": (
         (f"{NO_OP}\n        self.persist()", NO_OP),

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from typing import Final
 
+from raft_core.event import MessageSent
 from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.messages import AppendEntries, AppendEntriesReply
 from raft_core.node import Node
 from raft_core.programs.moment import Moment
 from raft_core.role import CANDIDATE, LEADER
@@ -14,10 +16,12 @@ from raft_core.sim.world import World
 
 MIN_ROUNDS: Final = 5
 """The number of messages to another follower after which a leader's silence towards one is worth reporting."""
+MIN_REFUSALS: Final = 5
+"""The number of refusals of the same prevLogIndex from which a leader is not going back."""
 
 
 class Observations:
-    """An observer of what leaders send, and of who stands for election."""
+    """An observer of what leaders send, of what followers refuse, and of who stands for election."""
 
     def __init__(self) -> None:
         self._leaders: dict[ServerId, tuple[ServerId, ...]] = {}
@@ -25,10 +29,16 @@ class Observations:
         self._sent_since: dict[tuple[ServerId, ServerId], Counter[ServerId]] = defaultdict(Counter)
         self._candidates: dict[int, set[ServerId]] = defaultdict(set)
         self._first_led_term: int | None = None
+        self._refused: dict[ServerId, tuple[AppendEntries, int]] = {}
+        self._first_gap = ""
 
     def observe_answer(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
         """Record an answer."""
         node = machine.node
+        if isinstance(cause, AppendEntries) and cause.term == node.current_term:
+            self._note_reply(world, cause)
+        if node.role.kind == CANDIDATE and node.current_term > before.current_term:
+            self._note_gap(world, before)
         if node.role.kind == CANDIDATE:
             self._candidates[node.current_term].add(node.id)
         self._leaders.pop(node.id, None)
@@ -41,9 +51,42 @@ class Observations:
             self._sent_since[node.id, target].clear()
             self._last_sent_us[node.id, target] = world.time_us
 
-    def describe(self, directive: str) -> list[str]:
-        """Return the sentences that bear on a failed directive."""
-        return [*self._describe_silence(), *(self._describe_elections() if "elections" in directive else ())]
+    def describe(self, directive: str, *, is_explained: bool) -> list[str]:
+        """Return the sentences that bear on a failed directive. A stall that `is_explained` needs only the refusals."""
+        if is_explained:
+            return self._describe_refusals()
+        sentences = [*self._describe_refusals(), *self._describe_silence()]
+        if self._first_gap:
+            sentences.append(self._first_gap)
+        return [*sentences, *(self._describe_elections() if "elections" in directive else ())]
+
+    def _note_reply(self, world: World, request: AppendEntries) -> None:
+        sent = (event.message for event in world.events if isinstance(event, MessageSent))
+        for reply in (message for message in sent if isinstance(message, AppendEntriesReply)):
+            earlier, count = self._refused.pop(request.target, (request, 0))
+            if not reply.success:
+                is_same = (earlier.term, earlier.prev_log_index) == (request.term, request.prev_log_index)
+                self._refused[request.target] = request, count + 1 if is_same else 1
+
+    def _note_gap(self, world: World, follower: Node) -> None:
+        """Remember the first election that began because a running leader had skipped heartbeats."""
+        leader, last_us = follower.leader_id, self._last_sent_us.get((follower.leader_id, follower.id))
+        if self._first_gap or leader not in self._leaders or last_us is None:
+            return
+        silence_us = world.time_us - last_us
+        if world.settings.timers != "manual" and world.server(leader).up and silence_us > 2 * world.settings.heartbeat:
+            self._first_gap = (
+                f"{SERVER_NAMES[leader]} had sent {follower.name} nothing for {silence_us // 1000} ms when "
+                f"{follower.name} started an election. The heartbeat interval is {world.settings.heartbeat // 1000} ms."
+            )
+
+    def _describe_refusals(self) -> list[str]:
+        return [
+            f"{SERVER_NAMES[server]} has refused the last {count} requests of {SERVER_NAMES[request.source]}, all with "
+            f"prevLogIndex {request.prev_log_index}."
+            for server, (request, count) in self._refused.items()
+            if count >= MIN_REFUSALS
+        ]
 
     def _describe_silence(self) -> list[str]:
         sentences = []

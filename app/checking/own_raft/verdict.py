@@ -26,7 +26,7 @@ from raft_core.observe.verdict import judged
 from raft_core.programs.exchange import Deviation
 from raft_core.programs.moment import Moment
 from raft_core.programs.program_cluster import ProgramCluster
-from raft_core.programs.reference import CLEARED_VOTE, Reference
+from raft_core.programs.reference import Reference
 from raft_core.programs.transcript import Transcript
 from raft_core.script import format_scenario
 from raft_core.session import Session
@@ -65,9 +65,11 @@ FIGURE_2: Final[dict[str, str]] = {
     "log after it stays if it has that same entry, and is discarded otherwise (7, Figure 13).",
     "exactly_once": "An entry is applied once, at its index (5.3).",
     "linearizability": "A leader answers a client once the command is committed and applied (5.3, 8).",
-    "liveness": "A server stands for election if it hears from no leader, and from no candidate it votes for (5.2).",
 }
-"""The rule to cite for each property when none of the program's responses differs from the reference."""
+"""The rule to cite for each property when none of the program's responses differs from the reference.
+
+Liveness has none, because a mistake in any rule can stop a cluster.
+"""
 
 
 @dataclass(slots=True, frozen=True)
@@ -194,7 +196,7 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
     waits = _why_stuck(transcript.text) if is_waiting and not is_cut else ""
     deviations = find_suspects(reference, None)
     if not deviations:
-        more = [] if waits else observations.describe(failure.directive)
+        more = observations.describe(failure.directive, is_explained=bool(waits))
     else:
         more = [scene.hints[line]] if line in scene.hints and _is_symptom(scene, deviations[0].kind) else []
     says = " ".join([observed, *more])
@@ -242,11 +244,18 @@ def of_case(
         except ValueError:
             return None
     reference, transcript = watch(players, stage)
+    observations = Observations()
+    players.witnesses += (observations,)
     replay = play_case(case, players)
     players.witnesses = ()
     if replay.finding is None:
         return None
-    return _of_finding(players, name, replay.finding, _script(case, replay, origin), reference, transcript)
+    check = _of_finding(players, name, replay.finding, _script(case, replay, origin), reference, transcript)
+    if check.property != "liveness" or check.cause is not None:
+        return check
+    # The step at which a deadline passes has nothing to do with the failure.
+    says = " ".join([check.says, *observations.describe("", is_explained=False)])
+    return replace(check, says=says, step=None, waits=_why_stuck(transcript.text))
 
 
 def _can_repeat(broken: Broken) -> bool:
@@ -294,9 +303,11 @@ def _of_finding(
         if failed
         else None
     )
-    if blamed and blamed[0].differs.startswith(CLEARED_VOTE):
-        # The checker reads the disk, which a program need not even have before the stage `persistence`.
+    if not (blamed and "unsaved" in blamed[0].kind):
+        # The checker cannot tell a vote that was not saved from one that was cleared or not loaded.
         finding = replace(finding, says=finding.says.replace("its disk no longer has", "it no longer has"))
+    if finding.property == "liveness":
+        finding = replace(finding, says=re.sub(r"^L-\d: undisturbed", "Undisturbed", finding.says))
     log = transcript.of_failure(finding.says, blamed[0] if blamed else None)
     check = Check(name, "failed", _name(finding), finding.says, script, figure_2, log)
     index = re.search(r"\b(?:index|entry) (\d+)", finding.says)

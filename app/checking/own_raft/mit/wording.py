@@ -32,7 +32,7 @@ PHRASES: Final = {
         "Make must read the snapshot's index and term back, and continue applying after that index"
     ),
     ", so that its state machine begins there": "",
-    "A server was handed a snapshot and did not tell of it": "Snapshot() was called and had no effect",
+    "A server was asked to take a snapshot and did not report one": "Snapshot() was called and had no effect",
     'and answers with "snapshot":{"index":..,"term":..}': "and passes the state and the snapshot to the persister",
     'in a message of its own, and S1 answers with "restore"': "with InstallSnapshot, and S1 must send it on applyCh",
 }

@@ -51,7 +51,10 @@ def account_of(before: World, world: World, server: ServerId, steps: Iterable[St
         return None
     if player.took_effect_at == world.position and player.latest is not None and earlier is not None:
         moment, cause = player.latest
-        match = _match(steps, server, earlier.node.current_term, cause)
+        # Reading the earlier steps is slow, and only a reply or a commit at a timer is compared with them.
+        has_committed = cause is None and machine.node.commit_index > earlier.node.commit_index
+        is_counted = has_committed or isinstance(cause, AppendEntriesReply)
+        match = _match(steps, server, earlier.node.current_term, cause) if is_counted else {}
         return Account(moment, compare(world, earlier.node.copy(), machine.node, moment, cause, match))
     was_at = earlier.external.at if earlier is not None and isinstance(earlier.external, Player) else None
     if player.at is None or player.at is was_at:
@@ -62,12 +65,10 @@ def account_of(before: World, world: World, server: ServerId, steps: Iterable[St
 def _match(steps: Iterable[Step], leader: ServerId, term: int, cause: object) -> Mapping[ServerId, int]:
     """Reconstruct a leader's matchIndex values in `term`, as they were before it handled `cause`."""
     match: dict[ServerId, int] = {}
-    if not isinstance(cause, AppendEntriesReply):
-        return match
     for step in steps:
         for event in step.events:
             message = event.message if isinstance(event, MessageDelivered) else None
-            if message is cause:
+            if message is not None and message is cause:
                 return match
             if not isinstance(message, AppendEntriesReply) or not message.success:
                 continue

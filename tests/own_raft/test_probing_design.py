@@ -14,6 +14,8 @@ from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wording import Wording
 from app.cli import main
 from app.cli.test_program import failed_run
+from raft_core.programs.account import account_of
+from raft_core.script import parse, run
 from tests.own_raft.faults import IN_FEATURES, fault
 from tests.own_raft.sweep import LIBRARY, PLAIN
 from tests.own_raft.test_situations import failure, script
@@ -77,6 +79,23 @@ def test_a_commit_on_a_tick_is_compared_with_the_replies():
     counts_sent = "else self.match.get(server, 0) for", "else self.next.get(server, 1) - 1 for"
     check = failure(TICKING.build(changed(*COMMITS_ON_TICKS, *counts_sent)), "half of the servers")
     assert "had its tick timer run out. Your program's commitIndex is" in check.cause.says
+
+
+def test_why_compares_a_commit_on_a_tick_too():
+    counts_sent = "else self.match.get(server, 0) for", "else self.next.get(server, 1) - 1 for"
+    program = TICKING.build(changed(*COMMITS_ON_TICKS, *counts_sent))
+    check = failure(program, "half of the servers")
+    outcome = run(parse(check.script, "found"), players=program)
+    timeline, branch, position = outcome.session.timeline, outcome.branch, check.step.position
+    worlds = [timeline.world(branch, each) for each in (position - 1, position)]
+    account = account_of(*worlds, 1, timeline.steps(branch)[: position - 1])
+    assert {"what": "commitIndex", "yours": "2", "reference": "1"} in account.document["compared"]
+
+
+def test_a_solution_of_the_mit_lab_is_not_sent_on_to_membership():
+    reports = [StageReport(stage, "passed") for stage in STAGES[:5]]
+    *_, last = Console(["--mit-6.5840", "lab"], [], None).total(reports, is_partial=False)
+    assert last.startswith("Next: write safety")
 
 
 def test_the_lab_names_what_has_broken_and_shows_the_rule_and_lines_without_a_cause():

@@ -147,13 +147,16 @@ class Console:
         if left_out := next((report for report in reports if report.state == "not_attempted"), None):
             return f"{left_out.stage.name} was not attempted, because {left_out.says}."
         later = STAGES[[stage.name for stage in STAGES].index(reports[-1].stage.name) + 1 :]
+        is_mit = self._command[0].startswith("--")
+        # MIT's lab has no membership changes.
+        later = tuple(stage for stage in later if not (is_mit and stage.needs == "change"))
         if is_partial:
             return f"run all checks of this stage: {command('test', '--only', reports[-1].stage.name)}"
         if later:
             return f"write {later[0].name}, and run: {command('test', '--stage', later[0].name)}"
         if len(reports) == 1:
             return f"run all stages: {command('test')}"
-        if self._command[0].startswith("--"):
+        if is_mit:
             return "nothing. Your Raft has passed."
         return f"run your Raft as real servers: {command('cluster')}"
 

@@ -1,6 +1,7 @@
 // The part of figures.py that runs in the page. It returns the faults of the figure on the screen.
 (() => {
   const PANES = "#stage, #picture, #logs, #inspector, #time";
+  const MIN_TEXT_PX = 90;
   const all = (selector) => [...document.querySelectorAll(selector)];
   const isShown = (node) => node.checkVisibility({ visibilityProperty: true }) && node.getClientRects().length > 0;
   const has = (box, x, y) => box.left <= x && x <= box.right && box.top <= y && y <= box.bottom;
@@ -75,6 +76,10 @@
     if (crossed) faults.push(`a line crosses "${crossed.says}"`);
     const isInPane = (pane) => points.every(({ x, y }) => has(pane.getBoundingClientRect(), x, y));
     if (!panes.some(isInPane)) faults.push("a line leaves its pane");
+  }
+  const text = document.querySelector("#lesson .lesson-body");
+  if (text && isShown(text) && text.clientHeight < Math.min(MIN_TEXT_PX, text.scrollHeight)) {
+    faults.push(`the lesson's text has only ${text.clientHeight} px`);
   }
   return faults;
 });

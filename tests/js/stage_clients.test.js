@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { activeClients, stepStart } from "../../static/js/views/stage/client_model.js";
 import { routeWire } from "../../static/js/views/stage/client_route.js";
+import { harmsIn } from "../../static/js/raft/harm.js";
 import { outcomesOf } from "../../static/js/raft/outcomes.js";
 import { describeAnswer } from "../../static/js/views/client/outcomes.js";
 import { ringLayout } from "../../static/js/views/stage/layout.js";
@@ -57,6 +58,20 @@ Deno.test("the list states the reply, and its arrow returns only if there was on
   state.status =
     /** @type {any} */ ({ wrong_answers: [{ client: "c1", serial: PENDING.serial, kind: "stale", indices: [] }] });
   assert.deepEqual([answerIn(state), activeClients(state, 0)[0].isAnswered], ["7, stale", true]);
+});
+
+Deno.test("of two confirmed writes at one index, the harm is the loss of the one that the newest leader lacks", () => {
+  const done = { outcome: /** @type {const} */ ("ok"), completed_at_us: 9, index: 2 };
+  const state = stateWith({ c1: { ...done, value: "2" }, c2: { ...done, value: "3", invoked_at_us: 5 } });
+  const { S1, S2 } = state.servers;
+  state.servers = { ...state.servers, S1: { ...S1, role: "leader", term: 1 }, S2: { ...S2, role: "leader", term: 2 } };
+  const lost = (/** @type {string} */ client, /** @type {string} */ kind, /** @type {string[]} */ [holder, other]) => (
+    { client, serial: 1, kind, indices: [2], servers: [other], holders: [holder], replaced_on: [other] }
+  );
+  const answers = [lost("c1", "gone", ["S1", "S2"]), lost("c2", "disputed", ["S2", "S1"])];
+  state.status = /** @type {any} */ ({ wrong_answers: answers });
+  const [{ outcome, wrong }] = harmsIn(state);
+  assert.deepEqual([outcome.client, Object.keys(wrong)], ["c1", ["S2"]]);
 });
 
 Deno.test("old replies and the background load are not shown, and at most three clients are", () => {

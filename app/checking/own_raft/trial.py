@@ -25,7 +25,7 @@ from raft_core.sim.settings import Scenario
 
 DETERMINISM_INTERVAL = 20
 """The number of schedules between determinism checks, which replay all input in new processes."""
-OTHER_SEEDS = range(100, 600, 100)
+OTHER_SEEDS = range(100, 1000, 100)
 """The offsets of the seeds for an unlucky run. They stay clear of those that `seed_of` returns."""
 COMPACTIONS_INTERVAL = 5
 """One in this many schedules takes snapshots during a membership change, if the stage uses both."""

@@ -146,7 +146,11 @@ const falseRefusal = (outcome) => ({
 function findHarms(state) {
   if (statusOf(state).wrong_answers.length === 0) return [];
   const outcomes = outcomesOf(state, Infinity);
-  return outcomes.filter(isHarmed).map((outcome) => {
+  const [[newest] = [""]] = leadersOf(state).toSorted(([, one], [, two]) => two.term - one.term);
+  // Of two confirmed writes at one index, the one that the newest leader has will stay.
+  const willStay = (/** @type {Outcome} */ { kind, wrong }) =>
+    Number((kind === "gone" || kind === "disputed") && Boolean(wrong?.holders?.includes(newest)));
+  return outcomes.filter(isHarmed).sort((one, two) => willStay(one) - willStay(two)).map((outcome) => {
     if (outcome.kind === "twice") return repeatedWrite(outcome);
     if (outcome.kind === "denied") return falseRefusal(outcome);
     if (outcome.kind === "contradicted") return contradiction(outcome);
@@ -161,7 +165,7 @@ function findHarms(state) {
 const cache = new WeakMap();
 
 /**
- * Return the harm to each of the clients' recent requests, the newest first.
+ * Return the harm to each of the clients' recent requests: the newest first, but writes that will stay last.
  * @param {State} state
  */
 export function harmsIn(state) {

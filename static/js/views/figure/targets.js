@@ -10,7 +10,7 @@ import { isDrawn } from "./scene.js";
 const NAMED = {
   band: ".mx-band-h",
   leadership: ".ll .gap",
-  candidates: ".le .election:last-child",
+  candidates: ".le .election.latest",
   losses: ".loss",
   timing: ".stage-h .facts",
   majority: ".meter",

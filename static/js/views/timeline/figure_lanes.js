@@ -59,7 +59,7 @@ export function electionLabels(axis, candidacies, measure) {
       key: `e${term}`,
       x: places[i],
       end: NaN,
-      look: `election ${termClass(term)}`,
+      look: `election ${termClass(term)}${i === terms.length - 1 ? " latest" : ""}`,
       title: "",
       position: null,
       strong: "",

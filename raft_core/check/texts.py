@@ -131,6 +131,7 @@ class Found(Texts):
     voted_for_another = Text("{server} leads term {term}, but its vote in that term is {vote}.")
     vote_never_given = Text("{server} leads term {term} with a vote from {voters} that was never given in that term.")
     disk_forgot_vote = Text("{server} voted for {first} in term {term}, but its disk no longer has that vote.")
+    forgot_vote = Text("{server} voted for {first} in term {term}, but it no longer has that vote.")
     quorum_without_committed = Text("Index {index} is committed, but {servers} form a quorum without it.")
     up_to_date_without_committed = Text(
         "{server}'s log is as up to date as {other}'s, but lacks index {index}, which {other} has committed."

@@ -82,7 +82,9 @@ class OneVotePerTerm(Checker):
             name, first, second = SERVER_NAMES[event.server], SERVER_NAMES[vote], SERVER_NAMES[disk.voted_for]
             says = Found.voted_twice(server=name, first=first, second=second, term=term)
             if disk.voted_for == NOBODY:
-                says = Found.disk_forgot_vote(server=name, first=first, term=term)
+                # A program may also have cleared the vote, or have saved it and not loaded it.
+                text = Found.disk_forgot_vote if world.external is None else Found.forgot_vote
+                says = text(server=name, first=first, term=term)
             self.findings.report(world, "one_vote_per_term", (event.server,), says)
         self.on_disk[event.server] = disk.current_term, disk.voted_for
 

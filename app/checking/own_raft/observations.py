@@ -55,7 +55,8 @@ class Observations:
         """Return the sentences that bear on a failed directive. A stall that `is_explained` needs only the refusals."""
         if is_explained:
             return self._describe_refusals()
-        sentences = [*self._describe_refusals(), *self._describe_silence()]
+        # A leader that retries at once sends one follower many requests, and would seem to neglect the others.
+        sentences = self._describe_refusals() or self._describe_silence()
         if self._first_gap:
             sentences.append(self._first_gap)
         return [*sentences, *(self._describe_elections() if "elections" in directive else ())]

@@ -303,9 +303,6 @@ def _of_finding(
         if failed
         else None
     )
-    if not (blamed and "unsaved" in blamed[0].kind):
-        # The checker cannot tell a vote that was not saved from one that was cleared or not loaded.
-        finding = replace(finding, says=finding.says.replace("its disk no longer has", "it no longer has"))
     if finding.property == "liveness":
         finding = replace(finding, says=re.sub(r"^L-\d: undisturbed", "Undisturbed", finding.says))
     log = transcript.of_failure(finding.says, blamed[0] if blamed else None)

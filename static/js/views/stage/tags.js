@@ -481,7 +481,7 @@ export function tagOf(id, vm, state) {
   const [received, past] = [describeReceived, describePast].map((describe) =>
     isBare ? [] : describe(id, vm, state).flatMap(([text, ...shorter]) => line("note", text, ...shorter))
   );
-  // What the figure names must not be dropped for lack of room, but a meter or a drawing stays next to the role.
+  // A tag drops its last lines if it lacks room, so the named ones follow the meter and the drawings directly.
   const drawn = lines.findLastIndex(({ look }) => look === "meter" || look === "figure") + 1;
   const all = [...culprit, ...lines.toSpliced(drawn, 0, ...received), ...past];
   return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: all };

@@ -99,7 +99,7 @@ async def test_an_accepted_rule_meets_the_learners_own_attack_and_the_round_ends
     figure = figure_of(player)
     assert (figure.position, player.progress.is_complete) == (player.room.branch.last_position, True)
     assert [(note.says.partition(" in term")[0], note.targets) for note in figure.notes] == [
-        ("S3 refused to vote for S2", ["S3"])
+        ("S3 refused to vote for S2", ["S3.label"])
     ]
     reopened = Player(await opened(make_settings(), player.trace))
     assert (reopened.repair.state, figure_of(reopened).notes) == ("right", figure.notes)

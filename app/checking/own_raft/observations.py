@@ -72,7 +72,7 @@ class Observations:
     def _note_gap(self, world: World, follower: Node) -> None:
         """Remember the first election that began because a running leader had skipped heartbeats."""
         leader, last_us = follower.leader_id, self._last_sent_us.get((follower.leader_id, follower.id))
-        if self._first_gap or leader not in self._leaders or last_us is None:
+        if self._first_gap or follower.id not in self._leaders.get(leader, ()) or last_us is None:
             return
         silence_us = world.time_us - last_us
         if world.settings.timers != "manual" and world.server(leader).up and silence_us > 2 * world.settings.heartbeat:

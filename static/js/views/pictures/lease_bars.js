@@ -22,9 +22,9 @@ const toSeconds = (ms) => Number((ms / 1000).toFixed(2));
 export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control } = {}) {
   const length = axisMs ?? Math.max(...clocks.map(({ until_ms }) => until_ms ?? 0));
   const leaseEnd = clocks[0].until_ms ?? 0;
-  // If only the leader's clock is wrong, its lease is to blame, and not the promises that end before it.
-  const isOutlasting = is_real_time && clocks[0].rate < 100 && clocks.every(({ rate }) => rate <= 100) &&
-    clocks.some(({ until_ms }) => until_ms !== null && until_ms < leaseEnd);
+  const endsEarly = (/** @type {Clock} */ { until_ms }) => is_real_time && until_ms !== null && until_ms < leaseEnd;
+  // If a promise on a correct clock ends before the lease, the leader's slow clock is to blame.
+  const isOutlasting = clocks[0].rate < 100 && clocks.some((clock) => clock.rate <= 100 && endsEarly(clock));
 
   /**
    * Return the style that places an element on the axis.
@@ -45,10 +45,11 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
    * @param {Clock} clock
    * @param {boolean} isLeader
    */
-  function track({ server, rate, lasts_ms, from_ms, until_ms, ticks_ms }, isLeader) {
+  function track(clock, isLeader) {
+    const { server, rate, lasts_ms, from_ms, until_ms, ticks_ms } = clock;
     if (from_ms === null || until_ms === null) return html`<p>${t("no promise to this leader is left")}</p>`;
     const own = pins.filter((each) => each.server === server);
-    const isEarly = is_real_time && until_ms < leaseEnd;
+    const isEarly = endsEarly(clock);
     const remark = isLeader
       ? isOutlasting && tc("lease", "too late")
       : isEarly && rate > 100 && tc("promise", "too early");

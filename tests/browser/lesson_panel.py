@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Final, TypedDict, Unpack
 
-from playwright.sync_api import Page
+from playwright.sync_api import Error, Page
 
 from tests.browser.conftest import TIMEOUT_MS
 
@@ -66,6 +66,20 @@ EXPECT: Final = """async ([wanted, timeout]) => {
   }
 }"""
 
+AIM: Final = """(label) => {
+  window.hasMissed = false;
+  const check = (event) => {
+    window.hasMissed = event.target.closest("button")?.textContent.replace(/\\s+/g, " ").trim() !== label;
+    if (window.hasMissed) {
+      event.preventDefault();
+      event.stopPropagation();
+    }
+  };
+  addEventListener("click", check, { capture: true, once: true });
+}"""
+"""Cancels the next click unless it hits a button, so that a miss chooses no other answer."""
+MAX_CLICKS: Final = 3
+
 
 class Wanted(TypedDict, total=False):
     """The conditions to wait for. Question, verdict, feedback and conclusion must be entirely in view."""
@@ -87,3 +101,26 @@ def expect_panel(page: Page, step: str, control: str | None = None, **wanted: Un
     found = page.evaluate(EXPECT, [asked, TIMEOUT_MS])
     assert found["problems"] == [], f"{step}: {'; '.join(found['problems'])}"
     return found.get("x", 0), found.get("y", 0)
+
+
+def press_control(page: Page, step: str, control: str, **wanted: Unpack[Wanted]) -> None:
+    """Wait for a state of the panel, and click a button where it is.
+
+    A moment after scrolling, the panel aligns its top line. A button that moves then is aimed at again.
+    """
+    for _ in range(MAX_CLICKS):
+        page.evaluate(AIM, control)
+        page.mouse.click(*expect_panel(page, step, control, **wanted))
+        if not _has_missed(page):
+            return
+    raise AssertionError(f"{step}: {control} keeps moving")
+
+
+def _has_missed(page: Page) -> bool:
+    try:
+        return bool(page.evaluate("window.hasMissed"))
+    except Error as error:
+        # Only a click that has hit its button leaves the page.
+        if "context was destroyed" not in error.message:
+            raise
+        return False

@@ -15,7 +15,7 @@ from app.learning.lessons.model import Step
 from app.learning.lessons.questions.design import Design
 from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
-from tests.browser.lesson_panel import Wanted, expect_panel
+from tests.browser.lesson_panel import Wanted, expect_panel, press_control
 from tests.browser.step_limits import StepCounts, count_step
 
 JARGON: Final = re.compile(r"commit|vote|elect|majority", re.IGNORECASE)
@@ -71,7 +71,7 @@ class Walk:
 
     def press(self, control: str, **wanted: Unpack[Wanted]) -> None:
         """Wait for a state of the current step, then click a button where it is."""
-        self.page.mouse.click(*expect_panel(self.page, self._step_name, control, **wanted))
+        press_control(self.page, self._step_name, control, **wanted)
 
     def _play(self, step: Step) -> None:
         """Do what the panel expects until the step is complete."""

@@ -268,7 +268,8 @@ def test_the_conclusion_is_visible_when_a_step_is_complete(
 
 
 def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server: Server) -> None:
-    page = new_context(390, 560).new_page()
+    # One press scrolls by at most one page, and at this height the text has two.
+    page = new_context(390, 610).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=2)
     lab.settle(lab.lesson)

@@ -130,7 +130,7 @@ def nested_values(written: object) -> list[object]:
 
 
 def _is_readable(gap: _Gap) -> bool:
-    """Return whether a write shows what it lacks. In an encoded one, saving and loading cannot be told apart."""
+    """Return whether a write's values are readable. If they are encoded, saving and loading may both be at fault."""
     values = nested_values(gap.exchange.moment.answer.write or {})
     return not values or any(not isinstance(value, str) or value in SERVER_NAMES for value in values)
 

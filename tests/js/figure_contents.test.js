@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { isAboutOthers, omits, shownViolations } from "../../static/js/views/figure/contents.js";
 import { describeChangedSettings, describePast, describeTiming } from "../../static/js/views/figure/earlier.js";
-import { describeReceived } from "../../static/js/views/figure/messages.js";
+import { describeCauses } from "../../static/js/views/figure/messages.js";
 import { sizeForCommands } from "../../static/js/views/logs/cell_size.js";
 import { electionLabels, figureRange, latestGap } from "../../static/js/views/timeline/figure_lanes.js";
 
@@ -71,7 +71,7 @@ Deno.test("a figure says how a server was different earlier in its step, and not
 });
 
 /**
- * Return the longest wordings of what has decided for S2, whose timer was set at 1 s to run out at 3.5 s.
+ * Return the longest wordings of the causes of S2's state, whose timer was set at 1 s to run out at 3.5 s.
  * @param {string} target
  * @param {object[]} steps each with its `event`, and optionally its `message` and the `reply`
  * @param {string[]} [variant]
@@ -97,7 +97,7 @@ function received(target, steps, variant = []) {
     })),
     stateAt: () => state,
   };
-  return describeReceived("S2", run, state).map(([text]) => text);
+  return describeCauses("S2", run, state).map(([text]) => text);
 }
 
 Deno.test("a named label lists the rejections, or their hints if the leader uses those", () => {
@@ -131,6 +131,7 @@ Deno.test("a named bar or log says what the latest leader has sent", () => {
     message: { type: "AppendEntries", from },
   }));
   assert.deepEqual(received("S2.received", steps), ["got entries 4–5 from S1"]);
+  assert.deepEqual(received("S2.received", steps.slice(0, 1)), ["got entries 2 from S3"]);
 });
 
 Deno.test("a named server says that it has given up by itself, unless it has won since", () => {

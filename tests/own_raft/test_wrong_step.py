@@ -105,7 +105,7 @@ def test_the_heading_is_what_broke():
     assert heading_of(check) == "log matching is broken"
 
 
-def test_a_no_op_with_a_command_is_told_what_to_write():
+def test_the_error_for_a_no_op_with_a_command_shows_the_right_format():
     source = slipped(NO_OP, NO_OP.replace("}", ', "command": "no-op"}'))
     assert 'A no-op has no "command", as in {"term": 3}' in failure(source, "somebody leads").says
 

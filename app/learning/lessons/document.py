@@ -265,7 +265,7 @@ def feedback(answer: Answer) -> str | None:
 
 
 def _expected_reason(answer: Answer | None) -> dict[str, str]:
-    """Return the part of the feedback that everybody gets, if the run went as the lesson's author expects."""
+    """Return the feedback that is the same for every answer, if the run went as the lesson expects."""
     if answer is None or answer.came_true is None or answer.question.is_per_branch:
         return {}
     question, choice, came_true = answer.question, answer.choice, answer.came_true

@@ -33,7 +33,7 @@
 /** @typedef {"client"|"votes"|"disk"|"copies"|"values"|"members"|"snapshots"|"clocks"} Subject */
 
 /**
- * What the Why tab asks about, with the fields of the frame `explain`.
+ * The subject of the Why tab, with the fields of the frame `explain`.
  * @typedef {{position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string}} WhySubject
  */
 

@@ -1,4 +1,4 @@
-// The client's figure on the stage: a list of what it was told, and buttons that write, read or open the form for other requests.
+// The client's figure on the stage: a list of its responses, and buttons that write, read or open the form for other requests.
 
 /** @import { Outcome } from "../../raft/outcomes.js" */
 /** @import { State } from "../../types/state.js" */

@@ -1,4 +1,4 @@
-// Describes the messages and timers that have decided for a server in a figure's step. They are over by the time of
+// Describes the messages and timers that explain a server's state in a figure. They are over by the time of
 // the figure, so a server's label reports them if the figure names it.
 
 /** @import { Event, State, Step } from "../../types/state.js" */
@@ -115,10 +115,11 @@ function describeEntries(events, server) {
   if (!from) return [];
   const [first, last] = [Math.min(...own.map((each) => each.first_index)), own[own.length - 1].last_index];
   const entry = first === last && entryAt(server, last);
-  const values = { from, entries: (entry && shortText(entry)) || `${first}–${last}` };
+  const command = entry && shortText(entry);
+  const values = { from, entries: command || [...new Set([first, last])].join("–") };
   const short = [t("got {entries} from {from}", values), t("got {entries}", values)];
   return [
-    entry ? short : [t("got entries {entries} from {from}", values), t("got entries {entries}", values), short[1]],
+    command ? short : [t("got entries {entries} from {from}", values), t("got entries {entries}", values), short[1]],
   ];
 }
 
@@ -152,14 +153,14 @@ function describeMessage(id, events, steps, state) {
 }
 
 /**
- * Describe what has decided for a server, as far as the figure names it or its parts. Each text has its
+ * Describe the causes of a server's state, if the figure names the server or its parts. Each text has its
  * wordings, the longest first.
  * @param {string} id
  * @param {Run} vm
  * @param {State} state
  * @returns {string[][]}
  */
-export function describeReceived(id, vm, state) {
+export function describeCauses(id, vm, state) {
   const parts = (vm.figure ? targetsOf(vm.figure) : []).filter((target) => target.split(".")[0] === id);
   if (parts.length === 0 || !state.servers[id].up) return [];
   const steps = stepsOfFigure(vm);

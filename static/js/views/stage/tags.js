@@ -27,7 +27,7 @@ import { formatDuration } from "../../words/numbers.js";
 import { list } from "../../words/punctuation.js";
 import { figureStart, isAboutOthers, isStepFigure, omits } from "../figure/contents.js";
 import { describePast } from "../figure/earlier.js";
-import { describeReceived } from "../figure/messages.js";
+import { describeCauses } from "../figure/messages.js";
 import { doubleVote, wrongServers } from "../harm.js";
 import { describeHeard } from "../viewpoint/knowledge.js";
 import { clockFigure, isPromising } from "./figures/clock.js";
@@ -478,7 +478,7 @@ export function tagOf(id, vm, state) {
     ? subjectLines(id, vm, state, subjects, value)
     : memberLines(id, vm, state, value);
   const isPlain = role[0] === ROLE_LABELS.follower;
-  const [received, past] = [describeReceived, describePast].map((describe) =>
+  const [received, past] = [describeCauses, describePast].map((describe) =>
     isBare ? [] : describe(id, vm, state).flatMap(([text, ...shorter]) => line("note", text, ...shorter))
   );
   // A tag drops its last lines if it lacks room, so the named ones follow the meter and the drawings directly.

@@ -2,8 +2,10 @@
 
 from typing import Final
 
-from raft_core.messages import AppendEntries
-from raft_core.programs.exchange import Compared
+from raft_core.ids import SERVER_NAMES
+from raft_core.messages import AppendEntries, AppendEntriesReply
+from raft_core.programs.commit_audit import NEVER_DECREASES
+from raft_core.programs.exchange import Compared, Exchange
 from raft_core.programs.requirements import SENT
 
 _SENTENCES: Final = {
@@ -33,12 +35,28 @@ def describe_difference(row: Compared) -> str:
     return _SENTENCES.get((row.what, row.yours), usual)
 
 
-def explain_follower_commit(request: AppendEntries, before: int, after: int) -> str:
-    """Return the rule for a follower's commitIndex that went from `before` to `after`, or "" if none explains it."""
+def explain_missing_vote(exchange: Exchange, comparison_of_logs: str) -> str:
+    """Return why Figure 2 grants a vote that the program did not. Any of the conditions may be the wrong one."""
+    was, node = exchange.before, exchange.after
+    has_new_term = node.current_term > was.current_term
+    if has_new_term and was.voted_for and node.voted_for == was.voted_for:
+        name = SERVER_NAMES[was.voted_for]
+        return f"A new term clears votedFor, which was {name} in term {was.current_term} (Figure 2, State)."
+    if not exchange.sent:
+        rule = "goes on to handle the request that brought it a newer term" if has_new_term else "answers a request"
+        return f"It sent no reply. A server {rule} (Figure 2)."
+    return f"The request's term is current, and {node.name} has voted for no other server in it. {comparison_of_logs}"
+
+
+def explain_follower_commit(exchange: Exchange, request: AppendEntries) -> str:
+    """Return the rule that a follower's wrong commitIndex breaks, or "" if the reference's own clause says it best."""
+    before, after = exchange.before.commit_index, exchange.after.commit_index
     last_new = request.prev_log_index + len(request.entries)
     if after < before:
         is_literal = request.leader_commit > before and after == last_new
-        return LITERAL_STEP_5 if is_literal else "commitIndex must never decrease (Figure 2, State)."
+        return LITERAL_STEP_5 if is_literal else NEVER_DECREASES
+    if any(isinstance(reply, AppendEntriesReply) and not reply.success for reply in exchange.sent):
+        return "A follower takes no commitIndex from a request that it refuses (Figure 2, AppendEntries, step 2)."
     if after > last_new:
         return (
             f"A follower commits no further than the request's last new entry, here index {last_new}. Its own entries "

@@ -32,7 +32,7 @@ _RULES: Final = {
     "applying": "While commitIndex > lastApplied, a server applies the next entry (Figure 2, All Servers).",
     "new entry": "A leader appends a command, or a change that is allowed, to its log (5.3, dissertation 4.1).",
     "snapshot": "A server replaces its log with a newer snapshot, its own or the leader's (7).",
-    "decision": "The only voter is a majority by itself, so it waits for no reply (dissertation 4.1).",
+    "decision": "The only voter of the latest configuration is a majority, and needs no reply (dissertation 4.1).",
     "stepping down": "A leader that has removed itself steps down once that is committed (dissertation 4.2.2).",
 }
 _Key = tuple[ServerId, str, ServerId]
@@ -102,7 +102,7 @@ class Duties:
             elif key in self._open:
                 self._repeats[key] += 1
             else:
-                self._open[key], self._repeats[key] = _omission(exchange, duty, omitted), 1
+                self._open[key], self._repeats[key] = _omission(exchange, player, duty, omitted), 1
 
     def _check_timers(self, exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
         """Yield each duty that an answer concerns, its peer or 0, and what was omitted or "" if it is fulfilled."""
@@ -182,7 +182,7 @@ def _check_state(exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
     yield "stepping down", 0, "stayed leader" if has_left else ""
     can_commit = leads and node.commit_index < node.log.last_index and node.log.last_term == node.current_term
     waits = tuple(node.configuration.voters) == (node.id,) and (can_commit or node.role.kind == CANDIDATE)
-    yield "decision", 0, f"did not count its own {'copy' if leads else 'vote'}" if waits else ""
+    yield "decision", 0, f"did not {'commit' if leads else 'become leader'}" if waits else ""
     if node.log.last_index > was.log.last_index:
         yield "new entry", 0, ""
     elif leads and isinstance(cause, Change) and may_change_members(was):
@@ -202,8 +202,9 @@ def _check_state(exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
         yield "snapshot", 0, f"did not report a snapshot up to index {index}"
 
 
-def _omission(exchange: Exchange, duty: str, omitted: str) -> Deviation:
+def _omission(exchange: Exchange, player: Player, duty: str, omitted: str) -> Deviation:
     node = exchange.after
-    rule = (explain_skipped(node.log, node.last_applied + 1) if duty == "applying" else "") or _RULES[duty]
+    due = node.last_applied + 1
+    rule = (explain_skipped(player, node.log, due, due) if duty == "applying" else "") or _RULES[duty]
     row = Compared(duty, "missing", "required")
     return Deviation(exchange, row, f"Your program {omitted}", rule, f"no {duty}", is_cautious=True)

@@ -146,7 +146,7 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
     first, last = answer.apply[0].index, answer.apply[-1].index
     for place, told in enumerate(answer.apply):
         if told.index != first + place:
-            skipped = explain_skipped(node.log, first + place) if told.index > first + place else ""
+            skipped = explain_skipped(player, node.log, first + place, told.index - 1)
             raise ProgramError(
                 f"it applies index {told.index} right after index {first + place - 1}. {skipped}".strip()
             )
@@ -163,6 +163,8 @@ def _apply(player: Player, world: World, machine: Server, answer: Answer) -> Non
             _compare(player, node, told)
         if told.command is not None:
             _execute(player, world, machine, texts.command(told.command), told.index, repeated)
+        elif told.servers is None:
+            player.note("applies no-ops")
     node.last_applied = last
     world.events.append(happened.EntriesApplied(node.id, first, last, repeated))
 

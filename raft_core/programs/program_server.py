@@ -55,10 +55,7 @@ PER_SERVER: Final = 1_000_000_000
 A_SECOND: Final = 1_000_000
 MAX_MESSAGES: Final = 5_000
 """The maximum number of messages per server and simulated second. Complete solutions sent up to 400."""
-FLOODS: Final = (
-    "it sent more than {:,} messages within a second. The last one is {}. "
-    "Does it send a refused request again at once, without changing it?"
-)
+FLOODS: Final = "it sent more than {:,} messages within a second. The last one is {}."
 
 _encoded = json.JSONEncoder(ensure_ascii=False, separators=(",", ":")).encode
 

@@ -23,8 +23,9 @@ from raft_core.messages import (
     RequestVoteReply,
 )
 from raft_core.node import Node
+from raft_core.programs.commit_audit import NEVER_DECREASES, CommitAudit
 from raft_core.programs.deferred_messages import DeferredMessages
-from raft_core.programs.departures import describe_difference, explain_follower_commit
+from raft_core.programs.departures import describe_difference, explain_follower_commit, explain_missing_vote
 from raft_core.programs.disk_audit import DiskAudit
 from raft_core.programs.duties import Duties
 from raft_core.programs.exchange import Compared, Deviation, Exchange
@@ -37,6 +38,7 @@ from raft_core.programs.requirements import APPLIED, SENT, compare_requirements
 from raft_core.protocol.commit import advance_commit
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.pre_votes import on_election_by_hand
+from raft_core.quorum import majority
 from raft_core.reaction import Reaction
 from raft_core.role import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE, ROLE_NAMES, Leader, Progress
 from raft_core.rules import RAFT
@@ -61,7 +63,7 @@ REMOVED_CANDIDATE: Final = (
     "without counting its own vote (dissertation 4.2.2)."
 )
 _FOLLOWS_FROM: Final[dict[str, tuple[str, ...]]] = {
-    "vote granted": ("currentTerm",),
+    "vote granted": ("currentTerm", "log"),
     "success": ("currentTerm",),
     "votedFor": ("currentTerm", "vote granted"),
     "role": ("currentTerm",),
@@ -107,6 +109,7 @@ class Reference:
         self.duties = Duties()
         self.disks = DiskAudit()
         self._configurations = RemovedConfigurations()
+        self._commits = CommitAudit()
         self._deferred = DeferredMessages()
         self._explains = explains
         self._reads_disks = reads_disks
@@ -155,6 +158,8 @@ class Reference:
         comparison = None
         if is_comparable:
             comparison = compare(world, before, node, moment, handled, acknowledged, self._listener)
+        if isinstance(player, Player) and "commit" in player.tells and (rows := list(self._commits.check(exchange))):
+            comparison = _extend(comparison, exchange, rows)
         self._match_before[was.id] = match.copy()
         self.latest = comparison
         if isinstance(cause, AppendEntriesReply) and cause.success:
@@ -163,8 +168,7 @@ class Reference:
             elif cause.term < was.current_term:
                 self._stale.setdefault(key, []).append(cause)
         if self._reads_disks and isinstance(player, Player) and (rows := self.disks.note(exchange, player)):
-            known = comparison or Comparison(exchange.about, (), ())
-            self.latest = replace(known, rows=[*known.rows, *rows])
+            self.latest = _extend(comparison, exchange, rows)
         if moment.starts or (isinstance(cause, AppendEntries) and cause.term >= was.current_term):
             self._heard_us[node.id] = world.time_us
         if node.commit_index > was.commit_index or node.role.kind != was.role.kind:
@@ -212,9 +216,8 @@ class Reference:
         differs = describe_difference(row)
         clause = row.rule or _reason(row, cause, was_in) or _clause(comparison.verdicts, row.what)
         kind, is_cautious = _kind(row, exchange), _is_cautious(row, cause, was, node)
-        if row.what == "vote granted" and row.yours == "no" and was.voted_for and node.current_term > was_in:
-            name = SERVER_NAMES[was.voted_for]
-            clause = f"A new term clears votedFor, which was {name} in term {was_in} (Figure 2, State). {clause}"
+        if isinstance(cause, RequestVote) and _withholds_vote(row, cause):
+            clause = explain_missing_vote(exchange, clause)
         elif row.what == "votedFor" and was.voted_for and not node.voted_for and node.current_term == was_in:
             differs = f"Your program cleared its vote within term {was_in}"
         elif (row.yours, row.reference) == ("leader", "candidate") and not node.configuration.is_voter(node.id):
@@ -223,7 +226,8 @@ class Reference:
             # The timer may only make the program look at its clock.
             is_cautious = True
         elif row.what == "commitIndex":
-            clause = (_late_commit_rule(row, cause) if is_cautious else self._commit_rule(cause, was, node)) or clause
+            if not row.rule:
+                clause = (_late_commit_rule(row, exchange) if is_cautious else self._commit_rule(exchange)) or clause
             if node.commit_index < was.commit_index:
                 differs = f"Your program lowered commitIndex from {was.commit_index} to {node.commit_index}"
             kind += " later" if is_cautious else ""
@@ -238,10 +242,13 @@ class Reference:
         elif is_cautious and row.what in ("commitIndex", "role"):
             self._delayed.append((deviation, was_in))
 
-    def _commit_rule(self, cause: object, was: Node, node: Node) -> str:
+    def _commit_rule(self, exchange: Exchange) -> str:
         """Return the rule that a wrong commitIndex breaks, or "" if the reference's own clause says it best."""
-        if isinstance(cause, AppendEntries):
-            return explain_follower_commit(cause, was.commit_index, node.commit_index)
+        was, node = exchange.before, exchange.after
+        if isinstance(exchange.cause, AppendEntries):
+            return explain_follower_commit(exchange, exchange.cause)
+        if node.commit_index < was.commit_index:
+            return NEVER_DECREASES
         key, index = (was.id, was.current_term), node.commit_index
         if not max(was.commit_index, node.log.base_index) < index <= node.log.last_index:
             return ""
@@ -251,14 +258,33 @@ class Reference:
             )
         for reply in self._stale.get(key, ()):
             if reply.match_index >= index > self._match[key].get(reply.source, 0):
+                also = " It also sets every matchIndex to 0." * (reply.source in self._find_earlier_copies(was, index))
                 return (
                     f"{SERVER_NAMES[reply.source]} acknowledged index {index} only in term {reply.term}, for another "
-                    "entry. A leader ignores replies of earlier terms (5.1)."
+                    f"entry. A leader ignores replies of earlier terms (5.1).{also}"
                 )
+        if not _lacks_one_copy(node, self._match[key]):
+            return ""
+        if peers := self._find_earlier_copies(was, index):
+            return (
+                f"{SERVER_NAMES[peers[0]]} acknowledged index {index} only when {node.name} led an earlier term. A "
+                "leader sets every matchIndex to 0 after each election (Figure 2, State)."
+            )
+        if isinstance(cause := exchange.cause, AppendEntriesReply) and cause.success and cause.match_index < index:
+            return (
+                f"The reply acknowledges index {cause.match_index}, and the log has grown beyond that. A reply sets "
+                "matchIndex to the last entry of its request, and an entry needs a majority (5.3)."
+            )
         return ""
 
+    def _find_earlier_copies(self, leader: Node, index: int) -> list[ServerId]:
+        """Return the followers that acknowledged an index when a leader led before, and nothing in this term."""
+        now = self._match[leader.id, leader.current_term]
+        earlier = [match for (server, _), match in self._match.items() if server == leader.id]
+        return [peer for match in earlier for peer, known in match.items() if known >= index and peer not in now]
+
     def _describe_count(self, row: Compared, was: Node, node: Node) -> str:
-        """Describe the replies behind a leader's commit, and its voters if a change to them is not committed yet."""
+        """Describe the replies behind a leader's commit, and its voters if they may have changed."""
         sentences, voters = [], node.configuration.voters
         match = self._match[was.id, was.current_term]
         known = [f"{match.get(peer, 0)} for {SERVER_NAMES[peer]}" for peer in voters if peer != node.id]
@@ -269,6 +295,8 @@ class Reference:
                 f"Its voters are {server_names(voters)}, from index {index}: a server uses the latest configuration in "
                 "its log, committed or not (6)."
             )
+        elif index:
+            sentences.append(f"Its voters are {server_names(voters)}.")
         return " ".join(sentences)
 
     def _has_live_leader(self, world: World, node: Node) -> bool:
@@ -324,6 +352,13 @@ def compare(
     return Comparison(exchange.about, rows, verdicts) if rows else None
 
 
+def _extend(comparison: Comparison | None, exchange: Exchange, rows: Sequence[Compared]) -> Comparison:
+    """Add the values that a comparison does not have yet."""
+    known = comparison or Comparison(exchange.about, (), ())
+    names = {row.what for row in known.rows}
+    return replace(known, rows=[*known.rows, *(row for row in rows if row.what not in names)])
+
+
 def _run_reference(
     world: World, player: Player, before: Node, exchange: Exchange, match: Mapping[ServerId, int], listener: Listener
 ) -> tuple[list[Compared], list[Verdict]]:
@@ -345,7 +380,7 @@ def _run_reference(
         on_election_by_hand(reaction, None)
         if after.role.kind == CANDIDATE and exchange.timer == "election":
             timer = [_compare_timer(moment, is_due=True, otherwise="stopped")]
-    elif _is_commit_on_a_tick(player, before, exchange, match):
+    elif _is_commit_without_reply(player, before, exchange, match):
         before.role = _as_leader(before, match)
         advance_commit(reaction)
         # A program may commit the rest on a later tick.
@@ -490,14 +525,22 @@ def _is_election_timeout(before: Node, after: Node, moment: Moment, cause: objec
     return before.id in voters and len(voters) > 1 and (timer == "election" or stands)
 
 
-def _is_commit_on_a_tick(player: Player, before: Node, exchange: Exchange, match: Mapping[ServerId, int]) -> bool:
-    """Return whether a leader has committed at a timer, and the tests know which replies it could count."""
+def _is_commit_without_reply(player: Player, before: Node, exchange: Exchange, match: Mapping[ServerId, int]) -> bool:
+    """Return whether a leader has committed at a timer or a command, and the replies that it had are known."""
     after = exchange.after
     stays_leader = before.role.kind == after.role.kind == LEADER and before.current_term == after.current_term
     is_comparable = player.tells >= {"log", "commit"} and any(match.values())
-    has_committed = before.commit_index < after.commit_index <= before.log.last_index
+    # The only voter may commit a new entry at once, and the reference does not have that entry.
+    known = after.log if len(after.configuration.voters) > 1 else before.log
+    has_committed = before.commit_index < after.commit_index <= known.last_index
     is_same_cluster = before.configuration.voters == after.configuration.voters
-    return bool(exchange.timer) and stays_leader and is_comparable and has_committed and is_same_cluster
+    return (
+        exchange.input_kind in ("timer", "request")
+        and stays_leader
+        and is_comparable
+        and has_committed
+        and is_same_cluster
+    )
 
 
 def _as_leader(node: Node, match: Mapping[ServerId, int]) -> Leader:
@@ -540,6 +583,18 @@ def _is_pre_vote(cause: object, was: Node, node: Node, sent: Sequence[Message]) 
     return cause is None and node.current_term == was.current_term and asks
 
 
+def _lacks_one_copy(leader: Node, match: Mapping[ServerId, int]) -> bool:
+    """Return whether one more copy of a leader's last committed entry would make a majority."""
+    voters = leader.configuration.voters
+    copies = sum(voter == leader.id or match.get(voter, 0) >= leader.commit_index for voter in voters)
+    return copies + 1 == majority(len(voters))
+
+
+def _withholds_vote(row: Compared, request: RequestVote) -> bool:
+    """Return whether a difference is that only the reference votes for the candidate."""
+    return (row.what, row.reference) in (("vote granted", "yes"), ("votedFor", SERVER_NAMES[request.source]))
+
+
 def _is_cautious(row: Compared, cause: object, was: Node, node: Node) -> bool:
     """Return whether the program did less than Figure 2 allows, which cannot break a safety property."""
     if row.what == "commitIndex":
@@ -569,13 +624,15 @@ def _index(row: Compared, cause: object) -> int | None:
     return row.index
 
 
-def _late_commit_rule(row: Compared, cause: object) -> str:
+def _late_commit_rule(row: Compared, exchange: Exchange) -> str:
     """Return the rule by which the reference has committed more than the program."""
-    if isinstance(cause, AppendEntries):
+    if isinstance(exchange.cause, AppendEntries):
         return "A follower raises commitIndex to the smaller of leaderCommit and its last new entry (Figure 2)."
+    node = exchange.after
+    itself = f", {node.name} itself included" if node.configuration.is_voter(node.id) else ""
     return (
-        f"A majority has entry {row.reference}, which is of the leader's term. That commits it and all entries before "
-        "it, whatever their terms (5.3, 5.4.2)."
+        f"Entry {row.reference} is of the leader's term, and a majority of {server_names(node.configuration.voters)} "
+        f"has it{itself}. That commits it and all entries before it, whatever their terms (5.3, 5.4.2)."
     )
 
 
@@ -585,7 +642,7 @@ def _kind(row: Compared, exchange: Exchange) -> str:
     if row.what.endswith(SENT):
         return row.what
     if isinstance(cause, Carrier):
-        age = "stale " if cause.term < was_in else ""
+        age = "stale " if not isinstance(cause, ProgramMessage) and cause.term < was_in else ""
         input_ = "newer term" if row.what == "currentTerm" and not age else f"{age}{cause.type_name}"
     else:
         input_ = exchange.input_kind
@@ -611,7 +668,7 @@ def _reason(row: Compared, cause: object, was_in: int) -> str:
     if row.what == "log":
         return (
             "A follower removes entries only from the first one that conflicts with a new one, and appends those that "
-            "it lacks (Figure 2, AppendEntries, steps 3 and 4)."
+            "it lacks, unchanged (Figure 2, AppendEntries, steps 3 and 4)."
         )
     if not isinstance(cause, Carrier) or row.what not in ("currentTerm", "role"):
         return ""

@@ -21,9 +21,11 @@ from raft_core.messages import (
 )
 from raft_core.node import Node
 from raft_core.programs import program_messages as fields
+from raft_core.programs.disk_audit import nested_values
 from raft_core.programs.exchange import Compared, Exchange
 from raft_core.programs.log_comparison import compare_logs, describe_place, describe_snapshot
 from raft_core.programs.player import MANUAL_TIMERS, Player
+from raft_core.programs.texts import unpacked
 from raft_core.role import LEADER
 
 SENT: Final = " sent"
@@ -48,16 +50,18 @@ def compare_requirements(exchange: Exchange, player: Player) -> list[Compared]:
     """Return the comparisons of the snapshot, and any other requirement that an answer does not meet."""
     if "log" not in player.tells:
         return []
-    rows = [*_check_applying(exchange), *(_check_own_entries(exchange) if "role" in player.tells else ())]
+    rows = [*_check_applying(exchange, player), *(_check_own_entries(exchange) if "role" in player.tells else ())]
     for message in exchange.sent:
         rows.extend(_check_message(exchange, message, player))
     return [*_compare_snapshot(exchange), *{row.what: row for row in rows if row.differs}.values()]
 
 
-def explain_skipped(log: Log, index: int) -> str:
-    """Return what to write if the entry that a program did not apply is a no-op, or else ""."""
-    if log.base_index < index <= log.last_index and log.entry(index).kind == NOOP:
-        return f"Index {index} is a no-op. Pass it to apply like any other entry, without a command."
+def explain_skipped(player: Player, log: Log, first: int, last: int) -> str:
+    """Return what to write if a program has skipped only no-ops and has never applied one, or else ""."""
+    if "applies no-ops" in player.tells:
+        return ""
+    if log.base_index < first <= last <= log.last_index and all(each.kind == NOOP for each in log.entries(first, last)):
+        return f"Index {first} is a no-op. Pass it to apply like any other entry, without a command."
     return ""
 
 
@@ -112,9 +116,10 @@ def _check_own_entries(exchange: Exchange) -> Iterator[Compared]:
     was, node = exchange.before, exchange.after
     if exchange.moment.answer.log is None or node.snapshot is not was.snapshot:
         return
-    if exchange.input_kind not in ("request", "change", "snapshot", "RequestVote", "RequestVoteReply"):
+    kind = exchange.input_kind
+    if kind not in ("request", "change", "snapshot", "RequestVote") and not kind.endswith("Reply"):
         return
-    expected, rule = was.log.copy(), _TAKE if exchange.input_kind == "snapshot" else _APPEND
+    expected, rule = was.log.copy(), _TAKE if kind == "snapshot" else _APPEND
     if isinstance(exchange.cause, Change) and was.role.kind == LEADER and not may_change_members(was):
         if node.configuration is was.configuration:
             return
@@ -131,14 +136,16 @@ def may_change_members(leader: Node) -> bool:
     return leader.configurations[-1][0] <= commit and leader.log.term_at(commit) == leader.current_term
 
 
-def _check_applying(exchange: Exchange) -> Iterator[Compared]:
+def _check_applying(exchange: Exchange, player: Player) -> Iterator[Compared]:
     node, answer = exchange.after, exchange.moment.answer
     if answer.apply:
         first, due = answer.apply[0].index, (answer.restore[0] if answer.restore else exchange.before.last_applied) + 1
         rule = "A server applies each entry once, in the order of the log (Figure 2, All Servers)."
         if node.snapshot.index and due == node.snapshot.index + 1:
             rule += " Restoring a snapshot sets lastApplied to its index (Figure 13)."
-        skipped = explain_skipped(node.log, due) if first > due else ""
+        elif due == 1:
+            rule += " lastApplied is 0 after every start (Figure 2, State)."
+        skipped = explain_skipped(player, node.log, due, first - 1)
         yield Compared(APPLIED, str(first), str(due), rule=skipped or rule, index=due)
         if node.last_applied > node.commit_index:
             rule = "A server applies only committed entries (Figure 2, All Servers)."
@@ -172,6 +179,7 @@ def _check_message(exchange: Exchange, message: Message, player: Player) -> Iter
         rule = "InstallSnapshot has the index and term of the last entry in the leader's snapshot (Figure 13)."
         yield from _check_field(payload, fields.COUNT, node.snapshot.index, rule)
         yield from _check_field(payload, ("lastIncludedTerm", "last_included_term"), node.snapshot.term, rule)
+        yield from _check_snapshot_data(node, payload)
     elif isinstance(cause, InstallSnapshot) and isinstance(message, InstallSnapshotReply):
         least = cause.last_included_index if node.snapshot is not exchange.before.snapshot else 0
         if not least <= message.last_included_index <= max(cause.last_included_index, node.commit_index):
@@ -183,6 +191,18 @@ def _check_field(payload: dict[str, Any], names: tuple[str, ...], value: int, ru
     for name in names:
         if type(payload.get(name)) is int and payload[name] != value:
             yield Compared(name + SENT, str(payload[name]), str(value), rule=rule)
+
+
+def _check_snapshot_data(node: Node, payload: dict[str, Any]) -> Iterator[Compared]:
+    """Check the keys and values of a snapshot, if the message has them in one piece."""
+    for text in (value for value in nested_values(payload) if isinstance(value, str)):
+        try:
+            values = unpacked(text)[0].values
+        except ValueError:
+            continue
+        yours, own = (json.dumps(each, sort_keys=True) for each in (values, node.snapshot.values))
+        rule = "InstallSnapshot has the data of the latest snapshot that the leader took or installed (Figure 13)."
+        yield Compared("data" + SENT, yours, own, rule=rule)
 
 
 def _check_entries(node: Node, payload: dict[str, Any]) -> Iterator[Compared]:

@@ -20,8 +20,8 @@ def test_a_follower_that_ignores_leader_commit_is_not_blamed_on_the_leader():
 def test_uncounted_votes_give_no_misleading_hint():
     check = first_failure(student('m["voteGranted"]', 'm.get("vote_granted")'), "election", "somebody leads")
     assert check.says == "After 5 s nobody leads."
-    assert "has not reported that it leads" in check.waits
-    assert "log" not in check.waits
+    assert "role is candidate, but by Figure 2 it is leader" in check.cause.says
+    assert not check.waits
 
 
 def test_a_hint_is_given_if_the_cause_agrees_with_it():

@@ -140,7 +140,7 @@ STATED = {
         *("it saves the snapshot", "at or before its commit_index"),
         *("together with the shortened log", "Keep only the later entries", "sends InstallSnapshot"),
         *("sets both attributes", "Terms and the election timer work", "keeps the entries after", "is sent again"),
-        *("the end of that snapshot", "the end of that snapshot", "keeps the entries after"),
+        *("the end of that snapshot", "the end of that snapshot", "keeps the entries after", "but still replies"),
     ],
     "membership": [
         *("A new server starts", "latest configuration", "steps down once", "until the previous one is committed"),

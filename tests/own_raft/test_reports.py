@@ -71,7 +71,7 @@ def test_figure_2_is_enough_for_replication(scene: str, seed: int) -> None:
 
 
 @pytest.mark.slow
-def test_timed_out_script_explains_what_is_stuck() -> None:
+def test_timed_out_script_names_the_step_that_stopped_the_cluster() -> None:
     """A leader that steps down never restarts its election timer, so no election starts."""
     players = InProcessCluster(program(STEPS_DOWN, "pass"))
     stage, scene = stage_and_scene("replication", "a follower catches up")
@@ -79,9 +79,7 @@ def test_timed_out_script_explains_what_is_stuck() -> None:
     assert broken is not None
     check = of_scene(players, stage, scene, broken)
     assert check.says == "S1 can hear the others again, and no command was committed within 10 s."
-    assert (
-        "stands for election. A server does when its election timeout ends without a word from a leader" in check.waits
-    )
+    assert "has no election timer running" in check.figure_2
 
 
 @pytest.mark.parametrize("does", ["self.set_timer(heartbeat=None)", "self.set_timer(election=self.election_timeout)"])

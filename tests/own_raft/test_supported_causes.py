@@ -1,13 +1,19 @@
 """Mistakes that are easily blamed on correct code: each report says only what its run supports."""
 
+from dataclasses import replace
+
 import pytest
 
+from app.checking.own_raft.advice import is_supported
+from app.checking.own_raft.console import Console
 from app.checking.own_raft.stage import STAGES
 from app.checking.own_raft.trial import schedules_break
 from app.checking.own_raft.verdict import of_schedule
-from tests.own_raft.faults import fault
+from tests.own_raft.faults import fault, source
+from tests.own_raft.in_process import InProcessCluster
 from tests.own_raft.sweep import PLAIN
-from tests.own_raft.test_situations import failure
+from tests.own_raft.test_situations import failure, script
+from tests.own_raft.test_sweep import SEED
 
 pytestmark = pytest.mark.slow
 REFUSES_WITHOUT_A_HINT = "match=self.before_term(before))", "match=self.before_term(before) or before)"
@@ -51,3 +57,108 @@ def test_a_commit_by_the_old_voters_names_the_latest_configuration_and_the_repli
     check = failure(program(*counts_old), "a leader that leaves does not count")
     assert "uses the latest configuration in its log, committed or not" in check.cause.says
     assert "matchIndex is 3 for S2, 2 for S3." in check.cause.says
+
+
+STARTS = '        self.answer["log"] = {"from": self.snapshot["index"] + 1, "entries": self.log}\n'
+STEPS_DOWN = '        self.leader = None\n        self.become("follower")'
+CHECKS_PREVIOUS = "        if before > self.last_index() or ("
+WAITS = "election=self.election_timeout, heartbeat=None"
+MISTAKES = {
+    "commits its log when it starts": (
+        (STARTS, f"{STARTS}        self.commit_until(self.last_index())\n"),
+        ("a restart commits no stale entry", "A saved entry need not be committed", "refuses to vote"),
+    ),
+    "commits when it is elected": (
+        ("dict.fromkeys(self.peers(), 0)", "dict.fromkeys(self.peers(), self.last_index() + 1)"),
+        ("a command reaches everybody", "every matchIndex is 0", "It showed"),
+    ),
+    "lowers commitIndex when it steps down": (
+        (STEPS_DOWN, f'        self.commit = self.answer["commit"] = 0\n{STEPS_DOWN}'),
+        ("a longer log is not", "lowered commitIndex", "It showed"),
+    ),
+    "commits before it checks the request": (
+        (CHECKS_PREVIOUS, f'        self.commit_until(min(asked["commit"], self.last_index()))\n{CHECKS_PREVIOUS}'),
+        ("a longer log is not", "a request that it refuses", "A leader commits"),
+    ),
+    "compares logs by currentTerm": (
+        ("mine = self.term_at(self.last_index()),", "mine = self.term - 1,"),
+        ("a minority waits", "has voted for no other server", "clears votedFor"),
+    ),
+    "drops a request of a newer term": (
+        ('self.enter(message["term"])\n', 'return self.enter(message["term"])\n'),
+        ("another leads after a crash", "It sent no reply", "last entry"),
+    ),
+    "starts with its log applied": (
+        (STARTS, f"{STARTS}        self.applied = self.last_index()\n"),
+        ("all crash at once", "lastApplied is 0 after every start", "is a no-op"),
+    ),
+    "replies with the request's term": (
+        ('"AppendEntriesReply", success=False, match=0)', '"AppendEntriesReply", success=False, term=asked["term"])'),
+        ("a newer term in a reply deposes", "carries its sender's currentTerm", "nextIndex"),
+    ),
+    "keeps the data of its first snapshot": (
+        ('"data": data}', '"data": self.snapshot.get("data", data)}'),
+        ("a follower passes its snapshot on", 'sent {"x": "1"} as data', "It showed"),
+    ),
+    "needs a majority of the first servers": (
+        ("set(servers)) > len(servers):", "set(servers)) > len(self.first_servers):"),
+        ("an installed snapshot brings", "Its voters are S1, S2, S3 and S4", "InstallSnapshot carries"),
+    ),
+    "sends heartbeats to one follower": (
+        ("self.peers():\n                self.replicate", "self.peers()[:1]:\n                self.replicate"),
+        ("a candidate follows the leader", "It never happened that", "This check tests"),
+    ),
+    "ignores the reply to a snapshot": (
+        ('"InstallSnapshotReply": self.on_append_entries_reply', '"InstallSnapshotReply": lambda *_: None'),
+        ("a follower passes its snapshot on", "more snapshots up to that index", "Probable cause"),
+    ),
+    "does not reply to an old snapshot": (
+        ('"data"]}\n        self.send(leader', '"data"]}\n            self.send(leader'),
+        ("a repeated snapshot gets a reply", "sent no reply to S1", "nextIndex"),
+    ),
+    "has a fixed election timeout": (
+        (WAITS, "election=200_000, heartbeat=None"),
+        ("somebody leads", "The election timer was always set to 200 ms.", "heartbeats"),
+    ),
+    "gives its heartbeat in milliseconds": (
+        ("heartbeat=self.heartbeat)", "heartbeat=50)"),
+        ("somebody leads", "always set to 0.05 ms, and not to 50 ms.", "refused"),
+    ),
+}
+"""For each mistake, the change, a script that it fails, and words that the report must and must not have."""
+
+
+def printed(check):
+    return "\n".join(Console((), (), None).failure(STAGES[-1], replace(check, script=None)))
+
+
+@pytest.mark.parametrize("mistake", MISTAKES)
+def test_a_report_leads_to_the_mistake_and_not_to_correct_code(mistake):
+    change, (name, true, misleading) = MISTAKES[mistake]
+    report = printed(failure(InProcessCluster(source(fault("", "", *change))), name))
+    assert true in report
+    assert misleading not in report
+
+
+def test_a_scripts_rule_is_left_out_if_the_scripts_for_other_rules_show_the_same_wrong_count():
+    commits_alone = InProcessCluster(
+        source(fault("", "", "held[(len(held) - 1) // 2]", "held[-1 if any(held[:-1]) else 0]"))
+    )
+    stage, scene = script("a reply acknowledges only its request")
+    assert not is_supported(commits_alone, stage, scene, "AppendEntriesReply: commitIndex", SEED)
+    takes_own_log = program('max(self.match.get(peer, 0), reply["match"])\n', "self.last_index()\n")
+    assert "matchIndex to the last entry of its request" in failure(takes_own_log, scene.name).cause.says
+
+
+@pytest.mark.parametrize(
+    ("change", "stage", "cause"),
+    [
+        (('            entries = entries[self.snapshot["index"] - before :]\n', ""), "snapshots", "log differs"),
+        ((STEPS_DOWN, f"        self.replace_after(self.commit, [])\n{STEPS_DOWN}"), "replication", "log differs"),
+    ],
+    ids=["entries behind a snapshot", "entries dropped in a newer term"],
+)
+def test_a_damaged_log_is_blamed_before_what_follows_from_it(change, stage, cause):
+    wrong, [stage] = InProcessCluster(source(fault("", "", *change))), [each for each in STAGES if each.name == stage]
+    check = of_schedule(wrong, "", 1, schedules_break(wrong, stage, 1, range(200)), shrinks=False, stage=stage)
+    assert cause in check.cause.says

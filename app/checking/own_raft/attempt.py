@@ -9,7 +9,7 @@ from typing import Final
 from app.checking.own_raft.detours import Detours, Way
 from app.checking.own_raft.late_messages import Copy, LateMessages, aim
 from app.checking.own_raft.message_summaries import MessageSummaries
-from app.checking.own_raft.situation import EventWatcher
+from app.checking.own_raft.situation import Event, EventWatcher
 from app.checking.own_raft.stage import Scene, Stage
 from raft_core.check import Finding
 from raft_core.check.finding import is_known
@@ -81,9 +81,19 @@ class Attempt:
         if not self._watcher.missing:
             return ""
         event = self._watcher.missing[0]
-        if event.messages is not None and event.messages.type_name and self._summaries.inferred:
+        if self._is_hidden(event):
             return f"{HIDDEN}, so the tests cannot tell whether {event.says}"
         return f"it never happened that {event.says}"
+
+    def find_missed(self, failure: Failure) -> str:
+        """Return the first event that is known not to have happened before a failure, or ""."""
+        for event in self._watcher.missing:
+            if event.line <= failure.place.line and not self._is_hidden(event):
+                return event.says
+        return ""
+
+    def _is_hidden(self, event: Event) -> bool:
+        return event.messages is not None and bool(event.messages.type_name and self._summaries.inferred)
 
     def _world(self) -> World:
         return self._session.world(self._session.main)

@@ -20,8 +20,6 @@ from raft_core.programs.removed_configurations import SNAPSHOT_SERVERS
 from raft_core.programs.requirements import SENT
 
 MAX_DEVIATIONS: Final = 4
-FLOOD: Final = "messages within a second"
-"""A part of the error of a program that repeats a request without making progress."""
 _ELECTION_PROPERTIES: Final = frozenset({"election_safety", "one_vote_per_term", "leader_term", "monotonic_term"})
 _ELECTION_VALUES: Final = frozenset(
     {"currentTerm", "votedFor", "vote granted", "role", "term sent", TIMER, SNAPSHOT_SERVERS}
@@ -47,8 +45,10 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
     `finding` is None if a script's expectation failed.
     """
     broken = finding.property if finding is not None else "liveness"
-    if finding is not None and FLOOD in finding.says:
+    if finding is not None and is_flood(finding):
         broken = "liveness"
+    elif finding is not None and _is_about_entries(finding):
+        broken = "log_matching"
     involved = finding.servers if finding is not None else ()
     end = finding.position if finding is not None else sys.maxsize
     suspects = [each for each in reference.deviations if not reference.is_legal(each)] + reference.duties.omissions
@@ -70,6 +70,11 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
     return list(first.values())[:MAX_DEVIATIONS]
 
 
+def is_flood(finding: Finding) -> bool:
+    """Return whether a finding is the error of a program that sends messages without end."""
+    return finding.property == "program" and "messages within a second" in finding.says
+
+
 def can_lead_to_error(deviation: Deviation, failed: Exchange) -> bool:
     """Return whether a departure damaged the log of the server that failed, or a message to or from it."""
     server = failed.before.id
@@ -78,6 +83,11 @@ def can_lead_to_error(deviation: Deviation, failed: Exchange) -> bool:
     if deviation.what == "matchIndex" or deviation.what.endswith(SENT):
         return any(server in (message.source, message.target) for message in deviation.exchange.sent)
     return deviation.server == server and _is_about_log(deviation)
+
+
+def _is_about_entries(finding: Finding) -> bool:
+    """Return whether a finding is about the terms of entries, which share their property with currentTerm."""
+    return finding.property == "monotonic_term" and any(word in finding.says for word in ("index", "entry"))
 
 
 def _is_about_log(deviation: Deviation) -> bool:

@@ -82,7 +82,7 @@ class Console:
             yield from (f"    {label:<9} {text}" for label, text in rows)
         for line in check.figure_2.splitlines():
             if check.cause is None or line != check.cause.says:
-                yield f"  Figure 2: {line}"
+                yield f"  {'Also wrong' if check.cause else 'The paper'}: {line}"
         yield f"  Found by the check: {_title(check)}"
         if check.rule:
             yield f"  This check tests: {check.rule}"

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
+from dataclasses import dataclass
 from typing import Final
 
+from app.checking.own_raft.timer_lengths import TimerLengths
 from raft_core.event import MessageSent
 from raft_core.ids import SERVER_NAMES, ServerId
-from raft_core.messages import AppendEntries, AppendEntriesReply
+from raft_core.messages import AppendEntries, AppendEntriesReply, InstallSnapshot
 from raft_core.node import Node
 from raft_core.programs.moment import Moment
 from raft_core.role import CANDIDATE, LEADER
@@ -18,10 +20,21 @@ MIN_ROUNDS: Final = 5
 """The number of messages to another follower after which a leader's silence towards one is worth reporting."""
 MIN_REFUSALS: Final = 5
 """The number of refusals of the same prevLogIndex from which a leader is not going back."""
+MIN_REPEATS: Final = 5
+"""The number of times that a follower has to receive a snapshot which it already has, for that to be reported."""
+
+
+@dataclass(slots=True)
+class _OldSnapshots:
+    """The snapshots up to one index that a follower has received although it had committed that index."""
+
+    index: int
+    count: int = 0
+    replies: int = 0
 
 
 class Observations:
-    """An observer of what leaders send, of what followers refuse, and of who stands for election."""
+    """An observer of what leaders send, of what followers refuse, of timers, and of who stands for election."""
 
     def __init__(self) -> None:
         self._leaders: dict[ServerId, tuple[ServerId, ...]] = {}
@@ -31,12 +44,22 @@ class Observations:
         self._first_led_term: int | None = None
         self._refused: dict[ServerId, tuple[AppendEntries, int]] = {}
         self._first_gap = ""
+        self._old_snapshots: dict[ServerId, _OldSnapshots] = {}
+        self._timers = TimerLengths()
 
     def observe_answer(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
         """Record an answer."""
         node = machine.node
         if isinstance(cause, AppendEntries) and cause.term == node.current_term:
             self._note_reply(world, cause)
+            self._old_snapshots.pop(node.id, None)
+        elif isinstance(cause, InstallSnapshot) and cause.last_included_index <= before.commit_index:
+            old = self._old_snapshots.get(node.id)
+            if old is None or old.index != cause.last_included_index:
+                old = self._old_snapshots[node.id] = _OldSnapshots(cause.last_included_index)
+            old.count += 1
+            old.replies += bool(moment.answer.send)
+        self._timers.note(world.settings, moment.answer)
         if node.role.kind == CANDIDATE and node.current_term > before.current_term:
             self._note_gap(world, before)
         if node.role.kind == CANDIDATE:
@@ -52,14 +75,15 @@ class Observations:
             self._last_sent_us[node.id, target] = world.time_us
 
     def describe(self, directive: str, *, is_explained: bool) -> list[str]:
-        """Return the sentences that bear on a failed directive. A stall that `is_explained` needs only the refusals."""
+        """Return the sentences that bear on a failed directive. A stall that `is_explained` needs fewer."""
+        repetitions = [*self._describe_refusals(), *self._describe_old_snapshots()]
         if is_explained:
-            return self._describe_refusals()
+            return [*repetitions, *self._timers.describe()]
         # A leader that retries at once sends one follower many requests, and would seem to neglect the others.
-        sentences = self._describe_refusals() or self._describe_silence()
+        sentences = repetitions or self._describe_silence()
         if self._first_gap:
             sentences.append(self._first_gap)
-        return [*sentences, *(self._describe_elections() if "elections" in directive else ())]
+        return [*sentences, *(self._describe_elections() if "elections" in directive else ()), *self._timers.describe()]
 
     def _note_reply(self, world: World, request: AppendEntries) -> None:
         sent = (event.message for event in world.events if isinstance(event, MessageSent))
@@ -87,6 +111,14 @@ class Observations:
             f"prevLogIndex {request.prev_log_index}."
             for server, (request, count) in self._refused.items()
             if count >= MIN_REFUSALS
+        ]
+
+    def _describe_old_snapshots(self) -> list[str]:
+        return [
+            f"{SERVER_NAMES[server]} has committed index {old.index}, and has since received "
+            f"{old.count} more snapshots up to that index, and no AppendEntries. It replied to {old.replies} of them."
+            for server, old in self._old_snapshots.items()
+            if old.count >= MIN_REPEATS
         ]
 
     def _describe_silence(self) -> list[str]:

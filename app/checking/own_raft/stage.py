@@ -91,7 +91,8 @@ class Scene:
 
     - `# event:` what the script is about, in words, and `# when:` the same as a condition (see `Event`). A script has
       at least one of these `events`, and passes only if each happens, from the next directive on.
-    - `# else:` the failure message of the next directive. `sentences` has them by line number.
+    - `# else:` the failure message of the next directive. It gives no advice, and has to be true even if an event
+      has not happened. `sentences` has them by line number.
     - `# hint:` the usual reason for that failure, which is added to the message only if the run's cause is among the
       `symptoms`. `hints` has them by line number.
     - `# given:` what the next directive assumes. If it fails, or an event does not happen, the script runs again
@@ -103,7 +104,8 @@ class Scene:
     - `# optional:` the inputs that are left out for a program that does not take them.
     - `# rule:` the rule that the script tests.
     - `# symptoms:` how a violation of that rule shows, as glob patterns with commas between them. They match the kind
-      of the failure's cause, or else the broken property. Other failures mention neither the rule nor a hint.
+      of the failure's cause, or else the broken property. Other failures mention neither the rule nor a hint, and
+      neither does one that `advice.is_supported` finds too common.
     - `# runs: once` for a long script that other seeds would add nothing to.
     - `# reads:` the state that the checkers need to see a violation of that rule. Without it, the script can still
       fail, but it is skipped instead of passed.

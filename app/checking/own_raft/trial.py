@@ -49,6 +49,7 @@ class Broken:
 
     `number` is the script's seed or the schedule's number. `was_slow` is true if the program timed out, and
     `was_garbled` if it printed something besides its answers. `script` has the directives that led to the failure.
+    `missed` is an event that should have happened before a failed expectation, in words.
     """
 
     number: int
@@ -58,6 +59,7 @@ class Broken:
     was_slow: bool = False
     was_garbled: bool = False
     script: Script | None = None
+    missed: str = ""
 
 
 @dataclass(slots=True, frozen=True)
@@ -178,7 +180,7 @@ def _try_attempt(players: ProgramCluster, attempt: Attempt, seed: int) -> Tried:
     if reason := attempt.why_untested(failure):
         return Tried(unmet=reason, stopped_at=failure.place.line if failure else None, is_unlucky=attempt.is_entangled)
     if failure is not None:
-        return Tried(Broken(seed, None, failure, script=attempt.script))
+        return Tried(Broken(seed, None, failure, script=attempt.script, missed=attempt.find_missed(failure)))
     return Tried(None, players.coverage - before)
 
 

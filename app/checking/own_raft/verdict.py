@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, replace
-from fnmatch import fnmatchcase
 from typing import Final
 
+from app.checking.own_raft.advice import is_supported
 from app.checking.own_raft.attempt import FoundError
-from app.checking.own_raft.cause import Cause, can_lead_to_error, find_suspects
+from app.checking.own_raft.cause import Cause, can_lead_to_error, find_suspects, is_flood
 from app.checking.own_raft.observations import Observations
+from app.checking.own_raft.run_limit import RunLimit, RunLimitError
 from app.checking.own_raft.stage import STAGES, Scene, Stage
 from app.checking.own_raft.trial import Broken, play
 from app.checking.own_raft.wrong_step import WrongStep
@@ -18,57 +19,45 @@ from raft_core.explore.case import Act, Case, Replay, case_of, script_of
 from raft_core.explore.case import play as play_case
 from raft_core.explore.shrink import ROUNDS, shrink
 from raft_core.ids import SERVER_NAMES
-from raft_core.node import Node
 from raft_core.observe.observation import LogError
 from raft_core.observe.read import read_log
 from raft_core.observe.stuck import why_stuck
 from raft_core.observe.verdict import judged
 from raft_core.programs.exchange import Deviation
-from raft_core.programs.moment import Moment
 from raft_core.programs.program_cluster import ProgramCluster
 from raft_core.programs.reference import Reference
 from raft_core.programs.transcript import Transcript
 from raft_core.script import format_scenario
 from raft_core.session import Session
-from raft_core.sim.server import Server
-from raft_core.sim.world import World
 
 FEW_ROUNDS: Final = 25
 """The maximum number of shrinking rounds when each attempt is slow because of timeouts or process restarts."""
 SCRIPT_STEPS: Final = 6_000
 SCHEDULE_STEPS: Final = 100_000
 """The number of steps that shrinking may take. A script is readable as it is, so the user should not wait for it."""
-ANSWERS_AFTER_CAUSE: Final = 1_500
-"""The minimum number of answers after its cause with which the log of a long failure ends."""
 
-FIGURE_2: Final[dict[str, str]] = {
-    "election_safety": "A candidate needs the votes of a majority, and a server gives one vote in a term (5.2).",
-    "leader_append_only": "A leader never overwrites or deletes entries of its own log; it only appends (5.3).",
-    "log_matching": "A follower accepts entries only after an entry with prevLogIndex and prevLogTerm, and removes "
-    "what conflicts (5.3).",
-    "leader_completeness": "A server refuses to vote for a candidate whose log is older than its own (5.4.1).",
-    "state_machine_safety": "A server applies an entry only when it is committed, in the order of the log (5.3).",
-    "leader_term": "A leader can only step down, so its election timer does not run. Only a candidate becomes leader "
-    "(5.1, 5.2, Figure 4).",
+PROPERTY_RULES: Final[dict[str, str]] = {
+    "election_safety": "At most one server leads a term (Figure 3).",
+    "leader_append_only": "A leader never overwrites or deletes entries of its own log; it only appends (Figure 3).",
+    "log_matching": "Logs that have an entry with the same index and term are equal up to that entry (Figure 3).",
+    "leader_completeness": "A committed entry is in the log of every later leader (Figure 3).",
+    "state_machine_safety": "No two servers apply different entries at the same index (Figure 3).",
+    "leader_term": "Only a candidate becomes leader, and a leader can only step down (Figure 4).",
     "one_vote_per_term": "A server votes once in a term. Only a newer term clears votedFor (5.2; Figure 2, State).",
-    "durability": "currentTerm, votedFor and log[] must be on disk before a server answers (Figure 2, State).",
+    "durability": "currentTerm, votedFor and log[] survive a crash, once a server has answered (Figure 2, State).",
     "commit_backing": "A leader commits an entry once a majority of all servers has it (5.3).",
     "own_term_commit": "A leader commits only entries of its own term by counting. Older entries are committed along "
     "with them (5.4.2).",
     "monotonic_commit": "commitIndex never goes back, and no entry up to it is ever removed (5.3).",
-    "monotonic_term": "currentTerm never goes back (5.1).",
-    "apply_order": "While commitIndex > lastApplied: increment lastApplied, and apply log[lastApplied] (Figure 2). "
-    "Restoring a snapshot sets lastApplied to its index (Figure 13).",
-    "configuration": "Add or remove one voter at a time, after the last change is committed and the leader has "
-    "committed an entry of its own term (dissertation 4.1).",
-    "snapshot": "A snapshot replaces applied entries, and has the index, term and configuration of the last one. The "
-    "log after it stays if it has that same entry, and is discarded otherwise (7, Figure 13).",
+    "monotonic_term": "Terms never go back, in currentTerm or along a log. No entry is newer than currentTerm (5.1).",
+    "apply_order": "A server applies each committed entry once, in the order of the log (Figure 2, All Servers).",
+    "snapshot": "A snapshot has the state, index, term and configuration as of the last entry that it replaces (7).",
     "exactly_once": "An entry is applied once, at its index (5.3).",
-    "linearizability": "A leader answers a client once the command is committed and applied (5.3, 8).",
 }
-"""The rule to cite for each property when none of the program's responses differs from the reference.
+"""What each property requires, for a failure without a cause.
 
-Liveness has none, because a mistake in any rule can stop a cluster.
+None of these guesses at the mistake, because most properties can be broken from several handlers. A property that is
+missing here has several parts, and its finding names the broken one.
 """
 
 
@@ -76,13 +65,13 @@ Liveness has none, because a mistake in any rule can stop a cluster.
 class Check:
     """The result of one check. `figure_2`, `log`, `rule` and `causes` are empty unless it failed.
 
-    `figure_2` has a line for each kind of difference. If a script timed out, `waits` explains what each server was
-    waiting for. Two failures that share one of their `causes` probably come from the same mistake. `title`, `goal` and
-    `rule` are those of the script. A check is skipped for something that the program lacks if `is_lacking` is set, and
-    otherwise because it does not apply to the program's design. `cause` is the earlier step that led to the failure, if
-    one is known, and `index` the log entry that the failure is about. `step` has the details of the cause, or else of
-    the step that failed. `rule` is empty unless that rule is what the program broke. `position` is the step of
-    `script` at which the failure shows.
+    `figure_2` has a line for each kind of difference. If a script timed out without a cause, `waits` explains what each
+    server was waiting for. Two failures that share one of their `causes` probably come from the same mistake. `title`,
+    `goal` and `rule` are those of the script. A check is skipped for something that the program lacks if `is_lacking`
+    is set, and otherwise because it does not apply to the program's design. `cause` is the earlier step that led to the
+    failure, if one is known, and `index` the log entry that the failure is about. `step` has the details of the cause,
+    or else of the step that failed. `rule` is empty unless that rule is what the program broke. `position` is the step
+    of `script` at which the failure shows.
     """
 
     name: str
@@ -128,43 +117,17 @@ def of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broken
     """Build the report for a failed script."""
     played = scene if broken.script is None else scene.as_played(broken.script)
     check = _of_scene(players, stage, played, broken, shrinks=shrinks and not scene.runs_once)
-    rule = scene.rule if _breaks_own_rule(scene, broken, check) else ""
+    rule = scene.rule if scene.rule and _breaks_own_rule(players, stage, scene, broken, check) else ""
     return replace(check, title=scene.title, goal=scene.goal, rule=rule)
 
 
-def _breaks_own_rule(scene: Scene, broken: Broken, check: Check) -> bool:
+def _breaks_own_rule(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broken, check: Check) -> bool:
     """Return whether a script failed because of the rule that it tests, and not on its way there."""
     if check.step is not None and check.step.kind:
-        symptom = check.step.kind
-    elif broken.finding is not None:
-        symptom = broken.finding.property
-    else:
-        return broken.failure is not None and broken.failure.directive.startswith("expect")
-    return _is_symptom(scene, symptom)
-
-
-def _is_symptom(scene: Scene, symptom: str) -> bool:
-    return any(fnmatchcase(symptom, pattern) for pattern in scene.symptoms)
-
-
-class _CauseFoundError(Exception):
-    """Ends the repetition of a failed script."""
-
-
-class _Limit:
-    """An observer that ends a long run once its cause is old. A stuck cluster may exchange messages without end."""
-
-    def __init__(self, reference: Reference) -> None:
-        self._reference = reference
-        self._count = 0
-        self._suspects: list[Deviation] = []
-
-    def observe_answer(self, world: World, before: Node, machine: Server, moment: Moment, cause: object) -> None:
-        self._count += 1
-        if self._count % ANSWERS_AFTER_CAUSE == 0:
-            earlier, self._suspects = self._suspects, find_suspects(self._reference, None)[:1]
-            if earlier and earlier == self._suspects:
-                raise _CauseFoundError
+        return is_supported(players, stage, scene, check.step.kind, broken.number)
+    if broken.finding is not None:
+        return is_supported(players, stage, scene, broken.finding.property, broken.number)
+    return broken.failure is not None and broken.failure.directive.startswith("expect") and not broken.missed
 
 
 def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broken, *, shrinks: bool) -> Check:
@@ -173,11 +136,11 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
         return _of_program(scene.name, broken.finding, whole)
     reference, transcript = watch(players, stage)
     observations, is_cut = Observations(), False
-    if broken.failure is not None:
-        players.witnesses += (_Limit(reference), observations)
+    if broken.finding is None or is_flood(broken.finding):
+        players.witnesses += (RunLimit(reference), observations)
     try:
         failure = play(players, scene, broken.number, stage).failure
-    except _CauseFoundError:
+    except RunLimitError:
         failure, is_cut = broken.failure, True
     except FoundError as found:
         players.witnesses = ()
@@ -185,20 +148,30 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
         case = _case_of_session(found.session, found.finding)
         script = f"{whole}expect violated.{found.finding.property}\n"
         check = _of_finding(players, scene.name, found.finding, script, reference, transcript)
+        if is_flood(found.finding):
+            return _with_observations(check, observations)
         return (of_case(players, scene.name, case, origin, SCRIPT_STEPS, stage) if shrinks else None) or check
     players.witnesses = ()
+    if is_cut and broken.finding is not None:
+        script = f"{whole}expect violated.{broken.finding.property}\n"
+        check = _of_finding(players, scene.name, broken.finding, script, reference, transcript)
+        return _with_observations(check, observations)
     if failure is None:
         says = "It failed once, and passed when it was repeated. Does the program always do the same?"
         return Check(scene.name, "failed", None, says, whole, causes=frozenset({says}))
     line = (failure.monitor or failure.place).line
     observed = scene.sentences.get(line) or f"{failure.directive} {failure.says}."
     is_waiting = failure.directive.startswith("run until")
-    waits = _why_stuck(transcript.text) if is_waiting and not is_cut else ""
     deviations = find_suspects(reference, None)
-    if not deviations:
-        more = observations.describe(failure.directive, is_explained=bool(waits))
+    # Long after a cause, the state of the cluster is only its consequence, and may be about other servers.
+    waits = _why_stuck(transcript.text) if is_waiting and not (is_cut or deviations) else ""
+    if deviations:
+        has_hint = line in scene.hints and is_supported(players, stage, scene, deviations[0].kind, broken.number)
+        more = [scene.hints[line]] if has_hint else []
     else:
-        more = [scene.hints[line]] if line in scene.hints and _is_symptom(scene, deviations[0].kind) else []
+        more = observations.describe(failure.directive, is_explained=bool(waits))
+        if broken.missed and not (more or is_waiting):
+            more = [f"It never happened that {broken.missed}."]
     says = " ".join([observed, *more])
     return Check(
         scene.name,
@@ -206,7 +179,7 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
         "liveness" if is_waiting else None,
         says,
         _until(scene, broken.number, failure.place.line),
-        "\n".join(deviation.says for deviation in deviations),
+        _describe(deviations),
         transcript.of_failure(f"{says} {waits}".rstrip(), deviations[0] if deviations else None),
         waits,
         _causes(deviations, _awaited(failure.directive) if is_waiting else observed),
@@ -251,11 +224,16 @@ def of_case(
     if replay.finding is None:
         return None
     check = _of_finding(players, name, replay.finding, _script(case, replay, origin), reference, transcript)
-    if check.property != "liveness" or check.cause is not None:
+    if check.property == "liveness" and check.cause is None:
+        return replace(_with_observations(check, observations), waits=_why_stuck(transcript.text))
+    return _with_observations(check, observations) if is_flood(replay.finding) else check
+
+
+def _with_observations(check: Check, observations: Observations) -> Check:
+    """Describe a stall or a flood that has no cause. The step at which it passed a limit has nothing to do with it."""
+    if check.cause is not None:
         return check
-    # The step at which a deadline passes has nothing to do with the failure.
-    says = " ".join([check.says, *observations.describe("", is_explained=False)])
-    return replace(check, says=says, step=None, waits=_why_stuck(transcript.text))
+    return replace(check, says=" ".join([check.says, *observations.describe("", is_explained=False)]), step=None)
 
 
 def _can_repeat(broken: Broken) -> bool:
@@ -292,7 +270,7 @@ def _of_finding(
     players: ProgramCluster, name: str, finding: Finding, script: str, reference: Reference, transcript: Transcript
 ) -> Check:
     deviations = find_suspects(reference, finding)
-    figure_2 = "\n".join(deviation.says for deviation in deviations) or FIGURE_2.get(finding.property, "")
+    figure_2 = _describe(deviations) or PROPERTY_RULES.get(finding.property, "")
     failed, blamed = reference.exchanges.get(finding.position), deviations
     if finding.property == "program" and (failed := players.context.rejected) is not None:
         blamed = [each for each in deviations if can_lead_to_error(each, failed)]
@@ -316,6 +294,12 @@ def _of_finding(
         position=finding.position,
         index=int(index[1]) if index else None,
     )
+
+
+def _describe(deviations: list[Deviation]) -> str:
+    """Return a line for the cause, and one for each other wrong step. Most omissions may just follow from it."""
+    others = [each for each in deviations[1:] if not each.is_cautious or each.what.endswith("timer")]
+    return "\n".join(each.says for each in (*deviations[:1], *others))
 
 
 def _name(finding: Finding) -> str | None:

@@ -195,7 +195,7 @@ export class FailureEntry {
         <div class="own-steps">${steps}</div>
         <div class="own-lab">${this.#run && drawCluster(this.#run, t("The failed run"))}</div>
         <dl class="own-rules">
-          ${figure_2.filter((line) => line !== this.cause?.says).map((line) => drawFact(t("Figure 2"), line))}
+          ${figure_2.filter((line) => line !== this.cause?.says).map((line) => drawFact(t("The paper"), line))}
           ${drawFact(t("This check tests"), rule)}
         </dl>
       </div>

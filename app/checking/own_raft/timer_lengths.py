@@ -1,0 +1,57 @@
+"""The times that a program gives Figure 2's two timers, compared with those that its `start` input named."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import Final
+
+from raft_core.programs.answer import Answer
+from raft_core.sim.settings import Settings
+
+MIN_EQUAL_TIMERS: Final = 20
+"""The number of equal election timeouts from which a program is not drawing them at random."""
+FAR: Final = 10
+"""The factor by which a heartbeat interval has to be too short to be reported. A shorter one is allowed."""
+
+
+class TimerLengths:
+    """The range of times, in microseconds, that each timer was set to in a run."""
+
+    def __init__(self) -> None:
+        self._spans: dict[str, list[tuple[int, int]]] = defaultdict(list)
+        self._settings: Settings | None = None
+
+    def note(self, settings: Settings, answer: Answer) -> None:
+        """Record the timers that an answer sets."""
+        self._settings = settings
+        for name, span in answer.timers.items():
+            if span is not None:
+                self._spans[name].append(span)
+
+    def describe(self) -> list[str]:
+        """Return a sentence for each timer whose times are not like those of the cluster."""
+        if self._settings is None:
+            return []
+        sentences = []
+        (low, high), heartbeat = self._settings.election_timeout, self._settings.heartbeat
+        if spans := self._spans["election"]:
+            shortest, longest = min(each[0] for each in spans), max(each[1] for each in spans)
+            is_fixed = shortest == longest and len(spans) >= MIN_EQUAL_TIMERS
+            if is_fixed or 2 * longest < low or shortest > high:
+                sentences.append(
+                    f"The election timer was always set to {_format(shortest, longest)}. The cluster's election "
+                    f"timeout is a random time from {_format(low, high)}."
+                )
+        if spans := self._spans["heartbeat"]:
+            shortest, longest = min(each[0] for each in spans), max(each[1] for each in spans)
+            if shortest >= low or FAR * longest < heartbeat:
+                sentences.append(
+                    f"The heartbeat timer was always set to {_format(shortest, longest)}, and not to "
+                    f"{_format(heartbeat, heartbeat)}."
+                )
+        return sentences
+
+
+def _format(shortest_us: int, longest_us: int) -> str:
+    start = f"{shortest_us / 1000:g} to " if shortest_us < longest_us else ""
+    return f"{start}{longest_us / 1000:g} ms"

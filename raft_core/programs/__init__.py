@@ -4,6 +4,6 @@ See docs/reference/program-protocol.md.
 
 This package does no I/O. `app/checking/own_raft` manages the processes and passes their output in.
 
-Read `program_server` first: it sends an input, parses the `answer` and applies its `effect`. `reference` compares the
-answer with the built-in Raft's.
+Read `program_server` first: it sends an input, parses the `answer` and applies its `effect`. `comparison` compares one
+answer with the built-in Raft's, and `reference` collects the deviations of a whole run.
 """

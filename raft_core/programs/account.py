@@ -8,9 +8,9 @@ from raft_core.event import MessageDelivered
 from raft_core.explain import Verdict
 from raft_core.ids import ServerId
 from raft_core.messages import AppendEntriesReply
+from raft_core.programs.comparison import Comparison, compare
 from raft_core.programs.moment import Moment
 from raft_core.programs.player import Player
-from raft_core.programs.reference import Comparison, compare
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 

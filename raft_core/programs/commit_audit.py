@@ -31,7 +31,8 @@ class CommitAudit:
         commit, highest = node.commit_index, self._highest.get(node.id, 0)
         self._highest[node.id] = max(highest, commit)
         if exchange.moment.starts:
-            if commit > max(highest, node.snapshot.index):
+            # The only voter may elect itself and commit its log as it starts.
+            if commit > max(highest, node.snapshot.index) and node.role.kind != LEADER:
                 yield Compared("commitIndex", str(commit), str(node.snapshot.index), rule=_AT_START)
         elif commit < was.commit_index:
             if not isinstance(exchange.cause, AppendEntries | AppendEntriesReply):

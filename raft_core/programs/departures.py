@@ -1,13 +1,30 @@
 """The words for a program's departures from Figure 2."""
 
+from collections.abc import Sequence
 from typing import Final
 
-from raft_core.ids import SERVER_NAMES
-from raft_core.messages import AppendEntries, AppendEntriesReply
+from raft_core.explain import Verdict
+from raft_core.ids import SERVER_NAMES, server_names
+from raft_core.messages import AppendEntries, AppendEntriesReply, Carrier, RequestVote
 from raft_core.programs.commit_audit import NEVER_DECREASES
+from raft_core.programs.comparison import TIMER
 from raft_core.programs.exchange import Compared, Exchange
 from raft_core.programs.requirements import SENT
 
+DECIDES: Final[dict[str, tuple[str, ...]]] = {
+    "vote granted": ("may_grant_vote",),
+    "votedFor": ("may_grant_vote", "vote_in_new_term", "candidate_vote"),
+    "success": ("accepts_entries",),
+    "log": ("merged_log",),
+    "commitIndex": ("may_commit", "follower_commit_index"),
+    "currentTerm": ("observed_term", "may_campaign"),
+    "role": ("wins_election", "counts_vote", "steps_down", "may_campaign"),
+}
+"""The rules that determine each compared value."""
+REMOVED_CANDIDATE: Final = (
+    "A server that the latest configuration removes still stands for election until it knows that to be committed, "
+    "without counting its own vote (dissertation 4.2.2)."
+)
 _SENTENCES: Final = {
     ("vote granted", "yes"): "Your program granted the vote, but Figure 2 refuses it",
     ("vote granted", "no"): "Your program refused the vote, but Figure 2 grants it",
@@ -62,4 +79,65 @@ def explain_follower_commit(exchange: Exchange, request: AppendEntries) -> str:
             f"A follower commits no further than the request's last new entry, here index {last_new}. Its own entries "
             "after that may differ from the leader's (Figure 2, AppendEntries, step 5)."
         )
+    return ""
+
+
+def explain_late_commit(row: Compared, exchange: Exchange) -> str:
+    """Return the rule by which the reference has committed more than the program."""
+    if isinstance(exchange.cause, AppendEntries):
+        return "A follower raises commitIndex to the smaller of leaderCommit and its last new entry (Figure 2)."
+    node = exchange.after
+    itself = f", {node.name} itself included" if node.configuration.is_voter(node.id) else ""
+    return (
+        f"Entry {row.reference} is of the leader's term, and a majority of {server_names(node.configuration.voters)} "
+        f"has it{itself}. That commits it and all entries before it, whatever their terms (5.3, 5.4.2)."
+    )
+
+
+def explain_difference(row: Compared, cause: object, was_in: int) -> str:
+    """Return the sentence of Figure 2 for a difference that no single clause of the reference explains, or ""."""
+    if row.what == TIMER and cause is None:
+        return "A candidate restarts its election timer, so that a failed election is repeated (Figure 2, Candidates)."
+    if row.what == TIMER:
+        return (
+            "A server restarts its election timer when it grants a vote or hears from the current leader, and at no "
+            "other request (Figure 2, Followers)."
+        )
+    if cause is None and (row.yours, row.reference) == ("leader", "candidate"):
+        return "A new candidate has only its own vote, which is no majority. Votes of earlier terms do not count (5.2)."
+    if row.what == "matchIndex":
+        return "A request proves that the logs match up to its last entry, and no further (5.3)."
+    if row.what == "votedFor" and isinstance(cause, Carrier) and not isinstance(cause, RequestVote):
+        return "A newer term clears votedFor, and nothing else does (Figure 2, State)."
+    if row.what == "log":
+        return (
+            "A follower removes entries only from the first one that conflicts with a new one, and appends those that "
+            "it lacks, unchanged (Figure 2, AppendEntries, steps 3 and 4)."
+        )
+    if not isinstance(cause, Carrier) or row.what not in ("currentTerm", "role"):
+        return ""
+    if cause.term > was_in:
+        return "A request or reply with a newer term makes a server a follower in that term (Figure 2, All Servers)."
+    if cause.term < was_in:
+        return "A message of an older term changes nothing (5.1)."
+    if isinstance(cause, AppendEntries):
+        return "A candidate that hears from the leader of its term becomes a follower (Figure 2, Candidates)."
+    if (row.yours, row.reference) == ("follower", "candidate"):
+        return "A server stays a candidate until it wins, hears from a leader, or its timer runs out (5.2)."
+    return ""
+
+
+def find_clause(verdicts: Sequence[Verdict], name: str) -> str:
+    """Return the clause that determines the value `name`, with its citation."""
+    for rule in DECIDES.get(name, ()):
+        for verdict in reversed(verdicts):
+            deciding = verdict.deciding
+            if verdict.rule == rule == "may_commit" and verdict.holds:
+                # The reference commits too, so its reason would be about another index than the program's.
+                continue
+            if verdict.rule == rule and deciding is not None:
+                says = deciding.says[:1].upper() + deciding.says[1:]
+                return f"{says} ({deciding.citation})."
+    if name == "commitIndex":
+        return "A leader commits the highest index of its own term that a majority has acknowledged (5.3)."
     return ""

@@ -17,7 +17,6 @@ from raft_core.programs.log_comparison import build_log, compare_logs, describe_
 from raft_core.programs.moment import ProgramError
 from raft_core.programs.player import Player
 from raft_core.programs.texts import UnknownCommandError
-from raft_core.snapshot import Snapshot
 
 ON_DISK: Final = " after a restart"
 """The suffix of a value that was read from the disk."""
@@ -43,7 +42,6 @@ class DiskAudit:
         self._gaps: list[_Gap] = []
         self._open: dict[tuple[ServerId, str], _Gap] = {}
         self._starts: dict[ServerId, dict[str, Any]] = {}
-        self._lost_snapshots: dict[ServerId, Snapshot] = {}
         self._has_failed = False
 
     def note(self, exchange: Exchange, player: Player) -> list[Compared]:
@@ -51,16 +49,11 @@ class DiskAudit:
         server, answer = exchange.after.id, exchange.moment.answer
         if exchange.moment.starts:
             self._starts[server] = exchange.input
-            if answer.restore is None and exchange.after.snapshot.index:
-                self._lost_snapshots[server] = exchange.after.snapshot
             for key in [key for key in self._open if key[0] == server]:
                 self._open.pop(key).restart = exchange
             return []
         changes = (answer.write, answer.term, answer.vote, answer.log, answer.snapshot)
         if self._has_failed or server not in self._starts or all(change is None for change in changes):
-            return []
-        if self._lost_snapshots.get(server) is exchange.after.snapshot:
-            # A node cannot undo a compaction, so it still has a snapshot that the program has lost and cannot save.
             return []
         start = self._starts[server]
         line = json.dumps(start | {"start": start["start"] | {"disk": player.disk}}, separators=(",", ":"))

@@ -1,5 +1,6 @@
 """Mistakes that are easily blamed on correct code: each report says only what its run supports."""
 
+import sys
 from dataclasses import replace
 
 import pytest
@@ -9,6 +10,7 @@ from app.checking.own_raft.console import Console
 from app.checking.own_raft.stage import STAGES
 from app.checking.own_raft.trial import schedules_break
 from app.checking.own_raft.verdict import of_schedule
+from app.cli import main
 from tests.own_raft.faults import fault, source
 from tests.own_raft.in_process import InProcessCluster
 from tests.own_raft.sweep import PLAIN
@@ -50,6 +52,16 @@ def test_a_snapshot_that_a_restart_has_lost_is_not_blamed_on_a_later_handler():
     check = failure(program("self.save(snapshot=snapshot, log=log)", "self.save(log=log)"), "shortened log is on disk")
     assert "was asked to take a snapshot" in check.cause.says
     assert check.figure_2 == check.cause.says
+
+
+def test_a_replay_does_not_compare_a_program_with_the_snapshot_that_it_has_lost(tmp_path, capsys):
+    wrong = PLAIN.source(fault("", "", "self.save(snapshot=snapshot, log=log)", "self.save(log=log)"))
+    (tmp_path / "raft.py").write_text(wrong, encoding="utf-8")
+    (tmp_path / "found.raft").write_text(failure(InProcessCluster(wrong), "shortened log is on disk").script)
+    main(["test", "--replay", str(tmp_path / "found.raft"), sys.executable, str(tmp_path / "raft.py")])
+    replayed = capsys.readouterr().out
+    assert "durability: S1 came back" in replayed
+    assert "by its own state" not in replayed
 
 
 def test_a_commit_by_the_old_voters_names_the_latest_configuration_and_the_replies():

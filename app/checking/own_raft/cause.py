@@ -13,9 +13,10 @@ from dataclasses import dataclass
 from typing import Final
 
 from raft_core.check import Finding
+from raft_core.programs.comparison import TIMER
 from raft_core.programs.disk_audit import ON_DISK, SNAPSHOT_DATA
 from raft_core.programs.exchange import Deviation, Exchange
-from raft_core.programs.reference import TIMER, Reference
+from raft_core.programs.reference import Reference
 from raft_core.programs.removed_configurations import SNAPSHOT_SERVERS
 from raft_core.programs.requirements import SENT
 

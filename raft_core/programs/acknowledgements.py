@@ -1,0 +1,101 @@
+"""The replies that each leader has received. A program does not report matchIndex, so this is the only record."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+
+from raft_core.ids import SERVER_NAMES, ServerId, server_names
+from raft_core.messages import AppendEntries, AppendEntriesReply
+from raft_core.node import Node
+from raft_core.programs.commit_audit import NEVER_DECREASES
+from raft_core.programs.departures import explain_follower_commit
+from raft_core.programs.exchange import Compared, Exchange
+from raft_core.quorum import majority
+
+
+class Acknowledgements:
+    """The successful AppendEntries replies of a run, and what they say about a wrong commitIndex."""
+
+    def __init__(self) -> None:
+        # The matchIndex of each follower, by leader and term.
+        self._match: dict[tuple[ServerId, int], dict[ServerId, int]] = defaultdict(dict)
+        # The successful replies of earlier terms, by the leader that received them and its term.
+        self._stale: dict[tuple[ServerId, int], list[AppendEntriesReply]] = defaultdict(list)
+
+    def match_of(self, node: Node) -> dict[ServerId, int]:
+        """Return a server's matchIndex values in its current term. Later replies change them."""
+        return self._match[node.id, node.current_term]
+
+    def note(self, exchange: Exchange) -> None:
+        """Record an input."""
+        was, reply = exchange.before, exchange.cause
+        if isinstance(reply, AppendEntriesReply) and reply.success:
+            if reply.term == was.current_term:
+                match = self.match_of(was)
+                match[reply.source] = max(match.get(reply.source, 0), reply.match_index)
+            elif reply.term < was.current_term:
+                self._stale[was.id, was.current_term].append(reply)
+
+    def explain_commit(self, exchange: Exchange) -> str:
+        """Return the rule that a wrong commitIndex breaks, or "" if the reference's own clause says it best."""
+        was, node = exchange.before, exchange.after
+        if isinstance(exchange.cause, AppendEntries):
+            return explain_follower_commit(exchange, exchange.cause)
+        if node.commit_index < was.commit_index:
+            return NEVER_DECREASES
+        key, index = (was.id, was.current_term), node.commit_index
+        if not max(was.commit_index, node.log.base_index) < index <= node.log.last_index:
+            return ""
+        if (term := node.log.term_at(index)) != was.current_term:
+            return (
+                f"Entry {index} is of term {term}. A leader counts replicas only for entries of its own term (5.4.2)."
+            )
+        for reply in self._stale.get(key, ()):
+            if reply.match_index >= index > self._match[key].get(reply.source, 0):
+                was_counted = reply.source in self._find_earlier_copies(was, index)
+                also = " It also sets every matchIndex to 0 after each election." if was_counted else ""
+                return (
+                    f"{SERVER_NAMES[reply.source]} acknowledged index {index} only in term {reply.term}, for another "
+                    f"entry. A leader ignores replies of earlier terms (5.1).{also}"
+                )
+        if not _lacks_one_copy(node, self._match[key]):
+            return ""
+        if peers := self._find_earlier_copies(was, index):
+            return (
+                f"{SERVER_NAMES[peers[0]]} acknowledged index {index} only when {node.name} led an earlier term. A "
+                "leader sets every matchIndex to 0 after each election (Figure 2, State)."
+            )
+        if isinstance(cause := exchange.cause, AppendEntriesReply) and cause.success and cause.match_index < index:
+            return (
+                f"The reply acknowledges index {cause.match_index}, and the log has grown beyond that. A reply sets "
+                "matchIndex to the last entry of its request, and an entry needs a majority (5.3)."
+            )
+        return ""
+
+    def describe_count(self, row: Compared, was: Node, node: Node) -> str:
+        """Describe the replies behind a leader's commit, and its voters if they may have changed."""
+        sentences, voters = [], node.configuration.voters
+        match = self.match_of(was)
+        known = [f"{match.get(peer, 0)} for {SERVER_NAMES[peer]}" for peer in voters if peer != node.id]
+        if row.what == "commitIndex" and node.commit_index > was.commit_index and known:
+            sentences.append(f"By the replies of this term, matchIndex is {', '.join(known)}.")
+        if (index := node.configurations[-1][0]) > was.commit_index:
+            sentences.append(
+                f"Its voters are {server_names(voters)}, from index {index}: a server uses the latest configuration in "
+                "its log, committed or not (6)."
+            )
+        elif index:
+            sentences.append(f"Its voters are {server_names(voters)}.")
+        return " ".join(sentences)
+
+    def _find_earlier_copies(self, leader: Node, index: int) -> list[ServerId]:
+        """Return the followers that acknowledged an index when a leader led before, and nothing in this term."""
+        now = self.match_of(leader)
+        earlier = [match for (server, _), match in self._match.items() if server == leader.id]
+        return [peer for match in earlier for peer, known in match.items() if known >= index and peer not in now]
+
+
+def _lacks_one_copy(leader: Node, match: Mapping[ServerId, int]) -> bool:
+    """Return whether one more copy of a leader's last committed entry would make a majority."""
+    voters = leader.configuration.voters
+    copies = sum(voter == leader.id or match.get(voter, 0) >= leader.commit_index for voter in voters)
+    return copies + 1 == majority(len(voters))

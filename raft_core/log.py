@@ -33,6 +33,12 @@ class Entry:
             return f"configuration {self.data.words}"
         return "no-op"
 
+    @property
+    def full_words(self) -> str:
+        """The phrase with a command's client and serial number, which tell equal commands apart: c1/2 put x 1."""
+        data = self.data
+        return f"{data.client_id}/{data.serial_number} {self.words}" if isinstance(data, Command) else self.words
+
 
 def same_entry(one: Entry, other: Entry) -> bool:
     """Return whether two entries have the same term and content."""

@@ -116,13 +116,15 @@ class LogMatching(Checker):
             if other.id == server or twin.term_at(index) != term:
                 continue
             if not log.shares_entry(twin, index):
+                own, its = log.entry(index), twin.entry(index)
+                look_alike = own.words == its.words
                 says = Found.different_entries(
                     server=name,
                     other=SERVER_NAMES[other.id],
                     term=term,
                     index=index,
-                    entry=log.entry(index).words,
-                    other_entry=twin.entry(index).words,
+                    entry=own.full_words if look_alike else own.words,
+                    other_entry=its.full_words if look_alike else its.words,
                 )
             elif log.term_at(index - 1) != twin.term_at(index - 1):
                 says = Found.different_predecessors(

@@ -72,12 +72,14 @@ class Acknowledgements:
         return ""
 
     def describe_count(self, row: Compared, was: Node, node: Node) -> str:
-        """Describe the replies behind a leader's commit, and its voters if they may have changed."""
+        """Describe what counts towards a commit or an election, and the voters if they may have changed."""
         sentences, voters = [], node.configuration.voters
         match = self.match_of(was)
         known = [f"{match.get(peer, 0)} for {SERVER_NAMES[peer]}" for peer in voters if peer != node.id]
         if row.what == "commitIndex" and node.commit_index > was.commit_index and known:
             sentences.append(f"By the replies of this term, matchIndex is {', '.join(known)}.")
+        if row.reference == "leader" and node.configuration.is_voter(node.id):
+            sentences.append(f"One of these votes is {node.name}'s own.")
         if (index := node.configurations[-1][0]) > was.commit_index:
             sentences.append(
                 f"Its voters are {server_names(voters)}, from index {index}: a server uses the latest configuration in "

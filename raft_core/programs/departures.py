@@ -25,6 +25,7 @@ REMOVED_CANDIDATE: Final = (
     "A server that the latest configuration removes still stands for election until it knows that to be committed, "
     "without counting its own vote (dissertation 4.2.2)."
 )
+CLEARED_VOTE: Final = "votedFor in the new term"
 _SENTENCES: Final = {
     ("vote granted", "yes"): "Your program granted the vote, but Figure 2 refuses it",
     ("vote granted", "no"): "Your program refused the vote, but Figure 2 grants it",
@@ -52,11 +53,17 @@ def describe_difference(row: Compared) -> str:
     return _SENTENCES.get((row.what, row.yours), usual)
 
 
+def keeps_old_vote(exchange: Exchange) -> bool:
+    """Return whether a server has entered a new term with the vote of the previous one."""
+    was, node = exchange.before, exchange.after
+    return node.current_term > was.current_term and bool(was.voted_for) and node.voted_for == was.voted_for
+
+
 def explain_missing_vote(exchange: Exchange, comparison_of_logs: str) -> str:
     """Return why Figure 2 grants a vote that the program did not. Any of the conditions may be the wrong one."""
     was, node = exchange.before, exchange.after
     has_new_term = node.current_term > was.current_term
-    if has_new_term and was.voted_for and node.voted_for == was.voted_for:
+    if keeps_old_vote(exchange):
         name = SERVER_NAMES[was.voted_for]
         return f"A new term clears votedFor, which was {name} in term {was.current_term} (Figure 2, State)."
     if not exchange.sent:

@@ -20,6 +20,8 @@ PATIENCE_US: Final = 200_000
 """The time after which an omission counts even in a program that is known to postpone things."""
 REPEATS: Final = 3
 """The number of requests without progress after which a leader counts as stuck."""
+REQUIRED: Final = "required"
+"""The reference's value for a duty, which a program either fulfils or omits."""
 _RULES: Final = {
     "election timer": "The election timer of a follower or candidate is always running (5.2).",
     "heartbeat timer": "A leader repeats its heartbeats, and a timer runs out only once (5.2).",
@@ -130,7 +132,9 @@ class Duties:
             stuck = f"did not send {name} entry {known + 1}, then or later"
             if isinstance(request, InstallSnapshot):
                 yield "retry", peer, ""
-                yield "new entries", peer, stuck if request.last_included_index <= known < node.log.last_index else ""
+                index = request.last_included_index
+                instead = f"sent {name} a snapshot up to index {index}, and not entry {known + 1}, then or later"
+                yield "new entries", peer, instead if index <= known < node.log.last_index else ""
             if not isinstance(request, AppendEntries):
                 continue
             if request.prev_log_index < self._previous.get((node.id, peer), 0):
@@ -206,5 +210,5 @@ def _omission(exchange: Exchange, player: Player, duty: str, omitted: str) -> De
     node = exchange.after
     due = node.last_applied + 1
     rule = (explain_skipped(player, node.log, due, due) if duty == "applying" else "") or _RULES[duty]
-    row = Compared(duty, "missing", "required")
+    row = Compared(duty, "missing", REQUIRED)
     return Deviation(exchange, row, f"Your program {omitted}", rule, f"no {duty}", is_cautious=True)

@@ -184,7 +184,9 @@ def _compare(player: Player, node: Node, told: Entry) -> None:
         entry = node.log.entry(told.index)
         applied = player.context.texts.entry(None, Entry(0, entry.term, told.command, told.servers))
         if not same_entry(entry, applied):
-            raise ProgramError(f"it applies {applied.words} at index {told.index}, where its log has {entry.words}")
+            raise ProgramError(
+                f"it applies {applied.full_words} at index {told.index}, where its log has {entry.full_words}"
+            )
 
 
 def _execute(player: Player, world: World, machine: Server, command: Command, index: int, repeated: list[int]) -> None:

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import Final
 
 from raft_core.log import Entry, Log, same_entry
-from raft_core.machine import Command
 from raft_core.programs.exchange import Compared
 from raft_core.snapshot import Snapshot
 
@@ -30,8 +29,8 @@ def compare_logs(yours: Log, reference: Log, rule: str = "", what: str = "log") 
         return Compared(what, mine, mine)
     theirs = describe_log(reference, index)
     if mine == theirs:
-        mine += f" with {_describe_entry(yours.entry(index))}"
-        theirs += f" with {_describe_entry(reference.entry(index))}"
+        mine += f" with {yours.entry(index).full_words}"
+        theirs += f" with {reference.entry(index).full_words}"
     return Compared(what, mine, theirs, rule=rule, index=index)
 
 
@@ -63,8 +62,3 @@ def build_log(base_index: int, entries: Sequence[Entry]) -> Log:
     for entry in entries:
         log.append(entry)
     return log
-
-
-def _describe_entry(entry: Entry) -> str:
-    data = entry.data
-    return f"{data.client_id}/{data.serial_number} {entry.words}" if isinstance(data, Command) else entry.words

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from raft_core.ids import ServerId
+from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.listener import Listener
 from raft_core.messages import AppendEntries, Message, RequestVote
 from raft_core.node import Node
@@ -12,12 +12,14 @@ from raft_core.programs.commit_audit import CommitAudit
 from raft_core.programs.comparison import Comparison, compare, sent_messages
 from raft_core.programs.deferred_messages import DeferredMessages
 from raft_core.programs.departures import (
+    CLEARED_VOTE,
     REMOVED_CANDIDATE,
     describe_difference,
     explain_difference,
     explain_late_commit,
     explain_missing_vote,
     find_clause,
+    keeps_old_vote,
 )
 from raft_core.programs.difference_kinds import does_less, index_of, is_pre_vote, kind_of, withholds_vote
 from raft_core.programs.disk_audit import DiskAudit
@@ -158,6 +160,8 @@ class Reference:
         kind, is_cautious = kind_of(row, exchange), does_less(row, cause, was, node)
         if isinstance(cause, RequestVote) and withholds_vote(row, cause):
             clause = explain_missing_vote(exchange, clause)
+            if keeps_old_vote(exchange):
+                row = Compared(CLEARED_VOTE, SERVER_NAMES[was.voted_for], SERVER_NAMES[NOBODY])
         elif row.what == "votedFor" and was.voted_for and not node.voted_for and node.current_term == was_in:
             differs = f"Your program cleared its vote within term {was_in}"
         elif (row.yours, row.reference) == ("leader", "candidate") and not node.configuration.is_voter(node.id):
@@ -174,7 +178,7 @@ class Reference:
                 differs = f"Your program lowered commitIndex from {was.commit_index} to {node.commit_index}"
             kind += " later" if is_cautious else ""
         has_counted = (row.what == "commitIndex" and was.role.kind == LEADER) or row.yours == "leader"
-        if has_counted and not is_cautious:
+        if (has_counted and not is_cautious) or (row.yours, row.reference) == ("candidate", "leader"):
             clause = " ".join(filter(None, (clause, self._acknowledgements.describe_count(row, was, node))))
         deviation = Deviation(exchange, row, differs, clause, kind, index_of(row, cause), is_cautious)
         self.deviations.append(deviation)

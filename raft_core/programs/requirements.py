@@ -218,7 +218,7 @@ def _check_entries(node: Node, payload: dict[str, Any]) -> Iterator[Compared]:
         for index, entry in enumerate(entries if isinstance(entries, list) else [], previous + 1):
             own = log.entry(index) if index <= log.last_index else None
             if own is None or not _may_be(entry, own):
-                expected = f"{own.words} of term {own.term}" if own else "absent"
+                expected = f"{own.full_words} of term {own.term}" if own else "absent"
                 yield Compared("entry" + SENT, json.dumps(entry), expected, rule=_REQUEST, index=index)
                 return
 

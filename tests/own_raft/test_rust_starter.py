@@ -147,7 +147,7 @@ def test_the_first_failure_is_in_rust_and_the_briefs_examples_compile(tmp_path, 
     assert main(["test", "--stage", "talk", "--workers", "1", *build("rust", tmp_path)]) == 1
     out = capsys.readouterr().out
     assert "In Raft::new, call effects.set_timer(Timer::Election, config.election_timeout)" in out
-    assert re.search(r"code +src/raft.rs:\d+  new ran without the required change \(election timer\)", out)
+    assert re.search(r"code +src/raft.rs:\d+  new handled the input", out)
     assert '{"' not in out
 
 

@@ -27,7 +27,8 @@ def program(*changes):
 
 def test_a_leader_that_cannot_go_back_to_an_empty_log_fails_replication_with_the_refusals():
     check = failure(program(*REFUSES_WITHOUT_A_HINT), "with an empty log catches up")
-    assert check.says.endswith("S3 has refused the last 10 requests of S2, all with prevLogIndex 2.")
+    assert "S3 has refused the last 10 requests of S2, all with prevLogIndex 2." in check.says
+    assert (check.rule, "repeated refusals" in check.causes) == ("", True)
 
 
 def test_a_stalled_schedule_cites_no_rule_of_elections_and_no_unrelated_step():
@@ -127,6 +128,18 @@ MISTAKES = {
     "does not reply to an old snapshot": (
         ('"data"]}\n        self.send(leader', '"data"]}\n            self.send(leader'),
         ("a repeated snapshot gets a reply", "sent no reply to S1", "nextIndex"),
+    ),
+    "starts matchIndex at its last index": (
+        ("dict.fromkeys(self.peers(), 0)", "dict.fromkeys(self.peers(), self.last_index())"),
+        ("a leader goes back", "with matchIndex at 0", "decrements nextIndex"),
+    ),
+    "does not count its own vote": (
+        ("None, {self.me}", "None, set()"),
+        ("another leads after a crash", "One of these votes is S3's own", "Why nothing more happens"),
+    ),
+    "keeps its vote in a new term": (
+        ("self.vote_for(None)", "self.vote_for(self.vote)"),
+        ("another leads after a crash", "the paper votedFor in the new term: none", "last entry"),
     ),
     "has a fixed election timeout": (
         (WAITS, "election=200_000, heartbeat=None"),

@@ -54,6 +54,7 @@ class Console:
         self._causes: set[str] = set()
         self._shown: set[tuple[str, str]] = set()
         self._deviations: set[str] = set()
+        self._steps: set[str] = set()
 
     def path_of(self, stage: Stage, check: Check) -> Path | None:
         """Return the file for a failed check's script, or None if there is none."""
@@ -81,8 +82,11 @@ class Console:
             rows = [*self._wording.step(check.step), *(("code", line) for line in self._locate(check.step))]
             yield from (f"    {label:<9} {text}" for label, text in rows)
         for line in check.figure_2.splitlines():
-            if check.cause is None or line != check.cause.says:
-                yield f"  {'Also wrong' if check.cause else 'The paper'}: {line}"
+            if check.cause is None:
+                yield f"  The paper: {line}"
+            elif line != check.cause.says and line not in self._steps:
+                yield f"  Also wrong: {line}"
+            self._steps.add(line)
         yield f"  Found by the check: {_title(check)}"
         if check.rule:
             yield f"  This check tests: {check.rule}"

@@ -43,6 +43,7 @@ class Observations:
         self._candidates: dict[int, set[ServerId]] = defaultdict(set)
         self._first_led_term: int | None = None
         self._refused: dict[ServerId, tuple[AppendEntries, int]] = {}
+        self._accepted_terms: dict[ServerId, int] = {}
         self._first_gap = ""
         self._old_snapshots: dict[ServerId, _OldSnapshots] = {}
         self._timers = TimerLengths()
@@ -59,6 +60,8 @@ class Observations:
                 old = self._old_snapshots[node.id] = _OldSnapshots(cause.last_included_index)
             old.count += 1
             old.replies += bool(moment.answer.send)
+        if isinstance(cause, InstallSnapshot):
+            self._accepted_terms[node.id] = cause.term
         self._timers.note(world.settings, moment.answer)
         if node.role.kind == CANDIDATE and node.current_term > before.current_term:
             self._note_gap(world, before)
@@ -85,11 +88,23 @@ class Observations:
             sentences.append(self._first_gap)
         return [*sentences, *(self._describe_elections() if "elections" in directive else ()), *self._timers.describe()]
 
+    @property
+    def kinds(self) -> frozenset[str]:
+        """The kinds of observations that point to one mistake, so that failures which share one are shown once."""
+        found = {
+            "repeated refusals": self._describe_refusals(),
+            "repeated snapshots": self._describe_old_snapshots(),
+            "timer lengths": self._timers.describe(),
+        }
+        return frozenset(kind for kind, sentences in found.items() if sentences)
+
     def _note_reply(self, world: World, request: AppendEntries) -> None:
         sent = (event.message for event in world.events if isinstance(event, MessageSent))
         for reply in (message for message in sent if isinstance(message, AppendEntriesReply)):
             earlier, count = self._refused.pop(request.target, (request, 0))
-            if not reply.success:
+            if reply.success:
+                self._accepted_terms[request.target] = request.term
+            else:
                 is_same = (earlier.term, earlier.prev_log_index) == (request.term, request.prev_log_index)
                 self._refused[request.target] = request, count + 1 if is_same else 1
 
@@ -106,12 +121,19 @@ class Observations:
             )
 
     def _describe_refusals(self) -> list[str]:
-        return [
-            f"{SERVER_NAMES[server]} has refused the last {count} requests of {SERVER_NAMES[request.source]}, all with "
-            f"prevLogIndex {request.prev_log_index}."
-            for server, (request, count) in self._refused.items()
-            if count >= MIN_REFUSALS
-        ]
+        sentences = []
+        for server, (request, count) in self._refused.items():
+            name, leader = SERVER_NAMES[server], SERVER_NAMES[request.source]
+            if count >= MIN_REFUSALS:
+                sentences.append(
+                    f"{name} has refused the last {count} requests of {leader}, all with prevLogIndex "
+                    f"{request.prev_log_index}."
+                )
+                if self._accepted_terms.get(server) != request.term:
+                    sentences.append(
+                        "It has accepted none in this term, so nextIndex may fall to 1, with matchIndex at 0."
+                    )
+        return sentences
 
     def _describe_old_snapshots(self) -> list[str]:
         return [

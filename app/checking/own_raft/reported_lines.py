@@ -22,7 +22,10 @@ class Line(NamedTuple):
 
 
 def locate_reported(command: Sequence[str], step: WrongStep) -> list[str]:
-    """Return the lines that decided the wrong value of a step, or else the functions that could have."""
+    """Return the lines that decided the wrong value of a step, or else the handler that had the input.
+
+    A missing change may be the fault of any function that the handler calls, or of an earlier step, so none is blamed.
+    """
     project = find_project(command)
     source = _read_source(project or _find_other_crate(command))
     reported = json.loads(step.answer.decode(errors="replace") or "{}").get("locations", {})
@@ -32,19 +35,19 @@ def locate_reported(command: Sequence[str], step: WrongStep) -> list[str]:
         places = (printable(str(place)).replace("\\", "/") for field in fields for place in reported[field])
         return [source.get(place, Line(place)) for place in dict.fromkeys(places)]
 
-    def definitions(functions: Iterable[str], remark: str) -> list[str]:
+    def definitions(functions: Iterable[str]) -> list[str]:
         first = {line.function: line.place for line in reversed(source.values()) if line.function}
-        return [f"{first[name]}  {name} {remark}" for name in dict.fromkeys(functions) if name in first]
+        return [f"{first[name]}  {name} handled the input" for name in functions if name in first]
 
     handlers = [project.starter.handler_of(step.inputs[-1])] if project else []
     if lines := lines_of(field for field in reported if f"answer.{field}" in wanted)[:MAX_LINES]:
         # The lines may be in a helper, such as `persist`, while the decision was the handler's.
         callers = [name for name in handlers if all(line.function != name for line in lines)]
-        return [*map(_format, lines), *definitions(callers, "handled the input")]
+        return [*map(_format, lines), *definitions(callers)]
     if project and step.what == "currentTerm" and "receive" in json.loads(step.inputs[-1]):
         handlers.insert(0, project.starter.own_name("on_message"))
-    remark = f"ran without the required change ({step.what})" if step.what else "ran"
-    return definitions([*handlers, *(line.function for line in lines_of(reported))], remark)[:MAX_LINES]
+    # A program may have other names for its handlers.
+    return definitions(handlers) or [_format(line) for line in lines_of(reported) if line.function][:MAX_LINES]
 
 
 def _format(line: Line) -> str:

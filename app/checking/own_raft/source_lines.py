@@ -1,4 +1,4 @@
-"""The lines of a program on the Python starter that made a wrong change, or the functions that omitted one."""
+"""The lines of a program on the Python starter that made a wrong change, or else the functions that ran."""
 
 from __future__ import annotations
 
@@ -60,8 +60,7 @@ def locate(source: str, inputs: Sequence[bytes], answer: bytes, what: str) -> li
             numbers.append(statement.lineno)
     if numbers:
         return [(number, texts[number - 1].strip()) for number in list(dict.fromkeys(numbers))[-MAX_LINES:]]
-    remark = f"ran without the required change ({what})" if what and not trace.is_cut else "ran"
-    return [(each.lineno, f"{each.name} {remark}") for each in _find_handlers(tree, trace.lines, variables)]
+    return [(each.lineno, f"{each.name} ran in this step") for each in _find_handlers(tree, trace.lines, variables)]
 
 
 def _statement_at(tree: ast.Module, number: int) -> ast.stmt:

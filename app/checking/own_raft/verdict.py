@@ -125,9 +125,7 @@ def _breaks_own_rule(players: ProgramCluster, stage: Stage, scene: Scene, broken
     """Return whether a script failed because of the rule that it tests, and not on its way there."""
     if check.step is not None and check.step.kind:
         return is_supported(players, stage, scene, check.step.kind, broken.number)
-    if broken.finding is not None:
-        return is_supported(players, stage, scene, broken.finding.property, broken.number)
-    return broken.failure is not None and broken.failure.directive.startswith("expect") and not broken.missed
+    return broken.finding is not None and is_supported(players, stage, scene, broken.finding.property, broken.number)
 
 
 def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broken, *, shrinks: bool) -> Check:
@@ -182,7 +180,8 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: Scene, broken: Broke
         _describe(deviations),
         transcript.of_failure(f"{says} {waits}".rstrip(), deviations[0] if deviations else None),
         waits,
-        _causes(deviations, _awaited(failure.directive) if is_waiting else observed),
+        _causes(deviations, _awaited(failure.directive) if is_waiting else observed)
+        | (frozenset() if deviations else observations.kinds),
         cause=_cause(deviations, transcript),
         step=WrongStep.from_exchange(deviations[0].exchange, deviations[0]) if deviations else None,
         position=failure.position,
@@ -233,7 +232,8 @@ def _with_observations(check: Check, observations: Observations) -> Check:
     """Describe a stall or a flood that has no cause. The step at which it passed a limit has nothing to do with it."""
     if check.cause is not None:
         return check
-    return replace(check, says=" ".join([check.says, *observations.describe("", is_explained=False)]), step=None)
+    says = " ".join([check.says, *observations.describe("", is_explained=False)])
+    return replace(check, says=says, step=None, causes=check.causes | observations.kinds)
 
 
 def _can_repeat(broken: Broken) -> bool:

@@ -9,7 +9,9 @@ from typing import Final
 
 from raft_core.ids import SERVER_NAMES
 from raft_core.node import Node
+from raft_core.programs.departures import CLEARED_VOTE
 from raft_core.programs.disk_audit import ON_DISK
+from raft_core.programs.duties import REQUIRED
 from raft_core.programs.exchange import Deviation, Exchange
 from raft_core.programs.log_comparison import describe_log
 from raft_core.programs.moment import Moment
@@ -22,6 +24,7 @@ MAX_LINES: Final = 6
 _VARIABLES: Final = {
     "currentTerm": ("current_term", "answer.term"),
     "votedFor": ("voted_for", "answer.vote"),
+    CLEARED_VOTE: ("current_term", "answer.term"),
     "commitIndex": ("commit_index", "answer.commit"),
     "snapshot": ("last_included_index", "last_included_term", "answer.snapshot"),
     "decision": ("commit_index", "answer.commit", "role", "answer.role"),
@@ -57,6 +60,7 @@ class WrongStep:
     def from_exchange(cls, exchange: Exchange, deviation: Deviation | None = None) -> WrongStep:
         """Describe an exchange, and its deviation if it has one."""
         moment, index = exchange.moment, deviation.index if deviation else None
+        row = deviation.row if deviation else None
         before, after = (_describe_state(node, exchange, index) for node in (exchange.before, exchange.after))
         return cls(
             f"{exchange.time_us / 1_000_000:.3f} s, when {exchange.before.name} {exchange.about}",
@@ -64,7 +68,7 @@ class WrongStep:
             moment.text,
             "; ".join(before),
             "; ".join(part for part in after if part not in before),
-            f"{deviation.what}: {deviation.row.reference}{deviation.row.remark}" if deviation else "",
+            f"{row.what}: {row.reference}{row.remark}" if row and row.reference != REQUIRED else "",
             deviation.what if deviation else "",
             deviation.kind if deviation else "",
             exchange.position,

@@ -191,7 +191,9 @@ class Term(Checker):
     def _on_restarted(self, world: World, event: ServerRestarted) -> None:
         term, durable = node_of(world, event.server).current_term, self.durable_term[event.server]
         if term < durable:
-            says = Found.disk_held_newer_term(server=SERVER_NAMES[event.server], term=term, durable=durable)
+            # Only a program itself can read its disk.
+            text = Found.disk_held_newer_term if world.external is None else Found.restarted_in_older_term
+            says = text(server=SERVER_NAMES[event.server], term=term, durable=durable)
             self.findings.report(world, "monotonic_term", (event.server,), says)
 
     def _on_wiped(self, world: World, event: DiskWiped) -> None:

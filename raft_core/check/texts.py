@@ -21,7 +21,7 @@ class Found(Texts):
         "{server} committed index {index}, which is on the disk of {holders}: {count} of the {needed} needed."
     )
     committed_without_copies = Text(
-        "{server} committed index {index}, which is in the log of {holders}: {count} of the {needed} needed."
+        "{server} committed index {index}. Among the voters, only {holders} had it: {count} of the {needed} needed."
     )
     committed_distant_configuration = Text(
         "{server} committed {new} at index {index}, right after {old}: two majorities might not share a server."
@@ -99,6 +99,7 @@ class Found(Texts):
     leads_another_term = Text("{server} leads term {term}, but was elected in term {elected}.")
     impossible_role_change = Text("{server} went from {old} to {new} in term {term}.")
     disk_held_newer_term = Text("{server} restarted in term {term}, but its disk had term {durable}.")
+    restarted_in_older_term = Text("{server} restarted in term {term}, but it had been in term {durable}.")
     states_differ = Text("{servers} applied everything up to index {index}, and their states differ: {difference}.")
     state_was_different = Text(
         "{server} has applied everything up to index {index} before, and its state was another one: {difference}."

@@ -77,16 +77,16 @@ class Acknowledgements:
         match = self.match_of(was)
         known = [f"{match.get(peer, 0)} for {SERVER_NAMES[peer]}" for peer in voters if peer != node.id]
         if row.what == "commitIndex" and node.commit_index > was.commit_index and known:
-            sentences.append(f"By the replies of this term, matchIndex is {', '.join(known)}.")
+            sentences.append(f"By the replies of this term, matchIndex has to be {', '.join(known)}.")
         if row.reference == "leader" and node.configuration.is_voter(node.id):
             sentences.append(f"One of these votes is {node.name}'s own.")
         if (index := node.configurations[-1][0]) > was.commit_index:
             sentences.append(
-                f"Its voters are {server_names(voters)}, from index {index}: a server uses the latest configuration in "
-                "its log, committed or not (6)."
+                f"The voters are {server_names(voters)}, from index {index}: a server uses the latest configuration in "
+                "its log, committed or not (dissertation 4.1)."
             )
         elif index:
-            sentences.append(f"Its voters are {server_names(voters)}.")
+            sentences.append(f"By the latest configuration, the voters are {server_names(voters)}.")
         return " ".join(sentences)
 
     def _find_earlier_copies(self, leader: Node, index: int) -> list[ServerId]:

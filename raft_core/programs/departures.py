@@ -112,6 +112,8 @@ def explain_difference(row: Compared, cause: object, was_in: int) -> str:
         )
     if cause is None and (row.yours, row.reference) == ("leader", "candidate"):
         return "A new candidate has only its own vote, which is no majority. Votes of earlier terms do not count (5.2)."
+    if cause is None and row.what == "currentTerm":
+        return "Each election timeout begins a new term, also for a server that is a candidate already (5.2)."
     if row.what == "matchIndex":
         return "A request proves that the logs match up to its last entry, and no further (5.3)."
     if row.what == "votedFor" and isinstance(cause, Carrier) and not isinstance(cause, RequestVote):

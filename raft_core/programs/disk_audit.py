@@ -158,15 +158,15 @@ def _is_ambiguous(gap: _Gap) -> bool:
 def _not_saved(gap: _Gap) -> Deviation:
     row, name = gap.row, gap.row.what.removesuffix(ON_DISK)
     differs = (
-        f"Its {name} is now {row.reference}, but after a restart from its disk it is {row.yours}, so check that this "
-        "handler saves it"
+        f"Its {name} is now {row.reference}, but after a restart from its disk it is {row.yours}, so check whether and "
+        "what this handler saves"
     )
     return Deviation(gap.exchange, row, differs, _rule(gap), f"{gap.exchange.input_kind}: unsaved {name}", row.index)
 
 
 def _not_loaded(gap: _Gap, restart: Exchange) -> Deviation:
     row, name = gap.row, gap.row.what.removesuffix(ON_DISK)
-    differs = f"Its disk has {f'entry {row.index}' if row.index else name}, but your program did not load it"
+    differs = f"Its disk has {f'entry {row.index}' if row.index else name}, but your program did not load it unchanged"
     return Deviation(restart, replace(row, what=name), differs, _rule(gap), f"unloaded {name}", row.index)
 
 

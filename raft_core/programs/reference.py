@@ -28,7 +28,7 @@ from raft_core.programs.exchange import Compared, Deviation, Exchange
 from raft_core.programs.moment import Moment
 from raft_core.programs.player import Player
 from raft_core.programs.removed_configurations import RemovedConfigurations
-from raft_core.programs.requirements import APPLIED, SENT
+from raft_core.programs.requirements import APPLIED, SENT, loaded_snapshot
 from raft_core.role import LEADER
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
@@ -117,11 +117,14 @@ class Reference:
                 self.deviations.append(removal)
 
     def _has_lost_snapshot(self, exchange: Exchange) -> bool:
-        """Return whether a restart has lost the snapshot that a node still has, because it cannot undo a compaction."""
-        node, answer = exchange.after, exchange.moment.answer
+        """Return whether a restart has lost or changed the snapshot that a node still has.
+
+        A node cannot undo a compaction. So it no longer has the program's state, and any comparison would be unfair.
+        """
+        node = exchange.after
         if not exchange.moment.starts:
             return self._lost_snapshots.get(node.id) is node.snapshot
-        if node.snapshot.index and answer.restore is None and not (answer.snapshot and answer.snapshot[0]):
+        if node.snapshot.index and loaded_snapshot(exchange) != (node.snapshot.index, node.snapshot.term):
             self._lost_snapshots[node.id] = node.snapshot
         return False
 
@@ -158,6 +161,8 @@ class Reference:
         differs = describe_difference(row)
         clause = row.rule or explain_difference(row, cause, was_in) or find_clause(comparison.verdicts, row.what)
         kind, is_cautious = kind_of(row, exchange), does_less(row, cause, was, node)
+        # After a sentence about the program, the rule's own "its" would seem to mean the program.
+        clause = clause.replace("Its last entry", "The candidate's last entry")
         if isinstance(cause, RequestVote) and withholds_vote(row, cause):
             clause = explain_missing_vote(exchange, clause)
             if keeps_old_vote(exchange):

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from typing import Any, Final
 
 from raft_core.configuration import Change
+from raft_core.ids import SERVER_NAMES
 from raft_core.log import NOOP, Entry, Log
 from raft_core.machine import Command
 from raft_core.messages import (
@@ -36,6 +37,7 @@ _INSTALL: Final = (
     "it has the snapshot's last entry, and otherwise discards its log (Figure 13)."
 )
 _TAKE: Final = "A snapshot has the index and term of the last entry that it replaces. All later entries stay (7)."
+_LOAD: Final = "A server saves lastIncludedIndex and lastIncludedTerm, and loads both when it starts (7)."
 _APPEND: Final = "Apart from a leader's requests, a log changes only when its leader appends in its own term (5.3)."
 _CHANGE: Final = (
     "A leader refuses a change until the previous one and an entry of its own term are committed (dissertation 4.1)."
@@ -50,7 +52,9 @@ def compare_requirements(exchange: Exchange, player: Player) -> list[Compared]:
     """Return the comparisons of the snapshot, and any other requirement that an answer does not meet."""
     if "log" not in player.tells:
         return []
-    rows = [*_check_applying(exchange, player), *(_check_own_entries(exchange) if "role" in player.tells else ())]
+    rows = list(_check_applying(exchange, player))
+    if "role" in player.tells:
+        rows += [*_check_own_entries(exchange), *_check_change(exchange), *_check_first_role(exchange)]
     for message in exchange.sent:
         rows.extend(_check_message(exchange, message, player))
     return [*_compare_snapshot(exchange), *{row.what: row for row in rows if row.differs}.values()]
@@ -69,10 +73,7 @@ def _compare_snapshot(exchange: Exchange) -> Iterator[Compared]:
     was, node, cause, answer = exchange.before, exchange.after, exchange.cause, exchange.moment.answer
     yours, log = describe_snapshot(node.snapshot), was.log
     if exchange.moment.starts:
-        if answer.snapshot is not None and answer.snapshot[0]:
-            rule = "A server that starts with a snapshot restores its state machine from it (7)."
-            restored = str(answer.restore[0]) if answer.restore else "none"
-            yield Compared("restored index", restored, str(answer.snapshot[0]), rule=rule)
+        yield from _compare_loaded_snapshot(exchange)
     elif node.snapshot is was.snapshot:
         # A program may adopt a snapshot in a later answer, so `Duties` watches for those that it never does.
         yield from _check_commit_by_snapshot(exchange)
@@ -88,6 +89,26 @@ def _compare_snapshot(exchange: Exchange) -> Iterator[Compared]:
         index = node.snapshot.index
         yield Compared("snapshot", yours, describe_place(index, log.term_at(index)), rule=_TAKE)
         yield compare_logs(node.log, _after(log, index), _TAKE)
+
+
+def loaded_snapshot(exchange: Exchange) -> tuple[int, int]:
+    """Return the index and term of the snapshot that a program says it has started with."""
+    answer, own = exchange.moment.answer, exchange.after.snapshot
+    if answer.snapshot is not None:
+        return answer.snapshot
+    # A program may report its snapshot only by restoring it, and then has a log that begins after it.
+    is_implied = answer.restore is not None and (answer.log is None or answer.log[0] > 1)
+    return (own.index, own.term) if is_implied else (0, 0)
+
+
+def _compare_loaded_snapshot(exchange: Exchange) -> Iterator[Compared]:
+    """Compare the snapshot that a program starts with to the state that it restores, and to the one that it had."""
+    restore, had, (index, term) = exchange.moment.answer.restore, exchange.before.snapshot, loaded_snapshot(exchange)
+    if index:
+        rule = "A server that starts with a snapshot restores its state machine from it (7)."
+        yield Compared("restored index", str(restore[0]) if restore else "none", str(index), rule=rule)
+    if had.index and had.index == (index or (restore[0] if restore else 0)):
+        yield Compared("snapshot", describe_place(index, term), describe_snapshot(had), rule=_LOAD)
 
 
 def _check_commit_by_snapshot(exchange: Exchange) -> Iterator[Compared]:
@@ -128,6 +149,21 @@ def _check_own_entries(exchange: Exchange) -> Iterator[Compared]:
         for entry in node.log.entries(was.log.last_index + 1, node.log.last_index):
             expected.append(Entry(node.current_term, entry.kind, entry.data))
     yield compare_logs(node.log, expected, rule)
+
+
+def _check_change(exchange: Exchange) -> Iterator[Compared]:
+    """Check that a leader has appended the configuration that it was asked for."""
+    was, node = exchange.before, exchange.after
+    if exchange.input_kind == "change" and node.configurations[-1][0] > was.log.last_index:
+        yours = ", ".join(sorted(SERVER_NAMES[voter] for voter in node.configuration.voters))
+        rule = "The new configuration has exactly the servers of the change (dissertation 4.1)."
+        yield Compared("configuration", yours, ", ".join(sorted(exchange.input["change"])), rule=rule)
+
+
+def _check_first_role(exchange: Exchange) -> Iterator[Compared]:
+    node = exchange.after
+    if exchange.moment.starts and node.role.kind == LEADER and len(node.configuration.voters) > 1:
+        yield Compared("role", "leader", "follower", rule="A server starts as a follower, also after a crash (5.2).")
 
 
 def may_change_members(leader: Node) -> bool:

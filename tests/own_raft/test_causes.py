@@ -75,7 +75,7 @@ MISTAKES = {
     ),
     "acknowledges without saving": (
         ("log=self.log)", "log=list(self.log))", "append(e)\n        self.persist()\n", "append(e)\n"),
-        ("persistence", "an acknowledged entry is saved", "AppendEntries", "check that this handler saves it"),
+        ("persistence", "an acknowledged entry is saved", "AppendEntries", "check whether and what this handler saves"),
     ),
 }
 """The changes of each mistake, and its stage, its script, the message whose handler has it, and a part of its cause."""

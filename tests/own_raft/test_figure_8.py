@@ -66,7 +66,7 @@ def test_a_long_backlog_is_printed_briefly_and_saved_whole():
     check = of_scene(wrong, STAGE, SCENE, try_once(wrong, STAGE, SCENE, SEED).broken)
     printed = "\n".join(Console((), (), None).failure(STAGE, check))
     assert printed.count("client c1 put y") == 1
-    assert "The two lines above run 70 times" in printed
+    assert "The 2 lines above run 70 times" in printed
     assert "its own term" in check.cause.says
     assert run(parse(check.script, "found"), players=wrong).passed
 

@@ -69,7 +69,7 @@ def test_a_commit_by_the_old_voters_names_the_latest_configuration_and_the_repli
     counts_old = "servers = self.servers()\n        held", "servers = self.configuration(self.commit)[1]\n        held"
     check = failure(program(*counts_old), "a leader that leaves does not count")
     assert "uses the latest configuration in its log, committed or not" in check.cause.says
-    assert "matchIndex is 3 for S2, 2 for S3." in check.cause.says
+    assert "matchIndex has to be 3 for S2, 2 for S3." in check.cause.says
 
 
 STARTS = '        self.answer["log"] = {"from": self.snapshot["index"] + 1, "entries": self.log}\n'
@@ -115,7 +115,7 @@ MISTAKES = {
     ),
     "needs a majority of the first servers": (
         ("set(servers)) > len(servers):", "set(servers)) > len(self.first_servers):"),
-        ("an installed snapshot brings", "Its voters are S1, S2, S3 and S4", "InstallSnapshot carries"),
+        ("an installed snapshot brings", "the voters are S1, S2, S3 and S4", "InstallSnapshot carries"),
     ),
     "sends heartbeats to one follower": (
         ("self.peers():\n                self.replicate", "self.peers()[:1]:\n                self.replicate"),
@@ -140,6 +140,22 @@ MISTAKES = {
     "keeps its vote in a new term": (
         ("self.vote_for(None)", "self.vote_for(self.vote)"),
         ("another leads after a crash", "the paper votedFor in the new term: none", "last entry"),
+    ),
+    "does not load the term of its snapshot": (
+        ("self.log = disk", 'self.snapshot = self.snapshot | {"term": 0}\n        self.log = disk'),
+        ("a restart keeps the last term", "loads both when it starts", "granted the vote"),
+    ),
+    "stands again in the same term": (
+        ("self.term += 1", 'self.term += self.role != "candidate"'),
+        ("two rounds make no majority", "also for a server that is a candidate already", "configuration"),
+    ),
+    "starts as the leader that it was": (
+        ('self.role, self.leader = "follower", None', 'self.role = "leader" if self.vote == self.me else "follower"'),
+        ("all crash at once", "A server starts as a follower", "It showed"),
+    ),
+    "never removes a server": (
+        ('self.term, "servers": servers})', 'self.term, "servers": sorted({*servers, *now})})'),
+        ("a removed leader resigns", "exactly the servers of the change", "steps down"),
     ),
     "has a fixed election timeout": (
         (WAITS, "election=200_000, heartbeat=None"),

@@ -34,7 +34,7 @@ SLIPS = {
     ),
     "saves no no-op": (
         (f"{NO_OP}\n        self.persist()", NO_OP),
-        ("a newer term is kept", "check that this handler saves it", NO_OP, False),
+        ("a newer term is kept", "check whether and what this handler saves", NO_OP, False),
     ),
     "stops committing at an old term": (
         ("self.term_at(index) == self.current_term:", "self.term_at(self.commit_index + 1) == self.current_term:"),
@@ -93,6 +93,15 @@ def test_a_disk_that_leaves_open_whether_saving_or_loading_failed_gives_no_cause
 def test_a_snapshot_term_that_is_not_loaded_fails():
     check = failure(slipped('disk.get("last_included_term", 0)', "0"), "a restart keeps the last term")
     assert check.property == "leader_completeness"
+    assert "S1 restarted. Your program's snapshot is up to index 3 of term 0" in check.cause.says
+    assert "granted the vote" not in check.figure_2
+
+
+def test_a_snapshot_index_that_is_not_loaded_is_not_blamed_on_a_later_handler():
+    restores = "self.restore(self.last_included_index, self.snapshot_data)"
+    check = failure(slipped(restores, f"{restores}; self.last_included_index = 0"), "the shortened log is on disk")
+    assert "S1 restarted. Your program's snapshot is none" in check.cause.says
+    assert "timer" not in check.figure_2
 
 
 def test_a_snapshot_of_an_older_term_must_be_refused():

@@ -30,6 +30,7 @@ COVERAGE: Final = {
 }
 MAX_LISTED: Final = 3
 MAX_REPEATS: Final = 12
+MAX_FOLDED: Final = 6
 
 
 class Console:
@@ -88,7 +89,7 @@ class Console:
                 yield f"  Also wrong: {line}"
             self._steps.add(line)
         yield f"  Found by the check: {_title(check)}"
-        if check.rule:
+        if check.rule and check.rule not in check.figure_2:
             yield f"  This check tests: {check.rule}"
         if check.script is not None:
             yield "  The schedule:"
@@ -184,15 +185,17 @@ def _title(check: Check) -> str:
 
 
 def _fold(lines: Sequence[str]) -> Iterator[str]:
-    """Yield a script's lines, with a comment in place of many repetitions of the same two lines."""
+    """Yield a script's lines, with a comment in place of many repetitions of the same few lines."""
     start = 0
     while start < len(lines):
-        pair, count = lines[start : start + 2], 1
-        while lines[start + 2 * count : start + 2 * count + 2] == pair:
-            count += 1
-        if count > MAX_REPEATS:
-            yield from (*pair, f"# The two lines above run {count} times. --out saves the whole script.")
-            start += 2 * count
+        for length in range(2, MAX_FOLDED + 1):
+            block, count = lines[start : start + length], 1
+            while lines[start + length * count : start + length * (count + 1)] == block:
+                count += 1
+            if count > MAX_REPEATS:
+                yield from (*block, f"# The {length} lines above run {count} times. --out saves the whole script.")
+                start += length * count
+                break
         else:
             yield lines[start]
             start += 1

@@ -56,11 +56,21 @@ def locate(source: str, inputs: Sequence[bytes], answer: bytes, what: str) -> li
         statement = statements[line.number]
         # A `del` with a wrong index may remove nothing.
         if wanted & (line.changes.keys() | (_targets(statement) if isinstance(statement, ast.Delete) else set())):
+            # The line may be in a helper, while the decision was its caller's.
+            caller = next((each for each in reversed(trace.lines[:place]) if each.depth < line.depth), None)
+            numbers += [caller.number] if caller is not None and caller.depth else []
             numbers += [] if is_unsaved else _find_operands(statement, line, trace.lines[:place])
-            numbers.append(statement.lineno)
+            numbers.append(line.number)
     if numbers:
-        return [(number, texts[number - 1].strip()) for number in list(dict.fromkeys(numbers))[-MAX_LINES:]]
+        shown = list(dict.fromkeys(statements[number] for number in numbers))[-MAX_LINES:]
+        return [(each.lineno, _first_clause(each, texts)) for each in shown]
     return [(each.lineno, f"{each.name} ran in this step") for each in _find_handlers(tree, trace.lines, variables)]
+
+
+def _first_clause(statement: ast.stmt, texts: Sequence[str]) -> str:
+    """Return a statement on one line, without its body if it has one."""
+    last = statement.lineno if hasattr(statement, "body") else statement.end_lineno
+    return " ".join(text.strip() for text in texts[statement.lineno - 1 : last])
 
 
 def _statement_at(tree: ast.Module, number: int) -> ast.stmt:

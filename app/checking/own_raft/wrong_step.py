@@ -9,11 +9,12 @@ from typing import Final
 
 from raft_core.ids import SERVER_NAMES
 from raft_core.node import Node
+from raft_core.programs.answer import Answer
 from raft_core.programs.departures import CLEARED_VOTE
 from raft_core.programs.disk_audit import ON_DISK
 from raft_core.programs.duties import REQUIRED
 from raft_core.programs.exchange import Deviation, Exchange
-from raft_core.programs.log_comparison import describe_log
+from raft_core.programs.log_comparison import describe_log, describe_place
 from raft_core.programs.moment import Moment
 from raft_core.programs.removed_configurations import SNAPSHOT_SERVERS
 from raft_core.programs.requirements import APPLIED
@@ -61,7 +62,8 @@ class WrongStep:
         """Describe an exchange, and its deviation if it has one."""
         moment, index = exchange.moment, deviation.index if deviation else None
         row = deviation.row if deviation else None
-        before, after = (_describe_state(node, exchange, index) for node in (exchange.before, exchange.after))
+        before = _describe_state(exchange.before, exchange, moment.before, index)
+        after = _describe_state(exchange.after, exchange, moment, index)
         return cls(
             f"{exchange.time_us / 1_000_000:.3f} s, when {exchange.before.name} {exchange.about}",
             tuple(moment.inputs),
@@ -116,20 +118,27 @@ def _shorten(value: object) -> str:
     return text if len(text) <= MAX_LENGTH else f"{text[:MAX_LENGTH]}..."
 
 
-def _describe_state(node: Node, exchange: Exchange, index: int | None) -> list[str]:
-    """Describe the parts of a server's state that its program has reported."""
-    reported: set[str] = set()
+def _describe_state(node: Node, exchange: Exchange, last: Moment | None, index: int | None) -> list[str]:
+    """Describe the parts of a server's state that its program has reported, as they were after the answer `last`."""
+    # The simulator keeps a snapshot that the program has lost or changed, so only the program's own words count.
+    place = next((answer.snapshot for answer in _answers_since_start(last) if answer.snapshot), None)
+    place = place or (node.snapshot.index, node.snapshot.term)
     parts = {
         "role": node.role_name,
         "term": f"currentTerm {node.current_term}",
         "vote": f"votedFor {SERVER_NAMES[node.voted_for]}",
         "commit": f"commitIndex {node.commit_index}",
-        "apply": f"lastApplied {node.last_applied}",
-        "snapshot": f"snapshot {node.snapshot.words}" if node.snapshot.index else "no snapshot",
+        # A program does not report lastApplied, so its own may differ.
+        "apply": f"applied up to index {node.last_applied}",
+        "snapshot": f"snapshot {describe_place(*place)}" if place[0] else "no snapshot",
         "log": f"log {describe_log(node.log, index)}",
     }
-    moment: Moment | None = exchange.moment
+    answers = list(_answers_since_start(exchange.moment))
+    return [text for field, text in parts.items() if any(getattr(each, field) not in (None, []) for each in answers)]
+
+
+def _answers_since_start(moment: Moment | None) -> Iterator[Answer]:
+    """Yield the answers of a process, from the latest back to the first."""
     while moment is not None:
-        reported.update(field for field in parts if getattr(moment.answer, field) not in (None, []))
+        yield moment.answer
         moment = moment.before
-    return [text for field, text in parts.items() if field in reported]

@@ -27,10 +27,14 @@ _SNAPSHOT_RULE: Final = "A server saves a snapshot together with the shortened l
 
 @dataclass(slots=True)
 class _Gap:
-    """A period in which a restart would not bring back a value. It begins with `exchange`, and ends at `until`."""
+    """A period in which a restart would not bring back a value. It begins with `exchange`, and ends at `until`.
+
+    `changed` has the values that the exchange wrote and that the disk did not have in the same place before.
+    """
 
     exchange: Exchange
     row: Compared
+    changed: list[object]
     until: int | None = None
     restart: Exchange | None = None
 
@@ -42,11 +46,13 @@ class DiskAudit:
         self._gaps: list[_Gap] = []
         self._open: dict[tuple[ServerId, str], _Gap] = {}
         self._starts: dict[ServerId, dict[str, Any]] = {}
+        self._disks: dict[ServerId, object] = {}
         self._has_failed = False
 
     def note(self, exchange: Exchange, player: Player) -> list[Compared]:
         """Compare the disk with the state, if an answer has changed either."""
         server, answer = exchange.after.id, exchange.moment.answer
+        earlier, self._disks[server] = self._disks.get(server), player.disk
         if exchange.moment.starts:
             self._starts[server] = exchange.input
             for key in [key for key in self._open if key[0] == server]:
@@ -67,7 +73,7 @@ class DiskAudit:
         for row in rows:
             key = server, row.what
             if row.differs and key not in self._open:
-                self._open[key] = _Gap(exchange, row)
+                self._open[key] = _Gap(exchange, row, _changed_values(answer.write or {}, earlier))
                 self._gaps.append(self._open[key])
             elif not row.differs and key in self._open:
                 self._open.pop(key).until = exchange.position
@@ -122,6 +128,14 @@ def nested_values(written: object) -> list[object]:
     return [written]
 
 
+def _changed_values(written: object, earlier: object) -> list[object]:
+    """Return the values in nested dictionaries that differ from those under the same keys in `earlier`."""
+    if not isinstance(written, dict):
+        return [] if written == earlier else [written]
+    old = earlier if isinstance(earlier, dict) else {}
+    return [value for key, inner in written.items() for value in _changed_values(inner, old.get(key))]
+
+
 def _is_readable(gap: _Gap) -> bool:
     """Return whether a write's values are readable. If they are encoded, saving and loading may both be at fault."""
     values = nested_values(gap.exchange.moment.answer.write or {})
@@ -140,19 +154,20 @@ def _is_written(gap: _Gap) -> bool:
         return SERVER_NAMES[node.voted_for] in values
     if name == "snapshot":
         index, term = node.snapshot.index, node.snapshot.term
-        return index in values and values.count(term) > (index == term)
+        # The write may also have currentTerm, with the same value. A term that has not changed was saved before.
+        is_same_term = term == gap.exchange.before.snapshot.term
+        return index in gap.changed and (is_same_term or gap.changed.count(term) > (index == term))
     length = node.log.last_index - node.log.base_index
     lists = [value for value in values if isinstance(value, list) and not any(each in SERVER_NAMES for each in value)]
     return any(len(value) == length for value in lists)
 
 
 def _is_ambiguous(gap: _Gap) -> bool:
-    """Return whether a number that seems to be a snapshot's index or term may be currentTerm instead."""
-    node = gap.exchange.after
-    values, place = nested_values(gap.exchange.moment.answer.write), (node.snapshot.index, node.snapshot.term)
-    return gap.row.what == "snapshot" + ON_DISK and 0 < values.count(node.current_term) <= place.count(
-        node.current_term
-    )
+    """Return whether what looks like a snapshot's saved index or term may be a new currentTerm instead."""
+    was, node = gap.exchange.before, gap.exchange.after
+    place, term = (node.snapshot.index, node.snapshot.term), node.current_term
+    is_new_term = gap.row.what == "snapshot" + ON_DISK and term > was.current_term
+    return is_new_term and 0 < gap.changed.count(term) <= place.count(term)
 
 
 def _not_saved(gap: _Gap) -> Deviation:
@@ -167,6 +182,8 @@ def _not_saved(gap: _Gap) -> Deviation:
 def _not_loaded(gap: _Gap, restart: Exchange) -> Deviation:
     row, name = gap.row, gap.row.what.removesuffix(ON_DISK)
     differs = f"Its disk has {f'entry {row.index}' if row.index else name}, but your program did not load it unchanged"
+    if name == "snapshot":
+        differs = f"Its disk has a snapshot {row.reference}, but the one that your program loaded is {row.yours}"
     return Deviation(restart, replace(row, what=name), differs, _rule(gap), f"unloaded {name}", row.index)
 
 

@@ -28,7 +28,7 @@ from raft_core.programs.exchange import Compared, Deviation, Exchange
 from raft_core.programs.moment import Moment
 from raft_core.programs.player import Player
 from raft_core.programs.removed_configurations import RemovedConfigurations
-from raft_core.programs.requirements import APPLIED, SENT, loaded_snapshot
+from raft_core.programs.requirements import APPLIED, SENT
 from raft_core.role import LEADER
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
@@ -124,7 +124,7 @@ class Reference:
         node = exchange.after
         if not exchange.moment.starts:
             return self._lost_snapshots.get(node.id) is node.snapshot
-        if node.snapshot.index and loaded_snapshot(exchange) != (node.snapshot.index, node.snapshot.term):
+        if node.snapshot.index and _loaded_snapshot(exchange) != (node.snapshot.index, node.snapshot.term):
             self._lost_snapshots[node.id] = node.snapshot
         return False
 
@@ -208,6 +208,16 @@ class Reference:
             if has_won if deviation.index is None else node.commit_index >= deviation.index:
                 self._legal.add((deviation.position, deviation.kind))
         self._delayed = [each for each in self._delayed if not self.is_legal(each[0])]
+
+
+def _loaded_snapshot(exchange: Exchange) -> tuple[int, int]:
+    """Return the index and term of the snapshot that a program says it has started with."""
+    answer, own = exchange.moment.answer, exchange.after.snapshot
+    if answer.snapshot is not None:
+        return answer.snapshot
+    # A program may report its snapshot only by restoring it, and then has a log that begins after it.
+    is_implied = answer.restore is not None and (answer.log is None or answer.log[0] > 1)
+    return (own.index, own.term) if is_implied else (0, 0)
 
 
 def _extend(comparison: Comparison | None, exchange: Exchange, rows: Sequence[Compared]) -> Comparison:

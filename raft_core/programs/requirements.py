@@ -37,7 +37,6 @@ _INSTALL: Final = (
     "it has the snapshot's last entry, and otherwise discards its log (Figure 13)."
 )
 _TAKE: Final = "A snapshot has the index and term of the last entry that it replaces. All later entries stay (7)."
-_LOAD: Final = "A server saves lastIncludedIndex and lastIncludedTerm, and loads both when it starts (7)."
 _APPEND: Final = "Apart from a leader's requests, a log changes only when its leader appends in its own term (5.3)."
 _CHANGE: Final = (
     "A leader refuses a change until the previous one and an entry of its own term are committed (dissertation 4.1)."
@@ -73,7 +72,10 @@ def _compare_snapshot(exchange: Exchange) -> Iterator[Compared]:
     was, node, cause, answer = exchange.before, exchange.after, exchange.cause, exchange.moment.answer
     yours, log = describe_snapshot(node.snapshot), was.log
     if exchange.moment.starts:
-        yield from _compare_loaded_snapshot(exchange)
+        if answer.snapshot is not None and answer.snapshot[0]:
+            rule = "A server that starts with a snapshot restores its state machine from it (7)."
+            restored = str(answer.restore[0]) if answer.restore else "none"
+            yield Compared("restored index", restored, str(answer.snapshot[0]), rule=rule)
     elif node.snapshot is was.snapshot:
         # A program may adopt a snapshot in a later answer, so `Duties` watches for those that it never does.
         yield from _check_commit_by_snapshot(exchange)
@@ -89,26 +91,6 @@ def _compare_snapshot(exchange: Exchange) -> Iterator[Compared]:
         index = node.snapshot.index
         yield Compared("snapshot", yours, describe_place(index, log.term_at(index)), rule=_TAKE)
         yield compare_logs(node.log, _after(log, index), _TAKE)
-
-
-def loaded_snapshot(exchange: Exchange) -> tuple[int, int]:
-    """Return the index and term of the snapshot that a program says it has started with."""
-    answer, own = exchange.moment.answer, exchange.after.snapshot
-    if answer.snapshot is not None:
-        return answer.snapshot
-    # A program may report its snapshot only by restoring it, and then has a log that begins after it.
-    is_implied = answer.restore is not None and (answer.log is None or answer.log[0] > 1)
-    return (own.index, own.term) if is_implied else (0, 0)
-
-
-def _compare_loaded_snapshot(exchange: Exchange) -> Iterator[Compared]:
-    """Compare the snapshot that a program starts with to the state that it restores, and to the one that it had."""
-    restore, had, (index, term) = exchange.moment.answer.restore, exchange.before.snapshot, loaded_snapshot(exchange)
-    if index:
-        rule = "A server that starts with a snapshot restores its state machine from it (7)."
-        yield Compared("restored index", str(restore[0]) if restore else "none", str(index), rule=rule)
-    if had.index and had.index == (index or (restore[0] if restore else 0)):
-        yield Compared("snapshot", describe_place(index, term), describe_snapshot(had), rule=_LOAD)
 
 
 def _check_commit_by_snapshot(exchange: Exchange) -> Iterator[Compared]:

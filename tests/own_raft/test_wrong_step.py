@@ -90,17 +90,24 @@ def test_a_disk_that_leaves_open_whether_saving_or_loading_failed_gives_no_cause
     assert failure(source, "an installed snapshot is saved").cause is None
 
 
+def test_a_snapshot_term_that_is_not_saved_is_not_blamed_on_loading():
+    source = slipped(", last_included_term=self.last_included_term", "")
+    says = failure(source, "a restart keeps the last term").cause.says
+    assert "what this handler saves" in says
+    assert "restarted" not in says
+
+
 def test_a_snapshot_term_that_is_not_loaded_fails():
     check = failure(slipped('disk.get("last_included_term", 0)', "0"), "a restart keeps the last term")
     assert check.property == "leader_completeness"
-    assert "S1 restarted. Your program's snapshot is up to index 3 of term 0" in check.cause.says
+    assert "the one that your program loaded is up to index 3 of term 0" in check.cause.says
     assert "granted the vote" not in check.figure_2
 
 
 def test_a_snapshot_index_that_is_not_loaded_is_not_blamed_on_a_later_handler():
     restores = "self.restore(self.last_included_index, self.snapshot_data)"
     check = failure(slipped(restores, f"{restores}; self.last_included_index = 0"), "the shortened log is on disk")
-    assert "S1 restarted. Your program's snapshot is none" in check.cause.says
+    assert "the one that your program loaded is none" in check.cause.says
     assert "timer" not in check.figure_2
 
 

@@ -61,9 +61,7 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
     if finding is not None and broken == "durability":
         is_about_log = "index" in finding.says or "entry" in finding.says
         on_disk = [each for each in on_disk if each.server in involved and _is_about_log(each) == is_about_log]
-        # What a restart has lost may show only at the server's next write.
-        restarts = [each for each in suspects if each.exchange.moment.starts and each.server in involved]
-        suspects = [] if on_disk else restarts + [each for each in suspects if each.position == end]
+        suspects = [] if on_disk else [each for each in suspects if each.position == end]
     # A server may lose what it has not acknowledged yet, and a delay is often harmless, so these come last.
     ranked = [(2 * _only_delays(each), each) for each in suspects] + [(1, each) for each in on_disk]
     first: dict[str, Deviation] = {}

@@ -9,7 +9,7 @@ from raft_core.messages import AppendEntries, AppendEntriesReply, Carrier, Reque
 from raft_core.programs.commit_audit import NEVER_DECREASES
 from raft_core.programs.comparison import TIMER
 from raft_core.programs.exchange import Compared, Exchange
-from raft_core.programs.requirements import SENT
+from raft_core.programs.requirements import DATA_SENT, SENT
 
 DECIDES: Final[dict[str, tuple[str, ...]]] = {
     "vote granted": ("may_grant_vote",),
@@ -45,6 +45,8 @@ def describe_difference(row: Compared) -> str:
     """Return a sentence, without its full stop, that compares the program's value with that of the paper."""
     if row.what == "log":
         return f"Your program's log differs from index {row.index} on: {row.yours}, instead of {row.reference}"
+    if row.what == DATA_SENT:
+        return f"Your program sent a snapshot with the data {row.yours}, but that snapshot had {row.reference}"
     if row.what.endswith(SENT):
         name = row.what.removesuffix(SENT) + (f" {row.index}" if row.index else "")
         return f"Your program sent {row.yours} as {name}, but by its own state that is {row.reference}"

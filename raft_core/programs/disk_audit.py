@@ -16,7 +16,7 @@ from raft_core.programs.exchange import Compared, Deviation, Exchange
 from raft_core.programs.log_comparison import build_log, compare_logs, describe_place, describe_snapshot
 from raft_core.programs.moment import ProgramError
 from raft_core.programs.player import Player
-from raft_core.programs.texts import UnknownCommandError
+from raft_core.programs.texts import UnknownCommandError, describe_data, describe_values
 
 ON_DISK: Final = " after a restart"
 """The suffix of a value that was read from the disk."""
@@ -109,6 +109,8 @@ def _compare(loaded: Answer, node: Node, player: Player) -> Iterator[Compared]:
         yield Compared("snapshot" + ON_DISK, describe_place(index, term), describe_snapshot(node.snapshot))
         if index != node.snapshot.index:
             return
+        if loaded.restore is not None:
+            yield Compared(SNAPSHOT_DATA, describe_data(loaded.restore[1]) or "missing", describe_values(node.snapshot))
     entries = [player.context.texts.entry(None, entry) for entry in loaded.log[1]]
     yield compare_logs(build_log(loaded.log[0] - 1, entries), node.log, what="log" + ON_DISK)
 
@@ -147,7 +149,7 @@ def _is_written(gap: _Gap) -> bool:
     node, values = gap.exchange.after, nested_values(gap.exchange.moment.answer.write or {})
     name = gap.row.what.removesuffix(ON_DISK)
     if gap.row.what == SNAPSHOT_DATA:
-        return False
+        return describe_values(node.snapshot) in map(describe_data, values)
     if name == "currentTerm":
         return node.current_term in values
     if name == "votedFor":

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from raft_core.configuration import Change
-from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.ids import SERVER_NAMES, ServerId, server_names
 from raft_core.machine import Command
 from raft_core.messages import AppendEntries, AppendEntriesReply, InstallSnapshot, ProgramMessage, RequestVote
 from raft_core.programs import program_messages as fields
@@ -168,9 +168,9 @@ def _check_messages(exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
         is_refused = isinstance(cause, RequestVote) and node.voted_for != cause.source
         is_empty = isinstance(cause, AppendEntries) and not cause.prev_log_index and not cause.entries
         due = [] if is_refused or is_empty else [("reply", cause.source)]
-    yield from (
-        (duty, peer, f"sent no {duty} to {SERVER_NAMES[peer]}") for duty, peer in due if (duty, peer) not in done
-    )
+    omitted = [(duty, peer) for duty, peer in due if (duty, peer) not in done]
+    names = server_names([peer for _, peer in omitted]) if omitted else ""
+    yield from ((duty, peer, f"sent no {duty} to {names}") for duty, peer in omitted)
 
 
 def _duty_of(type_name: str) -> str:

@@ -161,8 +161,8 @@ class Reference:
         differs = describe_difference(row)
         clause = row.rule or explain_difference(row, cause, was_in) or find_clause(comparison.verdicts, row.what)
         kind, is_cautious = kind_of(row, exchange), does_less(row, cause, was, node)
-        # After a sentence about the program, the rule's own "its" would seem to mean the program.
-        clause = clause.replace("Its last entry", "The candidate's last entry")
+        # After a sentence about the program, the rule's own "it" would seem to mean the program.
+        clause = clause.replace("Its last entry", "The candidate's last entry").replace("It was", "The vote was")
         if isinstance(cause, RequestVote) and withholds_vote(row, cause):
             clause = explain_missing_vote(exchange, clause)
             if keeps_old_vote(exchange):

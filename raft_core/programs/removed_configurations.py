@@ -7,7 +7,7 @@ from typing import Final
 
 from raft_core.configuration import Configuration
 from raft_core.ids import SERVER_NAMES, ServerId
-from raft_core.messages import PreVote, RequestVote
+from raft_core.messages import InstallSnapshot, Message, PreVote, RequestVote
 from raft_core.node import Node
 from raft_core.programs.disk_audit import nested_values
 from raft_core.programs.exchange import Compared, Deviation, Exchange
@@ -15,7 +15,7 @@ from raft_core.programs.exchange import Compared, Deviation, Exchange
 _RULE: Final = (
     "When a configuration is removed from the log, a server goes back to the previous one (dissertation 4.1)."
 )
-_SNAPSHOT_RULE: Final = "A snapshot stores the configuration as of its last entry, and not a later one (7)."
+_SNAPSHOT_RULE: Final = "A snapshot stores the configuration as of its last entry, and no earlier or later one (7)."
 SNAPSHOT_SERVERS: Final = "snapshot's servers"
 _LOAD_RULE: Final = "Does it save the servers with its snapshot, and load them when it starts (7)?"
 _INSTALL_RULE: Final = "InstallSnapshot carries the configuration, which a follower uses from then on (7)."
@@ -30,11 +30,16 @@ class RemovedConfigurations:
         self._snapshots: dict[ServerId, Exchange] = {}
         # The answer with which each server last loaded a snapshot, and the peers that it knew without that.
         self._loads: dict[ServerId, tuple[Exchange, set[ServerId]]] = {}
+        # For each server whose snapshot visibly has the wrong servers, the answer in which they first appeared.
+        self._origins: dict[ServerId, Deviation | None] = {}
+        # The same for each InstallSnapshot, by `id()`. Keeping the message keeps that unique.
+        self._sent_origins: dict[int, tuple[Message, Deviation]] = {}
 
     def note(self, exchange: Exchange) -> Deviation | None:
         """Record an answer, and return the earlier one that it shows to be wrong, if any."""
         was, node = exchange.before, exchange.after
         index = was.configurations[-1][0]
+        self._note_origin(exchange)
         if was.snapshot.index < node.snapshot.index < index:
             self._snapshots[node.id] = exchange
         if exchange.moment.starts or node.configurations[-1][0] > index:
@@ -57,6 +62,18 @@ class RemovedConfigurations:
         )
         return Deviation(removal, row, differs, _RULE, "configuration", index)
 
+    def _note_origin(self, exchange: Exchange) -> None:
+        """Follow wrong servers from the snapshot that was taken with them to those who install it."""
+        node = exchange.after
+        if node.snapshot is not exchange.before.snapshot and not exchange.moment.starts:
+            _, received = self._sent_origins.get(id(exchange.cause), (None, None))
+            self._origins[node.id] = received or _find_wrong_servers(exchange, exchange.moment.answer.write, "saved")
+        for message in exchange.sent:
+            if isinstance(message, InstallSnapshot) and (
+                sent := _find_wrong_servers(exchange, message.payload, "sent")
+            ):
+                self._sent_origins[id(message)] = message, self._origins.get(node.id) or sent
+
     def _find_unloaded(self, exchange: Exchange, asked: set[ServerId]) -> Deviation | None:
         """Return the answer that loaded a snapshot, if its server asks for votes as if that had no configuration."""
         node = exchange.after
@@ -66,8 +83,10 @@ class RemovedConfigurations:
         if not asked or node.id not in self._loads or node.configurations[-1][0] > node.snapshot.index:
             return None
         load, earlier = self._loads.pop(node.id)
-        if asked != earlier or asked == _peers(node):
+        if asked == _peers(node):
             return None
+        if (origin := self._origins.get(node.id)) or asked != earlier:
+            return origin
         names, since = _names(asked), "its restart from a snapshot" if load.moment.starts else "that snapshot"
         differs = f"Since {since}, {node.name} has asked {names} for votes"
         if missing := _peers(node) - asked:
@@ -80,6 +99,21 @@ class RemovedConfigurations:
 
 def _names(servers: set[ServerId]) -> str:
     return " and ".join(", ".join(SERVER_NAMES[each] for each in sorted(servers)).rsplit(", ", 1))
+
+
+def _find_wrong_servers(exchange: Exchange, content: object, verb: str) -> Deviation | None:
+    """Return a deviation if a write or a message has lists of servers, and none is that of the server's snapshot."""
+    snapshot = exchange.after.snapshot
+    lists = [each for each in nested_values(content) if isinstance(each, list) and each]
+    found = [", ".join(sorted(each)) for each in lists if all(name in SERVER_NAMES for name in each)]
+    if not found or (own := _format(snapshot.configuration)) in found:
+        return None
+    differs = (
+        f"Your program {verb} the servers {found[0]} with its snapshot, but at index {snapshot.index} they are {own}"
+    )
+    row = Compared(SNAPSHOT_SERVERS, found[0], own)
+    rule = _INSTALL_RULE if isinstance(exchange.cause, InstallSnapshot) else _SNAPSHOT_RULE
+    return Deviation(exchange, row, differs, rule, "wrong servers in a snapshot", snapshot.index)
 
 
 def _blame_snapshot(exchange: Exchange) -> Deviation | None:

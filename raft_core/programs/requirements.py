@@ -26,11 +26,12 @@ from raft_core.programs.disk_audit import nested_values
 from raft_core.programs.exchange import Compared, Exchange
 from raft_core.programs.log_comparison import compare_logs, describe_place, describe_snapshot
 from raft_core.programs.player import MANUAL_TIMERS, Player
-from raft_core.programs.texts import unpacked
+from raft_core.programs.texts import describe_data, describe_values
 from raft_core.role import LEADER
 
 SENT: Final = " sent"
 """The suffix of a value that is part of an outgoing message."""
+DATA_SENT: Final = "data" + SENT
 APPLIED: Final = "next applied index"
 _INSTALL: Final = (
     "A follower installs a snapshot of the current leader if it ends after commitIndex. It keeps the later entries if "
@@ -213,14 +214,9 @@ def _check_field(payload: dict[str, Any], names: tuple[str, ...], value: int, ru
 
 def _check_snapshot_data(node: Node, payload: dict[str, Any]) -> Iterator[Compared]:
     """Check the keys and values of a snapshot, if the message has them in one piece."""
-    for text in (value for value in nested_values(payload) if isinstance(value, str)):
-        try:
-            values = unpacked(text)[0].values
-        except ValueError:
-            continue
-        yours, own = (json.dumps(each, sort_keys=True) for each in (values, node.snapshot.values))
-        rule = "InstallSnapshot has the data of the latest snapshot that the leader took or installed (Figure 13)."
-        yield Compared("data" + SENT, yours, own, rule=rule)
+    rule = "InstallSnapshot has the data of the latest snapshot that the leader took or installed (Figure 13)."
+    for values in filter(None, map(describe_data, nested_values(payload))):
+        yield Compared(DATA_SENT, values, describe_values(node.snapshot), rule=rule)
 
 
 def _check_entries(node: Node, payload: dict[str, Any]) -> Iterator[Compared]:

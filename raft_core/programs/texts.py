@@ -8,6 +8,7 @@ from raft_core.ids import ServerId
 from raft_core.log import COMMAND, CONFIGURATION, NOOP, Entry
 from raft_core.machine import Command, Machine, Session
 from raft_core.programs import answer
+from raft_core.snapshot import Snapshot
 from raft_core.units import quoted
 
 MAX_SHOWN_LENGTH: Final = 60
@@ -78,3 +79,16 @@ def unpacked(text: str) -> tuple[Machine, Configuration]:
         return Machine.holding(dict(values), told), Configuration(tuple(voters))
     except (ValueError, TypeError, AttributeError):
         raise ValueError("the data of a snapshot that nobody took") from None
+
+
+def describe_values(state: Machine | Snapshot) -> str:
+    """Format the keys and values of a state machine or a snapshot."""
+    return json.dumps(state.values, sort_keys=True)
+
+
+def describe_data(data: object) -> str:
+    """Format the keys and values of a serialized snapshot. Return "" for anything else."""
+    try:
+        return describe_values(unpacked(data)[0]) if isinstance(data, str) else ""
+    except ValueError:
+        return ""

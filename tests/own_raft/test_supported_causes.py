@@ -111,7 +111,7 @@ MISTAKES = {
     ),
     "keeps the data of its first snapshot": (
         ('"data": data}', '"data": self.snapshot.get("data", data)}'),
-        ("a follower passes its snapshot on", 'sent {"x": "1"} as data', "It showed"),
+        ("a follower passes its snapshot on", "was asked to take a snapshot. Its snapshot data", "Your program sent"),
     ),
     "needs a majority of the first servers": (
         ("set(servers)) > len(servers):", "set(servers)) > len(self.first_servers):"),
@@ -131,7 +131,7 @@ MISTAKES = {
     ),
     "starts matchIndex at its last index": (
         ("dict.fromkeys(self.peers(), 0)", "dict.fromkeys(self.peers(), self.last_index())"),
-        ("a leader goes back", "with matchIndex at 0", "decrements nextIndex"),
+        ("a leader goes back", "its matchIndex is still 0", "decrements nextIndex"),
     ),
     "does not count its own vote": (
         ("None, {self.me}", "None, set()"),
@@ -156,6 +156,18 @@ MISTAKES = {
     "never removes a server": (
         ('self.term, "servers": servers})', 'self.term, "servers": sorted({*servers, *now})})'),
         ("a removed leader resigns", "exactly the servers of the change", "steps down"),
+    ),
+    "installs a snapshot with its own old data": (
+        ("self.keep_snapshot(last, ", 'self.keep_snapshot(last | {"data": self.snapshot.get("data", "")}, '),
+        ("a follower passes its snapshot on", "from S1. Its snapshot data is now", "Your program sent"),
+    ),
+    "takes a snapshot with the servers of the previous one": (
+        ("self.term_at(index), self.configuration(index)[1]", 'self.term_at(index), self.snapshot["servers"]'),
+        ("an installed snapshot brings", "to take a snapshot. Your program saved the servers", "role is leader"),
+    ),
+    "sends a snapshot with the first servers": (
+        ("last=self.snapshot)", 'last=self.snapshot | {"servers": self.first_servers})'),
+        ("an installed snapshot brings", "Your program sent the servers S1, S2, S3 with", "role is leader"),
     ),
     "has a fixed election timeout": (
         (WAITS, "election=200_000, heartbeat=None"),

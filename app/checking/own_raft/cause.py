@@ -9,10 +9,12 @@ delays or refusals when a safety property breaks.
 from __future__ import annotations
 
 import sys
+from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Final
 
 from raft_core.check import Finding
+from raft_core.ids import ServerId
 from raft_core.programs.comparison import TIMER
 from raft_core.programs.disk_audit import ON_DISK, SNAPSHOT_DATA
 from raft_core.programs.exchange import Deviation, Exchange
@@ -56,16 +58,18 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
     on_disk = reference.disks.losses(end)
     if broken in ("durability", "commit_backing"):
         on_disk += reference.disks.unsaved(end)
-    elif broken == "program":
+    elif broken in ("program", "snapshot"):
         on_disk += [each for each in reference.disks.unsaved(end) if each.what == SNAPSHOT_DATA]
     if finding is not None and broken == "durability":
         is_about_log = "index" in finding.says or "entry" in finding.says
         on_disk = [each for each in on_disk if each.server in involved and _is_about_log(each) == is_about_log]
         suspects = [] if on_disk else [each for each in suspects if each.position == end]
     # A server may lose what it has not acknowledged yet, and a delay is often harmless, so these come last.
-    ranked = [(2 * _only_delays(each), each) for each in suspects] + [(1, each) for each in on_disk]
+    ranked = [(2 * _only_delays(each), each) for each in suspects] + [
+        (int(each.what != SNAPSHOT_DATA), each) for each in on_disk
+    ]
     first: dict[str, Deviation] = {}
-    for _, each in sorted(ranked, key=lambda pair: (pair[0], pair[1].server not in involved, pair[1].position)):
+    for _, each in sorted(ranked, key=lambda pair: (pair[0], not _reaches(pair[1], involved), pair[1].position)):
         if each.position <= end and _can_break(each, broken):
             first.setdefault(each.kind, each)
     return list(first.values())[:MAX_DEVIATIONS]
@@ -84,6 +88,11 @@ def can_lead_to_error(deviation: Deviation, failed: Exchange) -> bool:
     if deviation.what == "matchIndex" or deviation.what.endswith(SENT):
         return any(server in (message.source, message.target) for message in deviation.exchange.sent)
     return deviation.server == server and _is_about_log(deviation)
+
+
+def _reaches(deviation: Deviation, servers: Collection[ServerId]) -> bool:
+    """Return whether a departure is that of one of some servers, or is in a snapshot, which is passed on."""
+    return deviation.server in servers or deviation.what in (SNAPSHOT_SERVERS, SNAPSHOT_DATA)
 
 
 def _is_about_entries(finding: Finding) -> bool:

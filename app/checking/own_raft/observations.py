@@ -130,9 +130,7 @@ class Observations:
                     f"{request.prev_log_index}."
                 )
                 if self._accepted_terms.get(server) != request.term:
-                    sentences.append(
-                        "It has accepted none in this term, so nextIndex may fall to 1, with matchIndex at 0."
-                    )
+                    sentences.append("It has accepted none in this term, so by Figure 2 its matchIndex is still 0.")
         return sentences
 
     def _describe_old_snapshots(self) -> list[str]:

@@ -297,9 +297,16 @@ def _of_finding(
 
 
 def _describe(deviations: list[Deviation]) -> str:
-    """Return a line for the cause, and one for each other wrong step. Most omissions may just follow from it."""
-    others = [each for each in deviations[1:] if not each.is_cautious or each.what.endswith("timer")]
-    return "\n".join(each.says for each in (*deviations[:1], *others))
+    """Return a line for the cause, and one for each other mistake that cannot be its consequence."""
+    if not deviations:
+        return ""
+    cause, *others = deviations
+    independent = [
+        each
+        for each in others
+        if each.what.endswith("timer") or (each.position <= cause.position and not each.is_cautious)
+    ]
+    return "\n".join(each.says for each in (cause, *independent))
 
 
 def _name(finding: Finding) -> str | None:

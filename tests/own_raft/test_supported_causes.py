@@ -215,3 +215,10 @@ def test_a_damaged_log_is_blamed_before_what_follows_from_it(change, stage, caus
     wrong, [stage] = InProcessCluster(source(fault("", "", *change))), [each for each in STAGES if each.name == stage]
     check = of_schedule(wrong, "", 1, schedules_break(wrong, stage, 1, range(200)), shrinks=False, stage=stage)
     assert cause in check.cause.says
+
+
+def test_a_timer_that_only_makes_a_program_look_at_its_clock_is_not_said_to_be_too_short():
+    polling = PLAIN._replace(features=("timers that check the clock",))
+    check = failure(polling.build(fault("", "", *REFUSES_WITHOUT_A_HINT)), "with an empty log catches up")
+    assert "has refused the last" in check.says
+    assert "timer" not in check.says

@@ -13,22 +13,21 @@ _MISCOUNTS: Final = ("AppendEntriesReply: commitIndex", "RequestVoteReply: role 
 """The causes that show only that a server has counted wrongly. Programs do not report what they count."""
 
 
-def is_symptom(scene: Scene, symptom: str) -> bool:
-    """Return whether a kind of cause, or a broken property, is among a script's symptoms."""
-    return any(fnmatchcase(symptom, pattern) for pattern in scene.symptoms)
-
-
 def is_supported(players: ProgramCluster, stage: Stage, scene: Scene, symptom: str, seed: int) -> bool:
-    """Return whether a symptom points to the mistake that a script was written for.
+    """Return whether a kind of cause, or a broken property, points to the mistake that a script was written for.
 
     Many mistakes lead to a wrong count. So it points to this one only if the scripts for the others do not show it.
     """
-    if not is_symptom(scene, symptom):
+    if not _is_symptom(scene, symptom):
         return False
     if symptom not in _MISCOUNTS:
         return True
-    others = [each for each in scenes(stage.name) if each.rule not in ("", scene.rule) and is_symptom(each, symptom)]
+    others = [each for each in scenes(stage.name) if each.rule not in ("", scene.rule) and _is_symptom(each, symptom)]
     return not any(_shows(players, stage, other, symptom, seed) for other in others)
+
+
+def _is_symptom(scene: Scene, symptom: str) -> bool:
+    return any(fnmatchcase(symptom, pattern) for pattern in scene.symptoms)
 
 
 def _shows(players: ProgramCluster, stage: Stage, scene: Scene, symptom: str, seed: int) -> bool:

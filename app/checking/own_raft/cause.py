@@ -65,9 +65,9 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
         on_disk = [each for each in on_disk if each.server in involved and _is_about_log(each) == is_about_log]
         suspects = [] if on_disk else [each for each in suspects if each.position == end]
     # A server may lose what it has not acknowledged yet, and a delay is often harmless, so these come last.
-    ranked = [(2 * _only_delays(each), each) for each in suspects] + [
-        (int(each.what != SNAPSHOT_DATA), each) for each in on_disk
-    ]
+    # Wrong data in a snapshot is never harmless.
+    ranked = [(2 * _only_delays(each), each) for each in suspects]
+    ranked += [(int(each.what != SNAPSHOT_DATA), each) for each in on_disk]
     first: dict[str, Deviation] = {}
     for _, each in sorted(ranked, key=lambda pair: (pair[0], not _reaches(pair[1], involved), pair[1].position)):
         if each.position <= end and _can_break(each, broken):

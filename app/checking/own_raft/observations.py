@@ -54,15 +54,9 @@ class Observations:
         if isinstance(cause, AppendEntries) and cause.term == node.current_term:
             self._note_reply(world, cause)
             self._old_snapshots.pop(node.id, None)
-        elif isinstance(cause, InstallSnapshot) and cause.last_included_index <= before.commit_index:
-            old = self._old_snapshots.get(node.id)
-            if old is None or old.index != cause.last_included_index:
-                old = self._old_snapshots[node.id] = _OldSnapshots(cause.last_included_index)
-            old.count += 1
-            old.replies += bool(moment.answer.send)
-        if isinstance(cause, InstallSnapshot):
-            self._accepted_terms[node.id] = cause.term
-        self._timers.note(world.settings, moment.answer)
+        elif isinstance(cause, InstallSnapshot):
+            self._note_snapshot(before, cause, has_replied=bool(moment.answer.send))
+        self._timers.note(world.settings, moment)
         if node.role.kind == CANDIDATE and node.current_term > before.current_term:
             self._note_gap(world, before)
         if node.role.kind == CANDIDATE:
@@ -107,6 +101,15 @@ class Observations:
             else:
                 is_same = (earlier.term, earlier.prev_log_index) == (request.term, request.prev_log_index)
                 self._refused[request.target] = request, count + 1 if is_same else 1
+
+    def _note_snapshot(self, follower: Node, request: InstallSnapshot, *, has_replied: bool) -> None:
+        self._accepted_terms[follower.id] = request.term
+        if (index := request.last_included_index) <= follower.commit_index:
+            old = self._old_snapshots.get(follower.id)
+            if old is None or old.index != index:
+                old = self._old_snapshots[follower.id] = _OldSnapshots(index)
+            old.count += 1
+            old.replies += has_replied
 
     def _note_gap(self, world: World, follower: Node) -> None:
         """Remember the first election that began because a running leader had skipped heartbeats."""

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from typing import Final
 
-from raft_core.programs.answer import Answer
+from raft_core.programs.moment import Moment
 from raft_core.sim.settings import Settings
 
 MIN_EQUAL_TIMERS: Final = 20
@@ -19,12 +20,16 @@ class TimerLengths:
 
     def __init__(self) -> None:
         self._spans: dict[str, list[tuple[int, int]]] = defaultdict(list)
+        # The timers that have run out without an effect. A program may use them only to look at its clock.
+        self._polled: set[str] = set()
         self._settings: Settings | None = None
 
-    def note(self, settings: Settings, answer: Answer) -> None:
+    def note(self, settings: Settings, moment: Moment) -> None:
         """Record the timers that an answer sets."""
         self._settings = settings
-        for name, span in answer.timers.items():
+        if not moment.answer.send and (fired := json.loads(moment.line).get("timer")):
+            self._polled.add(fired)
+        for name, span in moment.answer.timers.items():
             if span is not None:
                 self._spans[name].append(span)
 
@@ -34,7 +39,7 @@ class TimerLengths:
             return []
         sentences = []
         (low, high), heartbeat = self._settings.election_timeout, self._settings.heartbeat
-        if spans := self._spans["election"]:
+        if "election" not in self._polled and (spans := self._spans["election"]):
             shortest, longest = min(each[0] for each in spans), max(each[1] for each in spans)
             is_fixed = shortest == longest and len(spans) >= MIN_EQUAL_TIMERS
             if is_fixed or 2 * longest < low or shortest > high:
@@ -42,7 +47,7 @@ class TimerLengths:
                     f"The election timer was always set to {_format(shortest, longest)}. The cluster's election "
                     f"timeout is a random time from {_format(low, high)}."
                 )
-        if spans := self._spans["heartbeat"]:
+        if "heartbeat" not in self._polled and (spans := self._spans["heartbeat"]):
             shortest, longest = min(each[0] for each in spans), max(each[1] for each in spans)
             if shortest >= low or FAR * longest < heartbeat:
                 sentences.append(

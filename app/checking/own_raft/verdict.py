@@ -54,7 +54,7 @@ PROPERTY_RULES: Final[dict[str, str]] = {
     "snapshot": "A snapshot has the state, index, term and configuration as of the last entry that it replaces (7).",
     "exactly_once": "An entry is applied once, at its index (5.3).",
 }
-"""What each property requires, for a failure without a cause.
+"""The requirement of each property, for a failure without a cause.
 
 None of these guesses at the mistake, because most properties can be broken from several handlers. A property that is
 missing here has several parts, and its finding names the broken one.

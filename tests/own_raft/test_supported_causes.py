@@ -1,5 +1,6 @@
 """Mistakes that are easily blamed on correct code: each report says only what its run supports."""
 
+import json
 import sys
 from dataclasses import replace
 
@@ -8,9 +9,13 @@ import pytest
 from app.checking.own_raft.advice import is_supported
 from app.checking.own_raft.console import Console
 from app.checking.own_raft.stage import STAGES
+from app.checking.own_raft.timer_lengths import TimerLengths
 from app.checking.own_raft.trial import schedules_break
 from app.checking.own_raft.verdict import of_schedule
 from app.cli import main
+from raft_core.programs.answer import read_answer
+from raft_core.programs.moment import Moment
+from raft_core.sim.settings import Settings
 from tests.own_raft.faults import fault, source
 from tests.own_raft.in_process import InProcessCluster
 from tests.own_raft.sweep import PLAIN
@@ -217,8 +222,9 @@ def test_a_damaged_log_is_blamed_before_what_follows_from_it(change, stage, caus
     assert cause in check.cause.says
 
 
-def test_a_timer_that_only_makes_a_program_look_at_its_clock_is_not_said_to_be_too_short():
-    polling = PLAIN._replace(features=("timers that check the clock",))
-    check = failure(polling.build(fault("", "", *REFUSES_WITHOUT_A_HINT)), "with an empty log catches up")
-    assert "has refused the last" in check.says
-    assert "timer" not in check.says
+@pytest.mark.parametrize(("sent", "is_reported"), [([], False), ([{"to": "S2", "message": {}}], True)])
+def test_a_short_timer_is_reported_unless_it_only_makes_a_program_look_at_its_clock(sent, is_reported):
+    text = json.dumps({"timers": {"election": 10_000}, "send": sent}).encode()
+    lengths = TimerLengths()
+    lengths.note(Settings(), Moment(None, b'{"timer":"election"}', text, read_answer(text.decode())))
+    assert any("always set to 10 ms" in sentence for sentence in lengths.describe()) == is_reported

@@ -21,7 +21,7 @@ class Found(Texts):
         "{server} committed index {index}, which is on the disk of {holders}: {count} of the {needed} needed."
     )
     committed_without_copies = Text(
-        "{server} committed index {index}. Among the voters, only {holders} had it: {count} of the {needed} needed."
+        "{server} committed index {index}. Among voters, it is in the log of {holders}: {count} of the {needed} needed."
     )
     committed_distant_configuration = Text(
         "{server} committed {new} at index {index}, right after {old}: two majorities might not share a server."

@@ -169,7 +169,7 @@ def _check_messages(exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
         is_empty = isinstance(cause, AppendEntries) and not cause.prev_log_index and not cause.entries
         due = [] if is_refused or is_empty else [("reply", cause.source)]
     omitted = [(duty, peer) for duty, peer in due if (duty, peer) not in done]
-    names = server_names([peer for _, peer in omitted]) if omitted else ""
+    names = server_names([peer for _, peer in omitted])
     yield from ((duty, peer, f"sent no {duty} to {names}") for duty, peer in omitted)
 
 

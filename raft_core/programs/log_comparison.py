@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 from typing import Final
 
+from raft_core.configuration import Configuration
+from raft_core.ids import SERVER_NAMES
 from raft_core.log import Entry, Log, same_entry
 from raft_core.programs.exchange import Compared
 from raft_core.snapshot import Snapshot
@@ -54,6 +56,11 @@ def describe_snapshot(snapshot: Snapshot) -> str:
 def describe_place(index: int, term: int) -> str:
     """Return the words for a snapshot that ends at an index and term."""
     return f"up to index {index} of term {term}" if index else "none"
+
+
+def describe_voters(configuration: Configuration) -> str:
+    """List the voters of a configuration in the order of their names."""
+    return ", ".join(sorted(SERVER_NAMES[voter] for voter in configuration.voters))
 
 
 def build_log(base_index: int, entries: Sequence[Entry]) -> Log:

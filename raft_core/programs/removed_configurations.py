@@ -5,12 +5,12 @@ A program does not report whom it counts, so this mistake shows only later, in w
 
 from typing import Final
 
-from raft_core.configuration import Configuration
 from raft_core.ids import SERVER_NAMES, ServerId
 from raft_core.messages import InstallSnapshot, Message, PreVote, RequestVote
 from raft_core.node import Node
 from raft_core.programs.disk_audit import nested_values
 from raft_core.programs.exchange import Compared, Deviation, Exchange
+from raft_core.programs.log_comparison import describe_voters
 
 _RULE: Final = (
     "When a configuration is removed from the log, a server goes back to the previous one (dissertation 4.1)."
@@ -56,7 +56,9 @@ class RemovedConfigurations:
         if node.id in self._snapshots:
             return _blame_snapshot(self._snapshots[node.id])
         index = removal.before.configurations[-1][0]
-        row = Compared("configuration", _format(removal.before.configuration), _format(node.configuration))
+        row = Compared(
+            "configuration", describe_voters(removal.before.configuration), describe_voters(node.configuration)
+        )
         differs = (
             f"Your program removed the configuration {row.yours} at index {index}, but used it in a later election"
         )
@@ -93,7 +95,7 @@ class RemovedConfigurations:
             differs += f", but not {_names(missing)}"
         else:
             differs += f", although the snapshot no longer has {_names(asked - _peers(node))}"
-        row = Compared(SNAPSHOT_SERVERS, _names(asked | {node.id}), _format(node.configuration))
+        row = Compared(SNAPSHOT_SERVERS, _names(asked | {node.id}), describe_voters(node.configuration))
         return Deviation(load, row, differs, _LOAD_RULE if load.moment.starts else _INSTALL_RULE, "configuration")
 
 
@@ -106,7 +108,7 @@ def _find_wrong_servers(exchange: Exchange, content: object, verb: str) -> Devia
     snapshot = exchange.after.snapshot
     lists = [each for each in nested_values(content) if isinstance(each, list) and each]
     found = [", ".join(sorted(each)) for each in lists if all(name in SERVER_NAMES for name in each)]
-    if not found or (own := _format(snapshot.configuration)) in found:
+    if not found or (own := describe_voters(snapshot.configuration)) in found:
         return None
     differs = (
         f"Your program {verb} the servers {found[0]} with its snapshot, but at index {snapshot.index} they are {own}"
@@ -121,7 +123,7 @@ def _blame_snapshot(exchange: Exchange) -> Deviation | None:
     node = exchange.after
     lists = [value for value in nested_values(exchange.moment.answer.write) if isinstance(value, list)]
     saved = [", ".join(sorted(map(str, each))) for each in lists]
-    row = Compared("snapshot", _format(node.configuration), _format(node.snapshot.configuration))
+    row = Compared("snapshot", describe_voters(node.configuration), describe_voters(node.snapshot.configuration))
     if row.yours not in saved or row.reference in saved:
         return None
     index = node.snapshot.index
@@ -131,7 +133,3 @@ def _blame_snapshot(exchange: Exchange) -> Deviation | None:
 
 def _peers(node: Node) -> set[ServerId]:
     return set(node.configuration.voters) - {node.id}
-
-
-def _format(configuration: Configuration) -> str:
-    return ", ".join(sorted(SERVER_NAMES[voter] for voter in configuration.voters))

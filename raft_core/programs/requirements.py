@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from typing import Any, Final
 
 from raft_core.configuration import Change
-from raft_core.ids import SERVER_NAMES
 from raft_core.log import NOOP, Entry, Log
 from raft_core.machine import Command
 from raft_core.messages import (
@@ -24,7 +23,7 @@ from raft_core.node import Node
 from raft_core.programs import program_messages as fields
 from raft_core.programs.disk_audit import nested_values
 from raft_core.programs.exchange import Compared, Exchange
-from raft_core.programs.log_comparison import compare_logs, describe_place, describe_snapshot
+from raft_core.programs.log_comparison import compare_logs, describe_place, describe_snapshot, describe_voters
 from raft_core.programs.player import MANUAL_TIMERS, Player
 from raft_core.programs.texts import describe_data, describe_values
 from raft_core.role import LEADER
@@ -138,7 +137,7 @@ def _check_change(exchange: Exchange) -> Iterator[Compared]:
     """Check that a leader has appended the configuration that it was asked for."""
     was, node = exchange.before, exchange.after
     if exchange.input_kind == "change" and node.configurations[-1][0] > was.log.last_index:
-        yours = ", ".join(sorted(SERVER_NAMES[voter] for voter in node.configuration.voters))
+        yours = describe_voters(node.configuration)
         rule = "The new configuration has exactly the servers of the change (dissertation 4.1)."
         yield Compared("configuration", yours, ", ".join(sorted(exchange.input["change"])), rule=rule)
 

@@ -120,8 +120,8 @@ def _shorten(value: object) -> str:
 
 def _describe_state(node: Node, exchange: Exchange, last: Moment | None, index: int | None) -> list[str]:
     """Describe the parts of a server's state that its program has reported, as they were after the answer `last`."""
-    # The simulator keeps a snapshot that the program has lost or changed, so only the program's own words count.
-    place = next((answer.snapshot for answer in _answers_since_start(last) if answer.snapshot), None)
+    # The simulator keeps a snapshot that the program has lost or changed, so prefer the one that it reported last.
+    place = next((each.snapshot for each in _answers_since_start(last) if each.snapshot or each.restore), None)
     place = place or (node.snapshot.index, node.snapshot.term)
     parts = {
         "role": node.role_name,

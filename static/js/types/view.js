@@ -121,8 +121,8 @@
  */
 
 /**
- * The input of every view. Unchanged objects keep their identity, so views can compare references. `steps` is appended
- * to in place, so compare its length too.
+ * The input of every view. Unchanged objects keep their identity, so views can compare references. The `steps` array is
+ * mutated in place, so compare its length too.
  * @typedef {object} ViewModel
  * @property {State|null} state the cluster at `position`; null until the first keyframe
  * @property {State|null} previous the cluster one step earlier, if known

@@ -62,7 +62,7 @@ export function resetStages(...states) {
 export const stateOf = (name) => stages.find((each) => each.dataset.stage === name)?.dataset.state;
 
 /**
- * Return a frame with the lab, which is loaded anew for each run.
+ * Return a frame with the lab, which reloads for each run.
  * @param {Run} run
  * @param {string} title
  */

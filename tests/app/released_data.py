@@ -8,7 +8,18 @@ from zipfile import ZipFile
 
 from tests.app.classmates import person
 
-RELEASES = ("695e81e", "736d5e8", "73a4cade", "24dce098", "89430072", "74b33157", "88d0f181", "1a60e709", "2b54c065")
+RELEASES = (
+    "695e81e",
+    "736d5e8",
+    "73a4cade",
+    "24dce098",
+    "89430072",
+    "74b33157",
+    "88d0f181",
+    "1a60e709",
+    "2b54c065",
+    "ecfc47e2",
+)
 FOREVER = {"keep_days": 36_500, "grade_days": 36_500}
 
 
@@ -19,17 +30,20 @@ def unpack(release, folder):
     return json.loads((folder / "expected.json").read_text(encoding="utf-8"))
 
 
-def check_unchanged(expected, served):
-    teacher = person(served)
-    for name, then in expected["rooms"].items():
-        teacher.ask("GET", f"/api/rooms/{then['room']}?key={then['key']}")
-        room = served.room(then["room"])
+def check_rooms(rooms, who):
+    for name, then in rooms.items():
+        who.ask("GET", f"/api/rooms/{then['room']}?key={then['key']}")
+        room = who.served.room(then["room"])
         goals = room.guide.goals(room.branch)
         assert room.standing is None, name
         assert [goals.points, goals.possible_points] == then["points"], name
         assert {goal.id: goal.met_at_position for goal in goals.goals} == then["goals"], name
         assert {key: list(answer) for key, answer in room.guide.answers(room.branch).items()} == then["answers"], name
 
+
+def check_unchanged(expected, served):
+    teacher = person(served)
+    check_rooms(expected["rooms"], teacher)
     teacher.ask("POST", "/api/instructor", {"key": expected["instructor_key"]})
     check_class_and_homework(expected, teacher)
     if "rounds" in expected:

@@ -1,15 +1,16 @@
 """A course that a release left in the middle of the term keeps its grades, verdicts and open problems.
 
-`tools/golden_data.py` recorded the archive with that release.
+`tools/golden_data` recorded the archive with that release.
 """
 
 import pytest
 
 from tests.app.classmates import person
 from tests.app.released_data import FOREVER, RELEASES, unpack
+from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.courses.term import Term
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("replay_cache")]
 
 CELL = ("status", "points", "late", "extended", "corrected", "self_reported")
 SETTINGS = ("id", "kind", "title", "state", "opens", "due", "closes", "late_per_day", "weights", "possible")

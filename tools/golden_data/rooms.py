@@ -1,0 +1,39 @@
+"""Rooms that belong to no class or homework."""
+
+from __future__ import annotations
+
+from tools.golden_data.recorder import GIVES_UP, ROUNDS, SCENARIOS, Json, Recorder
+
+
+def open_lessons(recorder: Recorder) -> dict[str, Json]:
+    """Play every scenario to its end, and those of the classes also halfway. Return the seats by name."""
+    seats = {}
+    for lesson in recorder.context.catalogue.working:
+        for scenario in lesson.scenarios:
+            for share in (1, 0.5) if scenario.id in (*SCENARIOS, *ROUNDS) else (1,):
+                seat = recorder.open_room(lesson.id, scenario.id)
+                if share < 1 and scenario.id in ROUNDS:
+                    recorder.play(seat, wrong=GIVES_UP)
+                else:
+                    recorder.play(seat, share, wrong=4)
+                seats[scenario.id if share == 1 else f"half-{scenario.id}"] = seat
+    return seats
+
+
+def begin_branching(recorder: Recorder) -> Json:
+    """Let the lab's adversary move in a room, and take enough steps that its notes are packed when it is restored."""
+    seat = recorder.open_room("why-consensus-is-hard", "you-are-the-network")
+    for step in range(2):
+        recorder.play_step(seat, step)
+    for _ in range(30):
+        recorder.send(seat, "intervene", directive="run 1ms", branch="main", position=None)
+    return seat
+
+
+def finish_branching(recorder: Recorder, seat: Json) -> Json:
+    """Restore that room, name a new branch, and return to the first. Return the name and the end of each branch."""
+    recorder.send(seat, "intervene", directive="crash S1", branch="main", position=5)
+    room = recorder.context.rooms.find(seat["room"])
+    renamed = {"type": "rename_branch", "branch": room.branch.id, "name": "Without S1"}
+    recorder.tell(seat, renamed, {"type": "select_branch", "branch": "main"})
+    return {each.id: [each.name, each.last_position] for each in room.session.timeline.branches.values()}

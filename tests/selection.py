@@ -38,7 +38,9 @@ def pytest_configure(config):
 
 
 def pytest_ignore_collect(collection_path, config):
-    """Skip the files of browser tests that a short run would only import and deselect."""
+    """Skip the files that a short run or the run of the `plain` tests would only import and deselect."""
+    if config.option.markexpr.startswith("(plain) and") and collection_path.match("test_*.py"):
+        return "mark.plain" not in collection_path.read_text(encoding="utf-8") or None
     is_browser_file = collection_path.is_relative_to(BROWSER_TESTS) and collection_path.match("test_*.py")
     is_short = config.option.quick or config.option.markexpr.startswith(f"({SHORT})")
     if is_browser_file and is_short and "mark.smoke" not in collection_path.read_text(encoding="utf-8"):

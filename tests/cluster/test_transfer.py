@@ -8,6 +8,7 @@ import pytest
 from app.cli import main
 from app.storage.lock import FolderLock
 from tests.app import released_data as released
+from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.cluster.servers import two_servers
 
 pytestmark = pytest.mark.slow
@@ -22,9 +23,9 @@ def copy(action, folder, database):
     return main(["database", action, str(folder), "--database", database])
 
 
-@pytest.mark.parametrize("release", ["695e81e", "736d5e8"])
-def test_released_data_keeps_its_grades(release, database, make_settings, serve, tmp_path):
-    expected = released.unpack(release, tmp_path)
+@pytest.mark.usefixtures("replay_cache")
+def test_released_data_keeps_its_grades(database, make_settings, serve, tmp_path):
+    expected = released.unpack("695e81e", tmp_path)
     assert copy("import", tmp_path / "data", database) == 0
     assert copy("export", tmp_path / "unused", database) == 0
     assert records_in(tmp_path / "unused") == records_in(tmp_path / "data")

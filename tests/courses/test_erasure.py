@@ -4,15 +4,18 @@ import re
 import time
 from contextlib import ExitStack
 from dataclasses import asdict
+from unittest.mock import AsyncMock
 
 import psycopg
 import pytest
 
+from app.lab.live.store.rebuild import Rebuilding
 from app.storage import SqliteJournal
 from app.teaching.courses.registry import Courses
 from tests.app.classmates import instructor, person, presenter, student
 from tests.app.homework import begin, set_homework
 from tests.app.released_data import FOREVER, RELEASES, unpack
+from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.cluster.servers import two_servers
 from tests.cluster.test_transfer import copy
 from tests.courses.term import DAY, ROSTER, Term
@@ -56,15 +59,25 @@ def tick(served):
         server.run(server.context.courses.tick())
 
 
-@pytest.fixture(params=["sqlite", "postgres"])
-def installation(request, release, tmp_path, serve, make_settings, monkeypatch):
+INSTALLATIONS = [
+    *((release, "sqlite") for release in RELEASES),
+    # Both databases store the same records. The one release needs a migration, and the other has every kind of record.
+    *((release, "postgres") for release in ("736d5e8", "ecfc47e2")),
+]
+
+
+@pytest.fixture
+def installation(request, release, storage, tmp_path, serve, make_settings, monkeypatch):
     """Serve a release's data. Yield its courses, and a function that returns every stored byte."""
     expected, folder = unpack(release, tmp_path), tmp_path / "data"
     add_class_lists(folder)
+    # A room is loaded before it is deleted. Replaying it as well is half the cost, and one installation shows that.
+    if (release, storage) != ("736d5e8", "sqlite"):
+        monkeypatch.setattr(Rebuilding, "run", AsyncMock(return_value=None))
     served = serve(**FOREVER)
     courses = [each.id for each in served.context.courses.all]
     with ExitStack() as stack:
-        if request.param == "postgres":
+        if storage == "postgres":
             # A course that moves to the other server during a tick is left for the next one.
             monkeypatch.setattr("app.server.cluster.balancing.INTERVAL_S", DAY)
             database = request.getfixturevalue("database")
@@ -78,14 +91,15 @@ def installation(request, release, tmp_path, serve, make_settings, monkeypatch):
                 person(served).client.get(f"/api/{each}/retention")
         admin = sign_in(served, expected)
         terms = [Term(served, each, admin, admin) for each in courses]
-        yield terms, lambda: files_in(folder) if request.param == "sqlite" else tables_in(database)
+        yield terms, lambda: files_in(folder) if storage == "sqlite" else tables_in(database)
 
 
 def students_of(term):
     return term.owner.ask("GET", f"{term.path}/gradebook")["students"]
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.usefixtures("replay_cache")
+@pytest.mark.parametrize(("release", "storage"), INSTALLATIONS)
 def test_each_person_is_erased_in_turn(installation):
     terms, stored = installation
     rows = [(term, row) for term in terms for row in students_of(term)]
@@ -115,7 +129,8 @@ def test_each_person_is_erased_in_turn(installation):
             assert found_in(stored() + str(term.history()).encode(), logins) == []
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.usefixtures("replay_cache")
+@pytest.mark.parametrize(("release", "storage"), INSTALLATIONS)
 def test_nobody_is_left_after_the_retention_period(installation):
     terms, stored = installation
     values = ['"instructor"', *(row["name"] for term in terms for row in students_of(term))]

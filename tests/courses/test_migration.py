@@ -12,6 +12,7 @@ from app.teaching.homework.state import HomeworkState
 from tests.app.classmates import person, presenter, student
 from tests.app.homework import work
 from tests.app.released_data import FOREVER, RELEASES, check_unchanged, unpack
+from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.cluster.servers import two_servers
 from tests.cluster.test_transfer import copy
 from tests.courses.term import Term, move
@@ -90,13 +91,16 @@ def migrate(serve, folder):
     return course_records(folder)
 
 
+@pytest.mark.usefixtures("replay_cache")
 @pytest.mark.parametrize("release", RELEASES)
-def test_gradebooks_have_the_points_of_the_release(release, tmp_path, serve):
+def test_the_next_start_finds_the_migration_complete(release, tmp_path, serve):
     expected = unpack(release, tmp_path)
     migrate(serve, tmp_path / "data")
     served = serve(**FOREVER)
     assert not any(each.log.staged for each in served.context.courses.all)
-    check_gradebooks(served, expected)
+    # Later releases have courses. test_released_exports.py checks the gradebooks of all.
+    if "course" not in expected:
+        check_gradebooks(served, expected)
 
 
 def test_a_server_that_is_killed_at_any_record_finishes_at_the_next_start(tmp_path, serve):
@@ -126,6 +130,7 @@ def test_grades_can_be_read_while_the_courses_cannot_be_stored(tmp_path, serve, 
     assert len(served.context.journal.streams("course:")) == 2
 
 
+@pytest.mark.usefixtures("replay_cache")
 def test_two_servers_that_start_together_create_each_course_once(tmp_path, serve, database, make_settings, monkeypatch):
     monkeypatch.setattr("app.server.cluster.member.ADOPT_S", 0.1)
     # Both servers try to take every class and homework.

@@ -23,7 +23,8 @@ from app.teaching.grading.stages import assignment_of_stages, grade_report
 from raft_core.script import parse, run
 from tests.own_raft.assumptions import FREEDOMS, WITHHELD
 from tests.own_raft.faults import fault, on_starter
-from tests.own_raft.sweep import FROM_ASSUMPTIONS, LIBRARY, MAX_UNTESTED, PLAIN, judge_correct
+from tests.own_raft.features import USUAL
+from tests.own_raft.sweep import LIBRARY, MAX_UNTESTED, PLAIN, judge_correct
 from tests.own_raft.test_situations import failure, script
 from tests.own_raft.test_sweep import FAULTS, SEED
 from tools.environment import ROOT
@@ -32,8 +33,21 @@ SCRIPTS = ROOT / "tests/cases/capstone"
 TIMERS = [choices["features"][0] for row, choices in FREEDOMS.items() if re.search("timer|tick|flight", row)]
 
 
-def with_feature(name):
-    return PLAIN._replace(features=(name,))
+def with_feature(*names, **choices):
+    return PLAIN._replace(features=names, **choices)
+
+
+MIXED = [
+    with_feature("own timer names", "applies later", "ignores old terms", has_no_op=False),
+    with_feature("a timer for each follower", *USUAL),
+    with_feature("one ticking timer", *USUAL),
+    with_feature("timers that check the clock", "probes", batch=8),
+    with_feature("sends only on ticks", *USUAL),
+    with_feature("reads only on ticks"),
+    with_feature("one request in flight", steps_back="one"),
+    with_feature("pipelining", sends="with heartbeats"),
+]
+"""Each design takes several freedoms. `make mutate-rafts` also tries each one alone."""
 
 
 def rows_under(heading):
@@ -47,10 +61,15 @@ def test_each_row_of_the_manual_has_a_design_in_the_sweep():
     assert rows_under("Reporting less") == list(WITHHELD)
 
 
+def test_the_mixed_designs_take_every_freedom():
+    for row, choices in FREEDOMS.items():
+        ((field, value),) = choices.items()
+        assert any(each.has(*value) if field == "features" else getattr(each, field) == value for each in MIXED), row
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("number", range(len(FROM_ASSUMPTIONS)))
-def test_a_design_passes_with_few_checks_untested(number):
-    design = FROM_ASSUMPTIONS[number]
+@pytest.mark.parametrize("design", [*MIXED, *(PLAIN._replace(withholds=row) for row in WITHHELD)], ids=str)
+def test_a_design_passes_with_few_checks_untested(design):
     failed, untested = judge_correct(design)
     assert failed == []
     assert design.withholds or len(untested) <= MAX_UNTESTED

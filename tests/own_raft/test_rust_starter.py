@@ -24,6 +24,8 @@ from tests.own_raft.test_starters import build, new
 PROGRAMS = Path(__file__).parent / "programs"
 START = {"you": "S1", "servers": ["S1", "S2"], "election_timeout": [1, 2], "heartbeat": 1, "random": 1, "disk": {}}
 VOTE = {"type": "RequestVote", "term": 1, "candidate_id": "S2", "last_log_index": 0, "last_log_term": 0}
+TIMED_SCRIPTS = pytest.mark.parametrize("count", [1, None], ids=["1", "all"])
+"""The number of each stage's scripts with automatic timers. Further ones use no other part of a starter."""
 
 
 def edit(path, old, replacement):
@@ -54,12 +56,14 @@ class ReplayingInOneProcess(ProgramProcesses):
         super().rest()
 
 
-def broken_scripts(command, stages=STAGES, kind=ProgramProcesses):
+def broken_scripts(command, stages=STAGES, kind=ProgramProcesses, count=None):
+    """Return the scripts that fail. Those with automatic timers take most of the time, and `count` limits them."""
     with kind(command, Timeouts()) as processes:
         return [
             scene.name
             for stage in stages
             for scene in scenes(stage.name)
+            if scene.is_fixed or scene in [each for each in scenes(stage.name) if not each.is_fixed][:count]
             if scene_breaks(processes, stage, scene, (1,))
         ]
 
@@ -75,17 +79,20 @@ def whole(tmp_path_factory):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("stage", STAGES, ids=lambda stage: stage.name)
-def test_a_whole_raft_passes_every_script(whole, stage):
-    assert broken_scripts(whole, [stage]) == []
+@pytest.mark.ci_sample("1")
+@TIMED_SCRIPTS
+def test_a_whole_raft_passes_every_script(whole, count):
+    assert broken_scripts(whole, count=count) == []
 
 
 @pytest.mark.slow
-def test_a_raft_on_the_earlier_starter_passes_every_script(tmp_path):
+@pytest.mark.ci_sample("1")
+@TIMED_SCRIPTS
+def test_a_raft_on_the_earlier_starter_passes_every_script(tmp_path, count):
     if shutil.which("rustc") and re.match(r"rustc 1\.6\d\.", subprocess.check_output(["rustc", "-V"], text=True)):
         pytest.skip("THE EARLIER RUST STARTER IS NOT TESTED: it needs Rust 1.70")
     shutil.copytree(PROGRAMS / "earlier_rust_starter", tmp_path / "mine")
-    assert broken_scripts(build("rust", tmp_path / "mine")) == []
+    assert broken_scripts(build("rust", tmp_path / "mine"), count=count) == []
 
 
 @pytest.mark.slow

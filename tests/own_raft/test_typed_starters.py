@@ -1,6 +1,7 @@
 """The C++, Go and Java starters: whole Rafts on them, their briefs, and the lines that a failure names."""
 
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -13,7 +14,15 @@ from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.project_briefs import project_briefs
 from app.checking.own_raft.typed_starters import TYPED_STARTERS, find_project
 from app.cli import main
-from tests.own_raft.test_rust_starter import PROGRAMS, START, ReplayingInOneProcess, broken_scripts, edit, talk_to
+from tests.own_raft.test_rust_starter import (
+    PROGRAMS,
+    START,
+    TIMED_SCRIPTS,
+    ReplayingInOneProcess,
+    broken_scripts,
+    edit,
+    talk_to,
+)
 from tests.own_raft.test_starters import build, elects, new
 from tools.environment import ROOT
 
@@ -144,14 +153,18 @@ def test_a_failure_names_the_line(language, whole_raft, tmp_path, capsys):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_a_whole_raft_passes_every_script(language, whole_raft):
+@pytest.mark.ci_sample(*(f"1-{language}" for language in RAFT))
+@TIMED_SCRIPTS
+def test_a_whole_raft_passes_every_script(language, whole_raft, count):
     _, command = whole_raft(language)
-    assert broken_scripts(command, kind=ReplayingInOneProcess if language == "java" else ProgramProcesses) == []
+    kind = ReplayingInOneProcess if language == "java" else ProgramProcesses
+    assert broken_scripts(command, kind=kind, count=count) == []
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_students_can_add_messages_timers_and_the_briefs_examples(language, tmp_path):
+def test_students_can_add_messages_timers_and_the_briefs_examples(language, tmp_path, monkeypatch):
+    monkeypatch.setenv("CXXFLAGS", "-O0")
     source = (edit_all(new(language, tmp_path), ADDITIONS[language]) / RAFT[language]).read_text(encoding="utf-8")
     examples = re.findall(rf"(?s)```{language}\n(.*?)```", project_briefs(language)["en"])
     assert len(examples) == 4
@@ -165,7 +178,7 @@ def test_students_can_add_messages_timers_and_the_briefs_examples(language, tmp_
 
 
 CHECKS = {
-    "cpp": "make -s -B CXXFLAGS=-Werror test",
+    "cpp": "make -s test",
     "go": "gofmt -l . && go vet && go test .",
     "java": "javac -Xlint:all -Werror -d build Main.java && java -ea -cp build test/RaftTest.java",
 }
@@ -173,7 +186,9 @@ CHECKS = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_the_starter_has_no_warnings_and_its_unit_tests_pass(language, tmp_path):
+def test_the_starter_has_no_warnings_and_its_unit_tests_pass(language, tmp_path, monkeypatch):
+    # The check compiles with the same flags, so it can use this build.
+    monkeypatch.setenv("CXXFLAGS", "-Werror")
     build(language, new(language, tmp_path))
     assert subprocess.check_output(["sh", "-c", CHECKS[language]], cwd=tmp_path, text=True).startswith("ok")
 
@@ -231,7 +246,7 @@ def test_the_briefs_use_only_the_starters_names(language, tag):
         ("cpp", "mine/my-raft", "."),
         ("go", "./my-raft", "mine"),
         ("go", "go run .", "mine"),
-        ("java", "/usr/bin/java -Xmx256m -cp mine/build:lib.jar Main", "."),
+        ("java", f"/usr/bin/java -Xmx256m -cp mine/build{os.pathsep}lib.jar Main", "."),
         ("java", "java Main", "mine"),
         ("rust", "cargo run", "mine/src"),
     ],

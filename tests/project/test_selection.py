@@ -22,7 +22,7 @@ MAX_EXHAUSTIVE_BROWSER_TESTS = 60
 SEEDS = {"seed", "first", "block"}
 SIZES = {"size", "width", "height", "n", "count", "depth", "attacks", "last_stage"}
 """With `SEEDS`, the only parameters in which an exhaustive case may differ from a case that CI runs."""
-IMAGE = "tests/browser/test_image.py"
+OTHER_SYSTEMS = ("tests/browser/test_image.py", "tests/windows/")
 DESCRIBE_SUITE = """
 import json, sys, pytest
 
@@ -119,10 +119,12 @@ def behaviour_of(test):
 
 
 @pytest.mark.slow
-def test_ci_leaves_out_only_further_seeds_and_sizes_other_browsers_and_the_image(suite):
+def test_ci_leaves_out_only_further_seeds_and_sizes_other_browsers_and_other_systems(suite):
     in_ci = {behaviour_of(test) for test in suite if "exhaustive" not in test["markers"]}
     exhaustive = marked(suite, "exhaustive")
-    sweeps = [test for test in exhaustive if "engine" not in test["parameters"] and not test["id"].startswith(IMAGE)]
+    sweeps = [
+        test for test in exhaustive if "engine" not in test["parameters"] and not test["id"].startswith(OTHER_SYSTEMS)
+    ]
     assert {test["id"] for test in sweeps if behaviour_of(test) not in in_ci} == set()
     assert len(marked(exhaustive, "browser")) <= MAX_EXHAUSTIVE_BROWSER_TESTS
 

@@ -27,7 +27,6 @@ from tests.app.storage.killed_class import PATIENCE_S, Class
 from tests.app.waiting import wait_until
 from tests.lessons.samples import KINDS
 
-KILLS: Final = 6
 ROOMS: Final = 25
 """The number of rooms active at each kill. It is large so that server startup does not dominate the test."""
 MAX_LIFE_S: Final = 1.4
@@ -185,16 +184,16 @@ def check(server: Server, seat: dict[str, str], told: Told) -> None:
 
 
 def live_and_die(
-    server: Server, course: Class, seats: list[dict[str, str]], told: list[Told], dice: random.Random
+    server: Server, course: Class, seats: list[dict[str, str]], told: list[Told], dice: random.Random, kills: int
 ) -> None:
     """Repeatedly kill the server under load, restart it, and check that acknowledged actions were saved."""
-    for life in range(KILLS):
+    for life in range(kills):
         learners = [Learner(server, seat, told[index], 100 * life + index) for index, seat in enumerate(seats)]
         for learner in learners:
             learner.start()
         everybody = [*learners, *course.begin(life)]
         sleep(dice.uniform(0.05, MAX_LIFE_S))
-        if life == KILLS - 1:
+        if life == kills - 1:
             # On a slow machine, every earlier kill may have come before the class did anything.
             wait_until(lambda: any(each.acts for each in course.students))
             wait_until(lambda: any(each.ballots for each in course.students))
@@ -212,7 +211,9 @@ def live_and_die(
 
 @pytest.mark.slow
 @pytest.mark.timeout(900)
-def test_acknowledged_actions_survive_sigkill(server: Server) -> None:
+@pytest.mark.ci_sample("3")
+@pytest.mark.parametrize("count", [3, 6])
+def test_acknowledged_actions_survive_sigkill(server: Server, count: int) -> None:
     dice = random.Random(4)  # noqa: S311 - test data
     server.start()
     lesson = {"lesson": "every-kind", "scenario": "a-number"}
@@ -224,8 +225,8 @@ def test_acknowledged_actions_survive_sigkill(server: Server) -> None:
     told = [Told() for _ in seats]
     key = (server.folder / "log").read_text().partition("The instructor key is ")[2].split()[0]
     with closing(Class(server, key)) as course:
-        live_and_die(server, course, seats, told, dice)
-    assert sum(len(each.acts) for each in told) > KILLS
+        live_and_die(server, course, seats, told, dice, count)
+    assert sum(len(each.acts) for each in told) > count
     assert any(each.acts for each in course.students)
     assert any(each.ballots for each in course.students)
     assert not [line for line in (server.folder / "log").read_text().splitlines() if '"level": "error"' in line]

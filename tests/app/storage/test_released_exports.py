@@ -15,12 +15,22 @@ from zipfile import ZipFile
 import pytest
 
 from tests.app.classmates import person
-from tests.app.released_data import FOREVER, RELEASES, unpack
+from tests.app.released_data import FOREVER, RELEASES, check_unchanged, unpack
+from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
+from tests.courses.test_migration import check_gradebooks
 
 TABLES = ("totals-csv", "canvas-csv", "moodle-csv")
 DETAILS = ("student", "scenario", "item", "points", "worth")
-ADDED_TRACES = {"/api/classes/492eb8bc2cc23f56": ("own-HDpPm_-main", "own-TbMjGk-main")}
-"""A student's own attacks in two rounds, which 0.5.0 left out of the lecture's archive."""
+ADDED_TRACES = {
+    # A student's own attacks in two rounds, which 0.5.0 left out.
+    "/api/classes/492eb8bc2cc23f56": ("student-315", "own-HDpPm_-main", "own-TbMjGk-main"),
+    # The branch on which a student's right answer was decided, which 0.7.0 and 0.8.0 left out after a rewind.
+    "/api/classes/55f821233ea63f6e": ("student-599", "own-yQfXI9-main"),
+    "/api/classes/84734b81258732a6": ("student-383", "own-I1MHv9-main"),
+    "/api/classes/494d3d5d17fc3751": ("student-542", "own-6kc4Ph-main"),
+    "/api/classes/f0bebea55e8c29ff": ("student-384", "own-Q5BX22-main"),
+}
+"""The pseudonym of one student, and the traces that a lecture's archive has gained since its release."""
 
 
 def pick(document, *names):
@@ -128,8 +138,9 @@ def export_course(served, teacher, path):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("replay_cache")
 @pytest.mark.parametrize("release", RELEASES)
-def test_points_exports_and_links_are_unchanged(release, tmp_path, serve):
+def test_rooms_points_exports_and_links_are_unchanged(release, tmp_path, serve):
     expected, file = unpack(release, tmp_path), Path("tests/golden") / f"exports-{release}.json"
     served = serve(**FOREVER, class_days=3_650)
     teacher = person(served)
@@ -147,7 +158,11 @@ def test_points_exports_and_links_are_unchanged(release, tmp_path, serve):
         file.write_text(json.dumps(then | {"shown": shown}, indent=1) + "\n", encoding="utf-8")
         pytest.skip(f"recorded {file}")
     for path in shown.keys() & ADDED_TRACES.keys():
-        for query, folder in (("names=false", "student-315"), ("names=true", "student c (student-315)")):
-            for name in ADDED_TRACES[path]:
+        pseudonym, *names = ADDED_TRACES[path]
+        for query, folder in (("names=false", pseudonym), ("names=true", f"student c ({pseudonym})")):
+            for name in names:
                 shown[path][f"archive {query}"].remove(f"{folder}/{name}.trace.jsonl")
     assert shown == then["shown"]
+    # These use the rooms that the exports have loaded.
+    check_unchanged(expected, served)
+    check_gradebooks(served, expected)

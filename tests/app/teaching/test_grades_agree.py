@@ -19,6 +19,7 @@ from tests.app.classmates import instructor, presenter, student
 from tests.app.curious import MAX_WAIT_US, wrong_choice
 from tests.app.homework import begin, hand_in, scores, set_homework
 from tests.app.lecturer import Lecturer
+from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.round_player import Player
 from tests.app.watching import ask
 from tests.catalogue import built_in_lessons
@@ -27,7 +28,7 @@ from tests.grading.gradescope import Autograder
 from tests.grading.sessions import assignment
 
 LESSONS = [path.parent.name.partition("-")[2] for path in sorted(Path("lessons").glob("[0-9]*/lesson.md"))]
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("replay_cache")]
 
 
 def prediction_points(lesson):

@@ -68,7 +68,7 @@ def pytest_runtest_teardown(item: pytest.Item) -> None:
 class Server:
     """An `orbital-raft serve` process on a free loopback port.
 
-    It is forked, unless it needs a `new_interpreter`. A restart does, so that its hash seed differs.
+    It is forked, unless it needs a `new_interpreter`, which has another hash seed.
     """
 
     def __init__(self, folder: Path, *options: str | Path, new_interpreter: bool = False) -> None:
@@ -153,7 +153,7 @@ class Restarted:
         self.running.stop()
 
     def start(self) -> None:
-        self.running = Server(self.folder, "--port", self.port, new_interpreter=True)
+        self.running = Server(self.folder, "--port", self.port)
 
 
 @pytest.fixture

@@ -84,10 +84,20 @@ UNTIL: Final = """async ([wanted, timeout]) => {
 
 
 class LectureHall(ExitStack):
-    """A class at one scenario. The pages have few device pixels, because painting is the largest cost."""
+    """A class at one scenario. The pages have few device pixels, because painting is the largest cost.
+
+    With `one_screen`, the presenter has only the projector's window.
+    """
 
     def __init__(
-        self, new_context: NewContext, server: Server, lesson: str, scenario: Scenario, scale: float = 0.25
+        self,
+        new_context: NewContext,
+        server: Server,
+        lesson: str,
+        scenario: Scenario,
+        scale: float = 0.25,
+        *,
+        one_screen: bool = False,
     ) -> None:
         super().__init__()
         self.scenario, self.url = scenario, server.url
@@ -96,7 +106,8 @@ class LectureHall(ExitStack):
         wanted = {"title": "Tuesday group", "name": "Dr. Okafor", "lesson": lesson, "scenario": scenario.id}
         opened = ask(laptop.request, server.url, "/api/classes", wanted)
         self.id, self.code = opened["class"], opened["code"]
-        self.lab, self.projector = laptop.new_page(), laptop.new_page()
+        self.lab = laptop.new_page()
+        self.projector = self.lab if one_screen else laptop.new_page()
         self.phone = new_context(390, 844, has_touch=True, is_mobile=True, device_scale_factor=scale).new_page()
         ask(self.phone.request, server.url, "/api/classes/join", {"code": opened["code"], "name": "Ada"})
         for page in self.pages:
@@ -114,8 +125,8 @@ class LectureHall(ExitStack):
         )
 
     @property
-    def pages(self) -> tuple[Page, Page, Page]:
-        return self.lab, self.projector, self.phone
+    def pages(self) -> tuple[Page, ...]:
+        return tuple(dict.fromkeys((self.lab, self.projector, self.phone)))
 
     def press(self, page: Page, key: str = "PageDown") -> None:
         """Press a key of the clicker after a few seconds, and play what follows at the highest speed."""

@@ -8,6 +8,12 @@ from app.cli.sheets.reader import Reader
 from tests.browser.lab import Lab
 
 
+def open_step(lab: Lab, address: str, step: str, number: int) -> Lab:
+    """Open a scenario at a step, which is quicker than playing the earlier ones."""
+    lab.open(f"{address}&step={step}").lesson.get_by_role("group", name=f"Step {number} of").wait_for()
+    return lab
+
+
 def read_on(lab: Lab, *, steps: int = 0, twice: bool = False) -> int:
     """Play a scenario from the current step to its end, or for `steps` steps, and return the number of steps played.
 

@@ -8,7 +8,7 @@ from random import Random
 
 import pytest
 import yaml
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
 from app.cli.sheets.reader import controls_to_change
 from app.common.data import data_folder
@@ -26,6 +26,9 @@ RAFT = "the-raft-algorithm"
 ELECTION = f"{RAFT}/an-election"
 ONE_WRITE = f"{RAFT}/the-path-of-one-write"
 """Its first step sets the speed, which must not make the projector lead."""
+FLP = "why-consensus-is-hard/you-are-the-network"
+ON_TWO_SCREENS = (FLP, "raft-in-practice/dials-no-rest")
+"""A scenario with detours, and one whose first action can start by itself."""
 
 
 def planned_scenarios() -> list[str]:
@@ -36,23 +39,30 @@ def planned_scenarios() -> list[str]:
     return sorted(first.union(*(each.get("next_scenarios", ()) for each in lectures)))
 
 
-def hall_for(new_context: NewContext, server: Server, name: str, scale: float = 0.25) -> LectureHall:
+def hall_for(new_context: NewContext, server: Server, name: str, scale: float = 0.25, **options) -> LectureHall:
     lesson, scenario = name.split("/")
-    return LectureHall(new_context, server, lesson, built_in_lessons().lesson(lesson).scenario(scenario), scale)
+    return LectureHall(
+        new_context, server, lesson, built_in_lessons().lesson(lesson).scenario(scenario), scale, **options
+    )
 
 
-@pytest.mark.parametrize("name", [*planned_scenarios(), "why-consensus-is-hard/you-are-the-network"])
+def present(hall: LectureHall, page: Page, frames: Frames) -> None:
+    """Present a scenario in one window, and check its slides and votes."""
+    moves = hall.present(page, frames)
+    assert not frames.faults, frames.report()
+    assert "restart" not in moves
+    if hall.scenario.steps[0].begins_us is not None:
+        assert moves[0] == "act", "an action has started by itself, perhaps in both windows"
+    splits = hall.document()["splits"]
+    assert len(splits) == len(hall.scenario.questions)
+    assert all(split["answered"] == 1 and split["came_true"] is not None for split in splits)
+
+
+@pytest.mark.parametrize("name", sorted({*planned_scenarios(), FLP} - {ELECTION}))
 def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, name: str, frames: Frames) -> None:
-    with hall_for(new_context, server, name, frames.scale) as hall:
-        # Half of the scenarios are presented in the projector's window.
-        moves = hall.present(hall.projector if hall.scenario.number % 2 == 0 else hall.lab, frames)
-        assert not frames.faults, frames.report()
-        assert "restart" not in moves
-        if hall.scenario.steps[0].begins_us is not None:
-            assert moves[0] == "act", "an action has started by itself, perhaps in both windows"
-        splits = hall.document()["splits"]
-        assert len(splits) == len(hall.scenario.questions)
-        assert all(split["answered"] == 1 and split["came_true"] is not None for split in splits)
+    """The test that moves to the next scenario presents `ELECTION`, in the lab's window."""
+    with hall_for(new_context, server, name, frames.scale, one_screen=name not in ON_TWO_SCREENS) as hall:
+        present(hall, hall.projector, frames)
 
 
 def improvise(hall: LectureHall, random: Random) -> None:
@@ -158,10 +168,10 @@ def test_the_class_votes_discusses_and_votes_again(new_context: NewContext, serv
 
 
 def test_the_clicker_ends_a_custom_question_and_moves_to_the_next_scenario(
-    new_context: NewContext, server: Server
+    new_context: NewContext, server: Server, frames: Frames
 ) -> None:
-    with hall_for(new_context, server, ELECTION) as hall:
-        hall.present(hall.lab)
+    with hall_for(new_context, server, ELECTION, frames.scale) as hall:
+        present(hall, hall.lab, frames)
         hall.post("/questions", {"prompt": "Any doubts?", "options": ["Yes", "No"]})
         hall.phone.get_by_role("button", name="Yes").click()
         for move, shown in (("close", "1 of 1 answered"), ("dismiss", "Yes1")):

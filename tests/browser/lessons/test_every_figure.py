@@ -1,4 +1,7 @@
-"""Every built-in figure is opened directly: in the lab, on the projector and on a phone."""
+"""Every built-in figure is opened directly, on the projector and on a phone.
+
+test_every_scenario.py checks the same notes in the lab, so only the rounds of Invent Raft are checked there too.
+"""
 
 import pytest
 
@@ -53,6 +56,8 @@ def test_every_note_points_at_something_visible_at_every_size(new_context, serve
     page = present_last_step(new_context(device_scale_factor=frames.scale), server, lesson, scenario)
     numbers, faults = [number for number, step in enumerate(scenario.steps, 1) if step.figure], []
     for size, (width, height) in SIZES.items():
+        if size == "lab" and not scenario.is_round:
+            continue
         if size == "phone":
             page.keyboard.press("Shift+P")
         page.set_viewport_size({"width": width, "height": height})

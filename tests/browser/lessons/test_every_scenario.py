@@ -61,6 +61,11 @@ def test_a_scenario_can_be_completed_and_links_to_the_next(
     assert [excess for each in walk.counts for excess in each.excess()] == []
     assert not frames.faults, frames.report()
     walk.expect_the_end()
+    if scenario.id == "the-hasty-disk":
+        # A reload stays on the last step.
+        calm_page.reload()
+        walk.lab.ready()
+        walk.expect_step()
     assert set(walk.verdicts.values()) == {True, False} or len(scenario.questions) < 2
     # Only the URL matters here, since test_challenges.py has the pages that follow.
     calm_page.route(
@@ -70,13 +75,3 @@ def test_a_scenario_can_be_completed_and_links_to_the_next(
     is_last = lesson.after(scenario) is None
     walk.press("Take the challenge" if scenario.challenge else "Lesson recap" if is_last else "Next scenario")
     expect(calm_page).to_have_title("next")
-
-
-def test_a_reload_stays_on_the_last_step(calm_page: Page, server: Server) -> None:
-    lesson = built_in_lessons().lesson("capstone")
-    scenario = next(each for each in lesson.scenarios if each.id == "the-hasty-disk")
-    walk = Walk(calm_page, f"{server.url}/lab?lesson={lesson.id}&scenario={scenario.id}", scenario, right)
-    walk.take()
-    calm_page.reload()
-    walk.lab.ready()
-    walk.expect_step()

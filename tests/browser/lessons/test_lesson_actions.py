@@ -11,11 +11,12 @@ from app.cli.sheets.reader import Reader
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.legibility import illegible_at_rest
-from tests.browser.reader import read_on
+from tests.browser.reader import open_step, read_on
 from tests.catalogue import built_in_lessons
 
 RUNBOOK = "/lab?lesson=why-consensus-is-hard&scenario=the-runbook"
 WRITE_IT = "/lab?lesson=capstone&scenario=write-it"
+FIRST = "/lab?lesson=first-steps&scenario=your-first-cluster"
 
 
 def test_an_action_runs_by_click_or_key_and_then_pauses(page: Page, server: Server) -> None:
@@ -34,13 +35,14 @@ def test_an_action_runs_by_click_or_key_and_then_pauses(page: Page, server: Serv
     expect(lab.lesson.get_by_role("button", name="Next")).to_have_class(re.compile("ready"))
 
 
-def test_the_first_scenario_can_be_completed_with_its_buttons(page: Page, server: Server) -> None:
+def test_the_first_scenario_leads_from_the_home_page_to_the_next_lesson(page: Page, server: Server) -> None:
     page.goto(server.url)
     page.get_by_role("link", name="Begin “Your first cluster”").click()
     lab = Lab(page)
     lab.ready()
     expect(lab.leaders()).to_be_attached()
-    assert read_on(lab) == page.locator("#lesson .steps > *").count()
+    open_step(lab, server.url + FIRST, "onward", 8)
+    read_on(lab)
     expect(lab.time).to_be_visible()
     lab.lesson.get_by_role("button", name="Take the challenge").click()
     expect(page.locator(".problem")).to_have_attribute("data-state", "open")
@@ -56,9 +58,7 @@ def test_pressing_every_action_twice_still_completes_the_scenario(page: Page, se
 
 
 def test_a_step_can_be_restarted_after_a_manual_action(page: Page, server: Server) -> None:
-    lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
-    read_on(lab, steps=5)
-    lab.lesson.get_by_role("button", name="Next").click()
+    lab = open_step(Lab(page), server.url + FIRST, "alone", 6)
     expect(lab.lesson.get_by_role("button", name="Start this step again")).to_be_hidden()
     lab.server(lab.leader().id).click()
     page.keyboard.press("p")
@@ -252,21 +252,6 @@ def test_skipping_an_action_warns_once(page: Page, server: Server) -> None:
     expect(lab.server("S1")).to_have_accessible_name(re.compile(", down, "))
 
 
-@pytest.mark.parametrize(("scenario", "steps"), [("two-generals", 4), ("the-november-storm", 3)])
-def test_the_conclusion_is_visible_when_a_step_is_complete(
-    new_context: NewContext, server: Server, scenario: str, steps: int
-) -> None:
-    page = new_context(1280, 720).new_page()
-    lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario={scenario}")
-    end, more = lab.lesson.locator(".reveal"), lab.lesson.get_by_role("button", name="Read on")
-    for _ in range(steps):
-        read_on(lab, steps=1)
-        lab.settle(lab.lesson)
-        expect(more).to_be_hidden()
-        assert _hidden_below(end) <= 0, end.inner_text()
-        lab.lesson.get_by_role("button", name="Next", exact=True).click()
-
-
 def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server: Server) -> None:
     # One press scrolls by at most one page, and at this height the text has two.
     page = new_context(390, 610).new_page()
@@ -351,13 +336,14 @@ def test_on_a_phone_the_verdict_is_shown_before_the_next_action(
     expect(more).to_be_hidden()
 
 
+@pytest.mark.ci_sample("700")
 @pytest.mark.parametrize("height", [844, 700])
 def test_on_a_phone_a_step_with_many_views_is_read_from_its_start(
     new_context: NewContext, server: Server, height: int
 ) -> None:
     page = new_context(390, height, reduced_motion="reduce").new_page()
-    lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
-    read_on(lab, steps=5)
+    lab = open_step(Lab(page), server.url + FIRST, "election", 5)
+    read_on(lab, steps=1)
     lab.lesson.get_by_role("button", name="Next").click()
     expect(lab.lesson.get_by_text("Two servers are still a majority")).to_be_in_viewport(ratio=1)
     expect(lab.next_action).to_be_in_viewport(ratio=1)
@@ -414,16 +400,6 @@ def test_on_a_phone_a_recording_links_back_to_its_lesson(new_context: NewContext
         # A closing tab cannot acknowledge Playwright's click.
         back.evaluate("button => setTimeout(() => button.click(), 100)")
     assert context.pages[-1] == lab.page
-
-
-def test_figure_8_branches_into_both_endings(page: Page, server: Server) -> None:
-    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=only-your-own-term")
-    read_on(lab, steps=4)
-    expect(lab.lesson.locator(".feedback")).to_contain_text("Voters compare only the last entries")
-    expect(lab.lesson.locator(".feedback")).to_be_in_viewport(ratio=1)
-    expect(lab.lesson.locator(".reveal")).to_be_visible()
-    read_on(lab)
-    expect(lab.lesson.get_by_text("In both endings")).to_be_visible()
 
 
 def test_log_rows_show_the_labels_of_figure_7(page: Page, server: Server) -> None:

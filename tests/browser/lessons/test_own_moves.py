@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
-from tests.browser.reader import read_on
+from tests.browser.reader import open_step, read_on
 from tests.browser.stage import Stage
 
 
@@ -99,9 +99,8 @@ def test_a_plan_that_can_no_longer_succeed_says_so_until_it_is_undone(new_contex
 
 
 def test_a_refusal_leaves_its_remedy_free_and_going_on_stops_by_itself(new_context, server):
-    lab, _ = open_scenario(new_context, server, "raft-in-practice", "one-server-at-a-time")
-    read_on(lab, steps=5)
-    lab.lesson.locator(".btn.next.ready").click()
+    address = f"{server.url}/lab?lesson=raft-in-practice&scenario=one-server-at-a-time"
+    lab = open_step(Lab(new_context(1280, 720).new_page()), address, "replace", 6)
 
     def move(kind, target):
         lab.lesson.locator(f'[data-move="{kind}"]').click()

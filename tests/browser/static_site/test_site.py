@@ -25,7 +25,6 @@ from tests.browser.engines import engine, wait_for  # noqa: F401 - fixture
 from tests.browser.lab import Lab
 from tests.browser.practice import ProblemPage
 from tests.browser.puzzle import PuzzlePage
-from tests.browser.round_player import LESSON as INVENT_RAFT
 from tests.browser.round_player import ROUNDS, RoundPlayer
 from tests.browser.site import (  # noqa: F401 - fixtures
     REACHED_NOTHING,
@@ -111,7 +110,8 @@ def test_every_link_is_relative_and_leads_to_a_file(built_site):
                 assert (built_site / re.sub(r"/$", "/index.html", path)[6:]).is_file(), (page, url)
 
 
-@pytest.mark.parametrize("lesson", [each for each in LESSONS if each.id != INVENT_RAFT], ids=lambda lesson: lesson.id)
+# The first scenario begins with a recording, and the other has faults and questions. Every lesson uses the same code.
+@pytest.mark.parametrize("lesson", [LESSONS[0], LESSONS[3]], ids=lambda lesson: lesson.id)
 def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_path):
     scenario = lesson.scenarios[0]
     walk = Walk(page, f"{host.url}/lab.html?lesson={lesson.id}&scenario={scenario.id}", scenario, right)
@@ -179,7 +179,10 @@ def test_why_is_answered_and_the_run_is_repeated_without_an_action(page, host):
         lab.server("S2").click()
         page.get_by_role("menuitem", name=item).first.click()
     lab.inspector.get_by_role("button", name="What if I had not? S2 crashed.").click()
-    expect(lab.notices).to_contain_text("Without that action, this question does not arise")
+    expect(lab.inspector.locator(".other-run")).to_contain_text(
+        re.compile(r"Without that action, .*S2 (is a|leads|still)")
+    )
+    expect(lab.headline).to_contain_text("Without that action, at")
 
 
 def test_a_puzzle_is_solved(page, host):

@@ -1,7 +1,8 @@
 """A test LMS built on lti1p3platform, with a course, users, a gradebook and a web server.
 
 The package signs and verifies all messages. This module supplies the users, links and pages, and the habits of real
-platforms: hints that work once, Moodle's limit of 100 points, Canvas's attempts, and Open edX's media types.
+platforms: hints that work once, Moodle's limit of 100 points, and Open edX's media types. `gradebooks` has what Canvas
+and Moodle do with columns and scores.
 """
 
 from __future__ import annotations
@@ -30,9 +31,9 @@ from lti1p3platform.score import UpdateScoreStatus
 from lti1p3platform.service_connector import AssignmentsGradesService, NamesRoleProvisioningService
 
 from app.teaching.lti.platforms import Platform
+from tests.lti import gradebooks
 
 CLAIM = "https://purl.imsglobal.org/spec/lti/claim/"
-CANVAS_SUBMISSION = "https://canvas.instructure.com/lti/submission"
 CLIENT = "the-lab"
 DEPLOYMENT = "deployment-1"
 MEMBERSHIP = "http://purl.imsglobal.org/vocab/lis/v2/membership#"
@@ -127,7 +128,7 @@ class Grades(AssignmentsGradesService):
     school: School
 
     def create_lineitem(self, creation_data: Any) -> Any:
-        return self.school.add_column(creation_data)
+        return self.school.add_column({**creation_data, "is_added": True})
 
     def update_score(self, line_item_id: str, score: Any) -> UpdateScoreStatus:
         if line_item_id not in self.school.columns:
@@ -188,6 +189,8 @@ class School(LTI1P3PlatformConfAbstract):
         self.context = "course-7"
         self.due_dates: dict[str, str] = {}
         """The value of the due date variable for each user."""
+        self.concluded_with = 0
+        """The status with which Canvas's gradebook says that the course has concluded, or 0."""
         self.allowed_attempts: int | None = None
         self.attempts: Counter[str] = Counter()
         self._unused_hints: set[str] = set()
@@ -253,6 +256,18 @@ class School(LTI1P3PlatformConfAbstract):
         self.columns[identity] = {**column, "id": f"{self.url}/lineitems/{identity}"}
         return self.columns[identity]
 
+    def edit_grade(self, column: str, user: str, percent: float) -> None:
+        """Enter a grade as a teacher."""
+        score = {"userId": user, "scoreGiven": percent, "scoreMaximum": 100}
+        self.scores.append({"column": column, **score, "is_edit": True})
+
+    def grade(self, column: str, user: str) -> float | None:
+        """Return the percentage that the gradebook shows."""
+        return gradebooks.shown_grade(self.product, self.columns[column], self._scores_of(column, user))
+
+    def _scores_of(self, column: str, user: str) -> list[dict[str, Any]]:
+        return [score for score in self.scores if (score["column"], score["userId"]) == (column, user)]
+
     def login_url(self, user: str, hint: str) -> str:
         """Return the login initiation URL for a user who clicks a link."""
         login = Login(None, self)
@@ -279,7 +294,7 @@ class School(LTI1P3PlatformConfAbstract):
         message.set_resource_link_claim(link.id, title=link.title)
         due = {"platform_due": self.due_dates[who.id]} if who.id in self.due_dates else {}
         message.set_custom_parameters_claim({**link.custom, **due})
-        own = f"{self.url}/lineitems/{link.id}" if link.id in self.columns else None
+        own = next((each["id"] for each in self.columns.values() if each.get("resourceLinkId") == link.id), None)
         return message.set_ags(f"{self.url}/lineitems", own)
 
     # The web server.
@@ -332,15 +347,19 @@ class School(LTI1P3PlatformConfAbstract):
                 return 401, "text/plain", str(error)
         if path == "/lineitems" and "lineitem+json" not in request.headers["accept"]:
             return 406, "text/plain", "not acceptable"
+        if self.product == "canvas" and path.startswith("/lineitems"):
+            link = json.loads(body).get("resourceLinkId") if path == "/lineitems" else None
+            if self.concluded_with or (link is not None and link not in self.columns):
+                status = self.concluded_with or 404
+                return status, "application/json", gradebooks.CANVAS_ERRORS[status]
         if path.endswith("/scores") and not self._use_attempt(json.loads(body)):
             return 422, "text/plain", "The maximum number of allowed attempts has been reached"
         if path.endswith("/results"):
             # The package wraps the results in an object, where the specification has a list.
-            latest = {score["userId"]: score for score in self.scores if score["column"] == path.split("/")[2]}
-            results = [
-                {"userId": user, "resultScore": score["scoreGiven"], "resultMaximum": score["scoreMaximum"]}
-                for user, score in latest.items()
-            ]
+            column, user = path.split("/")[2], query["user_id"]
+            scores = self._scores_of(column, user)
+            result = gradebooks.reported_grade(self.product, self.columns[column], scores)
+            results = [{"userId": user, "resultScore": result, "resultMaximum": 100}] if scores else []
             return 200, "application/vnd.ims.lis.v2.resultcontainer+json", json.dumps(results)
         parameters = RequestAdapter(
             {
@@ -367,7 +386,7 @@ class School(LTI1P3PlatformConfAbstract):
 
     def _use_attempt(self, score: dict[str, Any]) -> bool:
         """Count a score as a submission unless it says otherwise, like Canvas. Return whether that is allowed."""
-        if self.product != "canvas" or not score.get(CANVAS_SUBMISSION, {}).get("new_submission", True):
+        if self.product != "canvas" or not gradebooks.is_new_submission(score):
             return True
         if self.attempts[score["userId"]] == self.allowed_attempts:
             return False

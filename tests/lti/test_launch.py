@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import re
 import time
 from html import unescape
@@ -249,7 +250,8 @@ def test_rotated_keys_are_published_before_and_after_use(tmp_path: Any) -> None:
     assert len(keys.key_set()["keys"]) == 2
     now[0] += 86_400
     assert [key["kid"] for key in keys.key_set()["keys"]] == [new]
-    assert (tmp_path / "lti-keys.json").stat().st_mode & 0o077 == 0
+    if os.name == "posix":
+        assert (tmp_path / "lti-keys.json").stat().st_mode & 0o077 == 0
 
 
 def test_registration_page_lists_the_endpoints(browser: Browser) -> None:

@@ -15,7 +15,7 @@ from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES
 from tests.app.waiting import wait_until
 from tests.courses.term import Term, report
-from tests.lti.school import CANVAS_SUBMISSION
+from tests.lti.gradebooks import CANVAS_SUBMISSION
 from tests.lti.students import (
     ELECTION,
     assignment_api,

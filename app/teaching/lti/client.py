@@ -30,6 +30,8 @@ _MISSING_SCOPE: Final = re.compile(rb"(invalid|insufficient)_scope|insufficient 
 """Matches the errors of OAuth (RFC 6749 and 6750) and of Canvas for a permission that the tool does not have."""
 _TOOL_DISABLED: Final = re.compile(rb"(invalid|inactive) developer key|not linked to a tool", re.IGNORECASE)
 """Matches Canvas's errors for a key that is switched off, and for a tool that was removed from the course."""
+_COURSE_CONCLUDED: Final = re.compile(rb"course has concluded", re.IGNORECASE)
+"""Matches Canvas's error for a concluded course. Unless a feature flag is on, it responds as for a missing column."""
 
 
 class PlatformError(Exception):
@@ -132,6 +134,8 @@ def _refusal_code(status: int, content: bytes) -> str:
         return ""
     if status == UNAUTHORIZED and _TOOL_DISABLED.search(content):
         return "tool_disabled"
+    if _COURSE_CONCLUDED.search(content):
+        return "course_concluded"
     return {401: "forbidden", 403: "forbidden", 404: "no_column", 410: "no_column"}.get(status, "rejected")
 
 

@@ -46,7 +46,8 @@ class Link:
     `selection` is the content from which the assignment was made, and `edited` has the parameters of other content that
     the link opens by now. `settings` are the title, due date and late penalty of the last launch. Only a change of them
     is applied, so that changes on the course page last. A link `follows_platform` once that has reported a due date;
-    `platform_due` is the earliest, and `student_due` has those of the students.
+    `platform_due` is the earliest, and `student_due` has those of the students. A link `has_added_column` if it got its
+    column after its assignment. That is not stored, but follows from the order of the records.
     """
 
     id: str
@@ -58,6 +59,7 @@ class Link:
     platform_due: int | None = None
     warnings: list[LinkWarning] = field(default_factory=list)
     column_url: str = ""
+    has_added_column: bool = False
     columns_url: str = ""
     may_read_results: bool = False
     student_due: dict[str, int] = field(default_factory=dict)
@@ -122,6 +124,8 @@ class Connection(EventSourced):
         link = self.links.setdefault(data["link"], Link(data["link"]))
         if data["changes"].keys() & {"assignment", "column_url"}:
             link.deliveries.clear()
+        if "column_url" in data["changes"]:
+            link.has_added_column = bool(link.assignment) and not link.column_url
         for name, value in data["changes"].items():
             setattr(link, name, value)
 

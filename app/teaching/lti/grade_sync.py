@@ -91,7 +91,9 @@ class GradeSync:
         platform = self._tool.platforms.find(connection.platform)
         title = self._courses.find(connection.id).find_assignment(link.assignment).title
         if platform is not None:
-            url = await self._tool.services.add_column(platform, link.columns_url, link.id, title)
+            # Canvas refuses the ID of a link that has no assignment. Without one, it creates an assignment.
+            link_id = None if connection.is_canvas else link.id
+            url = await self._tool.services.add_column(platform, link.columns_url, link_id, title)
             await connection.update_link(link.id, column_url=url)
             self.check(connection, link)
 

@@ -62,16 +62,19 @@ class ScoreSender:
             raise PlatformError(f"{self._platform.name} has a higher grade", refusal="higher_grade")
 
     async def check_not_edited(self, score: Score, previous: Delivery) -> None:
-        """Refuse to replace a grade that a teacher entered in Canvas. Moodle protects such grades itself.
+        """Refuse to replace a grade that a teacher entered. Moodle protects those itself, except in an added column.
 
         Canvas's flag `prioritize_non_tool_grade` cannot do this, because it also protects the tool's earlier score.
         An excuse shows only as a grade that has vanished, and any score would remove it.
         """
-        if not self._is_canvas:
+        if not self._is_canvas and not self._link.has_added_column:
             return
         grade = await self._fetch_grade(score, if_unreadable=score.fraction)
         # An attempt that seemed to fail may have arrived.
-        ours = (previous.accepted or 0, previous.given / previous.possible, score.fraction)
+        ours = [previous.accepted or 0, previous.given / previous.possible, score.fraction]
+        if not self._is_canvas:
+            # Moodle lowers a score with a bonus to the maximum.
+            ours += [min(each, 1) for each in ours]
         if grade is None or all(abs(grade - each) > ROUNDING for each in ours):
             raise PlatformError(f"the grade was changed in {self._platform.name}", refusal="edited_grade")
 

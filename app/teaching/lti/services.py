@@ -53,9 +53,9 @@ class Services:
         self._clock = clock
         self._tokens: dict[tuple[str, str], tuple[str, float]] = {}
 
-    async def add_column(self, platform: Platform, url: str, link: str, title: str) -> str:
-        """Create a gradebook column for a link and return its URL."""
-        column = {**describe_column(title), "resourceLinkId": link}
+    async def add_column(self, platform: Platform, url: str, link: str | None, title: str) -> str:
+        """Create a gradebook column, which belongs to a link if one is given, and return its URL."""
+        column = describe_column(title) | ({"resourceLinkId": link} if link is not None else {})
         # Open edX responds with 406 unless the line item's media type is accepted.
         headers = {"Content-Type": LINE_ITEM_TYPE, "Accept": LINE_ITEM_TYPE}
         document = (await self._request(platform, LINE_ITEMS, url, headers, column)).document

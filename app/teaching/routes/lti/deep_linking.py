@@ -39,10 +39,12 @@ def picker_page(context: Context, request: Request, target: DeepLinkRequest | Em
     """Render the picker, for a platform's request or for an existing link without content."""
     catalogue = context.catalogue.spoken(context.words(request).tag)
     has_project = any((lesson.id, each.id) == PROJECT for lesson in catalogue.working for each in lesson.scenarios)
+    origin = context.connections.of_context(target.link) if isinstance(target, EmptyLink) else target
     return uncached_page(
         context,
         request,
         "lti_picker.html",
+        is_canvas=origin is not None and origin.is_canvas,
         lessons=catalogue_document(catalogue),
         project="/".join(PROJECT) if has_project else "",
         lab_answers=LAB_ANSWERS,

@@ -37,7 +37,10 @@ const REFUSAL_ADVICE = {
   unauthorized: t(
     "The platform has refused the lab's credentials for a day, so the server has stopped trying. Ask the platform's administrator whether the lab is still registered and switched on.",
   ),
-  no_column: t("The gradebook has no column for this link. Make the activity graded, and open it once."),
+  no_column: t(
+    "The gradebook has no column for this link, or the course has concluded in Canvas. Make the activity graded and open it once, or reopen the course.",
+  ),
+  course_concluded: t("The course has concluded in Canvas, which takes no more scores. Reopen it there."),
   unknown_site: t(
     "The gradebook is at an address that is not registered. Ask the operator of this server to add it.",
   ),

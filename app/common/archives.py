@@ -5,7 +5,23 @@ from __future__ import annotations
 import zlib
 from collections.abc import Callable, Mapping
 from io import BytesIO
+from typing import Final
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
+
+from raft_core.phrase import Text, Texts
+
+EPOCH: Final = (1980, 1, 1, 0, 0, 0)
+UNIX: Final = 3
+
+
+class Excess(Texts):
+    """The limits that an archive or the table in it can exceed."""
+
+    unpacked = Text("it unpacks to more than {most} bytes")
+    files = Text("it has more than {most} files")
+    rows = Text("it has more than {most} rows")
+    cells = Text("it has more than {most} cells")
+    characters = Text("it has more than {most} characters")
 
 
 class ArchiveError(ValueError):
@@ -13,7 +29,7 @@ class ArchiveError(ValueError):
 
 
 class ArchiveTooLargeError(ArchiveError):
-    """An archive has too many files or bytes."""
+    """An archive exceeds a limit, which this error's argument names with a text of `Excess`."""
 
 
 class RepeatedNameError(ArchiveError):
@@ -40,8 +56,10 @@ def read_archive(
                 with archive.open(entry) as file:
                     files[name] = file.read(left + 1)
                 left -= len(files[name])
-                if left < 0 or len(files) > max_files:
-                    raise ArchiveTooLargeError
+                if left < 0:
+                    raise ArchiveTooLargeError(Excess.unpacked(f"{max_bytes:,}"))
+                if len(files) > max_files:
+                    raise ArchiveTooLargeError(Excess.files(f"{max_files:,}"))
     except (BadZipFile, RuntimeError, EOFError, OSError, OverflowError, UnicodeDecodeError, zlib.error):
         raise ArchiveError from None
     return files
@@ -52,7 +70,15 @@ def write_archive(files: Mapping[str, bytes]) -> bytes:
     content = BytesIO()
     with ZipFile(content, "w") as archive:
         for path, data in files.items():
-            entry = ZipInfo(path)
-            entry.external_attr = 0o644 << 16
-            archive.writestr(entry, data, ZIP_DEFLATED)
+            archive.writestr(archive_entry(path), data)
     return content.getvalue()
+
+
+def archive_entry(path: str, time: tuple[int, int, int, int, int, int] = EPOCH, mode: int = 0o644) -> ZipInfo:
+    """Return the entry of a compressed file, which is the same on every system."""
+    entry = ZipInfo(path, time)
+    # unzip ignores the mode of an entry that says it was made on Windows.
+    entry.create_system = UNIX
+    entry.external_attr = mode << 16
+    entry.compress_type = ZIP_DEFLATED
+    return entry

@@ -172,10 +172,10 @@ def test_empty_roster_is_explained(term):
 @pytest.mark.slow
 def test_overlong_list_is_reported_when_it_is_read(serve):
     who = person(serve())
-    for rows in (5_001, 25_000):
+    for rows, limit in ((5_001, "5,000 students"), (25_000, "20,000 rows")):
         text = "Name,ID\n" + "".join(f"Ada,S{at}\n" for at in range(rows))
         (note,) = who.ask("POST", "/api/tables", {"content": b64encode(text.encode()).decode()})["notes"]
-        assert "at most 5,000 students" in note
+        assert f"at most {limit}" in note
     assert who.refused("POST", "/api/tables/preview", {"text": text}) == (422, "bad_list")
 
 

@@ -2,7 +2,10 @@
 
 import assert from "node:assert/strict";
 import { readText } from "../../static/js/api/client.js";
+import { KIB, MB, MIB } from "../../static/js/input/file_size.js";
 import { kindOf, openFile, openFiles } from "../../static/js/input/files.js";
+import { decompress } from "../../static/js/input/gzip.js";
+import { readTable, readTableFile } from "../../static/js/teaching/shared/table_files.js";
 
 Deno.test("scripts, traces and logs are detected by their first line", () => {
   assert.equal(kindOf("cluster S1 S2 S3\nrun 1s\n"), "script");
@@ -105,7 +108,10 @@ Deno.test("gzipped scrapes are uploaded with their dates and needed metrics, and
   const bytes = await new Response(packed).arrayBuffer();
   const { text } = await upload([new File([bytes], "m1.prom.gz")]);
   assert.deepEqual(text?.split("\n").filter(Boolean), ["==> m1.prom.gz <==", ...kept]);
-  assert.match((await upload([new File([bytes.slice(0, -20)], "cut.gz")])).said[0], /^cut.gz cannot be read/);
+  assert.match(
+    (await upload([new File([bytes.slice(0, -20)], "cut.gz")])).said[0],
+    /^cut.gz is a gzip file that is cut off/,
+  );
 });
 
 Deno.test("the static site says that it opens neither logs nor metrics", async () => {
@@ -120,4 +126,82 @@ Deno.test("the static site says that it opens neither logs nor metrics", async (
   } finally {
     Object.assign(globalThis, { orbitalRaftSite: undefined });
   }
+});
+
+/** @param {BlobPart} content */
+async function gzip(content) {
+  const packed = new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"));
+  return new Uint8Array(await new Response(packed).arrayBuffer());
+}
+
+/**
+ * Return a text of exactly `size` characters, with comments after its first line.
+ * @param {string} first
+ * @param {number} size
+ */
+const padded = (first, size) => `${first}\n`.padEnd(size, `${"#".repeat(99)}\n`);
+
+Deno.test("each kind of file opens at its limit, and one more byte is refused with that limit", async () => {
+  /** @type {[string, number, string][]} */
+  const kinds = [
+    ["cluster S1", MIB, "A script may have at most 1 MiB."],
+    ['{"type":"header"}', 3 * MIB, "a trace of up to 3 MiB, and orbital-raft verify up to 100 MiB."],
+    [
+      '{"node":"n1"}',
+      8 * MIB,
+      "up to 8 MiB of uncompressed logs or needed metrics, and orbital-raft import up to 64 MiB a file.",
+    ],
+  ];
+  for (const [first, limit, says] of kinds) {
+    assert.deepEqual((await upload([new File([padded(first, limit)], "a")])).said, ["Opening a"]);
+    for (const size of [limit + 1, 3 * limit + 1]) {
+      const [said] = (await upload([new File([padded(first, size)], "a")])).said;
+      assert.ok(said.startsWith("a is too large.") && said.endsWith(says), said);
+    }
+  }
+});
+
+Deno.test("a script in UTF-16 may have as many characters as one in UTF-8", async () => {
+  const units = Uint16Array.from(`\ufeff${padded("cluster S1", MIB)}`, (letter) => letter.charCodeAt(0));
+  assert.deepEqual((await upload([new File([units], "a")])).said, ["Opening a"]);
+});
+
+Deno.test("a gzip file is refused with the limit that its content exceeds", async () => {
+  const member = await gzip(padded("etcd_server_has_leader 1", 3 * MIB));
+  const unpacked = (/** @type {number} */ count) => upload([new File(Array(count).fill(member), "a.gz")]);
+  assert.match((await unpacked(3)).said[0], /up to 8 MiB of uncompressed/);
+  assert.deepEqual((await unpacked(86)).said, [
+    "a.gz is too large. The lab reads at most 256 MiB of uncompressed text.",
+  ]);
+});
+
+Deno.test("all members of a gzip file are read, also one that contains the bytes of a header", async () => {
+  // Random bytes cannot be compressed, so they are stored as they are.
+  const noise = crypto.getRandomValues(new Uint8Array(4 * KIB));
+  noise.set([0x1f, 0x8b, 8, 0], 2 * KIB);
+  const parts = ["first\n", "", noise, "last\n"];
+  const file = new Blob(await Promise.all(parts.map(gzip)));
+  assert.deepEqual(await (await decompress(file, MIB)).bytes(), await new Blob(parts).bytes());
+});
+
+Deno.test("a gzip file that is cut off or damaged anywhere is named as such among several files", async () => {
+  const [member, log] = [await gzip("S1 leads\n".repeat(9)), new File(["S2 follows\n"], "b.log")];
+  const damaged = member.with(-5, member[member.length - 5] ^ 1);
+  const cut = Array.from({ length: member.length - 2 }, (_, at) => member.slice(0, at + 2));
+  const contents = [...cut.flatMap((each) => [[each], [member, each]]), [damaged, ...Array(20).fill(member)]];
+  for (const parts of contents) {
+    assert.deepEqual((await upload([log, new File(parts, "a.gz")])).said, [
+      "a.gz is a gzip file that is cut off or damaged. Copy or compress it again.",
+    ]);
+  }
+});
+
+Deno.test("a file for a form is refused with its own limit before it is sent", async () => {
+  const text = (/** @type {number} */ size) => new Blob([padded("Name", size)]);
+  await assert.rejects(readText(text(32 * MIB + 1)), /The file is larger than 32 MiB/);
+  await assert.rejects(readText(text(512 * KIB + 1), 512 * KIB), /larger than 512 KiB/);
+  await assert.rejects(readTableFile(text(3 * MB + 1)), /larger than 3 MB/);
+  assert.equal((await readTable(text(3 * MB + 1))).length, 3 * MB + 1);
+  await assert.rejects(readTable(text(4 * MIB + 1)), /larger than 4 MiB/);
+  await assert.rejects(readTable(new Blob([new Uint8Array(3 * MB + 1)])), /larger than 3 MB/);
 });

@@ -20,11 +20,13 @@ BODY_S: Final = 60.0
 """The timeout for receiving a body."""
 
 
-async def read_body(request: Request, largest: int) -> bytes:
-    """Read the body. Raise RequestError with 413 as soon as it is too large, or with 408 on a timeout."""
-    too_large = RequestError(
-        "too_large", Errors.body_too_large(), where="body", legal=Legal.most_bytes(f"{largest:,}"), status=413
-    )
+async def read_body(request: Request, largest: int, says: str = "") -> bytes:
+    """Read the body. Raise RequestError with 413 as soon as it is too large, or with 408 on a timeout.
+
+    If the body carries a file, `says` names the limit of that file in place of the limit of the body.
+    """
+    says, legal = says or Errors.body_too_large(f"{largest:,}"), Legal.most_bytes(f"{largest:,}")
+    too_large = RequestError("too_large", says, where="body", legal=legal, status=413)
     announced = request.headers.get("content-length", "")
     if announced.isascii() and announced.isdigit() and int(announced) > largest:
         raise too_large
@@ -57,8 +59,8 @@ def has_many_values(body: bytes) -> bool:
 def check_json_size(body: bytes) -> bytes:
     """Return the body of a request that takes no lists. Raises RequestError with 413 if it has too many values."""
     if has_many_values(body):
-        legal = Legal.most_values(f"{MAX_JSON_VALUES:,}")
-        raise RequestError("too_large", Errors.body_too_large(), where="body", legal=legal, status=413)
+        says, legal = Errors.too_many_values(f"{MAX_JSON_VALUES:,}"), Legal.most_values(f"{MAX_JSON_VALUES:,}")
+        raise RequestError("too_large", says, where="body", legal=legal, status=413)
     return body
 
 

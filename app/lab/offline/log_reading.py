@@ -16,7 +16,7 @@ from app.lab.offline.metrics.formats import is_operators_output
 from app.lab.offline.metrics.recording import page_of_upload
 from raft_core.observe.files import split_files
 from raft_core.observe.lines import lines_of
-from raft_core.observe.observation import MAX_LINES, LogError
+from raft_core.observe.observation import MAX_BYTES, MAX_LINES, LogError
 from raft_core.observe.pattern import Pattern, PatternError, pattern_from
 from raft_core.observe.read import read_runs
 from raft_core.observe.suggest import preview
@@ -60,7 +60,8 @@ def read_first(content: bytes, name: str = "log") -> ParsedLog:
     try:
         content = decompress(content, MAX_LOG_BYTES)
         if len(content) > MAX_LOG_BYTES:
-            return ParsedLog(line=1, says=f"it has more than {MAX_LOG_BYTES:,} bytes; orbital-raft import takes more")
+            advice = f"orbital-raft import takes more, up to {MAX_BYTES:,}"
+            return ParsedLog(line=1, says=f"it unpacks to more than {MAX_LOG_BYTES:,} bytes; {advice}")
         text = text_of(content)
     except TextError as error:
         return ParsedLog(line=error.line, says=error.says)

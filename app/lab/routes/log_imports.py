@@ -165,5 +165,5 @@ async def _log(request: Request) -> bytes:
     except RequestError as error:
         if error.status != HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
             raise
-        legal = Legal.most_bytes_of_log(f"{MAX_LOG_BYTES:,}")
-        raise RequestError("too_large", Errors.log_too_large(), where="body", legal=legal, status=413) from None
+        says, legal = Errors.log_too_large(f"{MAX_LOG_BYTES:,}"), Legal.most_bytes_of_log(f"{MAX_LOG_BYTES:,}")
+        raise RequestError("too_large", says, where="body", legal=legal, status=413) from None

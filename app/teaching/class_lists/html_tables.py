@@ -8,9 +8,8 @@ from html import unescape
 from typing import Final
 from urllib.parse import unquote
 
-from app.common.archives import ArchiveTooLargeError
 from app.teaching.class_lists.columns import letters_and_digits
-from app.teaching.class_lists.workbooks import MAX_CELLS, MAX_TEXT_LENGTH, Sheet
+from app.teaching.class_lists.workbooks import Sheet, check_size
 
 _TAG: Final = re.compile(r"<([/!?]?[\w:-]++)([^<>]*+)>([^<]*)")
 """Matches a tag with its attributes and the text after it. `html.parser` needs quadratic time for unclosed tags."""
@@ -60,8 +59,8 @@ def read_html_tables(text: str) -> dict[str, Sheet]:
         for line, row in enumerate(table.rows, 1):
             cells = ["".join(row.get(at, ())) for at in range(max(row, default=-1) + 1)]
             cells = [_text_or_address(cell, table.addresses.get((line, at), "")) for at, cell in enumerate(cells)]
-            if (length := length + sum(map(len, cells))) > MAX_TEXT_LENGTH:
-                raise ArchiveTooLargeError
+            length += sum(map(len, cells))
+            check_size(length=length)
             sheet.rows.append([" ".join(cell.split()) for cell in cells])
     return sheets
 
@@ -93,8 +92,7 @@ def _parse(text: str) -> list[_Table]:
                 table.addresses.setdefault((len(table.rows), table.column), unquote(unescape(link[1])))
             case "br" | "p" | "div":
                 table.cell.append(" ")
-        if cells > MAX_CELLS:
-            raise ArchiveTooLargeError
+        check_size(cells=cells)
         if after:
             open_tables[-1].cell.append(unescape(after))
     return tables

@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Final
 
-from app.common.archives import ArchiveTooLargeError
+from app.common.archives import ArchiveTooLargeError, Excess
 from app.common.errors import message_of
 from app.teaching.class_lists.columns import NAME_COLUMNS, columns_by_title
 from app.teaching.class_lists.html_tables import read_html_tables
@@ -49,7 +49,7 @@ class TableFileErrors(Texts):
     """Reasons why the file of a table cannot be read."""
 
     not_a_table = Text("this is neither text nor an Excel workbook without a password; save it as .xlsx or as CSV")
-    too_large = Text("the workbook is too large; copy the list into a new one, or save it as CSV")
+    too_large = Text("the workbook is too large: {excess}; copy the list into a new one, or save it as CSV")
     other_columns = Text("the sheets “{first}” and “{other}” have different columns, so they cannot be read together")
     mixed_encodings = Text("only a part of the file is UTF-8; save it again as CSV UTF-8")
 
@@ -84,8 +84,8 @@ def read_table_file(content: bytes, encoding: str = "", sheets: Collection[str] 
         return table
     try:
         found = read_workbook(content) if is_workbook else read_html_tables(table.text)
-    except ArchiveTooLargeError:
-        raise TableFileError(TableFileErrors.too_large()) from None
+    except ArchiveTooLargeError as error:
+        raise TableFileError(TableFileErrors.too_large(message_of(error))) from None
     except Exception:  # noqa: BLE001 - openpyxl raises all kinds of errors for a damaged file
         raise TableFileError(TableFileErrors.not_a_table()) from None
     found = {title: sheet for title, sheet in found.items() if sheet.notes or any(map(any, sheet.rows))}
@@ -204,7 +204,7 @@ def _split_header(sheet: Sheet) -> tuple[str, str]:
     except RosterError as error:
         raise TableFileError(message_of(error)) from None
     except TooManyRowsError:
-        raise TableFileError(TableFileErrors.too_large()) from None
+        raise TableFileError(TableFileErrors.too_large(Excess.rows(f"{MAX_ROWS_WITH_NOTES:,}"))) from None
     rows = table.rows if table.doubt else table.body
     return ",".join(table.header).rstrip(",").casefold(), _as_csv(row.cells for row in rows)
 

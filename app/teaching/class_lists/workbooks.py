@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import TYPE_CHECKING, Final
 
-from app.common.archives import ArchiveTooLargeError, read_archive, write_archive
+from app.common.archives import ArchiveTooLargeError, Excess, read_archive, write_archive
 from raft_core.phrase import Text, Texts
 
 if TYPE_CHECKING:
@@ -49,6 +49,16 @@ class Sheet:
     notes: list[str] = field(default_factory=list)
 
 
+def check_size(*, rows: int = 0, cells: int = 0, length: int = 0) -> None:
+    """Raise ArchiveTooLargeError if a table has too many rows, cells or characters."""
+    if rows > MAX_ROWS:
+        raise ArchiveTooLargeError(Excess.rows(f"{MAX_ROWS:,}"))
+    if cells > MAX_CELLS:
+        raise ArchiveTooLargeError(Excess.cells(f"{MAX_CELLS:,}"))
+    if length > MAX_TEXT_LENGTH:
+        raise ArchiveTooLargeError(Excess.characters(f"{MAX_TEXT_LENGTH:,}"))
+
+
 def read_workbook(content: bytes) -> dict[str, Sheet]:
     """Return the visible sheets by title. Raises ArchiveTooLargeError, or any error of openpyxl."""
     from openpyxl import load_workbook
@@ -71,8 +81,7 @@ def read_workbook(content: bytes) -> dict[str, Sheet]:
                     cells, length = cells + number + 1 - len(rows), length + sum(map(len, texts))
                     rows += [*([] for _ in range(len(rows), number)), texts]
                 cells += len(row)
-                if cells > MAX_CELLS or length > MAX_TEXT_LENGTH or number >= MAX_ROWS:
-                    raise ArchiveTooLargeError
+                check_size(rows=number + 1, cells=cells, length=length)
             sheets[sheet.title] = _visible_part(sheet, rows)
     return sheets
 

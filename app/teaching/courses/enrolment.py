@@ -176,8 +176,8 @@ def check_identifiable(people: Iterable[Person], asks: Asks) -> None:
 def check_space(course: Course, added: int) -> None:
     """Raise RequestError if the roster would exceed its maximum size."""
     if len(course.students) + added > MAX_ENTRIES:
-        legal = Legal.most_students(f"{MAX_ENTRIES:,}")
-        raise RequestError("bad_list", Errors.list_too_long(), where="roster", legal=legal, status=422)
+        says, legal = Errors.list_too_long(f"{MAX_ENTRIES:,}"), Legal.most_students(f"{MAX_ENTRIES:,}")
+        raise RequestError("bad_list", says, where="roster", legal=legal, status=422)
 
 
 def new_student_id() -> str:

@@ -49,7 +49,7 @@ def read_checks(text: str) -> list[CheckedHandIn]:
     except TableError as error:
         raise _bad_file(as_sentence(message_of(error))) from None
     except TooManyRowsError:
-        raise _bad_file(Errors.list_too_long()) from None
+        raise _bad_file(Errors.table_too_long(f"{MAX_CHECKS:,}")) from None
     header, found = [plain(title) for title in next(iter(table.rows), ())], []
     if not {plain(each) for each in REQUIRED}.issubset(header):
         raise _bad_file(CourseErrors.not_checked_scores())
@@ -77,7 +77,7 @@ def read_scores(text: str) -> list[Score]:
     except RosterError as error:
         raise _bad_file(as_sentence(message_of(error))) from None
     except TooManyRowsError:
-        raise _bad_file(Errors.list_too_long()) from None
+        raise _bad_file(Errors.table_too_long(f"{MAX_ROWS:,}")) from None
     students, scores = table.students, dict[int, Score]()
     for row in table.body:
         cells, first = dict(zip(header, map(str.strip, row.cells), strict=False)), row.same_as or row.line

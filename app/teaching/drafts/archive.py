@@ -16,6 +16,7 @@ from raft_core.text import TextError, text_of
 _PATH: Final = re.compile(r"\w[\w .-]{0,79}(?:/\w[\w .-]{0,79}){0,3}")
 _SYSTEM_FILE: Final = re.compile(r"__MACOSX/.*|(?:.*/)?(?:\.DS_Store|Thumbs\.db)")
 MAX_FOLDER_NAME: Final = 100
+TOO_LARGE: Final = DraftErrors.too_large(files=MAX_FILES, size=MAX_ARCHIVE_BYTES // 1024)
 
 
 def pack(folder: LessonFolder) -> bytes:
@@ -50,20 +51,16 @@ def check_folder(folder: LessonFolder) -> None:
         if not _PATH.fullmatch(path):
             raise ValueError(DraftErrors.bad_path(shown(path)))
     if sum(len(text.encode()) for text in folder.files.values()) > MAX_ARCHIVE_BYTES:
-        raise _too_large()
-
-
-def _too_large() -> ValueError:
-    return ValueError(DraftErrors.too_large(files=MAX_FILES, size=MAX_ARCHIVE_BYTES // 1024))
+        raise ValueError(TOO_LARGE)
 
 
 def _read_entries(content: bytes) -> dict[str, bytes]:
     if len(content) > MAX_ARCHIVE_BYTES:
-        raise _too_large()
+        raise ValueError(TOO_LARGE)
     try:
         return read_archive(content, MAX_ARCHIVE_BYTES, MAX_FILES, _SYSTEM_FILE.fullmatch)
     except ArchiveTooLargeError:
-        raise _too_large() from None
+        raise ValueError(TOO_LARGE) from None
     except RepeatedNameError as error:
         raise ValueError(DraftErrors.bad_path(shown(error.args[0]))) from None
     except ArchiveError:

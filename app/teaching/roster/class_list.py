@@ -41,10 +41,10 @@ def parse_class_list(text: str, choices: TableChoices | None = None) -> RosterTa
     except RosterError as error:
         raise _invalid(Errors.not_a_class_list(message_of(error)), Legal.class_list()) from None
     except TooManyRowsError:
-        raise _too_long() from None
+        raise _too_long(Errors.table_too_long(f"{MAX_ROWS:,}")) from None
     students = table.students.values()
     if len(students) > MAX_ENTRIES:
-        raise _too_long()
+        raise _too_long(Errors.list_too_long(f"{MAX_ENTRIES:,}"))
     for cell in (cell for person in students for cell in astuple(person)):
         if len(cell) > MAX_CELL_LENGTH:
             raise _invalid(Errors.list_cell_too_long(cell[:30]), Legal.printable(MAX_CELL_LENGTH))
@@ -108,8 +108,8 @@ def as_table(class_list: Sequence[Person]) -> str:
     return csv_text([("name", "id", "login", "email", "canvas id"), *rows]) if rows else ""
 
 
-def _too_long() -> RequestError:
-    return _invalid(Errors.list_too_long(), Legal.most_students(f"{MAX_ENTRIES:,}"))
+def _too_long(says: str) -> RequestError:
+    return _invalid(says, Legal.most_students(f"{MAX_ENTRIES:,}"))
 
 
 def _invalid(message: str, legal: str) -> RequestError:

@@ -59,11 +59,14 @@ class Auth:
         self._parsing = JobLimit(MAX_PARSING_JOBS)
         self.courses = CourseAccess(context)
 
-    async def body(self, request: Request, kind: type[B], largest: int = MAX_BODY_BYTES) -> B:
-        """Parse and validate the body. It must be same-origin JSON, which cross-site forms cannot send."""
+    async def body(self, request: Request, kind: type[B], largest: int = MAX_BODY_BYTES, too_large: str = "") -> B:
+        """Parse and validate the body. It must be same-origin JSON, which cross-site forms cannot send.
+
+        `too_large` replaces the message for a body of more than `largest` bytes.
+        """
         self.check_origin(request)
         check_type(request)
-        content = await read_body(request, largest)
+        content = await read_body(request, largest, too_large)
         if has_many_values(content):
             with self._parsing.admit(request) as address:
                 return await self._workers.for_visitor(address).submit(_parse_body, kind, content)

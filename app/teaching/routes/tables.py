@@ -29,6 +29,7 @@ class TableLimits(Texts):
     """The limits of an uploaded table."""
 
     file_size = Text("a file of at most {size} MB")
+    file_too_large = Text("The file is larger than {size} MB.")
 
 
 class TableUpload(Body):
@@ -78,7 +79,7 @@ def tables_router(context: Context) -> APIRouter:
 async def _read_upload(auth: Auth, request: Request) -> TableUpload:
     """Read an upload. If it is too large, name the limit of the file, and not that of its base64."""
     try:
-        return await auth.body(request, TableUpload, MAX_TABLE_BYTES)
+        return await auth.body(request, TableUpload, MAX_TABLE_BYTES, TableLimits.file_too_large(MAX_FILE_MB))
     except RequestError as error:
         if error.code == "too_large":
             error.legal = TableLimits.file_size(MAX_FILE_MB)
@@ -91,7 +92,7 @@ def _convert(content: bytes, encoding: str, sheets: list[str]) -> tuple[TableFil
     try:
         return table, parse_class_list(table.text).notes
     except RequestError as error:
-        is_too_long = error.says == Errors.list_too_long()
+        is_too_long = error.says == Errors.list_too_long(f"{MAX_ENTRIES:,}")
         return table, [RosterNotes.too_long(f"{MAX_ENTRIES:,}") if is_too_long else error.says]
 
 

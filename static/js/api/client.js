@@ -1,10 +1,14 @@
 // The client for the server's HTTP API.
 
+import { largerThan, MIB, textExceeds } from "../input/file_size.js";
 import { textOf } from "../input/text_of_file.js";
 import { at } from "../page/base.js";
 import { saveFile as saveBlob } from "../page/download.js";
 import { html, render } from "../page/html.js";
 import { t } from "../words/translate.js";
+
+/** The largest request that any route accepts, from app/common/http/request_body.py. */
+const MAX_UPLOAD_BYTES = 32 * MIB;
 
 /**
  * A title and advice for each error code.
@@ -114,10 +118,12 @@ export async function ask(method, path, body, messages = {}) {
 /**
  * Read an uploaded file as text.
  * @param {Blob} file
+ * @param {number} [limit] the most bytes that the server accepts
  * @returns {Promise<string>}
  * @throws {ApiError}
  */
-export async function readText(file) {
+export async function readText(file, limit = MAX_UPLOAD_BYTES) {
+  if (await textExceeds(file, limit)) throw new ApiError("too_large", largerThan(limit));
   return await textOf(file, true).catch(() => {
     throw new ApiError("not_utf8", ...COMMON_ERRORS.not_utf8);
   });

@@ -5,11 +5,14 @@
 import { t } from "../words/translate.js";
 import { staticSite } from "../page/base.js";
 import { html, mount } from "../page/html.js";
-import { decompress, isGzip } from "./gzip.js";
+import { formatSize, MIB, textExceeds } from "./file_size.js";
+import { DamagedGzip, decompress, isGzip } from "./gzip.js";
 import { textOf } from "./text_of_file.js";
 
 /** Maximum file sizes that the server accepts. */
-const MAX_BYTES = { script: 3 * 1024 * 1024, trace: 3 * 1024 * 1024, log: 8 * 1024 * 1024 };
+const MAX_BYTES = { script: MIB, trace: 3 * MIB, log: 8 * MIB };
+/** The limits of the commands that take larger files. */
+const MAX_COMMAND_BYTES = { trace: 100 * MIB, log: 64 * MIB };
 /** The number of bytes read to detect a file's type. */
 const HEAD = 64 * 1024;
 const ETCD_METRIC = /^etcd_\w+[ {]|^up 0 \d{13}$/m;
@@ -17,7 +20,7 @@ const ETCD_METRIC = /^etcd_\w+[ {]|^up 0 \d{13}$/m;
 const UNREAD_METRIC =
   /^(# (HELP|TYPE) |\w+_bucket|grpc.*\} 0\b(?!\.)|(?!etcd_(server|disk_wal|network|snap|mvcc_db)_|process_start|grpc_server_handl.*"(Put|Txn)")\w+_).*/gm;
 /** The maximum size of scrapes before those lines are removed. */
-const MAX_SCRAPED_BYTES = 256 * 1024 * 1024;
+const MAX_SCRAPED_BYTES = 256 * MIB;
 
 /**
  * Detect a file's type. A trace's lines have a `type` field, a script starts with `cluster`, and anything else is a
@@ -38,6 +41,23 @@ export function kindOf(head, name = "") {
 }
 
 /**
+ * Return why a file is refused, and which command takes a larger one.
+ * @param {string} name
+ * @param {keyof MAX_BYTES} kind
+ */
+function tooLarge(name, kind) {
+  const size = formatSize(MAX_BYTES[kind]);
+  if (kind === "script") return t("{name} is too large. A script may have at most {size}.", { name, size });
+  const values = { name, size, most: formatSize(MAX_COMMAND_BYTES[kind]) };
+  return kind === "trace"
+    ? t("{name} is too large. The lab opens a trace of up to {size}, and orbital-raft verify up to {most}.", values)
+    : t(
+      "{name} is too large. The lab opens up to {size} of uncompressed logs or needed metrics, and orbital-raft import up to {most} a file.",
+      values,
+    );
+}
+
+/**
  * @param {File} file
  * @param {Send} send
  */
@@ -53,14 +73,9 @@ export async function openFile(file, send) {
   if (ETCD_METRIC.test(head)) return openTogether([file], send);
   const kind = kindOf(head, file.name);
   if (kind === "log" && staticSite()) return refuseOnStaticSite(send);
-  if (file.size > MAX_BYTES[kind]) {
-    return send({
-      type: "toast",
-      says: t("{name} is too large. The lab opens up to {most} MB; orbital-raft verify and import take larger files.", {
-        name: file.name,
-        most: MAX_BYTES[kind] / 1024 / 1024,
-      }),
-    });
+  // A log is uploaded as it is, and the others as UTF-8.
+  if (kind === "log" ? file.size > MAX_BYTES.log : await textExceeds(file, MAX_BYTES[kind])) {
+    return send({ type: "toast", says: tooLarge(file.name, kind) });
   }
   const failed = (/** @type {string} */ says) => send({ type: "toast", says: `${file.name}: ${says}` });
   if (kind === "log") {
@@ -104,31 +119,31 @@ async function neededText(file) {
 async function openTogether(files, send) {
   if (staticSite()) return refuseOnStaticSite(send);
   const name = files.map((file) => file.name).join(", ");
-  const refuse = () =>
-    send({
-      type: "toast",
-      says: t("{name} is too large. The lab opens up to {most} MB; orbital-raft verify and import take larger files.", {
-        name,
-        most: MAX_BYTES.log / 1024 / 1024,
-      }),
-    });
+  const refuse = (/** @type {string} */ says) => send({ type: "toast", says });
   const texts = [];
   let room = MAX_SCRAPED_BYTES;
-  try {
-    for (const file of files) {
+  for (const file of files) {
+    try {
       const content = await decompress(file, room);
       room -= content.size;
-      if (room < 0) return refuse();
+      if (room < 0) {
+        const size = formatSize(MAX_SCRAPED_BYTES);
+        return refuse(t("{name} is too large. The lab reads at most {size} of uncompressed text.", { name, size }));
+      }
       // The server tells the files apart by these headers, which `tail` also prints.
       texts.push(`==> ${file.name} <==\n${await neededText(content)}\n`);
+    } catch (error) {
+      return refuse(
+        error instanceof DamagedGzip
+          ? t("{name} is a gzip file that is cut off or damaged. Copy or compress it again.", { name: file.name })
+          : t("{name} cannot be read. If it is a folder, drop a file from it.", { name: file.name }),
+      );
     }
-  } catch {
-    return send({ type: "toast", says: t("{name} cannot be read. If it is a folder, drop a file from it.", { name }) });
   }
   const file = new File(texts, name);
-  if (file.size > MAX_BYTES.log) return refuse();
+  if (file.size > MAX_BYTES.log) return refuse(tooLarge(name, "log"));
   send({ type: "toast", says: t("Opening {name}", { name }) });
-  send({ type: "open_log", file, failed: (says) => send({ type: "toast", says }) });
+  send({ type: "open_log", file, failed: refuse });
 }
 
 /** @param {Send} send */

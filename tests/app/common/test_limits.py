@@ -100,7 +100,9 @@ def test_room_creation_is_rate_limited(make_settings: MakeSettings) -> None:
     assert 1 <= int(answer.headers["Retry-After"]) <= 30
 
 
-def test_log_uploads_are_rate_limited(make_settings: MakeSettings) -> None:
+def test_log_uploads_are_rate_limited(make_settings: MakeSettings, monkeypatch) -> None:
+    # The allowance must not refill while a worker starts.
+    monkeypatch.setattr(TokenBucket.__init__, "__defaults__", (ManualClock(),))
     client = Browser(create_app(make_settings(max_openings=2)))
     log = {"content": "{}", "headers": {"content-type": "application/x-ndjson"}}
     assert [client.post("/api/imports", **log).status_code for _ in range(3)] == [201, 201, 429]

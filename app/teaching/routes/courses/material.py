@@ -78,7 +78,7 @@ def material_router(context: Context) -> APIRouter:
     async def add(request: Request, identity: str) -> JSONResponse:
         """Add an empty draft, or an uploaded lesson."""
         course, staff = auth.staff(request, identity)
-        body = await auth.body(request, wire.NewMaterial, MAX_BODY_BYTES)
+        body = await auth.body(request, wire.NewMaterial, MAX_BODY_BYTES, archive.TOO_LARGE)
         try:
             data = b64decode(body.archive.encode(), validate=True) if body.archive is not None else None
         except binascii.Error:
@@ -96,7 +96,7 @@ def material_router(context: Context) -> APIRouter:
     async def save(request: Request, identity: str, material: str) -> JSONResponse:
         """Save a draft, whatever its problems."""
         course, staff = auth.staff(request, identity)
-        body = await auth.body(request, wire.MaterialChange, MAX_BODY_BYTES)
+        body = await auth.body(request, wire.MaterialChange, MAX_BODY_BYTES, archive.TOO_LARGE)
         found = store.find(course, material)
         # A client that got no response sends the same version again.
         if found.version != body.version:

@@ -1,6 +1,7 @@
 // The student's code: its editor, its copy in the browser's storage, and its files.
 
 import { saveFile } from "../../page/download.js";
+import { largerThan } from "../../input/file_size.js";
 import { textOf } from "../../input/text_of_file.js";
 import { t } from "../../words/translate.js";
 import { EarlierCode } from "./earlier_code.js";
@@ -106,5 +107,6 @@ upload.addEventListener("change", async () => {
   const text = file?.size <= MAX_FILE_BYTES ? await textOf(file, true).catch(() => null) : null;
   upload.value = "";
   if (text !== null) replaceCode(text);
+  else if (file?.size > MAX_FILE_BYTES) alert(largerThan(MAX_FILE_BYTES));
   else alert(t("This file is not Python code in UTF-8."));
 });

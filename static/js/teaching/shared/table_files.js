@@ -2,8 +2,8 @@
 
 import { ApiError, ask } from "../../api/client.js";
 import { base64Of } from "../../input/base64.js";
+import { largerThan, MB, MIB, textExceeds } from "../../input/file_size.js";
 import { textOf } from "../../input/text_of_file.js";
-import { t } from "../../words/translate.js";
 
 /**
  * @typedef {object} TableFile
@@ -14,20 +14,26 @@ import { t } from "../../words/translate.js";
  * @property {string[]} [sheet_notes]
  */
 
-/** In base64, this fits into the largest request that the server accepts for a table. */
-const MAX_MB = 3;
+/** The largest request that the server accepts for a table. */
+const MAX_REQUEST_BYTES = 4 * MIB;
+/** The limit of a class list, and of any file that is converted, which fits into that request in base64. */
+const MAX_BYTES = 3 * MB;
 export const TABLE_TYPES = ".csv,.tsv,.txt,.xlsx,.xls,text/csv";
 
 /**
  * @param {Blob} file
  * @param {{encoding?: string, sheets?: string[]}} [options]
+ * @param {number} [maxText] the limit for a file that is text already
  * @returns {Promise<TableFile>}
  * @throws {ApiError}
  */
-export async function readTableFile(file, options) {
+export async function readTableFile(file, options, maxText = MAX_BYTES) {
   const text = await textOf(file, true).catch(() => null);
-  if (text !== null && !text.includes("\0") && !text.trimStart().startsWith("<")) return { text };
-  if (file.size > MAX_MB * 1e6) throw new ApiError("too_large", t("The file is larger than {n} MB.", { n: MAX_MB }));
+  if (text !== null && !text.includes("\0") && !text.trimStart().startsWith("<")) {
+    if (await textExceeds(file, maxText)) throw new ApiError("too_large", largerThan(maxText));
+    return { text };
+  }
+  if (file.size > MAX_BYTES) throw new ApiError("too_large", largerThan(MAX_BYTES));
   return await ask("POST", "/tables", { content: await base64Of(file), ...options });
 }
 
@@ -35,4 +41,4 @@ export async function readTableFile(file, options) {
  * @param {Blob} file
  * @throws {ApiError}
  */
-export const readTable = async (file) => (await readTableFile(file)).text;
+export const readTable = async (file) => (await readTableFile(file, undefined, MAX_REQUEST_BYTES)).text;

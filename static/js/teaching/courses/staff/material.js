@@ -3,10 +3,12 @@
 /** @import { MaterialSummary } from "../../shared/material_types.js" */
 /** @import { Context } from "./view.js" */
 
+import { ApiError } from "../../../api/client.js";
 import { button, linkButton } from "../../../page/buttons.js";
 import { shownDate } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { base64Of } from "../../../input/base64.js";
+import { KIB, largerThan } from "../../../input/file_size.js";
 import { html, repeat } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { confirmAction, openDialog } from "../../shared/dialog.js";
@@ -25,13 +27,19 @@ const editorUrl = (id) => at(`${coursePath}/material/${id}`);
  */
 const add = async (body) => location.assign(editorUrl((await api("POST", "/material", body)).id));
 
+/** The server's limit, from app/common/wire/material.py. */
+const MAX_ARCHIVE_BYTES = 512 * KIB;
+
 function upload() {
   const state = { file: new Blob() };
   const options = { type: "file", accept: ".zip,application/zip", required: true };
   openDialog(t("Upload a lesson"), {
     fields: () => field(t("ZIP file of the lesson's folder"), state, "file", options),
     submit: t("Upload a lesson"),
-    onSubmit: async () => add({ archive: await base64Of(state.file) }),
+    async onSubmit() {
+      if (state.file.size > MAX_ARCHIVE_BYTES) throw new ApiError("too_large", largerThan(MAX_ARCHIVE_BYTES));
+      await add({ archive: await base64Of(state.file) });
+    },
   });
 }
 

@@ -7,6 +7,7 @@ import { openDialog } from "../../shared/dialog.js";
 import { field } from "../../shared/fields.js";
 import { muted } from "../../shared/templates.js";
 import { readText } from "../../../api/client.js";
+import { MIB } from "../../../input/file_size.js";
 import { textOf } from "../../../input/text_of_file.js";
 import { at } from "../../../page/base.js";
 import { t, tc } from "../../../words/translate.js";
@@ -15,6 +16,8 @@ import { api } from "../page.js";
 
 /** The server's limits, from app/teaching/autograders/hand_ins.py. */
 const [MAX_FILES, MAX_KIB] = [200, 512];
+/** The limit of the whole request, from app/teaching/routes/requests.py. */
+const MAX_REPORT_BYTES = 4 * MIB;
 /** Matches hidden files, the output of builds, and what tests write. */
 const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|zip)$/;
 /** Matches paths that the server refuses, such as `run.py:Zone.Identifier`, which copying into WSL leaves. */
@@ -155,7 +158,10 @@ export async function handInProject({ assignment }, path, onDone) {
     submit: () => state.warning ? t("Close") : t("Hand in"),
     async onSubmit() {
       if (state.warning) return;
-      const body = { text: await readText(/** @type {File} */ (state.report)), source: await source() };
+      const body = {
+        text: await readText(/** @type {File} */ (state.report), MAX_REPORT_BYTES),
+        source: await source(),
+      };
       if (Object.keys(body.source).length === 0) {
         throw new FieldError(FOLDER_FIELD, t("Choose the folder that has your source code."));
       }

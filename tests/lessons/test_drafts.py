@@ -2,9 +2,11 @@
 
 import gc
 import io
+import signal
 import time
 import zipfile
 from contextlib import suppress
+from types import SimpleNamespace
 
 import pytest
 
@@ -14,7 +16,7 @@ from app.learning.lesson_tools.trial import solve
 from app.learning.lessons.document import feedback
 from app.learning.lessons.history import read_revision
 from app.learning.lessons.render import plain_html
-from app.teaching.drafts import archive, buttons, jobs
+from app.teaching.drafts import archive, buttons, jobs, playing
 from tests.courses.material import SETUP, draft
 
 HOSTILE = [
@@ -59,6 +61,32 @@ def test_a_run_becomes_buttons_and_a_longer_run_adds_to_them():
     more = buttons.record(Draft.model_validate(content), f"{script}run 5s\nrestart S2\nrun 2s\n")
     assert more["continues"]
     assert more["buttons"] == [{"label": "Restart S2", "script": "restart S2", "wait_ms": 2_000}]
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_idle_time_is_left_out_of_a_run_and_every_button_keeps_its_effect(seed):
+    def ends(setup, recorded):
+        steps = [draft()["steps"][0] | {"buttons": [button]} for button in recorded]
+        return [
+            each.targets
+            for each in playing.play(Draft.model_validate(draft() | {"setup": setup, "steps": steps})).steps
+        ]
+
+    setup = f"cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom"
+    played = [("timeout S1", 34_006), ("client c1 put x 1", 41_000), ("crash S1", 60_000), ("restart S1", 30_000)]
+    script = setup + "".join(f"\n{action}\nrun {wait_ms}ms" for action, wait_ms in played)
+    recorded = buttons.record(Draft.model_validate(draft()), script)["buttons"]
+    assert [button["script"] for button in recorded] == [action for action, _ in played]
+    assert sum(button["wait_ms"] for button in recorded) < sum(wait_ms for _, wait_ms in played) / 2
+    assert recorded[-1]["wait_ms"] <= 5_000
+    unchanged = [button | {"wait_ms": wait_ms} for button, (_, wait_ms) in zip(recorded, played, strict=True)]
+    assert ends(setup, recorded) == ends(setup, unchanged)
+
+
+def test_a_wait_is_kept_while_something_happens():
+    script = f"{SETUP}\ncrash S1\ncrash S2\nrun 40s"
+    (button,) = buttons.record(Draft.model_validate(draft()), script)["buttons"]
+    assert button["wait_ms"] == 40_000, "the last server keeps starting elections"
 
 
 def test_all_problems_are_reported_at_once_each_at_its_field():
@@ -268,7 +296,10 @@ def test_a_job_is_stopped_even_if_the_first_interruption_is_lost(monkeypatch):
 
 
 @pytest.mark.usefixtures("no_garbage_collection")
-def test_an_endless_solution_is_stopped(monkeypatch):
+@pytest.mark.parametrize("system", ["this one", "without timer signals"])
+def test_an_endless_solution_is_stopped(monkeypatch, system):
+    if system != "this one":
+        monkeypatch.setattr(jobs, "signal", SimpleNamespace(signal=signal.signal, SIGTERM=signal.SIGTERM))
     folder = archive.unpack(jobs.download(Draft.model_validate(draft()))[1])
     files = folder.files | {"01-scenario/solution.raft": "step 1000000\n" * 100}
     monkeypatch.setattr(jobs, "MAX_PROCESSOR_S", 0.2)

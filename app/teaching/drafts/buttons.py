@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import Final
 
 from app.common.wire.material import MAX_BUTTONS, MAX_WAIT_MS, Draft
 from app.teaching.drafts.playing import play, solution_of
 from app.teaching.drafts.texts import DraftErrors, DraftLabels
+from app.teaching.drafts.waits import shorten_waits
 from raft_core.script import format_scenario, parse
 from raft_core.script.run import run_silently
 from raft_core.sim.intervention import Intervention, InvokeClient
@@ -50,7 +52,8 @@ def record(draft: Draft, script: str) -> dict[str, object]:
     """Return the buttons of a run as a `Recording`. Raises ScriptError and ValueError."""
     new = _read_run(script)
     played = play(draft)
-    old = _read_run(played.setup + solution_of(draft, played))
+    earlier = played.setup + solution_of(draft, played)
+    old = _read_run(earlier)
     continues = new.continues(old)
     actions, start_ms = (new.actions[len(old.actions) :], old.end_ms) if continues else (new.actions, 0)
     groups: list[tuple[int, list[Intervention]]] = [] if actions and actions[0][0] == start_ms else [(start_ms, [])]
@@ -60,9 +63,12 @@ def record(draft: Draft, script: str) -> dict[str, object]:
         else:
             groups.append((time_ms, [action]))
     end_ms = new.end_ms + (LAST_WAIT_MS if actions and actions[-1][0] == new.end_ms else 0)
+    times_ms, pressed = [*(time_ms for time_ms, _ in groups), end_ms], [group for _, group in groups]
+    session = run_silently(parse(earlier if continues else new.setup, "script")).session
+    totals_ms = shorten_waits(session, pressed, [until_ms - time_ms for time_ms, until_ms in pairwise(times_ms)])
     buttons = []
-    for (time_ms, group), until_ms in zip(groups, [*(time_ms for time_ms, _ in groups[1:]), end_ms], strict=True):
-        waits = [min(MAX_WAIT_MS, until_ms - at) for at in range(time_ms, until_ms, MAX_WAIT_MS)]
+    for group, total_ms in zip(pressed, totals_ms, strict=True):
+        waits = [min(MAX_WAIT_MS, total_ms - at) for at in range(0, total_ms, MAX_WAIT_MS)]
         for number, wait_ms in enumerate(waits or ([0] if group else [])):
             own = [] if number else group
             buttons.append(

@@ -177,13 +177,13 @@ def _play_step(session: Session, presses: Sequence[Press], conditions: set[str])
         while (step := session.advance(branch, until_us)) is not None:
             observe(step.time_us)
         played.has_timed_out |= session.checks(branch).elections > elections
-    played.position, played.targets = branch.last_position, dict(_describe_targets(session.world(branch)))
+    played.position, played.targets = branch.last_position, dict(describe_targets(session.world(branch)))
     played.at_end = _holding(session, branch, conditions)
     played.by_waiting = played.at_start | _met_by_waiting(session, start, set(played.met))
     return played
 
 
-def _describe_targets(world: World) -> Iterator[tuple[str, str]]:
+def describe_targets(world: World) -> Iterator[tuple[str, str]]:
     """Yield each server and entry, with a predicate that is true in runs in which it looks the same."""
     for server in world.members():
         name, node = server_name(server.id), server.node

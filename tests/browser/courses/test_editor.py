@@ -103,6 +103,22 @@ def test_a_draft_is_saved_as_it_is_typed(page: Page, server: Server) -> None:
     expect(page.frame_locator("iframe[title='Play the situation']").locator(".node")).to_have_count(5)
 
 
+def test_a_step_without_a_goal_is_published_with_the_one_that_its_buttons_meet(page: Page, server: Server) -> None:
+    course = create_course(Visitor(page, server), projects=0)
+    page.goto(f"{server.url}/courses/{course}#material")
+    StaffPage(page).press("Write new material")
+    page.frame_locator("iframe[title='Play the situation']").locator('.node[data-server="S2"]').click()
+    page.keyboard.press("c")
+    page.frame_locator("iframe[title='Play the situation']").locator('.node.down[data-server="S2"]').wait_for()
+    page.get_by_role("button", name="Use this run").click()
+    expect(page.get_by_text("the goal will be “S2 is down”")).to_be_visible()
+    for label in ("Title", "Heading", "What students read"):
+        page.get_by_label(label, exact=True).fill("One down")
+    page.get_by_role("button", name="Publish").click()
+    expect(page.get_by_role("link", name="Assign as homework")).to_be_visible()
+    expect(page.get_by_label("Shown as")).to_have_value("S2 is down")
+
+
 @pytest.mark.timeout(2 * LIMIT_S)
 def test_material_from_the_lab_to_a_grade(page: Page, new_context: NewContext, server: Server, watch: Watch) -> None:
     course = create_course(Visitor(page, server), projects=0)

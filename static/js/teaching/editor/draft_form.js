@@ -7,10 +7,20 @@ import { button } from "../../page/buttons.js";
 import { html, repeat } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
 import { confirmAction } from "../shared/dialog.js";
+import { muted } from "../shared/templates.js";
 import { addButton, checkedField, conditionField, idOf, problemsAt, removeButton, textField } from "./fields.js";
 import { figureFields } from "./figure_form.js";
 import { questionFields } from "./question_form.js";
-import { MAX_BUTTONS, MAX_GOALS, MAX_STEPS, MAX_WAIT_S, newStep, removeStep, waitButton } from "./steps.js";
+import {
+  defaultGoal,
+  MAX_BUTTONS,
+  MAX_GOALS,
+  MAX_STEPS,
+  MAX_WAIT_S,
+  newStep,
+  removeStep,
+  waitButton,
+} from "./steps.js";
 
 const REMOVE_STEP_DIALOG = {
   title: t("Remove this step?"),
@@ -73,8 +83,10 @@ function buttonFields(editing, { steps }, number, at) {
  * @param {DraftStep} step
  * @param {number} number the step's index
  */
-function goalFields(editing, { goals }, number) {
+function goalFields(editing, step, number) {
+  const { goals } = step;
   const { conditions, steps } = editing.review;
+  const fallback = defaultGoal(step, number, editing.review);
   const titles = new Map(conditions.map(({ condition, title }) => [condition, title]));
   /** The conditions that this step's buttons make true. */
   const reachable = steps[number]?.goals ?? [];
@@ -110,6 +122,7 @@ function goalFields(editing, { goals }, number) {
     <fieldset>
       <legend>${t("Goals")}</legend>
       ${rows}
+      ${fallback && muted(t("Unless you add a goal or a question, the goal will be “{text}”.", fallback))}
       ${problemsAt(`steps.${number}.goals`)}
       ${goals.length < MAX_GOALS && addButton(t("Add a goal"), add)}
     </fieldset>

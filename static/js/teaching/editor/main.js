@@ -15,6 +15,7 @@ import { Autosave } from "./autosave.js";
 import { draftFields, fileFields } from "./draft_form.js";
 import { focusFirstProblem, idOf, problemsAt, showProblems } from "./fields.js";
 import { LabPane } from "./lab_pane.js";
+import { defaultGoal } from "./steps.js";
 
 const path = `/material/${encodeURIComponent(main.dataset.material ?? "")}`;
 
@@ -145,18 +146,41 @@ class Editor {
 
   /** @param {Review} review */
   #showReview(review) {
-    const problems = this.#isStrict ? review.problems : review.problems.filter(({ field }) => isFilledIn(field));
+    const solved = this.#defaultGoals(review).map(({ number }) => `steps.${number}.goals`);
+    const open = review.problems.filter(({ field }) => !solved.includes(field));
+    const problems = this.#isStrict ? open : open.filter(({ field }) => isFilledIn(field));
     const n = problems.length;
     this.review = review;
     this.drawForm();
     showProblems(this.#form, problems);
     if (n > 0) this.#drawStatus(t("{n:problem|problems} to fix before you publish", { n }), "problems");
-    else if (review.problems.length > 0) this.#drawStatus(t("Fill in the form, and then publish it."));
+    else if (open.length > 0) this.#drawStatus(t("Fill in the form, and then publish it."));
     else this.#drawStatus(t("No problems found."), "ready");
   }
 
+  /**
+   * Return the steps that get a goal when the material is published, each with its index and that goal.
+   * @param {Review} review
+   */
+  #defaultGoals(review) {
+    const { content } = this.#autosave;
+    return ("steps" in content ? content.steps : []).flatMap((step, number) => {
+      const goal = defaultGoal(step, number, review);
+      return goal ? [{ step, number, goal }] : [];
+    });
+  }
+
+  /** @returns {Promise<void>} */
   async #publish() {
     await this.#autosave.flush();
+    // The last review may be older than the last change.
+    this.review = /** @type {Review} */ (await api("GET", `${path}/review`));
+    const missing = this.#defaultGoals(this.review);
+    if (missing.length > 0) {
+      for (const { step, goal } of missing) step.goals.push(goal);
+      this.structureChanged();
+      return this.#publish();
+    }
     try {
       this.#drawHeader(await api("POST", `${path}/publish`, { version: this.#autosave.version }));
     } catch (error) {

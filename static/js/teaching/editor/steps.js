@@ -1,6 +1,6 @@
 // Changes to where a draft's steps begin and end. A step's figure is always at the end of its last button.
 
-/** @import { DraftButton, DraftStep } from "../shared/material_types.js" */
+/** @import { DraftButton, DraftStep, Review } from "../shared/material_types.js" */
 
 import { t } from "../../words/translate.js";
 
@@ -23,6 +23,17 @@ export const MAX_BUTTONS = 60;
 export const newStep = (buttons) => ({ title: "", text: "", buttons, goals: [], question: null });
 
 export const waitButton = (wait_ms = 3_000) => ({ label: t("Let time pass"), script: "", wait_ms });
+
+/**
+ * Return the goal that publishing gives a step with neither goals nor a question: the last one that its buttons meet.
+ * @param {DraftStep} step
+ * @param {number} number the step's index
+ * @param {Review} review
+ */
+export function defaultGoal({ goals, question }, number, { steps, conditions }) {
+  const last = conditions.find(({ condition }) => condition === steps[number]?.goals.at(-1));
+  return last && goals.length === 0 && !question ? { condition: last.condition, text: last.title } : null;
+}
 
 /**
  * Remove a step. The later steps depend on its buttons, so those go to a neighbour whose figure they do not move.

@@ -11,6 +11,7 @@ from queue import Empty, SimpleQueue
 from threading import Thread
 from typing import Final
 
+from app.common import shell
 from app.local_cluster.supervisor import POLL_S, Cluster, Row
 
 TABLE_INTERVAL_S: Final = 1.0
@@ -23,11 +24,14 @@ def run_console(cluster: Cluster, tell: Callable[[str], None]) -> None:
     lines: SimpleQueue[str] = SimpleQueue()
     Thread(target=_read_lines, args=(lines,), daemon=True).start()
     url = cluster.layout.url("S1")
+    # In Windows PowerShell, curl is another command.
+    curl = "curl.exe" if shell.IS_WINDOWS else "curl"
+    signals = "" if shell.IS_WINDOWS else "kill -9, kill -STOP and kill -CONT with a process ID work too. "
     tell(f"The data is in {cluster.layout.folder}. Write and read in another terminal:")
-    tell(f"  curl -L -X PUT -d hello {url}/kv/greeting")
-    tell(f"  curl -L {url}/kv/greeting")
+    tell(f"  {curl} -L -X PUT -d hello {url}/kv/greeting")
+    tell(f"  {curl} -L {url}/kv/greeting")
     tell(f"Type {COMMANDS}.")
-    tell("kill -9, kill -STOP and kill -CONT with a process ID work too. Ctrl+C or quit stops the cluster.")
+    tell(f"{signals}Ctrl+C or quit stops the cluster.")
     shown: list[Row] = []
     errors: list[str] = []
     shown_s = 0.0

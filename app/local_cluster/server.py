@@ -16,7 +16,8 @@ from typing import Final
 
 import uvicorn
 
-from app.checking.own_raft.process import Process, ProcessGroup, Timeouts
+from app.checking.own_raft.process import Process, Timeouts
+from app.checking.own_raft.system import ProcessGroup
 from app.local_cluster.api import create_app
 from app.local_cluster.disk import Disk
 from app.local_cluster.host import Host

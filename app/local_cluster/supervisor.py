@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import signal
 import subprocess
 import sys
 import time
@@ -15,7 +14,7 @@ from threading import Thread
 from typing import Final
 
 import app
-from app.checking.own_raft.process import ProcessGroup
+from app.checking.own_raft.system import ProcessGroup, set_paused
 from app.local_cluster.layout import ClusterError, Layout, claim_folder, find_ports
 from app.storage.lock import FolderLock, FolderTaken
 
@@ -51,13 +50,8 @@ class Server:
         self._heard_s = 0.0
         self._is_paused = False
         arguments = layout.folder, layout.size, layout.port, name, *command
-        # In a process group of its own, a server does not get the terminal's Ctrl+C.
-        self._process = subprocess.Popen(
-            [*module_command("app.local_cluster.server"), *map(str, arguments)],
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            process_group=group.id,
-        )
+        host = [*module_command("app.local_cluster.server"), *map(str, arguments)]
+        self._process = group.start(host, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=None)
         self._reader = Thread(target=self._read, daemon=True)
         self._reader.start()
 
@@ -88,12 +82,12 @@ class Server:
 
     def pause(self) -> None:
         """Stop the process where it is."""
-        self._process.send_signal(signal.SIGSTOP)
+        set_paused(self._process, True)
         self._is_paused = True
 
     def resume(self) -> None:
         """Resume a paused process."""
-        self._process.send_signal(signal.SIGCONT)
+        set_paused(self._process, False)
         self._is_paused, self._heard_s = False, time.monotonic()
 
     def _read(self) -> None:

@@ -154,7 +154,7 @@ def graded(source: Path, submission: Path) -> dict[str, Any]:
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(os.geteuid() != 0 or sys.platform != "linux", reason="ONLY ROOT CAN RUN PROGRAMS AS SOMEBODY ELSE")
+@pytest.mark.skipif(sys.platform != "linux" or os.geteuid() != 0, reason="ONLY ROOT CAN RUN PROGRAMS AS SOMEBODY ELSE")
 def test_gradescope_builds_and_sandboxes_the_program(tmp_path: Path) -> None:
     rubric = tmp_path / "rubric.yaml"
     rubric.write_text("scenarios: [talk]\n", encoding="utf-8")

@@ -73,6 +73,7 @@ def test_a_mistake_is_described_and_the_streams_are_restored(text, error, says):
     assert (sys.stdin, sys.stdout, sys.stderr) == streams
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no timer signals, and only the browser needs them")
 def test_a_loop_is_interrupted_even_if_it_catches_exceptions():
     loop = "while True:\n            try: sum(range(9))\n            except Exception: pass"
     before = signal.signal(signal.SIGVTALRM, lambda *_: tick())

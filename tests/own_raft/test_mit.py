@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from pathlib import Path
 
 import pytest
@@ -16,6 +17,8 @@ from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import schedules_break, seed_of, try_once
 from app.cli import main
 from tools.conda import find_go
+
+pytestmark = pytest.mark.skipif(os.name == "nt", reason="the adapter needs exec")
 
 PEER = (Path(__file__).parent / "programs" / "mit" / "peer.go").read_text(encoding="utf-8")
 MISSING = "THE 6.5840 ADAPTER IS NOT TESTED: it needs Go 1.25 or newer, on PATH or in ORBITAL_GO"

@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import sys
+from contextlib import ExitStack
+from math import inf
 from pathlib import Path
 
 import pytest
 
-from app.checking.own_raft.process import Timeouts
+from app.checking.own_raft.process import Process, Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import STAGES, scenes
+from app.checking.own_raft.system import ProcessGroup, activity, set_paused
 from app.checking.own_raft.talk import talk
+from raft_core.programs.moment import ProgramTimeoutError
 
 MISBEHAVING = Path(__file__).parent / "programs" / "misbehaving.py"
 HASTY = Timeouts(working_s=0.3, wall_clock_s=20, waiting_s=0.5)
@@ -44,6 +48,9 @@ SAYS = {
         "keep state in a global variable that a new process would not have?",
     ),
 }
+if not activity.HAS_THREAD_STATES:
+    HASTY = Timeouts(later_working_s=HASTY.working_s)
+    SAYS["mute"] = ("instead of answering. Does it sleep", "Does it answer every input", "timer")
 
 
 @pytest.mark.slow
@@ -55,3 +62,63 @@ def test_protocol_violation_is_reported(how: str) -> None:
     said = next(check.says for check in checks if check.state == "failed")
     for part in SAYS[how]:
         assert part in said
+
+
+@pytest.fixture
+def start():
+    """Return a function that starts Python code as a program."""
+    with ExitStack() as stack:
+        group = ProcessGroup()
+        stack.callback(group.end)
+
+        def start(code, timeouts):
+            process = Process((sys.executable, "-c", code), group, timeouts)
+            stack.callback(process.end)
+            return process
+
+        yield start
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("code", "timeouts", "says"),
+    [
+        ("import sys; sys.stdin.read()", Timeouts(inf, inf, 0.2), "flush stdout afterwards"),
+        ("while True: pass", Timeouts(0.2, inf, inf), "endless loop"),
+        (
+            "import subprocess, sys; subprocess.run([sys.executable, '-c', 'while True: pass'])",
+            Timeouts(0.2, inf, inf),
+            "endless loop",
+        ),
+    ],
+    ids=["no flush", "loop", "loop behind a launcher"],
+)
+def test_a_hang_is_named_on_a_system_without_proc(start, monkeypatch, code, timeouts, says):
+    monkeypatch.setattr(activity, "HAS_THREAD_STATES", False)
+    with pytest.raises(ProgramTimeoutError, match=says):
+        start(code, timeouts).ask(b"{}\n")
+
+
+@pytest.mark.slow
+def test_an_endless_loop_that_keeps_printing_is_stopped(start):
+    with pytest.raises(ProgramTimeoutError, match="endless loop"):
+        start("import os\nwhile True: os.write(2, b'again')", Timeouts(0.2, inf, inf)).ask(b"{}\n")
+
+
+def test_a_line_may_be_longer_than_a_pipe_holds(start):
+    code = "import sys\nfor line in sys.stdin: print('é', file=sys.stderr); print(line, end='', flush=True)"
+    process = start(code, Timeouts(inf, inf, inf, inf))
+    for line in (b"x" * 500_000 + b"\n", b"{}\n"):
+        assert process.ask(line) == (line, "é\n")
+
+
+def test_a_program_that_was_paused_twice_answers_after_one_resume(start):
+    process = start("while True: print(input(), flush=True)", Timeouts(inf, inf, inf, inf))
+    process.ask(b"1\n")
+    for _ in range(2):
+        set_paused(process._process, True)
+    process._pipes.send(b"2\n")
+    assert process.is_quiet(0.1)
+    set_paused(process._process, False)
+    while process.is_quiet(0.1):
+        pass

@@ -14,6 +14,7 @@ import pytest
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import STAGES, scenes
+from app.checking.own_raft.system import find_program
 from app.checking.own_raft.talk import talk
 from app.checking.own_raft.trial import scene_breaks, try_once
 from app.cli import main
@@ -38,7 +39,7 @@ PROJECTS: Final = {
     "cpp": Project("g++", "make CXXFLAGS=-Og", ("./my-raft",)),
     "go": Project("go", "go build", ("./my-raft",)),
     "java": Project("javac", f"{JAVAC} -d build Main.java", (*JAVA, "-cp", "build", "Main")),
-    "python": Project("python3", "true", (sys.executable, "my_raft.py")),
+    "python": Project("python3", "", (sys.executable, "my_raft.py")),
     "rust": Project("cargo", "cargo build --offline --quiet", ("target/debug/my-raft",)),
 }
 
@@ -46,9 +47,10 @@ PROJECTS: Final = {
 def build(language: str, folder: Path) -> tuple[str, ...]:
     """Build a project and return a command that runs it from any directory."""
     project = PROJECTS[language]
-    if shutil.which(project.tool) is None:
+    if find_program(project.tool) is None:
         pytest.skip(f"THE PROJECT IN {language.upper()} IS NOT TESTED: there is no {project.tool} here")
-    subprocess.run(project.build.split(), cwd=folder, check=True, timeout=280)
+    if project.build:
+        subprocess.run(project.build.split(), cwd=folder, check=True, timeout=280)
     return tuple(str(folder / part) if (folder / part).exists() else part for part in project.program)
 
 

@@ -16,7 +16,7 @@ from raft_core import ENGINE_VERSION
 from tests.own_raft.test_grading import graded, unpacked
 from tests.own_raft.test_starters import new
 
-needs_root = pytest.mark.skipif(os.geteuid() != 0 or sys.platform != "linux", reason="ONLY ROOT CAN USE THE SANDBOX")
+needs_root = pytest.mark.skipif(sys.platform != "linux" or os.geteuid() != 0, reason="ONLY ROOT CAN USE THE SANDBOX")
 LOCK = 'version = 4\n\n[[package]]\nname = "my-raft"\nversion = "0.1.0"\n'
 CRATE = '\n[[package]]\nname = "tiny"\nversion = "1.0.0"\nsource = "{}"\nchecksum = "' + "0" * 64 + '"\n'
 REGISTRY = "registry+https://github.com/rust-lang/crates.io-index"
@@ -151,7 +151,8 @@ def test_vendored_git_crates_build_without_hidden_files_or_their_repositories(tm
 
 
 def test_a_test_run_names_the_crates_that_a_grader_lacks(tmp_path, capsys):
-    program = write(tmp_path, WITH_CRATE | {"Cargo.toml": "", "my-raft": "#!/bin/sh\n"}) / "my-raft"
+    name, script = ("my-raft.bat", "@exit\n") if os.name == "nt" else ("my-raft", "#!/bin/sh\n")
+    program = write(tmp_path, WITH_CRATE | {"Cargo.toml": "", name: script}) / name
     program.chmod(0o755)
     main(["test", "--stage", "talk", "--workers", "1", str(program)])
     assert "cannot download these crates: tiny." in capsys.readouterr().err

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
@@ -14,6 +13,7 @@ from app.checking.own_raft.stage import SCHEDULES, STAGES, Stage
 from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wording import Wording
 from app.checking.own_raft.wrong_step import WrongStep
+from app.common import shell
 
 STATES: Final = {"passed": "passed", "failed": "FAILED", "incomplete": "INCOMPLETE", "not_attempted": "not attempted"}
 COVERAGE: Final = {
@@ -98,15 +98,15 @@ class Console:
         if path is not None:
             if check.log:
                 page = ["import", str(path.with_suffix(".jsonl")), "--out", str(path.with_suffix(".html"))]
-                yield f"  To look at it: orbital-raft {shlex.join(page)}"
+                yield f"  To look at it: orbital-raft {shell.join(page)}"
             replay = ["--only", stage.name, "--replay", str(path), *self._command]
-            yield f"  Line by line: orbital-raft test {shlex.join(replay)}"
+            yield f"  Line by line: orbital-raft test {shell.join(replay)}"
         name = SCHEDULES if check.name.endswith(SCHEDULES) else _title(check)
         one = ["--check", name.replace(" ", "-")] if stage.name != "talk" else []
         again = ["orbital-raft", "test", "--only", stage.name, *one, *self._options]
         if check.script is not None:
-            yield f"  Play it in the lab: {shlex.join([*again, '--lab', *self._command])}"
-        yield f"  Again: {shlex.join([*again, '--out', str(self._out or 'found'), *self._command])}"
+            yield f"  Play it in the lab: {shell.join([*again, '--lab', *self._command])}"
+        yield f"  Again: {shell.join([*again, '--out', str(self._out or 'found'), *self._command])}"
 
     def stage(self, report: StageReport, profile: Profile) -> Iterator[str]:
         """Yield the lines for a finished stage."""
@@ -144,7 +144,7 @@ class Console:
 
     def _next_step(self, reports: Sequence[StageReport], *, is_partial: bool) -> str:
         def command(*words: str) -> str:
-            return shlex.join(["orbital-raft", *words, *self._command])
+            return shell.join(["orbital-raft", *words, *self._command])
 
         for state, advice in (("failed", "fix the first failure of"), ("incomplete", "let more checks run in")):
             if name := next((report.stage.name for report in reports if report.state == state), None):

@@ -17,9 +17,10 @@ from pathlib import Path
 from typing import Final
 
 from app.checking.own_raft import isolation
-from app.checking.own_raft.process import Process, ProcessGroup, Responder
+from app.checking.own_raft.process import Process, Responder
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import STAGES, scenes
+from app.checking.own_raft.system import ProcessGroup
 from app.checking.own_raft.trial import Program
 from raft_core.edition import first_world
 from raft_core.ids import ServerId

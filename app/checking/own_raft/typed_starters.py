@@ -166,5 +166,5 @@ def _enclosing_folders(command: Sequence[str], directory: Path) -> Iterator[Path
             code = next((value for name, value in pairwise(command) if name in options), ".").split(os.pathsep)[0]
         case _:
             code = command[0]
-    if (path := directory.absolute() / code).exists():
+    if (path := directory.absolute() / code).exists() or Path(f"{path}.exe").exists():
         yield from (path, *path.parents)

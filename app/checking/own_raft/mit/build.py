@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -78,6 +79,8 @@ class Build:
 
 def build(folder: Path, on_compile: Callable[[str], None] = lambda _: None) -> Build:
     """Compile the solution in a folder unless it is cached. Raises `BuildError`."""
+    if os.name == "nt":
+        raise BuildError("the adapter for 6.5840 needs Linux or macOS; on Windows, use WSL")
     try:
         return _build(folder, on_compile)
     except OSError as error:

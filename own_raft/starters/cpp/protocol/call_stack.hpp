@@ -1,14 +1,13 @@
 // Your own lines on the call stack. This needs glibc and addr2line, which comes with the linker, and prints nothing elsewhere.
 #pragma once
 
-#include <sys/wait.h>
-#include <unistd.h>
-
 #include <charconv>
 #include <iterator>
 
 #ifdef __GLIBC__
 #include <execinfo.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 extern "C" char __executable_start;
 #endif

@@ -30,6 +30,11 @@ inline void print_last_caller(int signal) {
 // Handles failed assertions, uncaught exceptions and memory errors, unless a sanitizer already does.
 inline void report_crashes() {
     prepare_call_stack();
+#ifdef _WIN32
+    for (int number : {SIGABRT, SIGFPE, SIGILL, SIGSEGV}) {
+        signal(number, print_last_caller);
+    }
+#else
     for (int signal : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTRAP}) {
         struct sigaction action {};
         sigaction(signal, nullptr, &action);
@@ -39,6 +44,7 @@ inline void report_crashes() {
             sigaction(signal, &action, nullptr);
         }
     }
+#endif
 }
 
 }  // namespace protocol

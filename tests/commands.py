@@ -4,7 +4,8 @@ import multiprocessing
 import os
 import subprocess
 import sys
-from multiprocessing.reduction import DupFd
+import threading
+from multiprocessing import reduction
 from tempfile import TemporaryFile
 
 from app.cli import main
@@ -16,12 +17,32 @@ CAN_FORK = "forkserver" in multiprocessing.get_all_start_methods()
 
 
 def fork_workers():
-    """Make the servers and graders in this process fork their workers.
+    """Make the servers and graders in this process fork their workers, or else share them.
 
     A server that runs as a command spawns them, as it does in production.
     """
     if CAN_FORK:
         workers.get_context = work.get_context = lambda _method: _fork_context()
+    else:
+        workers._Pool = _SharingPool
+
+
+class _SharingPool(workers._Pool):
+    """A pool that leaves its idle processes to later tests, because Windows takes seconds to start one."""
+
+    _shared = [], threading.Lock()
+
+    def __init__(self, *arguments):
+        super().__init__(*arguments)
+        # The tests of pools need their own processes.
+        if "test_workers.py" not in os.environ.get("PYTEST_CURRENT_TEST", ""):
+            self._idle, self._lock = self._shared
+
+    def close(self, wait):
+        with self._lock:
+            if self._idle is self._shared[0]:
+                self._idle = []
+        super().close(wait)
 
 
 def use_normal_priority():
@@ -86,7 +107,7 @@ class _Inherited:
         self._file = file
 
     def __reduce__(self):
-        return _detach, (DupFd(self._file.fileno()),)
+        return _detach, (reduction.DupFd(self._file.fileno()),)
 
 
 def _detach(duplicate):

@@ -57,8 +57,8 @@ def _unchanging_key(path):
     return path if any(map(path.is_relative_to, UNCHANGING)) else None
 
 
-def _static_files_key(folder, generated):
-    return _unchanging_key(folder) and (folder, frozenset(generated.items()))
+def _static_files_key(folder, generated, *, reloads):
+    return _unchanging_key(folder) and (folder, frozenset(generated.items()), reloads)
 
 
 def _lesson_key(folder, above):

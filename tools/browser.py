@@ -16,7 +16,10 @@ from tools.packages import attempt, install, may_install
 WINDOWLESS: Final = "chromium-headless-shell"
 """The headless build of Chromium, which needs about a third less processor time."""
 NAMES: Final = ("chromium", "chromium-browser", "google-chrome-stable", "google-chrome", "chrome")
-MAC: Final = Path("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome")
+INSTALLED: Final = (
+    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+    "C:/Program Files/Google/Chrome/Application/chrome.exe",
+)
 ASK_PLAYWRIGHT: Final = """
 from playwright.sync_api import sync_playwright
 with sync_playwright() as playwright:
@@ -32,10 +35,10 @@ def find(python: str | Path = sys.executable, *, windowless: bool = False) -> Pa
     named = os.environ.get("ORBITAL_CHROMIUM")
     names = (WINDOWLESS, *NAMES) if windowless else NAMES
     # Asking Playwright takes a second, so it is done only if the others fail.
-    candidates = [named] if named else chain(map(shutil.which, names), [MAC], map(_playwrights, [python]))
+    candidates = [named] if named else chain(map(shutil.which, names), INSTALLED, map(_playwrights, [python]))
     for candidate in candidates:
-        # Run it, because on Ubuntu `chromium` can be a stub that asks for a snap.
-        if candidate is not None and succeeds([candidate, "--version"]):
+        # Run it, because on Ubuntu `chromium` can be a stub that asks for a snap. On Windows, that opens a window.
+        if candidate and (Path(candidate).is_file() if os.name == "nt" else succeeds([candidate, "--version"])):
             return Path(candidate)
     return None
 

@@ -66,7 +66,7 @@ def syntax_error(scripts: Mapping[str, str]) -> str | None:
             input=IMPORT_ALL,
             env={**os.environ, **DENO},
             capture_output=True,
-            text=True,
+            encoding="utf-8",
             check=False,
         )
     return result.stderr if result.returncode else None

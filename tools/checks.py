@@ -48,7 +48,8 @@ def check(name: str, environment: Environment) -> subprocess.CompletedProcess[st
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
-        text=True,
+        encoding="utf-8",
+        errors="replace",
     )
 
 

@@ -5,14 +5,17 @@ The installer is `uv` if it exists or pip can install it, and pip otherwise. ORB
 
 from __future__ import annotations
 
+import csv
 import hashlib
 import os
 import shutil
+import sqlite3
 import ssl
 import subprocess
 import sys
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Final, NoReturn
 
@@ -58,6 +61,21 @@ def runs(command: Sequence[str | Path], **variables: str) -> bool:
     return ended.returncode == 0
 
 
+@contextmanager
+def locked(path: Path) -> Iterator[None]:
+    """Wait for a lock between processes. SQLite has the standard library's only one that works on every system."""
+    path.parent.mkdir(exist_ok=True)
+    # A short timeout lets Ctrl+C through.
+    with closing(sqlite3.connect(path, timeout=1)) as database:
+        while not database.in_transaction:
+            try:
+                database.execute("BEGIN EXCLUSIVE")
+            except sqlite3.OperationalError as error:
+                if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
+                    raise
+        yield
+
+
 def certificates() -> dict[str, str]:
     """Return the variables that make uv use the system's certificates, including a company's own CA, as pip does.
 
@@ -94,20 +112,37 @@ class Environment:
 
     def prepare(self, wanted: str) -> None:
         """Install the project with the lock file `wanted`. `development` includes `runtime`."""
-        if not succeeds([self.python, "-c", ""]):
-            self._create()
-        if self._holds(wanted) or self._holds("development"):
+        if self._is_ready(wanted):
             return
+        # Another command may be installing at this moment.
+        with locked(self.venv.parent / ".cache" / "install.lock"):
+            if not self._is_ready(wanted):
+                self._install(wanted)
+
+    def _is_ready(self, wanted: str) -> bool:
+        return self._exists() and (self._holds(wanted) or self._holds("development"))
+
+    def _exists(self) -> bool:
+        return (self.venv / "pyvenv.cfg").is_file() and succeeds([self.python, "-c", ""])
+
+    def _install(self, wanted: str) -> None:
+        if not self._exists():
+            self._create()
         if is_offline():
             if not self._noted():
                 stop(f"{self.venv.name} is not set up, and ORBITAL_OFFLINE forbids installing")
             tell(f"{self.venv.name} may not match {LOCKS[wanted]}, but ORBITAL_OFFLINE forbids installing")
             return
+        # Windows cannot replace orbital-raft.exe while it runs, so the project is installed only if it has changed.
+        has_project = self._holds("runtime")
+        # Without a stamp, the next command completes an installation that was interrupted.
+        self.stamp.unlink(missing_ok=True)
         for installer in [self.forced] if self.forced else INSTALLERS:
+            self._forget_incomplete_packages()
             command = self._uv() if installer == "uv" else self._pip()
             if command is not None:
                 tell(f"installing what {LOCKS[wanted]} pins, with {installer}")
-                if self._fill(command, wanted):
+                if self._fill(command, wanted, has_project=has_project):
                     return
             tell(f"{installer} could not install it")
         stop("nothing is left that could install; what was tried says above why it failed")
@@ -117,15 +152,24 @@ class Environment:
         command = self._pip() if self.forced == "pip" else self._uv() or self._pip()
         return command is not None and runs([*command, "--target", folder, requirement], **certificates())
 
-    def _fill(self, command: list[str | Path], wanted: str) -> bool:
+    def _fill(self, command: list[str | Path], wanted: str, *, has_project: bool) -> bool:
         """Install with one installer and write the stamp. Return whether it succeeded."""
         pinned_archives = [*command, "--require-hashes", "--requirement", ROOT / LOCKS[wanted]]
         project = [*command, "--no-deps", "--no-build-isolation", "--editable", ROOT]
-        if not (runs(pinned_archives, PIP_USE_PEP517="1", **certificates()) and runs(project)):
+        if not (runs(pinned_archives, PIP_USE_PEP517="1", **certificates()) and (has_project or runs(project))):
             return False
-        noted = [line for line in self._noted() if not line.startswith(f"{wanted} ")]
-        self.stamp.write_text("\n".join([*noted, self._fingerprint(wanted)]) + "\n", encoding="utf-8")
+        self.stamp.write_text(self._fingerprint(wanted) + "\n", encoding="utf-8")
         return True
+
+    def _forget_incomplete_packages(self) -> None:
+        """Remove the metadata of each package that lacks files, because installers would take it for complete."""
+        packages = "Lib/site-packages" if os.name == "nt" else "lib/*/site-packages"
+        for metadata in list(self.venv.glob(f"{packages}/*.dist-info")):
+            record = metadata / "RECORD"
+            rows = csv.reader(record.read_text(encoding="utf-8").splitlines() if record.is_file() else [])
+            files = [metadata.parent / row[0] for row in rows if row and not row[0].endswith(".pyc")]
+            if not files or not all(map(Path.exists, files)):
+                shutil.rmtree(metadata)
 
     def _create(self) -> None:
         """Create the environment without pip, because Debian's Python lacks ensurepip."""
@@ -164,8 +208,8 @@ class Environment:
             return None
         with tempfile.TemporaryDirectory() as folder:
             requirement = Path(folder) / "uv.lock"
-            locked = (ROOT / LOCKS["development"]).read_text(encoding="utf-8")
-            requirement.write_text(pinned("uv", locked), encoding="utf-8")
+            lock = (ROOT / LOCKS["development"]).read_text(encoding="utf-8")
+            requirement.write_text(pinned("uv", lock), encoding="utf-8")
             # Accept only a wheel, because building uv takes longer than uv saves.
             installed = succeeds([*pip, "--only-binary", ":all:", "--require-hashes", "--requirement", requirement])
         return [own, *arguments] if installed and succeeds([own, "--version"]) else None

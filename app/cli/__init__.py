@@ -36,7 +36,7 @@ from app.cli import (
     verify,
 )
 from app.cli.cluster_option import ClusterOptionError
-from app.cli.files import print_error
+from app.cli.files import configure_output, is_closed_pipe, print_error
 from raft_core import ENGINE_VERSION
 
 COMMANDS: Final = (
@@ -79,11 +79,8 @@ def create_parser() -> argparse.ArgumentParser:
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command and return its exit code."""
+    configure_output()
     args = create_parser().parse_args(arguments)
-    for stream in (sys.stdout, sys.stderr):
-        if hasattr(stream, "reconfigure"):
-            # Escape characters such as ≥ instead of failing if the terminal cannot encode them.
-            stream.reconfigure(errors="backslashreplace")
     try:
         code: int = args.execute(args)
         sys.stdout.flush()
@@ -92,11 +89,11 @@ def main(arguments: Sequence[str] | None = None) -> int:
     except ClusterOptionError as error:
         print_error(f"orbital-raft: --cluster: {error}")
         return BAD_INPUT
-    except BrokenPipeError:
-        # The reader, such as `head`, closed the pipe. Redirect stdout so that the flush at exit does not fail too.
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        return 0
-    except Exception:  # noqa: BLE001 - an uncaught exception would exit with 1, which means a failed expectation
+    except Exception as error:  # noqa: BLE001 - an uncaught exception would exit with 1, which means a failed expectation
+        if is_closed_pipe(error):
+            # Redirect stdout so that the flush at exit does not fail too.
+            os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+            return 0
         traceback.print_exc()
         print("orbital-raft: this is a bug in Orbital Raft, not your mistake; please report it", file=sys.stderr)
         return OUR_MISTAKE

@@ -5,8 +5,8 @@ from __future__ import annotations
 import argparse
 import errno
 import os
-import shutil
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Final
@@ -61,18 +61,21 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def execute(args: argparse.Namespace) -> int:
     """Run the cluster and return the exit code."""
+    from app.checking.own_raft.system import find_program
     from app.local_cluster.console import run_console
     from app.local_cluster.layout import ClusterError
     from app.local_cluster.supervisor import run_cluster
 
-    if args.program is not None and shutil.which(args.program) is None:
+    if args.program is not None and find_program(args.program) is None:
         code = errno.EACCES if Path(args.program).exists() and os.sep in args.program else errno.ENOENT
         print_error(f"orbital-raft: {not_started(args.program, OSError(code, os.strerror(code)))}")
         return BAD_INPUT
     command = None if args.program is None else (args.program, *args.arguments)
     port = args.port if args.port is not None else 0 if args.faults else DEFAULT_PORT
     with ExitStack() as stack:
-        folder = args.data or Path(stack.enter_context(TemporaryDirectory()) if args.faults else DEFAULT_FOLDER)
+        # On Windows, a server that was just killed may still have its files open.
+        temporary = partial(TemporaryDirectory, ignore_cleanup_errors=True)
+        folder = args.data or Path(stack.enter_context(temporary()) if args.faults else DEFAULT_FOLDER)
         try:
             cluster = stack.enter_context(run_cluster(command, folder, args.servers, port))
         except (ClusterError, OSError) as error:

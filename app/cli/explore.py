@@ -114,7 +114,7 @@ def _print_report(report: Report, args: argparse.Namespace) -> int:
         if args.out is not None:
             path = args.out / f"{found.property}-{number}.raft"
             try:
-                path.write_text(found.script, encoding="utf-8")
+                path.write_text(found.script, encoding="utf-8", newline="\n")
             except OSError as error:
                 print_error(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
                 return BAD_INPUT

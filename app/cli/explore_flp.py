@@ -32,7 +32,7 @@ def play(args: argparse.Namespace) -> int:
     if args.out is not None:
         path: Path = args.out / "flp.raft"
         try:
-            path.write_text(script_of(run), encoding="utf-8")
+            path.write_text(script_of(run), encoding="utf-8", newline="\n")
         except OSError as error:
             print_error(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
             return 2

@@ -2,14 +2,53 @@
 
 from __future__ import annotations
 
+import argparse
+import errno
+import os
+import stat
 import sys
+from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
+from app.common import shell
 from raft_core.text import TextError, printable, text_of
 
 
 class FileError(Exception):
     """A failure to read or write a file, with a message for the user."""
+
+
+class ExpandPatterns(argparse.Action):
+    """The action for a list of paths, which may have patterns that the shell has not expanded."""
+
+    def __call__(
+        self,
+        parser: argparse.ArgumentParser,
+        namespace: argparse.Namespace,
+        values: Sequence[Any] | None,
+        option_string: str | None = None,
+    ) -> None:
+        paths = [type(value)(path) for value in values or () for path in shell.expand(str(value))]
+        setattr(namespace, self.dest, paths)
+
+
+def configure_output() -> None:
+    """Make redirected output the same bytes as a file from `write_text`, whatever the system's encoding is."""
+    for stream in (sys.stdout, sys.stderr):
+        if hasattr(stream, "reconfigure"):
+            if not stream.isatty():
+                stream.reconfigure(encoding="utf-8", newline="\n")
+            # Escape characters such as ≥ instead of failing if the terminal cannot encode them.
+            stream.reconfigure(errors="backslashreplace")
+
+
+def is_closed_pipe(error: Exception) -> bool:
+    """Return whether an error means that the reader of stdout, such as `head`, has exited."""
+    # Windows reports that as an invalid argument.
+    if shell.IS_WINDOWS and isinstance(error, OSError) and error.errno == errno.EINVAL and error.filename is None:
+        return getattr(error, "winerror", None) is None and stat.S_ISFIFO(os.fstat(sys.stdout.fileno()).st_mode)
+    return isinstance(error, BrokenPipeError)
 
 
 def read_bytes(name: str, limit: int) -> bytes:
@@ -23,13 +62,18 @@ def read_bytes(name: str, limit: int) -> bytes:
         raise FileError(f"cannot read {name}: {error.strerror or error}") from None
 
 
-def read_text(name: str, limit: int) -> str:
-    """Read a file, or stdin for "-", and detect its encoding. Raises FileError."""
+def read_whole(name: str, limit: int) -> bytes:
+    """Read a file, or stdin for "-". Raises FileError, also if it has more than `limit` bytes."""
     content = read_bytes(name, limit)
     if len(content) > limit:
         raise FileError(f"{name}: it has more than {limit:,} bytes, the limit")
+    return content
+
+
+def read_text(name: str, limit: int) -> str:
+    """Read a file, or stdin for "-", and detect its encoding. Raises FileError."""
     try:
-        return text_of(content)
+        return text_of(read_whole(name, limit))
     except TextError as error:
         raise FileError(f"{name}: {error}") from None
 
@@ -73,4 +117,5 @@ def print_error(says: str) -> None:
 
 def missing_extra(error: ModuleNotFoundError, extra: str) -> str:
     """Return the error message for a package that belongs to an optional extra."""
-    return f"this needs the package {error.name}; install it in the checkout with: pip install '.[{extra}]'"
+    command = shell.join(["pip", "install", f".[{extra}]"])
+    return f"this needs the package {error.name}; install it in the checkout with: {command}"

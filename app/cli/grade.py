@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from app.cli.cluster_option import add_cluster_option, pool_of
-from app.cli.files import FileError, check_writable, print_error, read_bytes, write_text
+from app.cli.files import ExpandPatterns, FileError, check_writable, print_error, read_whole, write_text
 from app.cli.keys import add_key_options, key_advice, key_of
 from app.cli.progress import ProgressBar
 
@@ -42,7 +42,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
             "graded even so."
         ),
     )
-    parser.add_argument("traces", metavar="TRACE", nargs="+", help="files, folders or zip archives of traces")
+    parser.add_argument(
+        "traces", metavar="TRACE", nargs="+", action=ExpandPatterns, help="files, folders or zip archives of traces"
+    )
     parser.add_argument("--lesson", metavar="ID", help="grade traces of this lesson only (of any)")
     parser.add_argument("--format", default="table", choices=FORMATS, dest="form", help="what to write (table)")
     parser.add_argument("--out", metavar="PATH", help="where to (stdout); a folder where each student gets a file")
@@ -354,9 +356,7 @@ def _text(path: Path) -> str:
     """Read a workbook or a CSV file, and say what is guessed or left out. Raises FileError."""
     from app.teaching.class_lists.table_files import TableFileError, read_with_notes
 
-    content = read_bytes(str(path), MAX_BYTES)
-    if len(content) > MAX_BYTES:
-        raise FileError(f"{path}: it has more than {MAX_BYTES:,} bytes, the limit")
+    content = read_whole(str(path), MAX_BYTES)
     try:
         table, notes = read_with_notes(content)
     except TableFileError as error:

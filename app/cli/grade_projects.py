@@ -12,7 +12,7 @@ import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, TextIO
 
-from app.cli.files import FileError, check_writable, print_error, read_bytes, tell
+from app.cli.files import FileError, check_writable, print_error, read_whole, tell
 from app.cli.grade_package import SEED_LIMIT
 from app.teaching.autograders.toolchains import MAIN_FILES, MEMORY_MIB, NO_BUILD, find_toolchain
 from raft_core.text import printable
@@ -73,13 +73,16 @@ def execute(args: argparse.Namespace) -> int:
 
 
 def _read(archive: Path) -> tuple[GradedLesson, list[HandIn]]:
+    from app.common.archives import ArchiveTooLargeError
     from app.learning.judging.rubric import Rubric
     from app.teaching.autograders.hand_ins import MAX_ARCHIVE_BYTES, read_hand_ins
     from app.teaching.grading.stages import assignment_of_stages
 
     try:
-        stages, hand_ins = read_hand_ins(read_bytes(str(archive), MAX_ARCHIVE_BYTES))
+        stages, hand_ins = read_hand_ins(read_whole(str(archive), MAX_ARCHIVE_BYTES))
         return assignment_of_stages(Rubric(scenarios=tuple(stages))), hand_ins
+    except ArchiveTooLargeError as error:
+        raise FileError(f"{archive}: {error}, the limit") from None
     except ValueError:
         raise FileError(f"{archive} is not the ZIP file that this version's Check scores downloads") from None
 

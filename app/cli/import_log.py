@@ -7,8 +7,18 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import FileError, check_writable, print_error, read_bytes, read_text, tell, write_text
+from app.cli.files import (
+    ExpandPatterns,
+    FileError,
+    check_writable,
+    print_error,
+    read_bytes,
+    read_text,
+    tell,
+    write_text,
+)
 from app.cli.progress import ProgressBar
+from app.common import shell
 
 if TYPE_CHECKING:
     from raft_core.observe.pattern import Pattern
@@ -36,7 +46,11 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         ),
     )
     parser.add_argument(
-        "log", metavar="LOG", nargs="+", help="the file, or one for each server; may be gzip; - is stdin"
+        "log",
+        metavar="LOG",
+        nargs="+",
+        action=ExpandPatterns,
+        help="the file, or one for each server; may be gzip; - is stdin",
     )
     parser.add_argument("--out", metavar="PAGE", help="also write a page that shows the run")
     parser.add_argument(
@@ -85,7 +99,7 @@ def execute(args: argparse.Namespace) -> int:
         return BAD_INPUT
     except LogError as error:
         print_error(f"{error.file or names}: {error}")
-        _suggest(names, text, error.pattern)
+        _suggest(shell.join(args.log), text, error.pattern)
         return BAD_INPUT
     lines = [line for log in logs.values() if isinstance(log, ObservedLog) for line in log.lines]
     is_read = any(reported_in(line) or line.sent or line.received or line.applied or line.note for line in lines)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import argparse
 import os
-import shlex
 from pathlib import Path
 
 from app.cli.files import FileError
+from app.common import shell
 
 
 def add_key_options(parser: argparse.ArgumentParser) -> None:
@@ -39,5 +39,5 @@ def key_advice() -> str:
 
     folder = Path(os.environ.get(f"{PREFIX}DATA_DIR") or default_data_dir())
     if os.access(folder / KEY_FILE, os.R_OK):
-        return f"If this computer's server recorded the traces, add: --data-dir {shlex.quote(str(folder))}"
+        return f"If this computer's server recorded the traces, add: --data-dir {shell.quote(str(folder))}"
     return "Use --data-dir or --key to check who recorded what."

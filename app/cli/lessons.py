@@ -8,7 +8,8 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.files import FileError, missing_extra, print_error, read_text, tell
+from app.cli.files import ExpandPatterns, FileError, missing_extra, print_error, read_text, tell
+from app.common import shell
 
 if TYPE_CHECKING:
     from app.learning.lesson_tools.scaffold import Files, Place
@@ -54,7 +55,12 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         description="Marks each translation as matching the current original.",
     )
     translated.add_argument(
-        "files", metavar="FILE", nargs="+", type=Path, help="such as 01-an-election/scenario.zh-CN.md"
+        "files",
+        metavar="FILE",
+        nargs="+",
+        action=ExpandPatterns,
+        type=Path,
+        help="such as 01-an-election/scenario.zh-CN.md",
     )
     translated.set_defaults(execute=execute_translated)
     record = tasks.add_parser(
@@ -180,6 +186,6 @@ def _write(place: Place, files: Files) -> int:
     for path in write(place, files):
         tell(str(path))
     lessons = place.lesson.parent
-    print(f"\nLook at it:  orbital-raft serve --authoring --lessons-dir {lessons}")
-    print(f"Check it:    orbital-raft lessons check {lessons}")
+    print(f"\nLook at it:  orbital-raft serve --authoring --lessons-dir {shell.quote(str(lessons))}")
+    print(f"Check it:    orbital-raft lessons check {shell.quote(str(lessons))}")
     return 0

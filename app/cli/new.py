@@ -66,4 +66,4 @@ def _write_briefs(folder: Path, language: str) -> None:
 
     for tag, text in project_briefs(language).items():
         path = folder / ("BRIEFS.md" if tag == "en" else f"BRIEFS.{tag}.md")
-        path.write_text(text.replace("](/", f"]({LAB}/"), encoding="utf-8")
+        path.write_text(text.replace("](/", f"]({LAB}/"), encoding="utf-8", newline="\n")

@@ -6,6 +6,7 @@ import argparse
 from pathlib import Path
 
 from app.cli.files import print_error, tell
+from app.common import shell
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -33,5 +34,5 @@ def execute(chosen: argparse.Namespace) -> int:
     except OSError as error:
         print_error(f"orbital-raft: cannot restore: {error}")
         return 2
-    tell(f"Restored. To open it, run: orbital-raft serve --data-dir {chosen.out}")
+    tell(f"Restored. To open it, run: orbital-raft serve --data-dir {shell.quote(str(chosen.out))}")
     return 0

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import argparse
 import os
-import shlex
 import types
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final, get_args, get_origin
 
 from app.cli.files import missing_extra, not_started, print_error
+from app.common import shell
 
 if TYPE_CHECKING:
     from app.checking.own_raft.live import GuestProgram
@@ -147,7 +147,7 @@ def _guest(text: str, settings: Settings) -> GuestProgram:
     if settings.host not in LOOPBACK or settings.trusted_proxies:
         legal = f"--host {' or '.join(LOOPBACK)}, and no trusted proxies"
         raise ValueError(f"a program plays for visitors from this machine only; legal is {legal}")
-    command = tuple(shlex.split(text))
+    command = shell.split(text)
     if not command:
         raise ValueError("there is no command")
     guest = GuestProgram(command)

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from app.cli.files import print_error
+from app.common import shell
 
 BAD_INPUT: Final = 2
 
@@ -41,5 +42,7 @@ def execute(args: argparse.Namespace) -> int:
     except OSError as error:
         print_error(f"orbital-raft: cannot write {error.filename or args.out}: {error.strerror or error}")
         return BAD_INPUT
-    print(f"The site is in {args.out}. To look at it: python3 -m http.server --bind 127.0.0.1 --directory {args.out}")
+    python = "python" if shell.IS_WINDOWS else "python3"
+    serve = shell.join([python, "-m", "http.server", "--bind", "127.0.0.1", "--directory", str(args.out)])
+    print(f"The site is in {args.out}. To look at it: {serve}")
     return 0

@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import shutil
 import sys
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -231,17 +232,23 @@ class Progress:
 
     def __init__(self) -> None:
         self._rewrites = sys.stderr.isatty()
+        self._width = 0
 
     def start(self, stage: Stage, check: str) -> None:
         """Show that a check has started."""
         says = f"{stage.name}: {check} .."
-        print(f"\r{says}\x1b[K" if self._rewrites else says, end="" if self._rewrites else "\n", file=sys.stderr)
-        sys.stderr.flush()
+        self.clear()
+        if self._rewrites:
+            # A line that has wrapped cannot be erased.
+            says = says[: shutil.get_terminal_size().columns - 1]
+            self._width = len(says)
+        print(says, end="" if self._rewrites else "\n", file=sys.stderr, flush=True)
 
     def clear(self) -> None:
-        """Erase the progress line before a report is printed."""
-        if self._rewrites:
-            print("\r\x1b[K", end="", file=sys.stderr, flush=True)
+        """Erase the progress line with spaces, because the older console of Windows prints escape sequences."""
+        if self._width:
+            print(f"\r{' ' * self._width}\r", end="", file=sys.stderr, flush=True)
+            self._width = 0
 
 
 def _replay(name: str, plan: Plan, out: Path | None) -> int:

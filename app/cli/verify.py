@@ -6,7 +6,7 @@ import argparse
 from collections.abc import Iterator
 from typing import Final
 
-from app.cli.files import FileError, print_error, read_bytes, tell
+from app.cli.files import ExpandPatterns, FileError, print_error, read_bytes, tell
 from app.cli.keys import add_key_options, key_of
 
 DIFFERS: Final = 1
@@ -36,6 +36,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "traces",
         metavar="TRACE",
         nargs="+",
+        action=ExpandPatterns,
         help="files from the lab or from `run --trace`, folders or archives of them",
     )
     add_key_options(parser)
@@ -58,11 +59,12 @@ def execute(args: argparse.Namespace) -> int:
 def _contents(given: list[str]) -> Iterator[tuple[str, bytes | str]]:
     """Yield each trace's name with its content, or with an error message if it is unreadable."""
     from app.teaching.grading.sources import SourceError, find
-    from raft_core.trace.read import MAX_TRACE_BYTES
+    from raft_core.trace.read import MAX_TRACE_BYTES, TraceProblems
 
     for name in given:
         if name == STDIN:
-            yield name, read_bytes(name, MAX_TRACE_BYTES)
+            content = read_bytes(name, MAX_TRACE_BYTES)
+            yield name, content if len(content) <= MAX_TRACE_BYTES else TraceProblems.too_large(f"{MAX_TRACE_BYTES:,}")
             continue
         try:
             for source in find([name]):

@@ -58,7 +58,9 @@ class Settings(BaseModel):
     site_dir: Path | None = Field(
         None, description="a folder from `orbital-raft site`, to offer its editor for a student's Raft"
     )
-    authoring: bool = Field(False, description="reload lessons when their files change, and show their errors")
+    authoring: bool = Field(
+        False, description="reload lessons and static files when they change, and show the lessons' errors"
+    )
     log_level: str = Field("info", description="debug, info, warning or error")
     origins: tuple[str, ...] = Field(
         (), description="other origins whose pages may connect, such as https://lab.example"

@@ -155,7 +155,7 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     watch(journal, metrics.registry)
     templates, static = data_folder("templates"), data_folder("static")
     languages = Languages(templates / "words")
-    files = Files(static, languages.browser_modules())
+    files = Files(static, languages.browser_modules(), reloads=settings.authoring)
     library, workers = library_of(settings, journal), Workers()
     store_added_lessons(library, journal)
     store = RoomStore(journal, signer, settings, metrics, library, languages, workers)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 import shutil
 import sysconfig
 from typing import Final
@@ -12,6 +11,7 @@ from starlette.responses import RedirectResponse, Response
 
 from app.checking.own_raft.live import LOOPBACK
 from app.checking.own_raft.stage import STAGES
+from app.common import shell
 from app.common.languages import ENGLISH_TAG
 from app.common.site import PREPARATION_STEPS, EditorState
 from app.common.templates import TranslatedTexts
@@ -53,4 +53,4 @@ def own_raft_router(context: Context) -> APIRouter:
 def _find_program() -> str:
     """Return the command that starts this installation. After `make run`, it is not on the PATH."""
     own = shutil.which(PROGRAM, path=sysconfig.get_path("scripts"))
-    return PROGRAM if own is None or own == shutil.which(PROGRAM) else shlex.quote(own)
+    return PROGRAM if own is None or own == shutil.which(PROGRAM) else shell.quote_program(own)

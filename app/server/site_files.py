@@ -12,7 +12,7 @@ from starlette.responses import HTMLResponse, RedirectResponse, Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
-from app.common.assets.static_files import EACH_TIME, FOR_EVER
+from app.common.assets.static_files import EACH_TIME, FOR_EVER, media_type_of
 from app.common.security import POLICY_HEADER
 from app.common.site import MANIFEST, SERVICE_WORKER, EditorState
 from app.teaching.context import Context
@@ -48,6 +48,7 @@ class SiteFiles(StaticFiles):
                 raise HTTPException(404)
             return RedirectResponse(f"{self._context.settings.root_path}/own-raft")
         response = await super().get_response(path, scope)
+        response.headers["Content-Type"] = Response(media_type=media_type_of(name)).headers["Content-Type"]
         if name == EDITOR:
             response = await asyncio.to_thread(self._editor_page, path)
         # The pages have the rest of their policy in a `meta` element. `sandbox` holds even outside of a frame.

@@ -8,6 +8,7 @@ from tempfile import TemporaryDirectory
 from time import time
 from typing import Final
 
+from app.common import shell
 from app.storage.journal import FILE, back_up
 from app.storage.lock import NAME as LOCK
 
@@ -98,7 +99,7 @@ def open_backup(backup: Path) -> Path:
         try:
             restore_folder(backup, backup / WORKING_COPY)
         except OSError as error:
-            advice = f"run `orbital-raft restore {backup} NEW-FOLDER` and serve that folder"
+            advice = f"run `orbital-raft restore {shell.quote(str(backup))} NEW-FOLDER` and serve that folder"
             raise OSError(f"{backup} is a backup, and cannot be copied in place ({error}); {advice}") from None
     return backup / WORKING_COPY
 

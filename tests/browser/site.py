@@ -1,6 +1,5 @@
 """The built static site on a plain file server. Import the fixtures."""
 
-import fcntl
 import os
 
 import pytest
@@ -9,7 +8,7 @@ from app.cli import main
 from app.common.site import read_manifest
 from tests.browser.conftest import NO_PAINTING
 from tools.bench.static_host import static_host
-from tools.environment import ROOT, is_offline
+from tools.environment import ROOT, is_offline, locked
 
 CACHE = ROOT / ".cache" / "site"
 READY = "html[data-python=ready]"
@@ -25,8 +24,7 @@ def built_site(tmp_path_factory):
         pytest.skip("the site's packages are not downloaded, and ORBITAL_OFFLINE forbids that")
     shared = tmp_path_factory.getbasetemp()
     folder = (shared.parent if "PYTEST_XDIST_WORKER" in os.environ else shared) / "site"
-    with folder.with_suffix(".lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
+    with locked(folder.with_suffix(".lock")):
         if read_manifest(folder) is None:
             assert main(["site", str(folder), "--cache", str(CACHE)]) == 0
     return folder

@@ -2,7 +2,6 @@
 
 import json
 import secrets
-import signal
 import subprocess
 import sys
 import threading
@@ -181,7 +180,10 @@ class ServerProcess:
     def send_signal(self, number):
         self._process.send_signal(number)
 
-    def stop(self, number=signal.SIGKILL):
-        """Send a signal, and return the exit code."""
-        self.send_signal(number)
+    def stop(self, number=None):
+        """Send a signal, or else kill the process, and return the exit code."""
+        if number is None:
+            self._process.kill()
+        else:
+            self.send_signal(number)
         return self._process.wait(PATIENCE_S)

@@ -15,6 +15,7 @@ from distributed import LocalCluster
 
 from app.checking.own_raft.remote import ProgramFiles
 from app.cli import dask_cluster, main
+from app.common import shell
 from tests.app.waiting import wait_until
 from tests.grading.sessions import KEY, LESSON, session, signed, wrong
 from tests.servers import free_port, is_listening
@@ -201,7 +202,7 @@ def test_a_missing_extra_is_named(run, monkeypatch):
     monkeypatch.setitem(sys.modules, "distributed", None)
     code, _, error = run("explore", "--cluster", f"tcp://127.0.0.1:{free_port()}")
     assert code == 2
-    assert "pip install '.[dask]'" in error
+    assert f"pip install {shell.quote('.[dask]')}" in error
 
 
 @pytest.mark.parametrize("address", ["", "scheduler", "http://127.0.0.1:8786", "tcp://127.0.0.1:99999"])

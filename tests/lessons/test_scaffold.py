@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from os.path import normpath
 from pathlib import Path
 
 import pytest
@@ -41,7 +42,7 @@ def problems(lessons: str) -> list[str]:
 def test_a_new_scenario_passes_the_check(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["lessons", "new", "my-own"]) == 0
     said = capsys.readouterr().out
-    assert "lessons/01-my-own/01-my-own/scenario.md" in said
+    assert normpath("lessons/01-my-own/01-my-own/scenario.md") in said
     assert "orbital-raft serve --authoring --lessons-dir lessons" in said
     assert problems("lessons") == []
     (scenario,) = only_lesson(load(Path("lessons"))).scenarios
@@ -65,7 +66,7 @@ def test_a_new_scenario_takes_the_next_number_of_its_lesson() -> None:
         (["Not A Slug"], "'Not A Slug' cannot be used in a URL; expected a name of lower-case letters"),
         (["../up"], "cannot be used in a URL"),
         (["good", "--lesson", "lessons/unnumbered"], "expected two digits, - and a name, such as 04-my-lesson"),
-        (["taken", "--lesson", "lessons/01-there"], "lessons/01-there/01-taken already exists"),
+        (["taken", "--lesson", "lessons/01-there"], normpath("lessons/01-there/01-taken already exists")),
         (["good", "--lesson", "file/01-there"], "cannot write"),
     ],
 )
@@ -121,7 +122,7 @@ def test_existing_file_is_not_overwritten(capsys: pytest.CaptureFixture[str]) ->
     arguments = ["lessons", "record", str(trace), "--out", "lessons/01-mine/01-what-i-did"]
     assert main(arguments) == 0
     assert main(arguments) == 2
-    assert "01-what-i-did/scenario.md already exists" in capsys.readouterr().err
+    assert normpath("01-what-i-did/scenario.md already exists") in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(

@@ -38,6 +38,7 @@ def environment_of(service):
 
 def nginx_command(folder, config, replacements):
     """Write a configuration with other addresses, and its files in a folder. Return the command that runs it."""
+    nginx = require("nginx")
     (folder / "tls").mkdir()
     subject = ["-subj", "/CN=lab", "-addext", "subjectAltName=IP:127.0.0.1"]
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", "tls/key.pem"]
@@ -49,4 +50,4 @@ def nginx_command(folder, config, replacements):
         config = config.replace(old, new)
     (folder / "nginx.conf").write_text(config, encoding="utf-8")
     in_foreground = "daemon off; master_process off; pid nginx.pid;"
-    return [require("nginx"), "-p", folder, "-c", "nginx.conf", "-e", "stderr", "-g", in_foreground]
+    return [nginx, "-p", folder, "-c", "nginx.conf", "-e", "stderr", "-g", in_foreground]

@@ -87,7 +87,7 @@ def test_the_image_is_compiled_and_runs_as_an_ordinary_user():
 
 def test_the_image_serves_the_editor_that_it_builds():
     settings = read_settings(environment_of(SERVERS[0]))
-    assert f"orbital-raft site {settings.site_dir}\n" in DOCKERFILE
+    assert f"orbital-raft site {settings.site_dir.as_posix()}\n" in DOCKERFILE
     assert settings.site_dir.is_relative_to(instruction("COPY").split()[-1])
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import tomllib
 from typing import Any, Final
@@ -100,7 +101,7 @@ def test_ci_uses_the_developer_commands() -> None:
         'make test-all ARGS="--remaining -m plain -n 2 --junit-xml=test-results/plain.xml"',
         "make test-all ARGS=\"--remaining -m 'not plain' -p tests.compiled --junit-xml=test-results/remaining.xml\"",
     ]
-    assert (ROOT / ".ci/run").stat().st_mode & 0o111
+    assert os.access(ROOT / ".ci/run", os.X_OK)
 
 
 def test_the_paths_in_the_guide_to_extending_exist() -> None:

@@ -12,6 +12,7 @@ from typing import Final
 import pytest
 
 from tools import browser, conda, environment, packages
+from tools import lock as locks
 from tools.__main__ import install_programs
 from tools.environment import INSTALLERS, LOCKS, ROOT, Environment
 
@@ -62,6 +63,50 @@ def test_environment_is_installed_only_once(clone: Path, installer: str) -> None
     own = environment.executable(clone / ".venv", "python")
     where = [str(own), "-c", "import app.common.data; print(app.common.data.data_folder('static'))"]
     assert subprocess.check_output(where, cwd="/", env=bare, text=True).strip() == str(clone / "static")
+
+    if installer == "uv":
+        # An interruption leaves no stamp, and may leave a package half removed.
+        Environment(clone / ".venv").stamp.unlink()
+        module = next((clone / ".venv").rglob("segno/__init__.py"))
+        module.unlink()
+        subprocess.run(command, cwd=clone, env=bare, check=True)
+        assert module.exists()
+
+
+@pytest.fixture
+def installations(monkeypatch):
+    """Return the commands that an installer would have run."""
+    ran = []
+    monkeypatch.delenv("ORBITAL_OFFLINE", raising=False)
+    monkeypatch.setattr(Environment, "_uv", lambda _: ["uv"])
+    monkeypatch.setattr(environment, "runs", lambda command, **_: ran.append(command) or True)
+    return ran
+
+
+def test_installing_for_the_tests_leaves_the_running_project_alone(installations, tmp_path):
+    for wanted in ("runtime", "development", "runtime"):
+        Environment(tmp_path / "venv").prepare(wanted)
+    assert [command[-1] for command in installations] == [ROOT / LOCKS["runtime"], ROOT, ROOT / LOCKS["development"]]
+
+
+def test_a_failed_installation_is_repeated_by_the_next_command(installations, tmp_path, monkeypatch):
+    venv = Environment(tmp_path / "venv", "uv")
+    venv.prepare("runtime")
+    with monkeypatch.context() as patch:
+        patch.setattr(environment, "runs", lambda *_, **__: False)
+        with pytest.raises(SystemExit):
+            venv.prepare("development")
+    venv.prepare("runtime")
+    assert installations[2:] == installations[:2]
+
+
+@pytest.mark.slow
+@pytest.mark.skipif("ORBITAL_OFFLINE" in os.environ, reason="ORBITAL_OFFLINE is set: no packages can be had")
+def test_the_lock_has_wheels_for_every_platform(tmp_path):
+    for platform in locks.PLATFORMS:
+        assert locks.has_wheels(Environment(), ROOT / LOCKS["development"], platform, locks.PYTHONS[0]), platform
+    (tmp_path / "newer.lock").write_text("cryptography==51.0.1")
+    assert not locks.has_wheels(Environment(), tmp_path / "newer.lock", "x86_64-apple-darwin", locks.PYTHONS[0])
 
 
 @pytest.fixture

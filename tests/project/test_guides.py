@@ -68,6 +68,8 @@ def test_the_commands_of_a_guide_run(page, tmp_path):
         (tmp_path / folder).symlink_to(ROOT / folder)
     variables = {name: value for name, value in os.environ.items() if not name.startswith(("ORBITAL_", "XDG_"))}
     variables |= {"HOME": str(tmp_path), "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"}
+    if compiled := sys.modules.get("tests.compiled"):
+        variables["PYTHONPATH"] = str(compiled.FOLDER)
     script = PRELUDE + "".join(map(shell_lines, markdown.blocks(page)))
     result = subprocess.run(
         [shutil.which("bash"), "-c", script],

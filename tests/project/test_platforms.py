@@ -1,5 +1,6 @@
 """Behaviour on other systems, as far as Linux can show it."""
 
+import io
 import json
 import os
 import shutil
@@ -10,15 +11,18 @@ import tomllib
 import zipfile
 from contextlib import closing
 from pathlib import Path
+from types import SimpleNamespace
 
 import httpx
 import pytest
 from packaging.requirements import Requirement
 
-from app.checking.own_raft.live import GuestProgram
-from app.cli import main
+from app.cli import create_parser, main
+from app.cli.files import configure_output
+from app.common import shell
 from app.common.settings import Settings
 from app.server.serving import listen
+from app.site.build.runtime import write_files
 from app.storage.store import connect
 from app.teaching.autograders.container import MAX_WORKERS, worker_count
 from app.teaching.autograders.package import grade_package
@@ -61,19 +65,20 @@ IMPORT_EVERYTHING = """
 import importlib, pkgutil, raft_core
 for package in (app, raft_core):
     for found in pkgutil.walk_packages(package.__path__, f"{package.__name__}."):
-        if not found.name.endswith("__main__"):
+        if not found.name.endswith(("__main__", ".system.windows")):
             print(importlib.import_module(found.name).__name__)
 """
 
 
 def output_of(*command):
     result = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert result.returncode == 0, result.stderr
+    assert result.returncode == 0, result.stderr or result.stdout
     return result.stdout
 
 
-@pytest.fixture(scope="module")
-def python_3_10():
+@pytest.fixture
+def python_3_10(monkeypatch):
+    monkeypatch.setenv("PYENV_VERSION", "3.10")
     found = shutil.which("python3.10")
     # A version manager's shim can be on the PATH without the version being installed.
     if found is None or not succeeds([found, "--version"]):
@@ -193,10 +198,73 @@ def test_all_modules_import_without_unix_modules() -> None:
     } <= set(imported)
 
 
-def test_running_a_program_on_windows_asks_for_wsl(monkeypatch) -> None:
-    monkeypatch.setattr(sys, "platform", "win32")
-    with pytest.raises(OSError, match="use WSL"):
-        GuestProgram(("true",)).processes()
+@pytest.fixture
+def windows_shell(monkeypatch):
+    monkeypatch.setattr(shell, "IS_WINDOWS", True)
+
+
+def windows_stdout(monkeypatch):
+    monkeypatch.setattr(sys, "stdout", io.TextIOWrapper(io.BytesIO(), "cp1252", newline="\r\n"))
+    return sys.stdout.buffer
+
+
+@pytest.mark.slow
+def test_redirected_grades_equal_those_in_a_file(tmp_path, monkeypatch):
+    shutil.copytree(ROOT / "docs/instructors/example-traces/student-a", tmp_path / "traces" / "Łukasz")
+    grade = ["grade", str(tmp_path / "traces"), "--names", "--format", "csv"]
+    assert main([*grade, "--out", str(tmp_path / "grades.csv")]) == 0
+    redirected = windows_stdout(monkeypatch)
+    assert main(grade) == 0
+    assert "Łukasz".encode() in redirected.getvalue()
+    assert redirected.getvalue() == (tmp_path / "grades.csv").read_bytes()
+
+
+def test_a_terminal_without_unicode_gets_escapes(monkeypatch):
+    terminal = windows_stdout(monkeypatch)
+    terminal.isatty = lambda: True
+    configure_output()
+    sys.stdout.write("é ≥")
+    sys.stdout.flush()
+    assert terminal.getvalue() == b"\xe9 \\u2265"
+
+
+@pytest.mark.parametrize(("command", "field"), [("import", "log"), ("grade", "traces"), ("verify", "traces")])
+def test_patterns_are_expanded_on_windows(windows_shell, tmp_path, monkeypatch, command, field):
+    monkeypatch.chdir(tmp_path)
+    for name in ("m2.log", "m1.log", "[a].log", "a.log"):
+        Path(name).touch()
+    args = create_parser().parse_args([command, "m*.log", "[a].l?g", "none*", "-"])
+    assert getattr(args, field) == ["m1.log", "m2.log", "[a].log", "none*", "-"]
+
+
+def test_command_lines_have_the_quotes_and_backslashes_of_windows(windows_shell):
+    words = ("python", r"found\é.raft", r"C:\My Raft\raft.py", "a&b", "it's", "")
+    line = r'''python found\é.raft "C:\My Raft\raft.py" "a&b" "it's" ""'''
+    assert (shell.join(words), shell.split(line)) == (line, words)
+    assert shell.quote("My Raft\\") == r'"My Raft\\"'
+    assert shell.quote_program(r"C:\Mes cours\orbital-raft.exe") == r'C:\"Mes cours"\orbital-raft.exe'
+
+
+def test_an_autograder_from_windows_keeps_its_modes(monkeypatch):
+    monkeypatch.setattr(zipfile, "sys", SimpleNamespace(**vars(sys) | {"platform": "win32"}))
+    with zipfile.ZipFile(io.BytesIO(grade_package(assignment()))) as archive:
+        for entry in map(archive.getinfo, ("setup.sh", "run_autograder")):
+            assert (entry.create_system, entry.external_attr >> 16) == (3, 0o755)
+
+
+@pytest.mark.skipif(shutil.which("git") is None, reason="Git is not installed")
+def test_git_for_windows_checks_out_the_same_bytes(tmp_path):
+    files = {"a.js": b"a;\n", "tests/golden/rosters/a.csv": b"a\r\n"}
+    write_files(tmp_path, files | {".gitattributes": (ROOT / ".gitattributes").read_bytes()})
+    for command in ("init", "add .", "checkout-index --all --prefix=clone/"):
+        output_of("git", "-C", tmp_path, "-c", "core.autocrlf=true", *command.split())
+    assert {name: (tmp_path / "clone" / name).read_bytes() for name in files} == files
+
+
+def test_the_source_names_the_encoding_of_each_text_file():
+    """The tests run in Python's UTF-8 mode, which would hide this fault."""
+    rule = ("--preview", "--select", "PLW1514", "--no-cache")
+    output_of(sys.executable, "-m", "ruff", "check", *rule, ROOT / "app", ROOT / "raft_core", ROOT / "tools")
 
 
 def test_port_is_not_shared_on_windows(monkeypatch) -> None:

@@ -188,14 +188,14 @@ def test_a_run_is_the_same_under_every_hash_seed() -> None:
 
 
 @pytest.mark.slow
-def test_a_terminal_without_unicode_does_not_abort_a_run() -> None:
+def test_a_pipe_gets_utf_8_whatever_the_systems_encoding_is() -> None:
     script = (
         "cluster S1 S2 S3 network=manual timers=manual fsync=0us\nserver S1 log=1\nserver S2 term=1\n"
         'client c1 put "x≥" 1 to=S1\nclient c1 put "x≥" 1 to=S1\n'
     )
     done = orbital_raft("run", "-", stdin=script, PYTHONIOENCODING="ascii", PYTHONUTF8="0")
     assert done.returncode == 0, done.stderr
-    assert "\\u2265" in done.stdout
+    assert "x≥" in done.stdout
 
 
 def test_the_help_names_every_command() -> None:

@@ -3,14 +3,15 @@
 import asyncio
 import os
 import re
-import shlex
 import sys
 from contextlib import asynccontextmanager
 from html import unescape
 
 import httpx
+import psutil
 import pytest
 
+from app.common import shell
 from app.common.settings import Settings
 from app.lab.own_raft import preparation
 from app.server.application import create_app, housekeeping
@@ -18,6 +19,7 @@ from app.site.build import background
 from app.site.build.packages import BuildError
 from app.site.build.runtime import write_files
 from app.storage.lock import FolderLock
+from tests.app.waiting import wait_until
 
 WAITING_BUILD = """
 import os, pathlib, sys, time
@@ -72,8 +74,9 @@ def test_stopping_the_server_ends_the_build(serve):
         await until(lambda: len(asyncio.all_tasks()) == 1)
         return editor.folder
 
-    with pytest.raises(ProcessLookupError):
-        os.getpgid(int((asyncio.run(stop_early()) / "own-raft.html").read_text()))
+    build = int((asyncio.run(stop_early()) / "own-raft.html").read_text())
+    # On Windows, the build ends just after its launcher.
+    wait_until(lambda: not psutil.pid_exists(build))
 
 
 def test_a_failed_download_leaves_the_lab_working_and_only_the_log_has_the_details(serve, caplog):
@@ -99,7 +102,7 @@ def test_a_plain_server_builds_nothing_and_shows_the_briefs_with_a_command_that_
     local, remote = asyncio.run(visit())
     assert not (tmp_path / "cache").exists()
     assert 'id="brief-replication"' in local
-    [program] = shlex.split(unescape(re.search("<pre>(.*) serve --editor", local)[1]))
+    [program] = shell.split(unescape(re.search("<pre>(.*) serve --editor", local)[1]))
     assert os.access(program, os.X_OK)
     assert program not in remote
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterator, Sequence
 from typing import Final
 
 from app.checking.histories.history import History, format_value
+from app.common import shell
 from raft_core.check import PENDING, Call
 from raft_core.check.counterexample import Counterexample
 from raft_core.check.observers import observed_by, written_by
@@ -98,7 +98,7 @@ def _initial_value_hint(counterexample: Counterexample, history: History) -> str
     others = [other for other in history.calls if other.command.key == call.command.key and other.command.op != "get"]
     if not isinstance(value, str) or any(PENDING < other.completed < call.invoked for other in others):
         return ""
-    option = f"--initial {shlex.quote(format_value(value))}"
+    option = f"--initial {shell.quote(format_value(value))}"
     if not value:
         return f'Keys start empty, and a missing key is null. If it reads as "" in your system, add {option}.'
     return f"Keys start empty. If they start with this value, add {option}."

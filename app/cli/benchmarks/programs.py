@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shlex
 from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
@@ -17,6 +16,7 @@ from app.checking.own_raft.running import BATCH
 from app.checking.own_raft.stage import STAGES
 from app.checking.own_raft.trial import Program, strategy_of, try_schedules
 from app.cli.benchmarks.measurer import cpu_seconds
+from app.common import shell
 from raft_core.explore.schedule import run_schedule
 from raft_core.explore.search import schedule_seed
 from raft_core.sim.players import Players
@@ -46,7 +46,7 @@ class Row:
 
 def main(text: str) -> int:
     """Print the comparison and return the exit code. Raise OSError if the program cannot be started."""
-    command, workers = tuple(shlex.split(text)), os.cpu_count() or 1
+    command, workers = shell.split(text), os.cpu_count() or 1
     built_in, alone, together = Row("built-in servers"), Row("your program"), Row(f"your program, {workers} workers")
 
     def play(numbers: range) -> int:

@@ -50,6 +50,8 @@ def write_pages(sheet: Sheet, out: Path) -> None:
     )
     for kind in ("html", "md"):
         text = templates.get_template(f"sheet.{kind}").render(sheet=sheet)
-        (out / sheet.name / f"index.{kind}").write_text(text, encoding="utf-8")
+        (out / sheet.name / f"index.{kind}").write_text(text, encoding="utf-8", newline="\n")
     names = sorted(page.parent.name for page in out.glob("*/index.html"))
-    (out / "index.html").write_text(templates.get_template("contents.html").render(names=names), encoding="utf-8")
+    (out / "index.html").write_text(
+        templates.get_template("contents.html").render(names=names), encoding="utf-8", newline="\n"
+    )

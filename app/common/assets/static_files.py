@@ -19,7 +19,6 @@ from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from hashlib import blake2b
 from json import dumps
-from mimetypes import guess_type
 from pathlib import Path
 from threading import Lock
 from typing import Final
@@ -43,6 +42,22 @@ SHEETS: Final = "sheets/"
 MAX_CACHED_SCRIPTS: Final = 32
 MAX_CACHED_SHEETS: Final = 8
 MAP: Final = ".map"
+MEDIA_TYPES: Final[Mapping[str, str]] = {
+    ".css": "text/css",
+    ".gif": "image/gif",
+    ".html": "text/html",
+    ".js": "text/javascript",
+    ".json": "application/json",
+    ".map": "application/json",
+    ".mjs": "text/javascript",
+    ".png": "image/png",
+    ".svg": "image/svg+xml",
+    ".ts": "text/plain",
+    ".txt": "text/plain",
+    ".wasm": "application/wasm",
+    ".woff2": "font/woff2",
+    ".zip": "application/zip",
+}
 _PATH: Final = re.compile(r"/(?:v-(?P<version>[^/]+)/)?(?P<name>.*)")
 
 
@@ -66,11 +81,12 @@ class File:
 
 
 class Files:
-    """The files of a folder. Changed files are reloaded; new files require a restart."""
+    """The files of a folder. With `reloads`, changed files are read again; new files require a restart."""
 
-    def __init__(self, folder: Path, generated: Mapping[str, str] | None = None) -> None:
+    def __init__(self, folder: Path, generated: Mapping[str, str] | None = None, *, reloads: bool = False) -> None:
         """Read `folder`. `generated` contains the sources of additional modules, by their paths below `js`."""
         self._folder = folder
+        self._reloads = reloads
         names = (path.relative_to(folder).as_posix() for path in sorted(folder.rglob("*")) if path.is_file())
         self._files = {name: self._read(name) for name in names}
         for path, source in (generated or {}).items():
@@ -83,8 +99,9 @@ class Files:
     @property
     def address(self) -> str:
         """The versioned URL prefix, which changes whenever the content of any file changes."""
-        for name in self._files:
-            self._current(name)
+        if self._reloads:
+            for name in self._files:
+                self._current(name)
         return f"/static/v-{self._version}"
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -141,12 +158,12 @@ class Files:
 
     def _read(self, name: str) -> File:
         path = self._folder / name
-        return File(path.read_bytes(), guess_type(name)[0] or "application/octet-stream", _stamp(path))
+        return File(path.read_bytes(), media_type_of(name), _stamp(path))
 
     def _current(self, name: str) -> File:
         """Return a file, reloading it if it has changed. A deleted file keeps its last content."""
         with contextlib.suppress(OSError):
-            if self._files[name].stamp != _stamp(self._folder / name):
+            if self._reloads and self._files[name].stamp != _stamp(self._folder / name):
                 self._files[name] = self._read(name)
                 self._version = self._compute_version()
         return self._files[name]
@@ -156,6 +173,11 @@ class Files:
         for name, file in self._files.items():
             digest.update(f"{name} {file.etag}\n".encode())
         return digest.hexdigest()
+
+
+def media_type_of(name: str) -> str:
+    """Return a file's media type. `mimetypes` would ask the registry of Windows, which may call a script plain text."""
+    return MEDIA_TYPES.get(Path(name).suffix, "application/octet-stream")
 
 
 @lru_cache(maxsize=MAX_CACHED_SHEETS)

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from io import BytesIO
 from typing import Final
-from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
+from app.common.archives import write_archive
 from app.learning.lesson_tools.scaffold import Files, title_of
 from app.learning.lesson_tools.trial import IDLE_US
 from app.learning.lessons.load import SCENARIO_FILE, SETUP_FILE, SOLUTION_FILE
@@ -91,12 +90,7 @@ def scenario_files(trace: Trace, slug: str) -> Files:
 def scenario_archive(text: str, slug: str) -> bytes:
     """Convert the text of a trace to a ZIP archive of a scenario. Call it in a worker, since it replays the run."""
     files = scenario_files(read_trace(text), slug)
-    archive = BytesIO()
-    with ZipFile(archive, "w", ZIP_DEFLATED) as folder:
-        for name, content in files.items():
-            # Files have a fixed timestamp, so the same run gives the same archive.
-            folder.writestr(ZipInfo(f"01-{slug}/{name}"), content, ZIP_DEFLATED)
-    return archive.getvalue()
+    return write_archive({f"01-{slug}/{name}": content.encode() for name, content in files.items()})
 
 
 class _Goals:

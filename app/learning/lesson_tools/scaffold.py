@@ -78,10 +78,10 @@ def write(place: Place, files: Files) -> list[Path]:
         lesson = place.lesson / LESSON_FILE
         if not lesson.exists():
             text = (data_folder("lessons") / TEMPLATE / LESSON_FILE).read_text(encoding="utf-8")
-            lesson.write_text(renamed(text, _slug(place.lesson)), encoding="utf-8")
+            lesson.write_text(renamed(text, _slug(place.lesson)), encoding="utf-8", newline="\n")
             made.append(lesson)
         for name, text in files.items():
-            (place.scenario / name).write_text(text, encoding="utf-8")
+            (place.scenario / name).write_text(text, encoding="utf-8", newline="\n")
             made.append(place.scenario / name)
     except OSError as error:
         raise ScaffoldError(f"cannot write {error.filename}: {error.strerror}") from None

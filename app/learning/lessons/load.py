@@ -331,7 +331,7 @@ def note_translation(path: Path) -> list[str]:
     check_texts_only(texts)
     notes = notes_of(original, texts)
     _, findings = translated(original, texts, notes)
-    path.with_suffix(".json").write_text(json.dumps(notes, indent=1) + "\n", encoding="utf-8")
+    path.with_suffix(".json").write_text(json.dumps(notes, indent=1) + "\n", encoding="utf-8", newline="\n")
     return findings.missing
 
 

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
+from app.common.archives import archive_entry
 from app.common.data import data_folder
 from app.learning.judging.assignment import GradedLesson, write_assignment
 from app.teaching.autograders.autograder import ASSIGNMENT, KEY, ROSTER
@@ -19,14 +20,20 @@ from app.teaching.grading.naming import Person
 
 ENTRY: Final = "app.teaching.autograders.autograder"
 PROGRAM_ENTRY: Final = "app.teaching.autograders.program_autograder"
+SYSTEM: Final = "app.checking.own_raft.system"
+"""The only package whose `__init__.py` is needed. It chooses the module for the system that it runs on."""
 CORE: Final = "raft_core"
 NOT_FOR_GRADING: Final = ("explore", "export")
 """Subpackages of the core that lesson grading does not need."""
 TIMESTAMP: Final = (2025, 1, 1, 0, 0, 0)
 """A fixed timestamp for all entries, which makes archives reproducible."""
-EXECUTABLE: Final = 0o755 << 16
-READABLE: Final = 0o644 << 16
+EXECUTABLE: Final = 0o755
+READABLE: Final = 0o644
 
+NO_PROBLEMS: Final = """\
+It grades no generated problems, even if the homework on the server has some.
+Goals and questions are the same for all students, and the answers of built-in lessons are public.
+"""
 SETUP: Final = """#!/usr/bin/env bash
 # Nothing is installed: the autograder needs a Python of 3.10 or newer and its standard library.
 set -euo pipefail
@@ -97,13 +104,19 @@ def grade_package(
 
     With the server's key, the autograder verifies signatures. With a roster, it checks who recorded each trace.
     """
-    more: dict[str, bytes] = {}
+    more = {"README.txt": _describe_points(assignment).encode()}
     if key is not None:
         more[KEY] = key
     if roster:
         people = {who: [person.email, person.id, person.login] for who, person in sorted(roster.items())}
         more[ROSTER] = json.dumps(people, ensure_ascii=False).encode()
     return _archive(assignment, SETUP, RUN, ENTRY, more, NOT_FOR_GRADING)
+
+
+def _describe_points(assignment: GradedLesson) -> str:
+    total = assignment.possible_score
+    parts = [f"  {part}: {each:.4g} ({each / total:.0%})\n" for part, each in assignment.parts.items() if each]
+    return f"{assignment.title}\n\nThis autograder gives up to {total:g} points:\n{''.join(parts)}\n{NO_PROBLEMS}"
 
 
 def program_package(assignment: GradedLesson, course: str, packages: str | None, language: str = "") -> bytes:
@@ -155,10 +168,7 @@ def _archive(
 
 
 def _add(archive: zipfile.ZipFile, name: str, content: bytes, mode: int = READABLE) -> None:
-    entry = zipfile.ZipInfo(name, TIMESTAMP)
-    entry.external_attr = mode
-    entry.compress_type = zipfile.ZIP_DEFLATED
-    archive.writestr(entry, content)
+    archive.writestr(archive_entry(name, TIMESTAMP, mode), content)
 
 
 def _code(root: Path, entry: str, without: Sequence[str]) -> dict[str, bytes]:
@@ -192,6 +202,8 @@ def _modules(root: Path, entry: str) -> set[Path]:
 
 def _file(root: Path, module: str) -> Path | None:
     path = root.joinpath(*module.split(".")).with_suffix(".py")
+    if module == SYSTEM:
+        path = path.with_suffix("") / "__init__.py"
     return path if module.startswith("app.") and path.is_file() else None
 
 
@@ -200,6 +212,8 @@ def _imports(path: Path) -> Iterator[str]:
     for node in ast.parse(path.read_text(encoding="utf-8")).body:
         if isinstance(node, ast.ImportFrom) and node.module is not None:
             yield node.module
+            if node.module == SYSTEM:
+                yield f"{SYSTEM}.posix"
             yield from (f"{node.module}.{alias.name}" for alias in node.names)
         elif isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)

@@ -5,9 +5,12 @@ from __future__ import annotations
 import json
 import re
 import signal
+from _thread import interrupt_main
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from hashlib import sha256
+from threading import Event, Thread
+from time import process_time
 from typing import Any, Final, NoReturn, TypeVar, TypeVarTuple, Unpack
 
 from pydantic import ValidationError
@@ -56,13 +59,13 @@ def run_job(job: Callable[[Unpack[Ts]], T], *args: *Ts) -> tuple[T | None, str]:
 
 @contextmanager
 def _time_limit(seconds: float) -> Iterator[None]:
-    if not hasattr(signal, "setitimer"):  # Windows has no timer for processor time.
-        yield
-        return
-
     def interrupt(*_: object) -> NoReturn:
         raise _OutOfTime
 
+    if not hasattr(signal, "setitimer"):
+        with _thread_timer(seconds, interrupt):
+            yield
+        return
     previous = signal.signal(signal.SIGPROF, interrupt)
     # The timer repeats, because Python ignores an exception in a finalizer or a weak reference's callback.
     signal.setitimer(signal.ITIMER_PROF, seconds, min(seconds, 1.0))
@@ -71,6 +74,27 @@ def _time_limit(seconds: float) -> Iterator[None]:
     finally:
         signal.setitimer(signal.ITIMER_PROF, 0)
         signal.signal(signal.SIGPROF, previous)
+
+
+@contextmanager
+def _thread_timer(seconds: float, handler: Callable[[], object]) -> Iterator[None]:
+    """Imitate a repeating timer for processor time, which Windows lacks."""
+    deadline, ended = process_time() + seconds, Event()
+
+    def watch() -> None:
+        while not ended.wait(min(seconds, 1.0)):
+            if process_time() > deadline:
+                interrupt_main(signal.SIGTERM)
+
+    previous = signal.signal(signal.SIGTERM, lambda *_: ended.is_set() or handler())
+    thread = Thread(target=watch, daemon=True)
+    thread.start()
+    try:
+        yield
+    finally:
+        ended.set()
+        thread.join()
+        signal.signal(signal.SIGTERM, previous)
 
 
 def review(content: Content) -> dict[str, Any]:

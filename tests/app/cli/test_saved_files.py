@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import os
 from collections.abc import Callable
 from pathlib import Path
 
@@ -95,6 +96,7 @@ def test_a_file_in_another_encoding_is_refused_with_line_and_cause(
         assert "save the file as UTF-8" in told
 
 
+@pytest.mark.skipif(os.name == "nt", reason="Windows has no such file names")
 def test_control_characters_in_file_names_are_escaped(
     trace: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import stat
 from pathlib import Path
 
@@ -77,7 +78,8 @@ def test_only_own_and_configured_origins_are_allowed(origin: str | None, host: s
 def test_signing_key_is_created_once_with_private_permissions(tmp_path: Path) -> None:
     signer = Signer(tmp_path / "data")
     key = tmp_path / "data" / "signing.key"
-    assert stat.S_IMODE(key.stat().st_mode) == 0o600
+    if os.name == "posix":
+        assert stat.S_IMODE(key.stat().st_mode) == 0o600
     signature = signer.sign(b"trace")
     again = Signer(tmp_path / "data")
     assert again.holds(b"trace", signature)

@@ -76,7 +76,7 @@ def test_config_flag_overrides_the_environment(tmp_path: Path) -> None:
 def test_relative_paths_are_resolved_against_the_config_file(tmp_path: Path) -> None:
     file = written(tmp_path, 'data_dir = "data"\nlessons_dir = "/srv/lessons"\n')
     settings = read_settings({}, config=file)
-    assert (settings.data_dir, settings.lessons_dir) == (tmp_path / "data", Path("/srv/lessons"))
+    assert (settings.data_dir, settings.lessons_dir) == (tmp_path / "data", Path(tmp_path.anchor, "srv/lessons"))
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,7 @@ from collections.abc import Callable, Coroutine, Iterator
 from pathlib import Path
 from typing import Any
 
+import psutil
 import pytest
 
 from app.storage import JournalError, JournalFull, Record, SqliteJournal
@@ -331,14 +332,15 @@ def test_data_folder_lock_is_exclusive(tmp_path: Path) -> None:
 
 
 def test_data_folder_lock_is_released_when_its_process_is_killed(tmp_path: Path) -> None:
-    code = "import sys, time; from pathlib import Path; from app.storage.lock import FolderLock\n"
-    code += "lock = FolderLock(Path(sys.argv[1])); print('held', flush=True); time.sleep(60)"
+    code = "import os, sys, time; from pathlib import Path; from app.storage.lock import FolderLock\n"
+    code += "lock = FolderLock(Path(sys.argv[1])); print(os.getpid(), flush=True); time.sleep(60)"
     other = subprocess.Popen([sys.executable, "-c", code, str(tmp_path)], stdout=subprocess.PIPE, text=True)
     assert other.stdout is not None
-    assert other.stdout.readline() == "held\n"
-    with pytest.raises(FolderTaken, match=f"process {other.pid}"):
+    # On Windows, `other` is only the launcher of this process.
+    holder = psutil.Process(int(other.stdout.readline()))
+    with pytest.raises(FolderTaken, match=f"process {holder.pid}"):
         FolderLock(tmp_path)
-    other.kill()
+    holder.kill()
     other.wait(timeout=120)
     other.stdout.close()
     FolderLock(tmp_path).release()

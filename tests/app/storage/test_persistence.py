@@ -162,7 +162,8 @@ def test_server_starts_from_a_live_backup(serve: Serve, tmp_path: Path, capsys: 
     assert "already exists" in capsys.readouterr().err
     assert main(["backup", str(tmp_path / "other"), "--data-dir", str(tmp_path / "nothing")]) == 2
     assert "holds no journal" in capsys.readouterr().err
-    assert oct(copy.stat().st_mode)[-3:] == "700"
+    if os.name == "posix":
+        assert oct(copy.stat().st_mode)[-3:] == "700"
     acted(line, "crash S2")
 
     served.stop()

@@ -8,7 +8,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from functools import lru_cache
-from time import monotonic
+from time import monotonic, sleep
 from typing import Final
 
 import orjson
@@ -104,6 +104,10 @@ class Crowd:
             while waiting and waiting[-1][0] <= now:
                 waiting.pop()[1]()
             next_s = min(until, waiting[-1][0] if waiting else until) - monotonic()
+            # Windows cannot select from no sockets.
+            if not self._selector.get_map():
+                sleep(max(0.0, next_s))
+                continue
             for key, _ in self._selector.select(max(0.0, next_s)):
                 self._read(key.data)
 

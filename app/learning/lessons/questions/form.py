@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from itertools import chain, product
 from math import prod
@@ -50,7 +50,7 @@ class RuleForm(Repair):
 
     kind = "form"
     own_fields = ("given", "start", "falls", "steps", "rows", "columns", "labels")
-    inner_fields: ClassVar = {
+    inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {
         "blank": ("logs",),
         "option": ("do", "moves"),
         "attack": ("against", "do", "then", "at", "harm", "instead"),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
 from typing import TYPE_CHECKING, ClassVar, Final
@@ -39,7 +39,7 @@ class Order(FixedFeedback):
 
     kind = "order"
     own_fields = ("because", "instead")
-    inner_fields: ClassVar = {"item": ("when", "event")}
+    inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {"item": ("when", "event")}
 
     @classmethod
     def parse(cls, source: Source) -> Order:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, ClassVar
 
@@ -39,7 +39,7 @@ class Prediction(MultipleChoice):
 
     kind = "predict"
     own_fields = ("after", "wait")
-    inner_fields: ClassVar = {"option": ("when", "because", "instead")}
+    inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {"option": ("when", "because", "instead")}
 
     @classmethod
     def parse(cls, source: Source) -> Prediction:

@@ -8,8 +8,10 @@ import zipfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
+from time import localtime
 from typing import Any, Final
 
+from app.common.archives import archive_entry
 from app.common.data import data_folder
 from app.common.languages import ENGLISH_TAG, Languages, Words
 from app.learning.judging.assignment import GradedLesson
@@ -176,5 +178,5 @@ def zipped(files: Mapping[str, str]) -> bytes:
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as folder:
         for name, text in files.items():
-            folder.writestr(name, text)
+            folder.writestr(archive_entry(name, localtime()[:6], 0o600), text)
     return out.getvalue()

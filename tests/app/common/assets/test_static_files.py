@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import mimetypes
 import os
 import re
 from pathlib import Path
@@ -12,7 +13,7 @@ import pytest
 from starlette.applications import Starlette
 from starlette.routing import Mount
 
-from app.common.assets.static_files import Files
+from app.common.assets.static_files import MEDIA_TYPES, Files
 from app.common.data import data_folder
 from tests.app.browser import Browser
 
@@ -20,14 +21,14 @@ from tests.app.browser import Browser
 @pytest.fixture
 def folder(tmp_path: Path) -> Path:
     (tmp_path / "js").mkdir()
-    (tmp_path / "js" / "a.js").write_text("export const a = 1;\n" + "console.log(a);\n" * 50)
+    (tmp_path / "js" / "a.js").write_text("export const a = 1;\n" + "console.log(a);\n" * 50, newline="\n")
     (tmp_path / "b.woff2").write_bytes(bytes(1000))
     return tmp_path
 
 
 @pytest.fixture
 def files(folder: Path) -> Files:
-    return Files(folder)
+    return Files(folder, reloads=True)
 
 
 @pytest.fixture
@@ -36,8 +37,8 @@ def browser(files: Files) -> Browser:
 
 
 def change(path: Path, text: str) -> None:
-    path.write_text(text)
-    os.utime(path, ns=(1, path.stat().st_mtime_ns + 1))
+    path.write_text(text, newline="\n")
+    os.utime(path, ns=(1, path.stat().st_mtime_ns + 1_000))
 
 
 def test_versioned_url_is_cached_forever(browser: Browser, files: Files) -> None:
@@ -64,6 +65,21 @@ def test_changed_file_is_reloaded_and_changes_the_version(browser: Browser, file
     assert (stale.text, stale.headers["cache-control"]) == ("export const a = 2;\n", "no-cache")
     assert browser.get("/static/js/a.js", headers={"if-none-match": old.headers["etag"]}).status_code == 200
     assert files.address != before
+
+
+def test_files_are_read_only_once_outside_authoring(folder):
+    files = Files(folder)
+    before = files.address, files.module_source("a.js")
+    change(folder / "js" / "a.js", "export const a = 2;\n")
+    assert (files.address, files.module_source("a.js")) == before
+
+
+def test_media_types_do_not_depend_on_the_machine(folder, monkeypatch):
+    mimetypes.init()
+    monkeypatch.setitem(mimetypes.types_map, ".js", "text/plain")
+    browser = Browser(Starlette(routes=[Mount("/static", Files(folder))]))
+    assert browser.get("/static/js/a.js").headers["content-type"] == "text/javascript; charset=utf-8"
+    assert {path.suffix for path in data_folder("static").rglob("*")} <= {"", *MEDIA_TYPES}
 
 
 def test_version_depends_on_content_not_modification_time(files: Files, folder: Path) -> None:

@@ -7,15 +7,23 @@ from __future__ import annotations
 
 import tempfile
 import tomllib
+from itertools import product
 from pathlib import Path
 from typing import Final
 
-from tools.environment import LOCKS, ROOT, Environment, executable, pinned, runs, stop
+from tools.environment import LOCKS, ROOT, Environment, certificates, executable, pinned, runs, stop
 
 OPTIONS: Final = (
     *("--universal", "--python-version", "3.11", "--generate-hashes"),
     *("--no-annotate", "--custom-compile-command", "make lock", "--quiet"),
 )
+PLATFORMS: Final = (
+    *("x86_64-manylinux_2_28", "aarch64-manylinux_2_28", "x86_64-pc-windows-msvc"),
+    *("x86_64-apple-darwin", "aarch64-apple-darwin"),
+)
+PYTHONS: Final = ("3.11", "3.12", "3.13", "3.14")
+WITHOUT_WHEEL: Final = "pysyncobj"
+"""This is published only as source, but is pure Python."""
 
 SITE_LOCKS: Final = {
     "app/site/build/deno-program.lock": ("deno",),
@@ -29,7 +37,7 @@ SITE_LOCKS: Final = {
 
 
 def write(environment: Environment, *, upgrade: bool) -> None:
-    """Write the lock files. Keep pinned versions unless `upgrade` is set or pyproject.toml requires others."""
+    """Write and check the lock files. Keep versions unless `upgrade` is set or pyproject.toml requires others."""
     backend = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["build-system"]["requires"]
     chosen = ("--upgrade",) if upgrade else ()
     more = {"runtime": (), "development": ("--all-extras", "--constraint", LOCKS["runtime"])}
@@ -40,10 +48,22 @@ def write(environment: Environment, *, upgrade: bool) -> None:
         for wanted, file in LOCKS.items():
             sources = ("pyproject.toml", build, "--output-file", file)
             uv = executable(environment.venv, "uv")
-            if not runs([uv, "pip", "compile", *sources, *more[wanted], *OPTIONS, *chosen]):
+            if not runs([uv, "pip", "compile", *sources, *more[wanted], *OPTIONS, *chosen], **certificates()):
                 stop(f"{file} could not be written")
     for file, text in site_locks().items():
-        (ROOT / file).write_text(text, encoding="utf-8")
+        (ROOT / file).write_text(text, encoding="utf-8", newline="\n")
+    for file, platform, python in product(LOCKS.values(), PLATFORMS, PYTHONS):
+        if not has_wheels(environment, ROOT / file, platform, python):
+            stop(f"{file} lacks a wheel for Python {python} on {platform}; hold the package back there with a marker")
+
+
+def has_wheels(environment: Environment, lock: Path, platform: str, python: str) -> bool:
+    """Return whether a lock file installs on a platform without a compiler. If not, uv prints the reason."""
+    wheels = ("--only-binary", ":all:", "--no-binary", WITHOUT_WHEEL)
+    target = ("--python", environment.python, "--python-platform", platform, "--python-version", python)
+    with tempfile.TemporaryDirectory() as empty:
+        install = (executable(environment.venv, "uv"), "pip", "install", "--quiet", "--dry-run", "--target", empty)
+        return runs([*install, *wheels, *target, "--requirement", lock], **certificates())
 
 
 def site_locks() -> dict[str, str]:

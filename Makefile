@@ -6,7 +6,7 @@ SYSTEM_PYTHON = $(shell /usr/bin/python3 -c 'import pip' 2>/dev/null && echo /us
 PYTHON ?= $(shell for python in $(SYSTEM_PYTHON) python3 python3.14 python3.13 python3.12 python3.11 python; do \
 	$$python -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo $$python && break; done)
 ARGS ?=
-TARGETS := run site test test-all check legibility mutate mutate-rafts explore-rules install compile try-image bench bench-lab bench-load compare-etcd frame-types manual translations screenshot lock upgrade clean
+TARGETS := run site test test-all test-windows check legibility mutate mutate-rafts explore-rules install compile try-image bench bench-lab bench-load compare-etcd frame-types manual translations screenshot lock upgrade clean
 
 .PHONY: help $(TARGETS)
 

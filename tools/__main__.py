@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import os
 import shutil
+import signal
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -12,13 +13,14 @@ from pathlib import Path
 from typing import Final
 
 from tools import browser, checks, conda, lock, packages
-from tools.environment import ROOT, Environment, executable, is_offline, stop
+from tools.environment import ROOT, Environment, is_offline, stop
 
 COMMANDS: Final = {
     "run": "start the lab on 127.0.0.1:8000, in a browser where there is a screen",
     "site": "write the lab as a static site, into build/site or the given folder",
     "test": "run the linters, the fast tests and a browser test of the main pages",
     "test-all": "run every test, also those that CI leaves out, after installing the packages that they need",
+    "test-windows": "run the fast tests, a lesson and a student's Raft with a Windows Python under Wine",
     "check": "run the checks alone: lint, format, types, layers, JavaScript",
     "legibility": "play random runs in the sandbox, and list the texts that cannot be read",
     "mutate": "change the protocol in many small ways, and list the changes that no test notices",
@@ -83,6 +85,8 @@ def main(arguments: list[str]) -> int:
         case "try-image":
             packages.install(*(name for name in packages.missing() if name in ("buildah", "debootstrap")))
             return test(environment, [*IMAGE_TEST, *rest], everything=False)
+        case "test-windows":
+            return start(environment.python, "-m", "pytest", "tests/windows", "-v", "-s", *rest)
         case "check":
             return min(1, checks.run_all(environment))
         case "mutate":
@@ -113,6 +117,8 @@ def test(environment: Environment, arguments: list[str], *, everything: bool) ->
         browser.need(environment, windowless=True)
     # Without cached bytecode, each worker would compile what pytest's main process has just compiled.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+    # Tests read and write text without naming an encoding, and that of Windows is not UTF-8.
+    os.environ["PYTHONUTF8"] = "1"
     # Later options take precedence, so `-n 0` runs the tests serially.
     options = ["-n", "auto", "--dist", "worksteal", "--durations", "20", *([] if everything else ["--short"])]
     return start(environment.python, "-m", "pytest", *options, *arguments)
@@ -142,7 +148,7 @@ def pass_on(environment: Environment, name: str, arguments: list[str]) -> int:
     if name == "run":
         offer_editor(ROOT / SITE)
     command, *defaults = PASSED_ON[name]
-    return start(executable(environment.venv, "orbital-raft"), command, *(arguments or defaults))
+    return start(environment.python, "-m", "app.cli", command, *(arguments or defaults))
 
 
 def offer_editor(site: Path) -> None:
@@ -158,6 +164,8 @@ def start(program: Path, *arguments: str) -> int:
     command = [str(program), *arguments]
     if os.name == "posix":
         os.execv(program, command)
+    # Windows cannot replace a process. The program gets Ctrl+C too, and needs time to shut down.
+    signal.signal(signal.SIGINT, lambda *_: None)
     return subprocess.call(command)
 
 

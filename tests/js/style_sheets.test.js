@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
+import { resolveViewportUnits } from "../../static/js/framed/capture.js";
 
 const root = new URL("../../", import.meta.url);
 /** @param {string} path */
@@ -20,4 +21,17 @@ Deno.test("no :has() rule makes the browser restyle the lab in every frame", () 
     .flatMap((name) => text(`static/css/${name}`).match(/[^{};\n]*:has\([^{\n]*/g) ?? []);
   assert.ok(selectors.length > 0);
   assert.deepEqual(selectors.filter((selector) => /\*\s*,?$|\.(lab|stage)(?![\w-])\S*:has\(/.test(selector)), []);
+});
+
+Deno.test("text-decoration has one value, because WebKit ignores it otherwise", () => {
+  const shorthands = readdirSync(new URL("static/css/", root))
+    .flatMap((name) => text(`static/css/${name}`).match(/text-decoration: [\w-]+ [^!}][^;]*/g) ?? []);
+  assert.deepEqual(shorthands, []);
+});
+
+Deno.test("a picture's styles have pixels instead of viewport units, and keep their selectors", () => {
+  assert.equal(
+    resolveViewportUnits("h1.vh { inset: 48vw -.5vh 100dvh 2.5vmin; }", 800, 1000),
+    "h1.vh { inset: 384px -5px 1000px 20px; }",
+  );
 });

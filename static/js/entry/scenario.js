@@ -3,8 +3,8 @@
 import { drawPictures, printWithPictures } from "../framed/page_pictures.js";
 import { saveFile } from "../page/download.js";
 
-const whenDrawn = drawPictures();
-printWithPictures(/** @type {HTMLElement} */ (document.getElementById("print")), whenDrawn);
+const drawPicture = drawPictures();
+printWithPictures(/** @type {HTMLElement} */ (document.getElementById("print")), drawPicture);
 
 const showsAll = /** @type {HTMLInputElement} */ (document.getElementById("answers"));
 const answers = [...document.querySelectorAll("details")].filter((each) => each.matches(".step-answer"));
@@ -25,7 +25,7 @@ async function savePicture(button) {
   const shown = [...pictures].find((picture) => picture.getClientRects().length > 0);
   if (!shown) return;
   button.ariaBusy = "true";
-  await whenDrawn(shown);
+  await drawPicture(shown);
   button.ariaBusy = null;
   // The Content Security Policy does not let `fetch` read a data URL.
   const encoded = shown.querySelector("img")?.src.split(",")[1];

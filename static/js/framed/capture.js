@@ -35,12 +35,25 @@ async function fetchDataUrl(url) {
 }
 
 /**
+ * Replace viewport units with pixels, because Firefox multiplies them by the scale at which an image is drawn.
+ * @param {string} styles
+ * @param {number} width of the viewport
+ * @param {number} height
+ */
+export function resolveViewportUnits(styles, width, height) {
+  /** @type {Record<string, number>} */
+  const sizes = { w: width, h: height, min: Math.min(width, height), max: Math.max(width, height) };
+  return styles.replace(/(\d*\.?\d+)[dsl]?v(w|h|min|max)\b/g, (_, percent, side) => `${percent * sizes[side] / 100}px`);
+}
+
+/**
  * Return a style sheet as an image needs it. An image cannot load a font, matches other media than the page, and has
  * its `svg` element as the root. The parsed rules would not do, because their text loses shorthands with variables.
  * @param {string} href
  */
 async function fetchStyles(href) {
   let text = (await (await fetch(href)).text()).replace(/\/\*.*?\*\//gs, "");
+  text = resolveViewportUnits(text, innerWidth, innerHeight);
   for (const [, path] of text.matchAll(/url\("([^"]*\.woff2)"\)/g)) {
     text = text.replace(path, await fetchDataUrl(new URL(path, href)));
   }
@@ -64,6 +77,12 @@ async function pageStyles() {
   return styles;
 }
 
+/**
+ * Remove the blurred shadows from a computed `box-shadow`, because WebKit misplaces them in a scaled image.
+ * @param {string} shadows
+ */
+const sharpShadows = (shadows) => shadows.match(/\w+\([^)]*\) \S+ \S+ 0px[^,]*/g)?.join(", ") ?? "none";
+
 /** Copy the page, with what its markup does not say: how far it is scrolled, and what its canvases and fields show. */
 function copyPage() {
   const page = /** @type {HTMLElement} */ (document.documentElement.cloneNode(true));
@@ -73,6 +92,8 @@ function copyPage() {
     // Unlike a transform, a margin leaves sticky headings in view.
     if (node.scrollLeft) content?.style.setProperty("margin-left", `${-node.scrollLeft}px`);
     if (node.scrollTop) content?.style.setProperty("margin-top", `${-node.scrollTop}px`);
+    const shadows = node instanceof HTMLElement ? getComputedStyle(node).boxShadow : "none";
+    if (shadows !== "none") copy.style.boxShadow = sharpShadows(shadows);
     if (node instanceof HTMLInputElement) copy.setAttribute("value", node.value);
     if (node instanceof HTMLCanvasElement) copy.style.background = `url(${node.toDataURL()}) 0 0 / 100% 100%`;
   }

@@ -1,4 +1,4 @@
-// Fills a text page's places for step pictures with images. One unseen frame draws them, one after another.
+// Fills a text page's places for step pictures with images. One unseen frame draws them as they come into view.
 
 import { at } from "../page/base.js";
 import { html, mount, render } from "../page/html.js";
@@ -11,6 +11,8 @@ import { t } from "../words/translate.js";
 
 /** A frame whose page fails to load sends no event, and must not block the other pictures or the printing. */
 const FRAME_TIMEOUT_MS = 60_000;
+/** The distance from the window at which a picture is drawn, so that it is usually ready when the reader arrives. */
+const MARGIN_PX = 200;
 
 /**
  * Open the frame for a scenario.
@@ -29,63 +31,107 @@ function openFrame(run) {
   return { run, node, ready };
 }
 
+const listPlaces = () => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(".step-picture")]);
+
 /**
- * Return a sort key that puts the pictures in the window first, and the hidden ones last.
+ * Return how far a place is from the window, or Infinity if it is hidden.
  * @param {Element} place
- * @returns {number}
  */
-function rank(place) {
+function distanceOf(place) {
   const { top, bottom, width } = place.getBoundingClientRect();
-  return width === 0 ? 3 : bottom < 0 ? 2 : top > innerHeight ? 1 : 0;
+  return width === 0 ? Infinity : Math.max(0, -bottom, top - innerHeight);
 }
 
 /**
- * Start to draw all pictures of the page.
- * @returns {(place: Element) => Promise<void>|undefined} a function that waits until a place is filled
+ * Draw the page's pictures as they come into view.
+ * @returns {(place: Element) => Promise<void>} a function that draws a picture wherever it is, and waits for it
  */
 export function drawPictures() {
-  const waiting = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(".step-picture")]);
+  const empty = new Set(listPlaces());
+  /** @type {Set<Element>} */
+  const requested = new Set();
+  /** @type {Set<Element>} */
+  const near = new Set();
   /** @type {Map<Element, PromiseWithResolvers<void>>} */
-  const filled = new Map(waiting.map((place) => [place, Promise.withResolvers()]));
-  for (const place of waiting) render(t("Drawing the picture…"), place);
+  const filled = new Map([...empty].map((place) => [place, Promise.withResolvers()]));
+  /** @type {ReturnType<typeof openFrame>|null} */
+  let frame = null;
+  let isDrawing = false;
 
-  async function drawAll() {
-    let frame = null;
-    while (waiting.length > 0) {
-      const ranks = waiting.map(rank);
-      const [place] = waiting.splice(ranks.indexOf(Math.min(...ranks)), 1);
-      const { run = "", step = "", moment = "" } = place.dataset;
-      if (frame?.run !== run) {
-        frame?.node.remove();
-        frame = openFrame(run);
-      }
-      const picture = await (await frame.ready)?.(step, moment).catch(reportError);
-      const content = picture
-        ? html`<img src="${picture.src}" alt="${picture.alt}" width="${picture.width}" height="${picture.height}">`
-        : t("The figure could not be loaded. Reload the page to try again.");
-      render(content, place);
-      filled.get(place)?.resolve();
+  /** @param {HTMLElement} place */
+  async function fill(place) {
+    const { run = "", step = "", moment = "" } = place.dataset;
+    if (frame?.run !== run) {
+      frame?.node.remove();
+      frame = openFrame(run);
     }
-    frame?.node.remove();
+    const picture = await (await frame.ready)?.(step, moment).catch(reportError);
+    const content = picture
+      ? html`<img src="${picture.src}" alt="${picture.alt}" width="${picture.width}" height="${picture.height}">`
+      : t("The figure could not be loaded. Reload the page to try again.");
+    render(content, place);
+    empty.delete(place);
+    filled.get(place)?.resolve();
   }
 
-  void drawAll();
-  return (place) => filled.get(place)?.promise;
+  function findNext() {
+    const wanted = [...empty].filter((place) => near.has(place) || requested.has(place));
+    return wanted.sort((one, other) => distanceOf(one) - distanceOf(other)).at(0);
+  }
+
+  async function drawWanted() {
+    if (isDrawing) return;
+    isDrawing = true;
+    for (let place = findNext(); place; place = findNext()) await fill(place);
+    isDrawing = false;
+    if (empty.size === 0) frame?.node.remove();
+  }
+
+  const observer = new IntersectionObserver((entries) => {
+    for (const { target, isIntersecting } of entries) {
+      if (isIntersecting) near.add(target);
+      else near.delete(target);
+    }
+    void drawWanted();
+  }, { rootMargin: `${MARGIN_PX}px` });
+  const placeholder = html`
+    <span class="on-screen">${t("Drawing the picture…")}</span>
+    <span class="on-paper">${t("To print all pictures, use the print button on the page.")}</span>
+  `;
+  for (const place of empty) {
+    render(placeholder, place);
+    observer.observe(place);
+  }
+
+  return async (place) => {
+    requested.add(place);
+    void drawWanted();
+    await filled.get(place)?.promise;
+  };
 }
 
 /**
- * Make a button print the page, once the pictures that it shows are there.
+ * Make a button and the browser's shortcut print the page, once all the pictures that it shows are there.
  * @param {HTMLElement} button
- * @param {ReturnType<typeof drawPictures>} whenDrawn
+ * @param {ReturnType<typeof drawPictures>} draw
  */
-export function printWithPictures(button, whenDrawn) {
+export function printWithPictures(button, draw) {
+  const drawShown = () => Promise.all(listPlaces().filter((place) => distanceOf(place) < Infinity).map(draw));
   button.addEventListener("click", async () => {
     if (button.ariaBusy) return;
     button.ariaBusy = "true";
-    const shown = [...document.querySelectorAll(".step-picture")].filter((place) => place.getClientRects().length > 0);
-    await Promise.all(shown.map(whenDrawn));
+    await drawShown();
     await Promise.allSettled([...document.images].map((image) => image.decode()));
     button.ariaBusy = null;
     print();
   });
+  addEventListener("keydown", (event) => {
+    if (event.key !== "p" || !(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    // The button shows that the page is busy.
+    button.focus();
+    button.click();
+  });
+  // The browser's menu does not wait for the pictures, but a second attempt then has them.
+  addEventListener("beforeprint", drawShown);
 }

@@ -53,6 +53,9 @@ export function save(name, value) {
   }
 }
 
+/** Return whether the lab is part of another page, which decides what it shows. */
+export const isCompactLab = () => globalThis.document?.body?.id === "compact";
+
 /** @returns {"light"|"dark"} */
 export function currentTheme() {
   const chosen = root().dataset.theme;

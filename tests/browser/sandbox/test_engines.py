@@ -93,6 +93,8 @@ def test_a_lesson_step(engine, server):  # noqa: F811
     find(engine, "#lesson button.act.next").click()
     find(engine, '.node.leader[data-server="S1"]')
     wait_for(engine, lambda: find(engine, "#lesson .lesson-nav .ready").is_displayed())
+    # The language menu is at the right edge of the page, which it must not widen.
+    assert engine.execute_script("return document.documentElement.scrollWidth <= innerWidth")
 
 
 @pytest.mark.exhaustive

@@ -11,6 +11,7 @@ from typing import Final
 
 from app.cli.benchmarks.table import Row
 from tools.bench.lab.page import Bench, LabPage
+from tools.bench.lab.pictures import measure_pictures
 from tools.bench.lab.rounds import measure_rounds
 from tools.bench.lab.site import measure_site
 
@@ -197,6 +198,7 @@ MEASURES: Final[Mapping[str, Callable[[Bench, Options], list[Row]]]] = {
     "long-run": long_run,
     "memory": memory,
     "load": load,
+    "pictures": lambda bench, _: measure_pictures(bench),
     "rounds": lambda bench, _: measure_rounds(bench),
     "site": lambda bench, _: measure_site(bench),
 }

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from raft_core.diagnosis.case import Case, Outcome
-from raft_core.diagnosis.chances import Chance, find_chance
+from raft_core.diagnosis.chances import Chance, list_chances
 from raft_core.diagnosis.cures import Cure, find_cures
 from raft_core.diagnosis.elections import Elections
 from raft_core.diagnosis.exchange import Attempt
-from raft_core.diagnosis.reach import leaders_of
+from raft_core.diagnosis.reach import has_working_quorum, leaders_of
 from raft_core.diagnosis.replication import try_write
 from raft_core.diagnosis.summary import summarize, summarize_lag
 from raft_core.diagnosis.texts import Cures, Stalls
@@ -65,12 +65,15 @@ def diagnose_case(case: Case, elections: Sequence[Attempt]) -> Diagnosis:
         return _diagnose_followers(case, commit.leader, says)
     chances, attempts = [], []
     if is_stalled:
-        chances = [find_chance(world, server, recovers=commit is not None) for server in world.members()]
+        chances = list_chances(world, recovers=commit is not None)
         attempts = [try_write(case, leader.id) for leader in leaders_of(world) if leader.runs]
         attempts += _select(elections, chances)
     cures = find_cures(case, waiting)
     summary = list(summarize(case, chances, waiting, blames_timing=any(cure.changes_timeouts for cure in cures)))
     summary += [] if attempts or is_disrupted else [Stalls.no_attempt()]
+    if not has_working_quorum(world, world.members()):
+        # Nobody can be elected, and every attempt fails for the reason that the summary gives.
+        attempts, chances = attempts[:1], []
     return Diagnosis(is_stalled, summary, attempts, chances, _list_caveats(waiting, cures), cures, (), is_disrupted)
 
 

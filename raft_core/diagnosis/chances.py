@@ -1,7 +1,8 @@
 """The answer to "Who can be elected?" for a running cluster, with its links, configurations and rules."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from raft_core.diagnosis.grouping import group_sentences
 from raft_core.diagnosis.reach import count, describe_count, leaders_of, reach_of
 from raft_core.diagnosis.texts import Stalls, cite
 from raft_core.ids import NOBODY, ServerId, server_name, server_names
@@ -23,6 +24,13 @@ class Chance:
     voters_now: tuple[ServerId, ...]
     can_win: bool
     says: Phrase
+
+
+def list_chances(world: World, *, recovers: bool) -> list[Chance]:
+    """Return every server's chance. Servers with the same prospects share a sentence."""
+    chances = [find_chance(world, server, recovers=recovers) for server in world.members()]
+    sentences = group_sentences({chance.server: chance.says for chance in chances})
+    return [replace(chance, says=sentences[chance.server]) for chance in chances]
 
 
 def find_chance(world: World, server: Server, *, recovers: bool) -> Chance:

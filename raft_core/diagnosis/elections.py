@@ -12,7 +12,7 @@ from raft_core.diagnosis.exchange import (
     find_refusal,
     list_notes,
     list_transmissions,
-    merge_unheard,
+    merge_responses,
     unanswered,
     unheard,
 )
@@ -94,7 +94,7 @@ class Elections:
         notes = list_notes(node, (later for later in self._steps if step.position < later.position < end))
         if tally.is_reached and not is_pre_vote:
             notes.append(Attempts.own_disk(node.name))
-        return Attempt(node.id, says, merge_unheard(responses), tuple(notes))
+        return Attempt(node.id, says, merge_responses(responses), tuple(notes))
 
     def _follow(self, request: Transmission, start: Step) -> Response:
         """Return what became of a request, and of the vote that it got."""

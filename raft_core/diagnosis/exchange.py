@@ -1,9 +1,10 @@
 """The result of one request and its reply."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final, Literal, TypeAlias
 
+from raft_core.diagnosis.grouping import merge_sentences
 from raft_core.diagnosis.texts import Attempts, cite
 from raft_core.event import (
     MessageDelivered,
@@ -133,14 +134,20 @@ def find_refusal(voter: ServerId, step: Step, verdicts: Sequence[Verdict]) -> Re
     return None
 
 
-def merge_unheard(responses: Sequence[Response]) -> tuple[Response, ...]:
-    """Return the responses with one for all servers that did not hear for the same reason, last."""
-    by_obstacle: dict[Phrase, tuple[ServerId, ...]] = {}
+def merge_responses(responses: Sequence[Response]) -> tuple[Response, ...]:
+    """Merge the responses of single servers that have the same result and reason. Those who did not hear come last."""
+    obstacles: dict[ServerId, Phrase] = {}
+    heard: dict[ServerId, Response] = {}
     for response in responses:
         if response.result == "unheard" and isinstance(obstacle := response.says.values["obstacle"], Phrase):
-            by_obstacle[obstacle] = by_obstacle.get(obstacle, ()) + response.servers
-    heard = [response for response in responses if response.result != "unheard"]
-    return (*heard, *(unheard(servers, obstacle) for obstacle, servers in by_obstacle.items()))
+            obstacles[response.servers[0]] = obstacle
+        else:
+            heard[response.servers[0]] = response
+    answers = merge_sentences({server: response.says for server, response in heard.items()})
+    return (
+        *(replace(heard[servers[0]], servers=servers, says=says) for says, servers in answers.items()),
+        *(unheard(servers, obstacle) for obstacle, servers in merge_sentences(obstacles).items()),
+    )
 
 
 def list_notes(node: Node, steps: Iterable[Step]) -> list[Phrase]:

@@ -44,6 +44,12 @@ def reaches_quorum(world: World, server: Server) -> bool:
     return server.runs and not server.disk and count(world, server.node, reach_of(world, server.id)).is_reached
 
 
+def has_working_quorum(world: World, servers: Iterable[Server]) -> bool:
+    """Return whether one of some servers works, and would reach a quorum if no link were cut."""
+    working = working_servers(world)
+    return any(server.id in working and count(world, server.node, working).is_reached for server in servers)
+
+
 def has_connected_majority(world: World) -> bool:
     """Return whether some working servers all reach each other, and are a majority by the newest of their logs.
 

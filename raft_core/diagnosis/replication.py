@@ -8,7 +8,7 @@ from raft_core.diagnosis.exchange import (
     find_refusal,
     list_notes,
     list_transmissions,
-    merge_unheard,
+    merge_responses,
     unanswered,
     unheard,
 )
@@ -46,7 +46,7 @@ def try_write(case: Case, leader: ServerId) -> Attempt:
         notes.append(Attempts.own_disk(node.name))
     tally = count(case.world, node, holders)
     says = Attempts.write(server=node.name, count=describe_count(tally))
-    return Attempt(leader, says, merge_unheard(responses), tuple(notes))
+    return Attempt(leader, says, merge_responses(responses), tuple(notes))
 
 
 class _Write:

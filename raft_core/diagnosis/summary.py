@@ -4,13 +4,23 @@ from collections.abc import Iterator, Sequence
 
 from raft_core.diagnosis.case import Case, Outcome
 from raft_core.diagnosis.chances import Chance, describe_fault
-from raft_core.diagnosis.reach import count, leaders_of, most_up_to_date, reach_of, reaches_quorum, working_servers
+from raft_core.diagnosis.grouping import merge_sentences
+from raft_core.diagnosis.reach import (
+    count,
+    has_working_quorum,
+    leaders_of,
+    most_up_to_date,
+    reach_of,
+    reaches_quorum,
+    working_servers,
+)
 from raft_core.diagnosis.removal import removed_servers
 from raft_core.diagnosis.texts import Stalls
 from raft_core.diagnosis.timing import format_time, fsync_us, latency_us, timing_of
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
 from raft_core.quorum import majority
+from raft_core.sim.server import Server
 from raft_core.sim.settings import format_setting
 from raft_core.sim.world import World
 from raft_core.units import format_range
@@ -45,21 +55,27 @@ def summarize(case: Case, chances: Sequence[Chance], waiting: Outcome, *, blames
 
 def summarize_lag(case: Case, leader: ServerId, waiting: Outcome) -> Iterator[Phrase]:
     """Describe the followers that never catch up with a leader."""
-    world, name = case.world, server_name(leader)
+    world = case.world
     yield Stalls.behind(servers=server_names([*case.followers]), time=format_time(waiting.waited_us))
-    for server in map(world.server, case.followers):
-        if fault := describe_fault(server):
-            yield fault
-        elif server.id not in reach_of(world, leader):
-            yield Stalls.follower_cut_off(server=server.node.name, leader=name)
-        elif server.id in case.wiped:
-            yield Stalls.follower_wiped(server=server.node.name, leader=name)
-        elif waiting.behind[server.id] > 1:
-            yield Stalls.snapshot_loop(server=server.node.name, leader=name)
-        elif not world.settings.variant:
-            latency, fsync = latency_us(world, leader, server.id), fsync_us(world, server)
-            yield Stalls.follower_slow(server=server.node.name, latency=format_time(latency), fsync=format_time(fsync))
+    reasons = {server: _describe_lag(case, leader, world.server(server), waiting) for server in case.followers}
+    yield from merge_sentences({server: says for server, says in reasons.items() if says})
     yield from _variants(world)
+
+
+def _describe_lag(case: Case, leader: ServerId, server: Server, waiting: Outcome) -> Phrase | None:
+    world, name = case.world, server_name(leader)
+    if fault := describe_fault(server):
+        return fault
+    if server.id not in reach_of(world, leader):
+        return Stalls.follower_cut_off(server=server.node.name, leader=name)
+    if server.id in case.wiped:
+        return Stalls.follower_wiped(server=server.node.name, leader=name)
+    if waiting.behind[server.id] > 1:
+        return Stalls.snapshot_loop(server=server.node.name, leader=name)
+    if world.settings.variant:
+        return None
+    latency, fsync = latency_us(world, leader, server.id), fsync_us(world, server)
+    return Stalls.follower_slow(server=server.node.name, latency=format_time(latency), fsync=format_time(fsync))
 
 
 def _variants(world: World) -> Iterator[Phrase]:
@@ -90,21 +106,35 @@ def _raised_majority(case: Case) -> Iterator[Phrase]:
 
 def _quorum_faults(world: World, chances: Sequence[Chance]) -> Iterator[Phrase]:
     """Say why the leader, or every candidate, lacks a quorum."""
-    working, leaders = working_servers(world), leaders_of(world)
+    leaders = leaders_of(world)
     # A removed server counts by an outdated configuration, which matters only if that lets it win.
     ignored = {*removed_servers(world)} - {chance.server for chance in chances if chance.can_win}
     servers = [server for server in world.members() if server.id not in ignored]
-    nodes = [server.node for server in servers if server.id in working]
     connected = [server.id for server in servers if reaches_quorum(world, server)]
-    if not any(count(world, node, working).is_reached for node in nodes):
-        yield Stalls.too_few_joint() if any(node.configuration.is_joint for node in nodes) else Stalls.too_few()
-        yield from filter(None, map(describe_fault, servers))
+    if not has_working_quorum(world, servers):
+        yield _describe_too_few(world, servers)
+        yield from merge_sentences({server.id: fault for server in servers if (fault := describe_fault(server))})
     elif not connected:
         yield Stalls.disconnected()
     elif leaders and leaders[0].id not in connected:
-        yield describe_fault(leaders[0]) or Stalls.leader_cut_off()
+        # A changed rule may ask for more than a majority.
+        cut_off = Stalls.leader_below_quorum if world.settings.variant else Stalls.leader_cut_off
+        yield describe_fault(leaders[0]) or cut_off()
     elif not leaders and not any(chance.can_win for chance in chances):
         yield Stalls.connected_lose(server_names(connected))
+
+
+def _describe_too_few(world: World, servers: Sequence[Server]) -> Phrase:
+    """Count the working voters, by the newest configuration that one of some working servers has."""
+    working = working_servers(world)
+    informed = [server for server in servers if server.id in working and server.node.configuration.voters]
+    node = most_up_to_date(informed or world.members())
+    tally = count(world, node, working)
+    if node.configuration.is_joint:
+        return Stalls.too_few_joint()
+    if tally.is_reached or not tally.counts:
+        return Stalls.no_informed_voter()
+    return Stalls.too_few(working=tally.counts[0], voters=len(node.configuration.voters), needed=tally.needed[0])
 
 
 def _timing_faults(world: World) -> Iterator[Phrase]:

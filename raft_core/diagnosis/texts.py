@@ -9,8 +9,10 @@ class Stalls(Texts):
     commits = Text("Writes can commit. On a copy of the cluster, {server} committed one after {time}.")
     no_leader = Text("There is no leader.")
     cannot_commit = Text("{server} leads term {term}, but cannot commit a write.")
-    too_few = Text("The voters that still work are not a majority.")
+    too_few = Text("Too few voters work: {working} of {voters}, with {needed} needed.")
+    no_informed_voter = Text("No working member knows who the voters are.")
     too_few_joint = Text("A change of members needs majorities of both the old and the new voters, and too few work.")
+    leader_below_quorum = Text("It cannot exchange messages with as many voters as its rules require.")
     leader_cut_off = Text("It cannot exchange messages with a majority in both directions.")
     connected_lose = Text("{servers} can reach a majority, but cannot get its votes.")
     manual_timers = Text("Timers run out only by hand.")
@@ -66,6 +68,16 @@ class Stalls(Texts):
     waits = Text("{server} could win, but its timer has not run out.")
     could_win = Text("{server} would win if the votes of {servers} reached it in time, before any rival got them.")
 
+    all_down = Text("{group} are down.")
+    all_paused = Text("{group} are paused.")
+    all_disks_stopped = Text("{group} cannot write to their disks.")
+    all_alone = Text("{group} are each cut off from every other working server.")
+    all_reach_too_few = Text("{group} reach too few voters, so each would get only {count}.")
+    all_follow = Text("{group} could win, but start no election while they hear {leader}.")
+    all_wait = Text("{group} could win, but their timers have not run out.")
+    all_could_win = Text("Any of {group} would win if it got the votes of {servers} in time, before a rival did.")
+    all_cut_off = Text("{group} cannot exchange messages with {leader} in both directions.")
+
 
 class Attempts(Texts):
     """A request to the voters, and what became of it at each of them."""
@@ -104,6 +116,11 @@ class Attempts(Texts):
     disk_stopped = Text("{server}'s disk had stopped")
     cut_back = Text("the way back was cut")
     unsent = Text("{server} sent nothing")
+
+    all_down = Text("they were down")
+    all_paused = Text("they were paused")
+    all_counted = Text("{group} agreed.")
+    all_stored = Text("{group} stored the entry.")
 
 
 class Cures(Texts):

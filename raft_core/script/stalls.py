@@ -137,7 +137,7 @@ def format_diagnosis(diagnosis: Diagnosis) -> Iterator[str]:
         yield from (f"    {note}" for note in attempt.notes)
     if diagnosis.chances:
         yield "  Who can be elected?"
-    yield from (f"    {chance.says}" for chance in diagnosis.chances)
+    yield from dict.fromkeys(f"    {chance.says}" for chance in diagnosis.chances)
     yield "  What would help? Each line was tried on a copy of the cluster."
     yield from (f"    {caveat}" for caveat in diagnosis.caveats)
     for cure in diagnosis.cures:

@@ -7,10 +7,12 @@ from typing import Final
 
 from raft_core import event as happened
 from raft_core.check import Checks
+from raft_core.diagnosis.election_failure import classify_election
 from raft_core.diagnosis.reach import leaders_of, reaches_quorum
 from raft_core.event import Event
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId, server_number
 from raft_core.node import Node
+from raft_core.phrase import Phrase
 from raft_core.role import PROBE, Candidate, Leader, PreCandidate
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
@@ -64,19 +66,23 @@ class Attempts:
         own = [place for place, event in enumerate(events) if type(event) is start and event.server == node.id]
         winners = [event.server for event in events if isinstance(event, happened.BecameLeader)]
         leader = next((each.id for each in leaders_of(world)), winners[-1] if winners else NOBODY)
-        if len(own) > 1 and not reaches_quorum(world, world.server(node.id)):
+        term, is_repeated = node.current_term - isinstance(node.role, Candidate), len(own) > 1
+        had_leader = checks.leader_of(node.current_term) or checks.leader_of(term)
+        objection = _find_objection(node, events[own[-2] : own[-1]]) if is_repeated else None
+        rivals = set() if had_leader else self._list_candidates(term)
+        failure = classify_election(world, node, rivals, was_refused=objection is not None)
+        if is_repeated and failure.kind == "no_majority":
             return Trouble("no_majority", [node.name])
-        if len(own) > 1 and leader and world.network.is_cut(leader, node.id):
+        # While there are leaders, it matters more why the server stands at all than why it loses.
+        if is_repeated and leader and world.network.is_cut(leader, node.id):
             return Trouble("cannot_hear", [node.name], SERVER_NAMES[leader])
-        term = node.current_term - isinstance(node.role, Candidate)
-        if checks.leader_of(node.current_term) or checks.leader_of(term):
-            if len(winners) > 1 and not is_by_hand:
-                return Trouble("late_heartbeats", [node.name])
-            if winners:
-                return None
-        elif len(rivals := self._list_candidates(term)) > 1:
-            return Trouble("split_vote", names_of(rivals), term=term)
-        return _explain_defeat(node, events[own[-2] : own[-1]]) if len(own) > 1 else None
+        if had_leader and winners:
+            return Trouble("late_heartbeats", [node.name]) if len(winners) > 1 and not is_by_hand else None
+        if failure.kind == "split_vote":
+            return Trouble("split_vote", names_of(failure.servers), term=term)
+        if objection:
+            return Trouble("refused", [node.name], reason=objection.document())
+        return Trouble("late_votes", [node.name]) if is_repeated else None
 
     def _list_candidates(self, term: int) -> set[ServerId]:
         events = [event for _, event in self._events[-RECENT_STEPS:]]
@@ -89,11 +95,10 @@ def _has_repeats(events: Sequence[Event]) -> bool:
     return len(terms) > 1 or not {happened.PreVoteStarted, happened.EntriesRejected}.isdisjoint(map(type, events))
 
 
-def _explain_defeat(node: Node, events: Sequence[Event]) -> Trouble:
-    for event in reversed(events):
-        if isinstance(event, ANSWERS) and event.candidate == node.id and (reason := getattr(event, "objection", None)):
-            return Trouble("refused", [node.name], reason=reason.document())
-    return Trouble("late_votes", [node.name])
+def _find_objection(node: Node, events: Sequence[Event]) -> Phrase | None:
+    """Return the reason that the last voter gave for refusing a candidate."""
+    answers = (event for event in reversed(events) if isinstance(event, ANSWERS) and event.candidate == node.id)
+    return next(filter(None, (getattr(event, "objection", None) for event in answers)), None)
 
 
 def _explain_refusals(world: World, events: Sequence[Event]) -> Trouble | None:

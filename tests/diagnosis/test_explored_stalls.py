@@ -63,8 +63,8 @@ def check_election(attempt, events):
     kinds = (VoteGranted, VoteRefused, CandidateIgnored) if is_vote else PreVoteAnswered
     asked = (attempt.server, attempt.says.values["term"])
     decisions = [event for event in events if isinstance(event, kinds) and (event.candidate, event.term) == asked]
-    for response in attempt.responses:
-        own = [event for event in decisions if event.server in response.servers]
+    for response, server in [(each, server) for each in attempt.responses for server in each.servers]:
+        own = [event for event in decisions if event.server == server]
         grants = {getattr(event, "granted", isinstance(event, VoteGranted)) for event in own}
         if response.result != "unheard":
             assert (response.result != "refused") in grants

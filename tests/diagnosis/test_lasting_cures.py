@@ -42,7 +42,7 @@ def test_a_stall_after_a_removal_names_the_voters_and_has_a_safe_cure(name, remo
     session = play(read_case(name))
     diagnosis = diagnose_end(session)
     summary = " ".join(diagnosis.summary)
-    assert summary.startswith("There is no leader. The voters that still work are not a majority.")
+    assert summary.startswith("There is no leader. Too few voters work: 1 of 2, with 2 needed.")
     assert f"{removed} was removed from the cluster. Only the votes of {voters} count." in summary
     assert [says[:2] for says in diagnosis.summary if "lost its disk" in says] == wiped
     assert [(each.script, each.harm) for each in diagnosis.cures] == [(cure, None)]
@@ -109,7 +109,7 @@ def test_a_transcript_explains_a_stall_that_follows_a_disruption():
     transcript = run(parse(f"{THREE}; {LED}; remove S3; run 2s; crash S1; run 3s")).transcript
     first, second = (line for line in transcript if "no progress" in line)
     assert "Leaders do not last." in first
-    assert "not a majority. S1 is down." in second
+    assert "1 of 2, with 2 needed. S1 is down." in second
 
 
 @pytest.mark.parametrize(("then", "is_blamed"), [("", False), ("wipe S3", True)])

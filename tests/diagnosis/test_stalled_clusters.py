@@ -142,3 +142,23 @@ def test_a_reported_bug_passes_with_correct_raft_and_fails_with_its_variant(path
         assert not run(parse(script.replace(" seed=", f" variant={variant} seed="))).passed
     else:
         assert sum("S2 refused (dissertation §9.6)" in line for line in outcome.transcript) == 1
+
+
+def test_a_missing_majority_is_explained_once():
+    script = "cluster S1 S2 S3 S4 S5 S6 S7 S8 seed=1; crash S1; crash S2; crash S3; crash S4; run 1s"
+    lines = [line.strip() for line in format_diagnosis(diagnose_end(script))]
+    assert lines[0].endswith("Too few voters work: 4 of 8, with 5 needed. S1, S2, S3 and S4 are down.")
+    assert [line for line in lines[1:] if "down" in line] == [
+        "S1, S2, S3 and S4 never heard the request: they were down."
+    ]
+    assert "Who can be elected?" not in lines
+
+
+def test_servers_with_the_same_chances_share_a_sentence():
+    diagnosis = diagnose_end(f"{FIVE}; partition S1 S2 | S3 S4 | S5; run 1s")
+    assert [chance.server for chance in diagnosis.chances] == [1, 2, 3, 4, 5]
+    lines = [line.strip() for line in format_diagnosis(diagnosis)]
+    assert lines[lines.index("Who can be elected?") + 1 :][:2] == [
+        "S1, S2, S3 and S4 reach too few voters, so each would get only 2 of the 3 needed.",
+        "S5 can exchange messages with no other working server.",
+    ]

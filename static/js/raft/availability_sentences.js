@@ -33,6 +33,26 @@ function needed([first, second]) {
 }
 
 /**
+ * Give the number of voters that some servers are, and the number needed. In a joint configuration, leave out the old
+ * or the new voters if there are enough of them.
+ * @param {Quorum[]} quorums
+ * @param {string[]} ids
+ */
+function shortfall(quorums, ids) {
+  const present = (/** @type {Quorum} */ { voters }) => voters.filter((id) => ids.includes(id)).length;
+  const short = quorums.filter((one) => present(one) < one.needed);
+  const isOne = short.length === 1 && present(short[0]) === 1;
+  if (short.length === 2) {
+    const both = t("{first} old and {second} new", { first: short[0].needed, second: short[1].needed });
+    return { isOne, share: share(quorums, ids), needed: both };
+  }
+  if (quorums.length === 1 || short.length === 0) return { isOne, share: share(quorums, ids), needed: needed(quorums) };
+  const count = share(short, ids);
+  const named = short[0] === quorums[0] ? t("{count} old voters", { count }) : t("{count} new voters", { count });
+  return { isOne, share: named, needed: needed(short) };
+}
+
+/**
  * @param {State} state
  * @param {Availability} availability
  */
@@ -40,8 +60,7 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
   const [ids, { quorums }] = [Object.keys(servers), servers[informed]];
   const [up, working] = [ids.filter((id) => servers[id].up), ids.filter((id) => isWorking(servers[id]))];
   if (up.length === 0) return t("Every server is down.");
-  const isOne = !quorums[1] && quorums[0].voters.filter((id) => up.includes(id)).length === 1;
-  const few = { needed: needed(quorums), share: share(quorums, obstacle === "down" ? up : working) };
+  const { isOne, ...few } = shortfall(quorums, obstacle === "down" ? up : working);
   const majority = { share: outOfVoters(quorums, (one) => one.needed) };
   const reason = {
     down: isOne

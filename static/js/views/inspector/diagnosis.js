@@ -10,7 +10,7 @@ import { isFreePlay } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { RESULT_ICONS } from "../stage/attempt.js";
 import { voteTable } from "../vote_table.js";
-import { drawMoments } from "./why_answer.js";
+import { drawDecision, drawMoments } from "./why_answer.js";
 
 /** The wait before a request, so that scrubbing asks only about its final position. */
 const DEBOUNCE_MS = 150;
@@ -69,7 +69,7 @@ function detailsTemplate({ attempts, drawn, chances, caveats, cures }, vm, send)
     <details ?hidden="${chances.length === 0}" ?open="${attempts.length < 2}">
       <summary>${t("Who can be elected?")}</summary>
       <div class="diagnosis-table" tabindex="0">${voteTable(chances, { caption, later: t("out of reach") })}</div>
-      <ul>${chances.map(({ says }) => html`<li>${says}</li>`)}</ul>
+      <ul>${[...new Set(chances.map(({ says }) => says))].map((says) => html`<li>${says}</li>`)}</ul>
     </details>
     <h3>${t("What would help?")}</h3>
     ${caveats.map((caveat) => html`<p>${caveat}</p>`)}
@@ -108,6 +108,7 @@ export function createDiagnosis(root, send) {
         clearTimeout(timer);
         if (isNeeded) timer = setTimeout(() => send({ type: "diagnose", branch, position }), DEBOUNCE_MS);
       }
+      const answer = diagnosis && (vm.cause || vm.why?.position === position) ? vm.answer : null;
       const template = html`
         <section class="diagnosis" aria-label="${t("Diagnosis")}">
           <div class="diagnosis-head">
@@ -118,7 +119,7 @@ export function createDiagnosis(root, send) {
           <p role="status">${diagnosis
             ? html`<b>${diagnosis.summary[0]}</b> ${diagnosis.summary.slice(1).join(" ")}`
             : describeWait(vm)}</p>
-          ${diagnosis && vm.answer && (vm.cause || vm.why?.position === position) && drawMoments(vm.answer, vm, send)}
+          ${answer && [drawDecision(answer, vm, send), drawMoments(answer, vm, send)]}
           ${diagnosis && diagnosis.cures.length + diagnosis.caveats.length > 0 && detailsTemplate(diagnosis, vm, send)}
         </section>
       `;

@@ -70,8 +70,11 @@ def _seed(text: str) -> int:
 def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:
     """Print why an event happened, and return whether the run has that event."""
     from app.learning.explain.why import account
-    from raft_core.causes.answer import ask_why
+    from raft_core.causes.alternative import describe_with_raft
+    from raft_core.causes.answer import find_answers
     from raft_core.causes.model import Subject
+    from raft_core.causes.run import Run
+    from raft_core.causes.work import finish
     from raft_core.script.telling import clock
 
     session, branch = outcome.session, outcome.branch
@@ -81,11 +84,17 @@ def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:
         events = f"its events are 1 to {branch.last_position}" if branch.last_position else "it has no events"
         print_error(f"{name} has no event {position}: {events}")
         return False
-    for answer in ask_why(session, branch, Subject(position), limit=1):
+    run = Run.judge(session, branch)
+    for answer in finish(find_answers(run, Subject(position), limit=1)):
         print(answer.question, answer.says, sep="\n")
         for moment in answer.moments:
             directive = f" [{moment.directive}]" if moment.directive else ""
             print(f"{moment.position:>8}  {clock(moment.time_us)}  {moment.says}{directive}")
+        for moment in answer.moments:
+            if moment.instead:
+                print(f"The decision is event {moment.position}. {moment.instead}")
+        if with_raft := describe_with_raft(run, answer):
+            print(with_raft)
         return True
     timeline = session.timeline
     step = timeline.step(branch, position)

@@ -1,133 +1,230 @@
-"""*What if I had not?*: a run without one action, and what becomes of the thing that was asked about."""
+"""*What if I had not?* and *Try it with Raft's rule*: what happens instead of the thing that was asked about."""
 
-from dataclasses import replace
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import reduce
+from itertools import chain
 from typing import Final
 
-from raft_core.causes.answer import ask_why
-from raft_core.causes.entries import find_entry
-from raft_core.causes.history import find_event
-from raft_core.causes.model import Answer, Subject
-from raft_core.causes.texts import Alternatives, Answers
+from raft_core.causes.entries import command_at, find_entry, name_entry
+from raft_core.causes.events import explain_step
+from raft_core.causes.harm_texts import Outcomes
+from raft_core.causes.harms import LOST, is_doomed
+from raft_core.causes.history import History, SearchLimitError, find_event, leads
+from raft_core.causes.model import Answer, Harm, Subject
+from raft_core.causes.other_run import OtherRun
+from raft_core.causes.run import Run
+from raft_core.causes.work import Work, finish
 from raft_core.descriptions.table import tell
+from raft_core.diagnosis.reach import leaders_of
 from raft_core.diagnosis.timing import format_time
-from raft_core.event import ClientCompleted
-from raft_core.ids import NOBODY, server_names
-from raft_core.log import Log
+from raft_core.event import ClientInvoked, EntriesTruncated
+from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.machine import Command, in_short
-from raft_core.phrase import Phrase, Phrases
-from raft_core.session import Session
+from raft_core.phrase import Phrase, Phrases, Roles
+from raft_core.role import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE
 from raft_core.sim.client import Operation
-from raft_core.sim.intervention import Isolate, Partition
 from raft_core.sim.step import Step
-from raft_core.sim.timeline import Branch, Recorded
 
-LATER_TIMEOUTS: Final = 3
-"""The number of election timeouts after which the same event probably has another cause."""
+MAX_LATER_STEPS: Final = 1_000
+"""The number of steps after an answer's last moment for which the other run follows the original."""
+MAX_NAMED_ACTIONS: Final = 3
+ROLES: Final = {
+    FOLLOWER: Roles.follower,
+    PRE_CANDIDATE: Roles.pre_candidate,
+    CANDIDATE: Roles.candidate,
+    LEADER: Roles.leader,
+}
 
 
-class Alternative:
-    """A branch's history without the action at a position. Raises ValueError if there is no action.
+@dataclass(slots=True, frozen=True)
+class Change:
+    """The removal of the action at a position or, `with_raft`, Raft's rules from the decision there on."""
 
-    The caller forks the branch at `fork_position`, repeats the `later` actions at their times, and passes each step to
-    `observe`. It adds the actions that are refused to `impossible`.
+    position: int
+    with_raft: bool = False
+
+    def fits(self, answer: Answer) -> bool:
+        """Return whether an answer has this action or decision among its moments."""
+        moments = [moment for moment in answer.moments if moment.position == self.position]
+        return any(moment.instead if self.with_raft else moment.directive for moment in moments)
+
+
+def play_alternative(
+    run: Run, subject: Subject, answer: Answer, change: Change, *, looks_ahead: bool = True, is_whole: bool = False
+) -> Work[tuple[Run, Phrase]]:
+    """Play a changed run as far as an answer needs, and return it with a description of its end.
+
+    Unless it `looks_ahead`, it ends no later than the question. If it `is_whole`, it repeats all of the original.
     """
+    run = replace(run, session=run.session.copy())
+    other = yield from (OtherRun.with_raft if change.with_raft else OtherRun.without)(run, change.position)
+    last = min(max(subject.position, subject.now), answer.moments[-1].position + MAX_LATER_STEPS)
+    last = run.branch.last_position if is_whole else last
+    steps = other.repeat(last, run.branch.now_us if is_whole else run.world(last).time_us)
+    command, again = _find_command(run, answer), None
+    for step in chain(steps, other.play_on(command) if looks_ahead else ()):
+        again = again or _describe_recurrence(other.run, step, answer)
+        yield
+    *facts, joined = dict.fromkeys(_list_facts(other, answer, command, subject.server, last))
+    if facts:
+        joined = Outcomes.and_also(
+            first=reduce(lambda one, two: Outcomes.also(first=one, second=two), facts), second=joined
+        )
+    sentences = [again or (Outcomes.with_raft if change.with_raft else Outcomes.without)(joined)]
+    if isinstance(answer.about, Harm) and not answer.about.is_stall:
+        sentences += _describe_safety(other.run, change)
+    if other.impossible:
+        more = ["…"] * (len(other.impossible) > MAX_NAMED_ACTIONS)
+        sentences.append(Outcomes.impossible("; ".join(other.impossible[:MAX_NAMED_ACTIONS] + more)))
+    return other.run, reduce(lambda first, second: Outcomes.then(first=first, second=second), sentences)
 
-    def __init__(self, session: Session, branch: Branch, action: int, answer: Answer, subject: Subject) -> None:
-        records = session.timeline.recorded(branch)
-        omitted = [record.position for record in records].index(action)
-        self.fork_position = _first_of_gesture(records[: omitted + 1]).position - 1
-        self.later = records[omitted + 1 :]
-        self.impossible: list[str] = []
-        self._session, self._answer, self._subject = session, answer, subject
-        self._outcome: Phrase | None = None
-        asked = max(subject.position, subject.now) if subject.index else subject.position
-        is_latest = asked == branch.last_position
-        self._asked_us = branch.now_us if is_latest else session.timeline.world(branch, asked).time_us
-        self._asked_position = self.fork_position
 
-    def observe(self, branch: Branch, step: Step) -> None:
-        """Note whether the event that was asked about happens, or the request ends, in the new branch's newest step."""
-        about = self._answer.about
-        if step.time_us <= self._asked_us:
-            self._asked_position = step.position
-        if self._outcome is not None:
+def describe_with_raft(run: Run, answer: Answer) -> Phrase | None:
+    """Say how a run continues with Raft's rule, or return None if an answer names no changed one."""
+    change, subject = Change(answer.decided_at, with_raft=True), Subject(answer.moments[-1].position)
+    return finish(play_alternative(run, subject, answer, change))[1] if change.fits(answer) else None
+
+
+def is_own_request(run: Run, answer: Answer, action: int) -> bool:
+    """Return whether an action made the request that an answer is about, so that nothing is learned without it."""
+    command, invoked = _find_command(run, answer), find_event(run.step(action), ClientInvoked)
+    return bool(command and invoked and (invoked.client, invoked.serial) == (command.client_id, command.serial_number))
+
+
+def _find_command(run: Run, answer: Answer) -> Command | None:
+    """Return the request or the entry that an answer is about, if any."""
+    about = answer.about
+    if isinstance(about, EntriesTruncated):
+        log = run.world(answer.decided_at - 1).server(about.server).node.log
+        deleted = filter(None, (command_at(log, index) for index in range(about.first_index, about.last_index + 1)))
+        return next((each for each in deleted if in_short(each) == answer.question.values["entry"]), None)
+    if isinstance(about, (Harm, Operation)):
+        return about.command
+    return about if isinstance(about, Command) else None
+
+
+def _describe_recurrence(run: Run, step: Step, answer: Answer) -> Phrase | None:
+    """Describe the event that was asked about, if a step has it at about the same time."""
+    about = answer.about
+    if about is None or isinstance(about, (Harm, Operation, Command)):
+        return None
+    server = getattr(about, "server", NOBODY)
+    event = find_event(step, type(about), server)
+    if event is None or abs(step.time_us - answer.moments[-1].time_us) > 2 * run.world().settings.election_timeout[1]:
+        return None
+    with suppress(SearchLimitError):
+        if any(each.question == answer.question for each in explain_step(History(run, step.position), server)):
+            return Outcomes.happens(time=format_time(step.time_us), event=tell(event) or answer.says)
+    return None
+
+
+def _list_facts(
+    other: OtherRun, answer: Answer, command: Command | None, server: ServerId, last: int
+) -> Iterator[Phrase]:
+    """Yield what is true at the end of the other run, which has followed the original up to `last`."""
+    about = answer.about
+    harm = about if isinstance(about, Harm) else None
+    if harm is not None and not harm.is_stall:
+        yield from _describe_lost_election(other, harm.position)
+    if command is None:
+        yield _describe_leader(other.run)
+        if harm is not None:
+            yield Outcomes.committed_until(other.run.checks.committed_index)
+        else:
+            yield from _describe_server(other.run, getattr(about, "server", server))
+    elif isinstance(about, Operation) or (harm is not None and not harm.index):
+        yield _describe_request(other, command, harm)
+    else:
+        yield _describe_entry(other, command)
+    yield from _describe_failed_write(other, command, last)
+
+
+def _describe_lost_election(other: OtherRun, position: int) -> Iterator[Phrase]:
+    """Name a leader of the original that is not elected in the other run."""
+    start, winners = other.original.world(other.run.branch.fork_position), other.run.checks.leaders
+    has_rivals = any(each.property in ("election_safety", "leader_term") for each in other.run.checks.findings)
+    for leader in leaders_of(other.original.world(position)):
+        term = leader.node.current_term
+        if not (has_rivals or leads(start, leader.id, term) or winners.get(term) == leader.id):
+            yield Outcomes.not_elected(server=leader.node.name, term=term)
+            if leaders_of(other.run.world()):
+                yield _describe_leader(other.run)
             return
-        if isinstance(about, Operation):
-            self._outcome = self._describe_end(branch, step, about)
-        elif event := next((each for each in step.events if type(each) is type(about)), None):
-            subject = Subject(step.position, getattr(about, "server", NOBODY))
-            timeout_us = self._session.timeline.start.settings.election_timeout[1]
-            delay_us = step.time_us - self._answer.moments[-1].time_us
-            answers = ask_why(self._session, branch, subject) if delay_us > -timeout_us else []
-            if any(type(each.about) is type(about) and each.question == self._answer.question for each in answers):
-                time, says = format_time(step.time_us), tell(event) or self._answer.says
-                is_later = delay_us > LATER_TIMEOUTS * timeout_us
-                self._outcome = (
-                    Alternatives.happens_later(time=time, event=says)
-                    if is_later
-                    else Alternatives.happens(time=time, event=says)
-                )
-
-    def describe(self, branch: Branch) -> Phrase:
-        """Say what has become of the question's subject by the end of the new branch."""
-        says = self._outcome or self._describe_last_state(branch)
-        return Alternatives.impossible(outcome=says, actions="; ".join(self.impossible)) if self.impossible else says
-
-    def _describe_end(self, branch: Branch, step: Step, request: Operation) -> Phrase | None:
-        event = find_event(step, ClientCompleted)
-        if event is None or event.client != request.command.client_id:
-            return None
-        # Later actions are repeated at their times, but their serial numbers can change.
-        ended = self._session.timeline.world(branch, step.position).clients[event.client].recent[0]
-        if (ended.invoked_at_us, ended.command.words) != (request.invoked_at_us, request.command.words):
-            return None
-        time = format_time(step.time_us)
-        if ended.command.op == "get" and ended.outcome == "ok":
-            value = Phrases.none() if ended.result is None else str(ended.result)
-            return Alternatives.read_returns(value=value, time=time)
-        return Alternatives.request_ends(time=time, event=tell(event) or Answers.unknown())
-
-    def _describe_last_state(self, branch: Branch) -> Phrase:
-        answer, about, time = self._answer, self._answer.about, format_time(branch.now_us)
-        if isinstance(about, Operation):
-            return Alternatives.request_waits(time)
-        if isinstance(about, Command):
-            return self._describe_entry(branch, about)
-        if about is not None:
-            return Alternatives.does_not_happen(time=time, event=tell(about) or answer.says)
-        return self._ask_again(branch)
-
-    def _ask_again(self, branch: Branch) -> Phrase:
-        """Ask a question about a server's state in the new branch, at the time at which it was first asked."""
-        answer, time = self._answer, format_time(self._asked_us)
-        subject = replace(self._subject, position=self._asked_position, now=0)
-        for again in ask_why(self._session, branch, subject, limit=None):
-            if again.question == answer.question:
-                return Alternatives.still_arises(time=time, says=again.says)
-            if again.says.key == Answers.too_far_back.key:
-                return Alternatives.cannot_tell(answer.question)
-        return Alternatives.does_not_arise(time=time, question=answer.question)
-
-    def _describe_entry(self, branch: Branch, command: Command) -> Phrase:
-        def find_index(log: Log) -> int:
-            return find_entry(log, lambda each: (each.client_id, each.words) == (command.client_id, command.words))
-
-        index = find_index(self._session.checks(branch).committed_log)
-        logs = {one.id: one.node.log for one in self._session.world(branch).members()}
-        holders = [server for server, log in logs.items() if find_index(log) or 0 < index <= log.base_index]
-        entry, time, servers = in_short(command), format_time(branch.now_us), server_names(holders)
-        if index:
-            return Alternatives.committed(entry=entry, time=time, servers=servers)
-        return Alternatives.uncommitted(entry=entry, time=time, servers=servers)
 
 
-def _first_of_gesture(records: list[Recorded]) -> Recorded:
-    """Return the last record, or the earlier one with which the same drag of several servers began."""
-    first = records[-1]
-    for record in reversed(records[:-1]):
-        is_adjacent = (record.position, record.time_us) == (first.position - 1, first.time_us)
-        is_drag = isinstance(first.intervention, Partition) and isinstance(record.intervention, (Isolate, Partition))
-        if not (is_adjacent and is_drag):
-            break
-        first = record
-    return first
+def _describe_leader(run: Run) -> Phrase:
+    if not (leaders := leaders_of(run.world())):
+        return Outcomes.no_leader()
+    node = leaders[0].node
+    is_same = leads(run.world(run.branch.fork_position), node.id, node.current_term)
+    return (Outcomes.still_leads if is_same else Outcomes.leads)(server=node.name, term=node.current_term)
+
+
+def _describe_server(run: Run, server: ServerId) -> Iterator[Phrase]:
+    if (found := run.world().servers[server]) is None:
+        return
+    node = found.node
+    if not found.runs:
+        yield (Outcomes.is_paused if found.up else Outcomes.is_down)(node.name)
+    elif found not in leaders_of(run.world())[:1]:
+        role = ROLES[node.role.kind]()
+        yield Outcomes.state(server=node.name, role=role, term=node.current_term, index=node.log.last_index)
+
+
+def _describe_request(other: OtherRun, command: Command, harm: Harm | None = None) -> Phrase:
+    operation, request = other.find_request(command), in_short(command)
+    if operation is None:
+        return _describe_entry(other, command)
+    if operation.outcome == "timeout":
+        return Outcomes.unanswered(client=command.client_id, request=request)
+    if operation.outcome != "ok":
+        return (Outcomes.waits if operation.outcome == "pending" else Outcomes.refused)(request)
+    if command.op == "get":
+        value = Phrases.none() if operation.result is None else str(operation.result)
+        return Outcomes.returns(request=request, value=value)
+    if harm and harm.wrong and harm.wrong.kind == "twice" and not other.run.checks.findings:
+        return Outcomes.runs_once(request)
+    return Outcomes.confirmed(request=request, server=server_name(operation.server))
+
+
+def _describe_entry(other: OtherRun, command: Command) -> Phrase:
+    same, entry = other.match(command), in_short(command)
+    if command.serial_number and not same.serial_number:
+        return Outcomes.not_sent(entry)
+    index = find_entry(other.run.checks.committed_log, lambda each: each == same, limit=None)
+    logs = {one.id: one.node.log for one in other.run.world().members()}
+    holders = [
+        server
+        for server, log in logs.items()
+        if 0 < index <= log.base_index or find_entry(log, lambda each: each == same, limit=None)
+    ]
+    request, servers = other.find_request(command), server_names(holders)
+    if index:
+        wrong = [(each.client, each.serial) for each in other.run.status.latest.wrong_answers if each.kind in LOST]
+        is_lost = not holders or (same.client_id, same.serial_number) in wrong or is_doomed(other.run, index)
+        text = Outcomes.lost if is_lost else Outcomes.committed
+        return text(entry=name_entry(other.run.checks.committed_log, index), servers=servers)
+    is_unconfirmed = request is not None and request.outcome != "ok"
+    return (Outcomes.unconfirmed if is_unconfirmed else Outcomes.uncommitted)(entry=entry, servers=servers)
+
+
+def _describe_failed_write(other: OtherRun, asked: Command | None, position: int) -> Iterator[Phrase]:
+    """Name another write that the original had confirmed by a position, and that fails in the other run."""
+    for client in other.original.world(position).clients.values():
+        for write in client.recent:
+            again = other.find_request(write.command)
+            is_confirmed = write.outcome == "ok" and write.command.op != "get" and write.command != asked
+            if is_confirmed and again and again.command.words == write.command.words and again.outcome != "ok":
+                yield _describe_request(other, write.command)
+                return
+
+
+def _describe_safety(run: Run, change: Change) -> Iterator[Phrase]:
+    if unsafe := [each for each in run.checks.findings if each.property != "liveness"]:
+        is_earlier = unsafe[-1].position <= run.branch.fork_position
+        later = Outcomes.too_late if change.with_raft else Outcomes.unsafe
+        yield (Outcomes.was_unsafe if is_earlier else later)(unsafe[-1].says)
+    elif not run.checks.findings and not run.status.latest.wrong_answers:
+        yield Outcomes.safe(format_time(run.branch.now_us))

@@ -2,8 +2,10 @@
 
 from collections.abc import Iterator
 
+from raft_core.causes.counts import describe_share, list_known_copies
 from raft_core.causes.elections import trace_end, trace_victory
 from raft_core.causes.entries import (
+    MAX_ENTRIES_READ,
     command_at,
     find_append,
     find_author,
@@ -19,18 +21,21 @@ from raft_core.causes.faults import (
     find_missing_majority,
     find_obstacles,
     find_removal,
+    find_return,
     find_unanswered,
 )
-from raft_core.causes.history import History, LeaderPeriod
+from raft_core.causes.history import History, LeaderPeriod, find_event, is_leader
 from raft_core.causes.model import Answer, Moment
 from raft_core.causes.moments import action_at, moment_at, victory_of
 from raft_core.causes.snapshots import explain_snapshot
 from raft_core.causes.texts import Answers, Moments, Questions
+from raft_core.configuration import Configuration
 from raft_core.event import CommitAdvanced
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import NOOP, Log
 from raft_core.node import Node
 from raft_core.phrase import Phrase
+from raft_core.role import LEADER
 from raft_core.sim.intervention import Restart
 
 
@@ -46,47 +51,50 @@ def explain_entry(history: History, server: ServerId, index: int) -> Iterator[An
     yield _explain_repetition(history, node, index)
     if log.entry(index).kind == NOOP and (author := find_author(history, index, term)):
         question = Questions.no_op(leader=server_name(author.leader), index=index)
-        yield Answer(question, Answers.no_op(), trace_append(history, index, term))
-    if commit := find_commit(history, index, term):
+        yield Answer(question, Answers.no_op(), trace_append(history, index, term), decided_at=author.elected)
+    is_committed = history.is_committed(log, index)
+    if is_committed and (commit := find_commit(history, index, term)):
         leader, committed = commit
         yield explain_commit(history.until(committed), leader, log, index)
         if node.commit_index < index:
-            yield _explain_unknown_commit(history, node, index, leader, committed)
-    elif node.commit_index < index:
+            yield explain_unknown_commit(history, node, index)
+    elif not is_committed and node.commit_index < index:
         yield explain_uncommitted(history, log, index)
+    yield _explain_joint_change(history, log, index)
     for other in world.members():
         if index > other.node.log.base_index and other.node.log.term_at(index) != term:
             yield _explain_absence(history, node, other.node, index)
 
 
 def find_commit(history: History, index: int, term: int) -> tuple[ServerId, int] | None:
-    """Return the leader that committed an entry and the position at which it did, or None."""
-    if history.committed_log.term_at(index) != term:
+    """Return who committed an entry and at which position, or None if it has not happened in the run."""
+    if history.committed_log.term_at(index) != term or index > history.status.committed_index_at(history.position):
         return None
-    period = history.period_of(term) or history.next_period(term)
-    while period is not None:
-        # A leader that removes itself commits and steps down in one step.
-        ends = (history.position,) if period.ended is None else (period.ended - 1, period.ended)
-        leader = period.leader
-        if last := next((at for at in ends if history.node(leader, at).commit_index >= index), 0):
-            return leader, history.find_commit(leader, index, period.elected, last)
-        period = history.next_period(period.term)
-    return None
+    position = history.status.find_commit(index)
+    event = find_event(history.step(position), CommitAdvanced) if position else None
+    return (event.server, position) if event else None
 
 
 def explain_commit(history: History, leader: ServerId, log: Log, index: int) -> Answer:
     """Explain why a leader has committed a log's entry in the last step."""
     position, entry, term = history.position, name_entry(log, index), log.term_at(index)
     node, moments = history.node(leader, position), trace_append(history, index, term)
-    if holders := list_holders(history.world(position), index, term):
+    if holders := list_holders(history.world(position), index, term, entry):
         stored = Moments.stored(entry=entry, servers=server_names(holders))
         moments.append(moment_at(history, position, stored, *holders, index=index))
-    says = Answers.enough_copies(node.name)
-    if position == 0 or history.node(leader, position - 1).commit_index >= index:
-        says = Answers.committed_before(node.name)
+    counted, since = list_known_copies(history, leader, index), moments[0].position
+    moments += [each for server in counted if server != leader for each in find_return(history, server, leader, since)]
+    # The commit of a joint configuration appends the next one in the same step.
+    before = history.node(leader, position - 1)
+    share = describe_share(history.world(position), before if before.configuration.is_joint else node, counted)
+    says = Answers.enough_copies(leader=node.name, share=share)
+    if LEADER not in (before.role.kind, node.role.kind):
+        says = Moments.committed(leader=node.name, entry=entry)
     elif term < node.log.term_at(node.commit_index):
         says = Answers.committed_with_later(leader=node.name, index=node.commit_index)
-    return Answer(Questions.committed(entry), says, moments, command_at(log, index))
+    elif term < node.current_term:
+        says = Answers.committed_by_counting(leader=node.name, term=node.current_term, earlier=term)
+    return Answer(Questions.committed(entry), says, moments, command_at(log, index), position)
 
 
 def explain_late_commit(history: History, event: CommitAdvanced) -> Answer | None:
@@ -118,7 +126,7 @@ def explain_uncommitted(history: History, log: Log, index: int) -> Answer:
         moments = trace_overtaking(history, term, index, entry)
     else:
         says, moments = _trace_waiting(history, newest, index, term)
-        if holders := list_holders(history.world(position), index, term):
+        if holders := list_holders(history.world(position), index, term, entry):
             copies = Moments.stored(entry=entry, servers=server_names(holders))
             moments.append(moment_at(history, position, copies, *holders, index=index))
     return Answer(Questions.uncommitted(entry), says, moments, command_at(log, index))
@@ -127,14 +135,32 @@ def explain_uncommitted(history: History, log: Log, index: int) -> Answer:
 def _trace_waiting(history: History, period: LeaderPeriod, index: int, term: int) -> tuple[Phrase, list[Moment]]:
     """Return why the newest leader has not committed an entry that it has."""
     position, leader, name = history.position, period.leader, server_name(period.leader)
-    if period.ended is not None:
+    if period.ended is not None and not is_leader(history.world(position), leader):
         return Answers.leader_ended(name), trace_end(history, period, period.ended)
     if faults := find_missing_majority(history, leader, position):
         return describe_missing_majority(history, leader, position), faults
-    if history.node(leader, position).log.last_term < period.term:
+    if history.node(leader, position).log.last_term < period.term and _counts_only_own_term(history):
         return Answers.only_own_term(name), [*trace_victory(history, period), victory_of(history, period)]
     faults = find_unanswered(history, leader, find_append(history, period, index), position, by_timers=False)
-    return Answers.confirmations_missing(name), faults or trace_append(history, index, term)
+    node = history.node(leader, position)
+    share = describe_share(history.world(position), node, list_known_copies(history, leader, index))
+    if term < period.term and _counts_only_own_term(history):
+        return Answers.waits_for_own_entry(name), faults or trace_append(history, index, term)
+    return Answers.confirmations_missing(leader=name, share=share), faults or trace_append(history, index, term)
+
+
+def _counts_only_own_term(history: History) -> bool:
+    return not any(clause.left_out for clause in history.world(history.position).rules.may_commit.clauses)
+
+
+def _explain_joint_change(history: History, log: Log, index: int) -> Answer | None:
+    """Explain why an entry has a joint configuration, or the one that follows it."""
+    if not isinstance(log.entry(index).data, Configuration):
+        return None
+    entries = log.entries(max(log.base_index + 1, index - MAX_ENTRIES_READ), index)
+    if not any(each.is_joint for each in [one.data for one in entries if isinstance(one.data, Configuration)][-2:]):
+        return None
+    return Answer(Questions.two_entries(), Answers.two_entries(), trace_append(history, index, log.term_at(index)))
 
 
 def _explain_repetition(history: History, node: Node, index: int) -> Answer | None:
@@ -147,7 +173,11 @@ def _explain_repetition(history: History, node: Node, index: int) -> Answer | No
     return Answer(Questions.repeated(name_entry(log, index)), says, moments, command)
 
 
-def _explain_unknown_commit(history: History, node: Node, index: int, leader: ServerId, committed: int) -> Answer:
+def explain_unknown_commit(history: History, node: Node, index: int) -> Answer | None:
+    """Explain why a server does not know that its entry is committed, unless it was set up that way."""
+    if (found := find_commit(history, index, node.log.term_at(index))) is None:
+        return None
+    leader, committed = found
     position, entry = history.position, name_entry(node.log, index)
     question = Questions.unknown_commit(server=node.name, entry=entry)
     commit = moment_at(history, committed, Moments.committed(leader=server_name(leader), entry=entry), leader)
@@ -155,6 +185,9 @@ def _explain_unknown_commit(history: History, node: Node, index: int, leader: Se
     if crashed > committed and history.node(node.id, crashed - 1).commit_index >= index:
         return Answer(question, Answers.commit_index_lost(node.name), [commit, action_at(history, crashed, node.id)])
     period = history.newest_period(position)
+    if period is not None and period.leader == node.id != leader and period.ended is None:
+        elected = [*trace_victory(history, period), victory_of(history, period)]
+        return Answer(question, Answers.commit_not_inherited(), [commit, *elected])
     moments: list[Moment] = []
     if period is not None and period.leader != node.id:
         first, last = max(committed, period.elected), (period.ended or position + 1) - 1

@@ -1,8 +1,7 @@
 """The question about an election that a server has lost."""
 
-from typing import Final
-
-from raft_core.causes.candidates import explain_not_won
+from raft_core.causes.candidates import explain_failure
+from raft_core.causes.counts import describe_votes
 from raft_core.causes.elections import list_candidates, trace_victory
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer, Moment
@@ -14,9 +13,6 @@ from raft_core.node import Node
 from raft_core.phrase import Phrase
 from raft_core.role import CANDIDATE, Candidate
 from raft_core.sim.world import World
-
-CONTESTS: Final = (Answers.split.key, Answers.was_refused.key, Answers.votes_missing.key)
-"""The reasons for missing votes that do not show that the candidate could not have won."""
 
 
 def explain_last_defeat(history: History, node: Node) -> Answer | None:
@@ -68,20 +64,22 @@ def _trace_defeat(
 ) -> tuple[Phrase, list[Moment]]:
     """Return why a candidate lacked votes at the last position at which it could still have won."""
     node = history.node(server, last)
-    then = explain_not_won(history.until(last), node, node.role) if isinstance(node.role, Candidate) else None
-    if then is None:
+    failure, then = None, None
+    if isinstance(node.role, Candidate):
+        failure, then = explain_failure(history.until(last), node, node.role)
+    if failure is None or then is None:
         return Answers.unknown(), [evidence_ends(history, last, server)]
-    reason = then.says.key
     moments = [moment for moment in then.moments if moment.says.key != Moments.still_asks.key]
     won = find_event(history.step(rival.elected), BecameLeader) if rival and rival.elected else None
-    if rival and won and (rival.elected <= last or reason in CONTESTS):
+    if rival and won and (rival.elected <= last or failure.could_have_won):
         says = Answers.rival_won(leader=server_name(rival.leader), servers=server_names(won.votes))
         return says, [*moments, *trace_victory(history, rival), victory_of(history, rival)]
-    if reason == Answers.log_too_old.key:
+    if failure.kind == "log_too_old":
         return Answers.log_was_too_old(node.name), moments
-    if reason == Answers.split.key:
-        rivals = server_names(list_candidates(history.world(last), node.current_term))
-        return Answers.votes_were_split(rivals=rivals, term=node.current_term), moments
-    if reason == Answers.leader_still_heard.key:
+    if failure.kind == "split_vote":
+        return Answers.votes_were_split(rivals=server_names(failure.servers), term=node.current_term), moments
+    if failure.kind == "leader_heard":
         return Answers.sticks(), moments
-    return then.says if reason == Answers.was_refused.key else Answers.too_few_votes_in_time(node.name), moments
+    if failure.kind == "refused":
+        return then.says, moments
+    return Answers.too_few_votes_in_time(server=node.name, share=describe_votes(history.world(last), node)), moments

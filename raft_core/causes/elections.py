@@ -10,9 +10,9 @@ from raft_core.causes.faults import (
     find_removal,
     find_unanswered,
 )
-from raft_core.causes.history import History, LeaderPeriod, find_event
+from raft_core.causes.history import History, LeaderPeriod, find_event, is_leader
 from raft_core.causes.model import Moment
-from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
+from raft_core.causes.moments import action_at, evidence_ends, moment_at, name_variants, victory_of
 from raft_core.causes.texts import Answers, Moments
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events
@@ -40,14 +40,18 @@ def trace_election(history: History, server: ServerId, position: int, depth: int
         if asked := max(asks, default=0):
             return trace_election(history, server, asked, depth)
     elif isinstance(message, TimeoutNow):
-        requests = [each.position for each in history.records if isinstance(each.intervention, TransferLeadership)]
-        requested = max((at for at in requests if at < position), default=0)
-        return Answers.handed_over(server_name(message.source)), [action_at(history, requested, server)]
+        return Answers.handed_over(server_name(message.source)), [find_transfer(history, position, server)]
     elif step.cause.intervention is not None:
         return Answers.timer_by_hand(name), [action_at(history, position, server)]
     elif step.cause.kind == BY_TIMER and depth < MAX_DEPTH:
         return _trace_timeout(history, server, step.cause.position, position, depth)
     return Answers.unknown(), [evidence_ends(history, position, server)]
+
+
+def find_transfer(history: History, position: int, *servers: ServerId) -> Moment:
+    """Return the latest request for a transfer of leadership up to a position."""
+    requests = (each.position for each in history.records if isinstance(each.intervention, TransferLeadership))
+    return action_at(history, max((at for at in requests if at <= position), default=0), *servers)
 
 
 def candidacy_at(history: History, server: ServerId, position: int) -> list[Moment]:
@@ -112,7 +116,7 @@ def trace_variant(history: History, position: int) -> list[Moment]:
         return []
     if at := history.find_action((SetSetting,), lambda world: world.settings.variant == variant, position):
         return [action_at(history, at)]
-    return [moment_at(history, 0, Moments.variant(", ".join(variant)), kind="setting")]
+    return [moment_at(history, 0, Moments.variant(name_variants(variant)), kind="setting")]
 
 
 def _trace_timeout(
@@ -137,7 +141,11 @@ def _trace_timeout(
         moments.append(evidence_ends(history, armed, server))
     if newest.leader == server:
         return Answers.led_itself(node.name), moments
-    if newest.ended is not None and newest.ended < position:
+    if (
+        newest.ended is not None
+        and newest.ended < position
+        and not is_leader(history.world(position - 1), newest.leader)
+    ):
         return Answers.leader_gone(leader=server_name(newest.leader), server=node.name), moments
     waited = format_time(history.world(position).time_us - node.timer_armed_at_us)
     return Answers.leader_unheard(leader=server_name(newest.leader), server=node.name, time=waited), moments

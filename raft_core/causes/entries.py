@@ -4,20 +4,23 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
+from raft_core.causes.departures import describe_departures
 from raft_core.causes.elections import trace_end, trace_term, trace_variant, trace_victory
 from raft_core.causes.faults import find_heal, find_obstacles
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer, Moment
-from raft_core.causes.moments import action_at, evidence_ends, moment_at, victory_of
+from raft_core.causes.moments import action_at, evidence_ends, explain_departure, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
 from raft_core.event import EntriesRejected, EntriesTruncated, ServerAdded
 from raft_core.ids import ServerId, server_name, server_names
-from raft_core.log import COMMAND, Log
+from raft_core.log import ABSENT, COMMAND, Log
 from raft_core.machine import Command, in_short
+from raft_core.messages import AppendEntries
 from raft_core.phrase import Phrase
 from raft_core.rules.objections import Objections
 from raft_core.sim.intervention import ChangeMembership, ForceNewCluster, InvokeClient, Wipe
+from raft_core.sim.setup import seeded_entry
 from raft_core.sim.world import World
 
 MAX_ENTRIES_READ: Final = 1_000
@@ -29,16 +32,20 @@ def command_at(log: Log, index: int) -> Command | None:
     return data if isinstance(data, Command) else None
 
 
-def find_entry(log: Log, matches: Callable[[Command], bool], last: int | None = None) -> int:
-    """Return the highest index up to `last` whose command matches, or 0 if none of the recent ones does."""
+def find_entry(
+    log: Log, matches: Callable[[Command], bool], last: int | None = None, limit: int | None = MAX_ENTRIES_READ
+) -> int:
+    """Return the highest index up to `last` whose command matches, or 0 if none of the last `limit` does."""
     last = log.last_index if last is None else min(last, log.last_index)
-    indices = range(last, max(log.base_index, last - MAX_ENTRIES_READ), -1)
+    indices = range(last, max(log.base_index, last - (limit or last)), -1)
     return next((index for index in indices if (command := command_at(log, index)) and matches(command)), 0)
 
 
 def name_entry(log: Log, index: int) -> str:
-    """Return an entry's command, or else its index."""
-    return in_short(command) if (command := command_at(log, index)) else Moments.entry(index)
+    """Return an entry's command, or its index if it has none or only fills a starting state."""
+    command = command_at(log, index)
+    is_shown = command != seeded_entry(index, log.term_at(index)).data
+    return in_short(command) if command and is_shown else Moments.entry(index)
 
 
 def trace_lack(history: History, server: ServerId, holder: ServerId, position: int, index: int = 0) -> list[Moment]:
@@ -77,12 +84,20 @@ def explain_deletion(history: History, event: EntriesTruncated, index: int) -> A
     entry, term, name = name_entry(before, index), before.term_at(index), server_name(server)
     question = Questions.deleted(server=name, entry=entry)
     flight = history.step(position).cause.flight
+    after = history.node(server, position).log
+    is_conflict = after.term_at(event.first_index) not in (ABSENT, before.term_at(event.first_index))
+    is_replaced = is_conflict and flight is not None and isinstance(flight.message, AppendEntries)
+    if not is_replaced and (departures := describe_departures(history.run, position)):
+        says, decision = explain_departure(history, departures[0])
+        return Answer(question, says, [*trace_variant(history, position), decision])
     if flight is None:
         return Answer(question, Answers.unknown(), [evidence_ends(history, position, server)])
     sender = flight.message.source
     says = Answers.replaced(leader=server_name(sender), index=event.first_index)
     command = command_at(before, index)
-    if command and command.client_id and find_entry(history.node(sender, position).log, lambda each: each == command):
+    theirs = history.node(sender, position).log
+    twin = find_entry(theirs, lambda each: each == command) if command and command.client_id else 0
+    if twin and theirs.term_at(twin) > term:
         says = Answers.replaced_by_twin(leader=server_name(sender), index=event.first_index, entry=entry)
     elif index > event.first_index:
         says = Answers.replaced_after(index=event.first_index, leader=server_name(sender))
@@ -91,8 +106,7 @@ def explain_deletion(history: History, event: EntriesTruncated, index: int) -> A
     replaced = Moments.replaced(server=name, leader=server_name(sender), index=event.first_index)
     last = moment_at(history, position, replaced, server, sender, index=event.first_index)
     moments += find_heal(history, sender, server, since, position) or [last]
-    nodes = [one.node for one in history.world(position - 1).members()]
-    if any(node.log.term_at(index) == term and node.commit_index >= index for node in nodes):
+    if history.is_committed(before, index):
         moments += trace_unsafe(history)
         says = Answers.replaced_although_committed(leader=server_name(sender), index=event.first_index)
     return Answer(question, says, moments)
@@ -156,8 +170,9 @@ def trace_overtaking(history: History, term: int, index: int, entry: str) -> lis
             moment_at(history, appended, late, author.leader, index=index),
         ]
     spread = max(appended, min(successor.elected, author.ended or successor.elected) - 1)
-    holders = list_holders(history.world(spread), index, term)
-    copies = Moments.only_on(entry=entry, servers=server_names(holders))
+    holders = list_holders(history.world(spread), index, term, entry)
+    is_minority = 2 * len(holders) <= len(history.world(spread).members())
+    copies = (Moments.only_on if is_minority else Moments.stored)(entry=entry, servers=server_names(holders))
     return [
         *_trace_missed(history, author, successor.leader, appended, successor.elected),
         moment_at(history, spread, copies, *holders, index=index),
@@ -207,11 +222,18 @@ def _find_empty_start(history: History, server: ServerId, first: int, last: int)
         if first <= record.position <= last and record.intervention is not None:
             is_wipe = isinstance(record.intervention, Wipe) and record.intervention.server == server
             is_change = isinstance(record.intervention, ChangeMembership)
-            if is_wipe or (is_change and find_event(history.step(record.position), ServerAdded, server)):
+            added = find_event(history.step(record.position), ServerAdded, server) if is_change else None
+            if is_wipe or added is not None:
                 return record.position
     return 0
 
 
-def list_holders(world: World, index: int, term: int) -> list[ServerId]:
-    """Return the servers whose logs have an entry."""
-    return [server.id for server in world.members() if server.node.log.term_at(index) == term]
+def list_holders(world: World, index: int, term: int, entry: str = "") -> list[ServerId]:
+    """Return the servers whose logs have an entry. Its name tells apart those of two leaders in the same term."""
+    logs = {server.id: server.node.log for server in world.members() if server.node.log.term_at(index) == term}
+    is_command = entry not in ("", Moments.entry(index))
+    return [
+        server
+        for server, log in logs.items()
+        if not is_command or index <= log.base_index or name_entry(log, index) == entry
+    ]

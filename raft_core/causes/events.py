@@ -45,7 +45,7 @@ def explain_step(history: History, server: ServerId) -> Iterator[Answer]:
     step = history.step(history.position)
     if deletion := find_event(step, happened.EntriesTruncated, server):
         for index in list_deleted(history, deletion):
-            yield replace(explain_deletion(history, deletion, index), about=deletion)
+            yield replace(explain_deletion(history, deletion, index), about=deletion, decided_at=step.position)
         return
     for kind in SUBJECTS:
         # A message that is lost beside others that are sent is routine.
@@ -55,8 +55,8 @@ def explain_step(history: History, server: ServerId) -> Iterator[Answer]:
         event = None if is_routine or is_foreign else find_event(step, kind, server)
         if event and (answer := _explain_event(history, event)):
             if isinstance(event, happened.CommitAdvanced) and (late := explain_late_commit(history, event)):
-                yield replace(late, about=event)
-            yield replace(answer, about=answer.about or event)
+                yield replace(late, about=event, decided_at=step.position)
+            yield replace(answer, about=answer.about or event, decided_at=step.position)
             return
 
 

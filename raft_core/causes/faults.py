@@ -1,11 +1,14 @@
 """The faults that kept one server's messages from another, and the actions that caused them."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
+from raft_core.causes.counts import describe_share
 from raft_core.causes.history import History, Kinds, find_event
 from raft_core.causes.model import Moment
 from raft_core.causes.moments import action_at, evidence_ends, moment_at
 from raft_core.causes.texts import Answers, Moments
+from raft_core.descriptions.texts import Links
 from raft_core.diagnosis.reach import count, reach_of, reaches_quorum
 from raft_core.diagnosis.timing import format_time, timing_of
 from raft_core.event import ConfigurationAppended, MessageDelayed, MessageDropped, MessageWaiting
@@ -24,6 +27,8 @@ from raft_core.sim.intervention import (
     Isolate,
     Partition,
     Pause,
+    Restart,
+    Resume,
     SetSetting,
     StopDisk,
 )
@@ -90,7 +95,19 @@ def find_cut(history: History, source: ServerId, target: ServerId, position: int
             and history.world(at + 1).network.is_cut(source, target)
         ):
             at += 1
-    return [action_at(history, at)]
+    cut = action_at(history, at)
+    if at and not history.world(position).network.is_cut(target, source):
+        # The action may have cut the other direction too, which has been healed since.
+        return [replace(cut, says=Links.cut(source=server_name(source), target=server_name(target)))]
+    return [cut]
+
+
+def find_return(history: History, server: ServerId, leader: ServerId, first: int) -> list[Moment]:
+    """Return the latest action after a position that let a server hear from a leader again, if there is one."""
+    starts = [each.position for each in history.records if each.intervention in (Restart(server), Resume(server))]
+    if starts and starts[-1] > first:
+        return [action_at(history, starts[-1], server)]
+    return find_heal(history, leader, server, first, history.position)
 
 
 def find_heal(history: History, source: ServerId, target: ServerId, first: int, last: int) -> list[Moment]:
@@ -134,7 +151,9 @@ def describe_missing_majority(history: History, server: ServerId, position: int)
         return Answers.is_paused(name) if found.up else Answers.is_down(name)
     if found.disk:
         return Answers.disk_stopped(name)
-    return Answers.no_joint_majority(name) if found.node.configuration.is_joint else Answers.no_majority(name)
+    share = describe_share(history.world(position), found.node, reach_of(history.world(position), server))
+    text = Answers.no_joint_majority if found.node.configuration.is_joint else Answers.no_majority
+    return text(server=name, share=share)
 
 
 def find_unanswered(

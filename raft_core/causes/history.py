@@ -10,14 +10,15 @@ from dataclasses import dataclass
 from itertools import count
 from typing import Final, TypeAlias, TypeVar
 
+from raft_core.causes.run import Run
 from raft_core.event import BecameLeader, ElectionStarted, Event
 from raft_core.ids import NOBODY, ServerId
+from raft_core.log import Log
 from raft_core.node import Node
 from raft_core.role import LEADER
-from raft_core.session import Session
 from raft_core.sim.intervention import Crash, Intervention, Wipe
 from raft_core.sim.step import Step
-from raft_core.sim.timeline import KEEP_EVERY, Branch
+from raft_core.sim.timeline import KEEP_EVERY
 from raft_core.sim.world import World
 
 Condition: TypeAlias = Callable[[World], bool]
@@ -47,7 +48,8 @@ class LeaderPeriod:
 class History:
     """A branch up to a position. Its methods raise SearchLimitError once they have looked up too much."""
 
-    def __init__(self, session: Session, branch: Branch, position: int) -> None:
+    def __init__(self, run: Run, position: int) -> None:
+        session, branch = run.session, run.branch
         self._timeline, self._branch = session.timeline, branch
         self._leaders = session.checks(branch).leaders
         self._worlds: dict[int, World] = {}
@@ -57,6 +59,7 @@ class History:
         self.position = position
         self.records = [record for record in self._timeline.recorded(branch) if record.position <= position]
         self.committed_log = session.checks(branch).committed_log
+        self.run, self.status = run, run.status
 
     def until(self, position: int) -> "History":
         """Return the history up to an earlier position. It shares this one's caches and its limit."""
@@ -118,9 +121,15 @@ class History:
                 return at
         return 0
 
-    def find_commit(self, leader: ServerId, index: int, first: int, last: int) -> int:
-        """Return the position within a leader's period at which its commit index reached an index."""
-        return self.find_start(lambda world: world.server(leader).node.commit_index >= index, last, first)
+    def is_committed(self, log: Log, index: int) -> bool:
+        """Return whether a log's entry is committed by now, whatever its server knows."""
+        committed = self.committed_log
+        if index > self.status.committed_index_at(self.position) or committed.term_at(index) != log.term_at(index):
+            return False
+        # Two leaders of one term write different entries with the same index and term.
+        return (
+            index <= max(log.base_index, committed.base_index) or committed.entry(index).data == log.entry(index).data
+        )
 
     def find_last_crash(self, server: ServerId) -> int:
         """Return the position of a server's latest crash, or 0."""
@@ -207,6 +216,11 @@ def leads(world: World, server: ServerId, term: int) -> bool:
     """Return whether a server is up and the leader of a term."""
     found = world.servers[server]
     return found is not None and found.up and found.node.role.kind == LEADER and found.node.current_term == term
+
+
+def is_leader(world: World, server: ServerId) -> bool:
+    """Return whether a server leads. Under a changed rule, it can do so in a term that it has not won."""
+    return leads(world, server, world.server(server).node.current_term)
 
 
 def _is_above(server: ServerId, term: int) -> Condition:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from raft_core.causes.candidates import find_candidacy
-from raft_core.causes.commits import explain_uncommitted
+from raft_core.causes.commits import explain_uncommitted, explain_unknown_commit
 from raft_core.causes.elections import candidacy_at, trace_election, trace_victory
 from raft_core.causes.faults import find_cut, find_missing_majority, find_obstacles, find_removal
 from raft_core.causes.history import History, LeaderPeriod, find_event
@@ -44,7 +44,7 @@ def explain_former_leader(history: History, node: Node) -> Answer | None:
         return None
     if event := find_event(history.step(period.ended), SteppedDown, node.id):
         answer = explain_step_down(history.until(period.ended), node.id)
-        return answer and replace(answer, about=event)
+        return answer and replace(answer, about=event, decided_at=period.ended)
     restarts = (each.position for each in history.records if each.intervention == Restart(node.id))
     if not (restarted := next((at for at in restarts if at > period.ended), 0)):
         return None
@@ -112,7 +112,7 @@ def _explain_challenge(history: History, period: LeaderPeriod) -> Answer | None:
     return Answer(Questions.not_deposed(candidate=rival.name, server=name), says, moments)
 
 
-def _explain_waiting_entries(history: History, node: Node) -> Iterator[Answer]:
+def _explain_waiting_entries(history: History, node: Node) -> Iterator[Answer | None]:
     """Yield why a leader has not committed its oldest write or its change of members, and what that holds up."""
     waiting = range(node.commit_index + 1, node.log.last_index + 1)
     if not waiting:
@@ -120,6 +120,9 @@ def _explain_waiting_entries(history: History, node: Node) -> Iterator[Answer]:
     is_changing = node.configuration_index > node.commit_index
     writes = (index for index in waiting if node.log.entry(index).kind == COMMAND)
     index = node.configuration_index if is_changing else next(writes, waiting[0])
+    if history.is_committed(node.log, index):
+        yield explain_unknown_commit(history, node, index)
+        return
     answer = explain_uncommitted(history, node.log, index)
     yield replace(answer, question=Questions.change_unfinished()) if is_changing else answer
     if not history.world(history.position).rules.may_change_membership.holds(node, Change(REMOVE, (node.id,))):

@@ -1,14 +1,16 @@
 """The subject of a question about a run, the answer, and the moments that lead to it."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final, Literal, TypeAlias
 
+from raft_core.check import Finding
 from raft_core.event import Event
 from raft_core.ids import NOBODY, ServerId
 from raft_core.machine import Command
 from raft_core.phrase import Phrase
 from raft_core.sim.client import Operation
+from raft_core.status.model import WrongAnswer
 
 MAX_MOMENTS: Final = 4
 
@@ -36,7 +38,8 @@ class Subject:
 class Moment:
     """Something that is true at a position. It is about `servers`, or about their entry at `index`.
 
-    An action has its line of script as `directive`. If it `has_why`, its first server can be asked about it.
+    An action has its line of script as `directive`. If it `has_why`, its first server can be asked about it. The
+    decision of a changed rule says what Raft would have done `instead`.
     """
 
     position: int
@@ -47,19 +50,41 @@ class Moment:
     index: int = 0
     directive: str = ""
     has_why: bool = False
+    instead: Phrase | None = None
+
+
+@dataclass(slots=True, frozen=True)
+class Harm:
+    """A `wrong` answer to a client, the `finding` of a checker, or else a stall.
+
+    `command` is the request or the entry that it concerns, and `index` the place of a committed entry that is at risk.
+    """
+
+    position: int
+    command: Command | None = None
+    index: int = 0
+    finding: Finding | None = field(default=None, hash=False)
+    wrong: WrongAnswer | None = field(default=None, hash=False)
+
+    @property
+    def is_stall(self) -> bool:
+        """Whether the harm is a lack of progress."""
+        return self.wrong is None and (self.finding is None or self.finding.property == "liveness")
 
 
 @dataclass(slots=True, frozen=True)
 class Answer:
     """A question, its answer in one sentence, and the moments that led there, oldest first.
 
-    It is `about` an event, an entry's command or a client's request. None stands for the state of a server.
+    It is `about` an event, an entry's command, a client's request or a harm. None stands for the state of a server.
+    If the rules of one step settled the question, `decided_at` is its position.
     """
 
     question: Phrase
     says: Phrase
     moments: Sequence[Moment]
-    about: Event | Command | Operation | None = None
+    about: Event | Command | Operation | Harm | None = None
+    decided_at: int = 0
 
 
 def select_moments(moments: Iterable[Moment]) -> list[Moment]:

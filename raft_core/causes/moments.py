@@ -1,9 +1,13 @@
 """The construction of moments from steps."""
 
 from collections import Counter
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import Final
 
+from raft_core.causes.decision_texts import translatable
+from raft_core.causes.departures import Departure
+from raft_core.causes.harm_texts import Causes
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Kind, Moment
 from raft_core.causes.texts import Moments
@@ -13,7 +17,7 @@ from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events
 from raft_core.event import ClientInvoked, LinkChanged, LinkCut, LinkHealed
 from raft_core.ids import ServerId, server_name, server_names
-from raft_core.phrase import Phrase
+from raft_core.phrase import Phrase, listed
 from raft_core.sim.intervention import (
     ChangeElectionTimeout,
     ChangeMembership,
@@ -21,9 +25,11 @@ from raft_core.sim.intervention import (
     ForceNewCluster,
     HealEverything,
     Partition,
+    SetSetting,
     TransferLeadership,
 )
 from raft_core.sim.step import Step
+from raft_core.variant import find
 
 CHANGES: Final = {
     ADD_VOTER: Moments.addition_requested,
@@ -50,7 +56,8 @@ def action_at(history: History, position: int, *servers: ServerId) -> Moment:
     # The servers with the most changed links are the smaller side of a partition, and come first.
     ends = Counter(server for link in links for server in (link.source, link.target))
     shown = tuple(dict.fromkeys([*(server for server, _ in ends.most_common()), *servers]))
-    return Moment(position, step.time_us, "action", _describe_action(step), shown, directive=step.cause.directive)
+    says = _describe_action(step, history.world(position).settings.variant)
+    return Moment(position, step.time_us, "action", says, shown, directive=step.cause.directive)
 
 
 def victory_of(history: History, period: LeaderPeriod) -> Moment:
@@ -64,11 +71,27 @@ def evidence_ends(history: History, position: int, *servers: ServerId) -> Moment
     return moment_at(history, position, Moments.unknown(), *servers, kind="unknown")
 
 
-def _describe_action(step: Step) -> Phrase:
+def explain_departure(history: History, departure: Departure) -> tuple[Phrase, Moment]:
+    """Return a sentence that names a departure's changed rule, and its moment."""
+    name, did = server_name(departure.server), departure.did
+    servers = departure.server, *departure.others
+    moment = moment_at(history, departure.position, Causes.decided(server=name, did=did), *servers)
+    says = Causes.changed_rule(server=server_names(sorted(servers)), did=did, rules=name_variants(departure.variants))
+    return says, replace(moment, instead=departure.instead)
+
+
+def name_variants(names: Iterable[str]) -> str:
+    """Return the titles of some variants, as *Break a rule* lists them."""
+    return listed([Causes.title(translatable(title)) for title in dict.fromkeys(find(name).title for name in names)])
+
+
+def _describe_action(step: Step, variants: tuple[str, ...]) -> Phrase:
     match action := step.cause.intervention:
         case Partition(groups=(first, second)):
             small, large = sorted((first, second), key=len)
             return Moments.separated(some=server_names(small), others=server_names(large))
+        case SetSetting(pairs=(("variant", _),)) if variants:
+            return Moments.rule_changed(name_variants(variants))
         case HealEverything():
             return Moments.healed()
         case ExpireElectionTimer():
@@ -82,4 +105,6 @@ def _describe_action(step: Step) -> Phrase:
         case ForceNewCluster():
             return Moments.forced(server_name(action.server))
     event = find_event(step, ClientInvoked) or main_event(step.events)
+    if step.cause.timer == "heartbeat":
+        return Moments.heartbeat_by_hand(server_name(step.cause.server))
     return links_sentence(step.events) or (tell(event) if event else None) or Moments.by_hand()

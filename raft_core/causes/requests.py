@@ -1,10 +1,12 @@
 """The questions about a client's request."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from raft_core.causes.commits import explain_commit, explain_uncommitted, find_commit
-from raft_core.causes.elections import trace_end, trace_variant, trace_victory
-from raft_core.causes.entries import find_entry, name_entry, trace_append, trace_lack, trace_overtaking, trace_unsafe
+from raft_core.causes.counts import describe_quorum
+from raft_core.causes.elections import find_transfer, trace_end, trace_victory
+from raft_core.causes.entries import find_entry, name_entry, trace_append, trace_overtaking, trace_unsafe
 from raft_core.causes.faults import describe_missing_majority, find_missing_majority, find_unanswered
 from raft_core.causes.history import History, find_event, leads
 from raft_core.causes.model import Answer, Moment
@@ -19,6 +21,7 @@ from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, Cl
 from raft_core.ids import NOBODY, ServerId, server_name
 from raft_core.machine import in_short
 from raft_core.phrase import Phrase
+from raft_core.role import Leader
 from raft_core.sim.client import Operation
 from raft_core.sim.world import World
 
@@ -46,7 +49,8 @@ def explain_request(history: History, client: str, serial: int) -> Iterator[Answ
         operation = history.world(last).clients[client].recent[0]
         for event in history.step(last).events:
             if isinstance(event, ClientCompleted) and event.client == client:
-                yield explain_end(history.until(last), event)
+                answer = explain_end(history.until(last), event)
+                yield answer and replace(answer, decided_at=last)
     elif pending := history.world(last).clients[client].pending:
         operation = pending
         says, moments = _trace_wait(history, operation, last)
@@ -58,7 +62,7 @@ def explain_request(history: History, client: str, serial: int) -> Iterator[Answ
     yield _explain_duration(history, operation, last)
     if operation.to != NOBODY and operation.outcome in ("timeout", "refused"):
         says = Answers.one_target(server_name(operation.to))
-        yield Answer(Questions.not_retried(client), says, [_find_origin(history, operation)], operation)
+        yield Answer(Questions.not_retried(client), says, [find_origin(history, operation)], operation)
     for step in history.steps(_find_invocation(history, operation), last):
         if (retried := find_event(step, ClientRetried)) and retried.client == client:
             yield explain_retry(history.until(step.position), retried)
@@ -85,16 +89,6 @@ def explain_end(history: History, event: ClientCompleted) -> Answer | None:
         return Answer(question, says, [*moments, ended], operation)
     if operation.command.op != "get":
         return None
-    newest = history.newest_period(position)
-    if operation.is_stale and newest and newest.leader != server:
-        own, other = history.node(server, position).log, history.node(newest.leader, position).log
-        if own.term_at(other.last_index) != other.last_term:
-            rules = [] if operation.read == "local" else trace_variant(history, position)
-            key = operation.command.key
-            missed = find_entry(other, lambda each: each.key == key and each.op != "get", operation.newest[0])
-            index = missed if missed > own.base_index and own.term_at(missed) != other.term_at(missed) else 0
-            moments = [*rules, *trace_lack(history, server, newest.leader, position, index), ended]
-            return Answer(Questions.stale(event.client), Answers.old_state(name), moments, operation)
     return _explain_value(history, operation, server, ended)
 
 
@@ -107,7 +101,7 @@ def explain_redirect(history: History, event: ClientRedirected) -> Answer | None
     redirected = moment_at(history, history.position, tell(event) or says, event.server)
     request, name = in_short(operation.command), server_name(event.server)
     question = Questions.redirected(request) if event.leader else Questions.turned_away(server=name, request=request)
-    return Answer(question, says, [*moments, redirected], operation)
+    return Answer(question, says, [*moments, redirected], operation, history.position)
 
 
 def explain_retry(history: History, event: ClientRetried) -> Answer | None:
@@ -141,9 +135,10 @@ def _trace_wait(history: History, operation: Operation, position: int) -> tuple[
     if end := _trace_lost_leadership(history, operation, position):
         return Answers.leader_ended_first(node.name), end
     faults = find_unanswered(history, server, asked, position, by_timers=False)
-    moments = faults or [_find_origin(history, operation)]
+    moments = faults or [find_origin(history, operation)]
     is_leader = leads(world, server, node.current_term)
-    return Answers.confirmations_missing(node.name) if is_leader else Answers.no_reply(node.name), moments
+    needs = Answers.needs_quorum(leader=node.name, quorum=describe_quorum(world, node))
+    return needs if is_leader else Answers.no_reply(node.name), moments
 
 
 def _trace_lost_leadership(history: History, operation: Operation, position: int) -> list[Moment]:
@@ -160,14 +155,18 @@ def _trace_leadership(history: History, operation: Operation, server: ServerId) 
     position, newest = history.position, history.newest_period(history.position)
     world = history.world(position)
     if server != NOBODY and leads(world, server, history.node(server, position).current_term):
-        return Answers.takes_no_requests(server_name(server)), [_find_origin(history, operation)]
+        role = history.node(server, position).role
+        if isinstance(role, Leader) and role.transfer_to:
+            says = Answers.hands_over(leader=server_name(server), target=server_name(role.transfer_to))
+            return says, [find_transfer(history, position, server, role.transfer_to)]
+        return Answers.takes_no_requests(server_name(server)), [find_origin(history, operation)]
     says = Answers.not_the_leader(server_name(server))
     if newest is not None and newest.ended is None:
         return says, [*trace_victory(history, newest), victory_of(history, newest)]
     moments = trace_end(history, newest, newest.ended) if newest and newest.ended else []
     if running := [one for one in world.members() if one.runs]:
         moments += find_missing_majority(history, most_up_to_date(running).id, position)
-    return says, moments or [_find_origin(history, operation), moment_at(history, position, Moments.no_leader_yet())]
+    return says, moments or [find_origin(history, operation), moment_at(history, position, Moments.no_leader_yet())]
 
 
 def _explain_value(history: History, read: Operation, server: ServerId, ended: Moment) -> Answer:
@@ -178,7 +177,7 @@ def _explain_value(history: History, read: Operation, server: ServerId, ended: M
     question = Questions.read(client=read.command.client_id, key=key)
     if not written:
         says = Answers.no_value(server=node.name, key=key) if read.result is None else Answers.own_state(node.name)
-        return Answer(question, says, [_find_origin(history, read), ended], read)
+        return Answer(question, says, [find_origin(history, read), ended], read)
     says = Answers.last_write(entry=name_entry(log, written), key=key, server=node.name)
     return Answer(question, says, [*trace_append(history, written, log.term_at(written)), ended], read)
 
@@ -187,13 +186,13 @@ def _explain_duration(history: History, read: Operation, last: int) -> Answer | 
     """Explain why a read had to wait for other servers, or did not."""
     if read.read == "local" and read.outcome == "ok" and read.completed_at_us == read.invoked_at_us:
         question = Questions.quick_read(in_short(read.command))
-        return Answer(question, Answers.read_locally(), [_find_origin(history, read)], read)
+        return Answer(question, Answers.read_locally(), [find_origin(history, read)], read)
     is_slow = read.command.op == "get" and read.outcome == "ok" and read.completed_at_us > read.invoked_at_us
     if not is_slow or read.read in ("local", "lease") or history.world(last).settings.variant:
         return None
     says = Answers.read_confirmed() if read.read == "index" else Answers.read_logged()
     ended = moment_at(history, last, Events.answered(client=read.command.client_id, server=server_name(read.server)))
-    return Answer(Questions.slow_read(in_short(read.command)), says, [_find_origin(history, read), ended], read)
+    return Answer(Questions.slow_read(in_short(read.command)), says, [find_origin(history, read), ended], read)
 
 
 def _explain_write(history: History, operation: Operation, last: int) -> Answer | None:
@@ -207,13 +206,16 @@ def _explain_write(history: History, operation: Operation, last: int) -> Answer 
     term, newest = log.term_at(index), history.newest_period(history.position)
     if operation.outcome == "ok" and newest and newest.term > term:
         successor = history.node(newest.leader, newest.elected)
-        if index > successor.log.base_index and successor.log.term_at(index) != term:
+        is_missing = index > successor.log.base_index and successor.log.term_at(index) != term
+        if is_missing and not find_entry(successor.log, lambda each: each == command):
             entry = name_entry(log, index)
             moments = [*trace_unsafe(history), *trace_overtaking(history, term, index, entry)]
             return Answer(Questions.write_lost(entry), Answers.elected_without(successor.name), moments, command)
-    if commit := find_commit(history, index, term):
-        return explain_commit(history.until(commit[1]), commit[0], log, index)
-    return explain_uncommitted(history, log, index)
+    if history.is_committed(log, index):
+        commit = find_commit(history, index, term)
+        return commit and explain_commit(history.until(commit[1]), commit[0], log, index)
+    # A confirmed write has another entry that is committed, or else an answer about its harm.
+    return None if operation.outcome == "ok" else explain_uncommitted(history, log, index)
 
 
 def _find_invocation(history: History, operation: Operation) -> int:
@@ -223,7 +225,7 @@ def _find_invocation(history: History, operation: Operation) -> int:
     )
 
 
-def _find_origin(history: History, operation: Operation) -> Moment:
+def find_origin(history: History, operation: Operation) -> Moment:
     """Return the action that made a request, or else the background load."""
     position = _find_invocation(history, operation)
     if history.step(position).cause.intervention is None:

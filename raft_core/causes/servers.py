@@ -94,7 +94,8 @@ def explain_stall(history: History) -> Answer | None:
     if not any(reaches_quorum(world, one) for one in members):
         others = [] if world.server(node.id).runs else [one.id for one in members]
         faults = [each for server in (node.id, *others) for each in find_missing_majority(history, server, position)]
-        return Answer(question, Answers.nobody_has_majority(), faults) if faults else None
+        says = Answers.nobody_has_majority(describe_missing_majority(history, node.id, position))
+        return Answer(question, says, faults) if faults else None
     latest = max((one.node for one in members if one.runs), key=lambda each: each.current_term)
     if leaders and (faults := find_missing_majority(history, node.id, position)):
         return Answer(question, describe_missing_majority(history, node.id, position), faults)

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from raft_core.causes.entries import trace_lack
-from raft_core.causes.faults import find_obstacles
+from raft_core.causes.faults import find_obstacles, find_return
 from raft_core.causes.history import History, find_event
 from raft_core.causes.model import Answer
 from raft_core.causes.moments import action_at, evidence_ends, moment_at
@@ -26,10 +26,10 @@ def explain_snapshot(history: History, node: Node) -> Answer | None:
         return None
     step, then = history.step(position), history.until(position)
     if installed := find_event(step, SnapshotInstalled, node.id):
-        return replace(explain_installation(then, installed), about=installed)
+        return replace(explain_installation(then, installed), about=installed, decided_at=position)
     taken = find_event(step, SnapshotTaken, node.id)
     answer = explain_compaction(then, taken) if taken else None
-    return answer and replace(answer, about=taken)
+    return answer and replace(answer, about=taken, decided_at=position)
 
 
 def explain_compaction(history: History, event: SnapshotTaken) -> Answer | None:
@@ -59,5 +59,11 @@ def explain_installation(history: History, event: SnapshotInstalled) -> Answer:
     else:
         says = Answers.compacted(leader=leader, server=name)
         moments = trace_lack(history, event.server, event.leader, before)
+    moments += find_return(history, event.server, event.leader, moments[0].position)
+    for record in reversed(history.records):
+        is_by_hand = isinstance(record.intervention, TakeSnapshot) and record.intervention.server == event.leader
+        if is_by_hand and history.node(event.leader, record.position).snapshot.index == event.index:
+            moments.append(action_at(history, record.position, event.leader))
+            break
     last = moment_at(history, history.position, installed, event.server)
     return Answer(Questions.snapshot(name), says, [*moments, last])

@@ -43,6 +43,7 @@ class Questions(Texts):
     unknown_commit = Text("Why does {server} not know that {entry} is committed?")
     absent = Text("Why is {entry} not on {server}?")
     no_op = Text("Why did {leader} add a no-op at index {index}?")
+    two_entries = Text("Why does this change of members take two entries?")
     waiting = Text("Why has {request} not been answered?")
     redirected = Text("Why was {request} redirected?")
     turned_away = Text("Why did {server} not take {request}?")
@@ -63,7 +64,7 @@ class Answers(Texts):
 
     unknown = Text("No cause was found.")
     too_far_back = Text("The cause lies too far back to be found.")
-    nobody_has_majority = Text("No server can reach enough voters that work.")
+    nobody_has_majority = Text("No server can reach a quorum. {reason}")
     term_without_leader = Text("The newest term, {term}, has no leader.")
     is_down = Text("{server} is down.")
     is_paused = Text("{server} is paused.")
@@ -75,20 +76,24 @@ class Answers(Texts):
     led_itself = Text("{server} no longer led, and heard no other leader before its timer ran out.")
     leader_unheard = Text("No heartbeat from {leader} restarted {server}'s timer, which ran out after {time}.")
     heartbeat_on_its_way = Text("{leader} had just been elected, and {server} had not heard of it yet.")
-    voted_for = Text("{server} got enough votes: those of {servers}.")
+    voted_for = Text("{server} got the votes of {servers}: {share}.")
     timed_out_first = Text(
         "{server}'s random timeout made it the first to stand in term {term}, and it got the votes of {servers}."
     )
-    beat_rivals = Text("{rivals} also stood, but {server} got enough votes: those of {servers}.")
+    beat_rivals = Text("{rivals} also stood, but {server} got the votes of {servers}: {share}.")
     vote_was_free = Text(
         "{server} had not voted for another server in term {term}, and {candidate}'s log was at least as up-to-date."
+    )
+    vote_seemed_free = Text(
+        "{server} remembered no vote for another server in term {term}, and {candidate}'s log was at least as up-to-"
+        "date."
     )
     not_asked = Text("{candidate}'s request did not reach {server} during that election.")
     was_refused = Text("{voter} refused: {reason}")
     split = Text("{rivals} all stand in term {term}, and each server has only one vote.")
     own_vote = Text("{server} stood in term {term} too, and had voted for itself.")
-    votes_missing = Text("Not enough votes have reached {server} yet.")
-    too_few_votes_in_time = Text("Not enough votes reached {server} in time.")
+    votes_missing = Text("So far, {server} has the votes of {share}.")
+    too_few_votes_in_time = Text("{server} got the votes of only {share} in time.")
     rival_won = Text("{leader} won that term with the votes of {servers}, and each server has only one vote.")
     votes_were_split = Text("{rivals} all stood in term {term}, and each server has only one vote.")
     log_was_too_old = Text("{server}'s log was behind those of too many voters, and they had to refuse it.")
@@ -112,21 +117,19 @@ class Answers(Texts):
     change_pending = Text("The previous change is not committed yet.")
     own_term_uncommitted = Text("{server} has not committed an entry of its own term yet.")
     newer_term = Text("{server} learned that term {term} had begun.")
-    no_quorum_heard = Text("{server} had not heard from enough voters for an election timeout.")
+    no_quorum_heard = Text("{server} had heard from fewer than {quorum} for an election timeout.")
     removed_itself = Text("{server} has committed a configuration in which it has no vote.")
     unaware = Text("{server} has not heard that {leader} leads term {term}.")
     keeps_leading = Text("Without CheckQuorum, a leader steps down only when a message tells it of a newer term.")
     checks_quorum_later = Text("{server} checks only once in each election timeout whether it still hears a majority.")
     log_too_old = Text("{server}'s log is behind those of too many voters, and they must refuse it.")
     majority_of = Text("Its configuration has {voters} voters, and {count} are the smallest majority of them.")
-    no_majority = Text("{server} cannot reach enough voters that work.")
-    no_joint_majority = Text(
-        "Joint consensus needs a majority of the old voters and one of the new, and {server} cannot reach both."
-    )
+    no_majority = Text("{server} can count on only {share}.")
+    no_joint_majority = Text("Joint consensus needs two majorities, and {server} reaches {share}.")
     entries_missing = Text("Entries that {leader} has committed have not reached {server}.")
-    replaced = Text("It was not committed, and the newer leader {leader} has another entry at index {index}.")
+    replaced = Text("It was not committed, and the leader {leader} has another entry at index {index}.")
     replaced_after = Text(
-        "It was not committed, and it came after index {index}, where the newer leader {leader} has another entry."
+        "It was not committed, and it came after index {index}, where the leader {leader} has another entry."
     )
     replaced_by_twin = Text(
         "It was not committed, and {leader}'s log differs from index {index} on. The client's retry has added "
@@ -143,9 +146,15 @@ class Answers(Texts):
         "{earlier} had committed it, but {leader} did not know, and found out by committing an entry of its own term."
     )
     sent_again = Text("{client} had no confirmation of index {index}, and sent the same request again.")
-    enough_copies = Text("{leader} committed it when it learned that enough servers had stored it.")
+    enough_copies = Text("{leader} committed it when it had counted copies on {share}.")
+    committed_by_counting = Text(
+        "{leader} counted its copies in term {term}, which is unsafe for an entry of the earlier term {earlier} "
+        "(§5.4.2)."
+    )
     committed_with_later = Text("{leader} committed the later entry {index}, and with it all entries before it.")
-    committed_before = Text("It was committed before {leader} was elected.")
+    waits_for_own_entry = Text(
+        "It is from an earlier term, so it commits only together with an entry of {leader}'s own term."
+    )
     never_led = Text("Only a leader can commit it, and none has been elected.")
     leader_ended = Text("Only a leader can commit it, and {leader} no longer leads.")
     leader_has_other = Text(
@@ -153,7 +162,15 @@ class Answers(Texts):
     )
     leader_lacks = Text("The newest leader, {leader}, does not have it.")
     only_own_term = Text("{leader} counts the copies only of entries from its own term, and has no such entry yet.")
-    confirmations_missing = Text("Not enough servers have confirmed it to {leader}.")
+    confirmations_missing = Text("{leader} has counted stored copies on {share} so far.")
+    needs_quorum = Text("Before it answers, {leader} must hear from {quorum}.")
+    commit_not_inherited = Text(
+        "It is committed, but a new leader learns that only when it commits an entry of its own term."
+    )
+    two_entries = Text(
+        "The first entry makes the old and the new voters decide together, so that neither can decide alone. Once it "
+        "is committed, the second leaves only the new voters."
+    )
     commit_index_lost = Text("The commit index is not stored on disk, so {server} lost it in the crash.")
     commit_not_announced = Text("{server} learns that from a leader's later messages, and none has told it yet.")
     other_entry = Text("{server} has another entry at index {index}, from the newer term {term}.")
@@ -173,6 +190,7 @@ class Answers(Texts):
     leader_ended_first = Text("{leader} stopped leading before it could answer.")
     no_reply = Text("{server}, which was asked, does not lead and has not replied.")
     takes_no_requests = Text("{leader} leads, but could not take the request at that moment.")
+    hands_over = Text("{leader} is handing its leadership over to {target}, and takes no requests meanwhile.")
     read_confirmed = Text("A newer leader could exist, so a majority first had to confirm that the leader still leads.")
     read_locally = Text("A local read asks no other server, so its value can be old.")
     one_target = Text("This request was meant only for {server}.")
@@ -181,7 +199,15 @@ class Answers(Texts):
     no_value = Text("{server} had applied no write that gave {key} a value.")
     own_state = Text("That was the value in {server}'s state machine.")
     not_the_leader = Text("{server} is not the leader.")
-    old_state = Text("{server} answered from its own state, and lacks newer entries.")
+
+
+class Counts(Texts):
+    """Numbers of voters."""
+
+    voters = Text("{count} of {total:voter|voters}")
+    new_voters = Text("{count} of {total:new voter|new voters}")
+    old_voters = Text("{count} of {total:old voter|old voters}")
+    share = Text("{count} ({needed} needed)")
 
 
 class Moments(Texts):
@@ -198,6 +224,8 @@ class Moments(Texts):
     )
 
     by_hand = Text("This was done by hand.")
+    heartbeat_by_hand = Text("{server} was made to send a heartbeat.")
+    rule_changed = Text("A rule was changed: {variant}.")
     separated = Text("A partition separated {some} from {others}.")
     healed = Text("The network was healed.")
     timed_out_by_hand = Text("{server} was timed out by hand.")
@@ -218,7 +246,7 @@ class Moments(Texts):
     split = Text("{rivals} split the votes of term {term}, and nobody had won it.")
     request_waited = Text("{candidate}'s request had waited until {server} ran again.")
     still_asks = Text("{server} still asks for votes.")
-    gave_up = Text("{server}'s election of term {term} ended without enough votes.")
+    gave_up = Text("{server}'s election of term {term} ended without a victory.")
     still_follows = Text("{server} is still a follower.")
     still_waits = Text("{client} still waits.")
     no_leader_yet = Text("No leader had been elected yet.")
@@ -236,20 +264,3 @@ class Moments(Texts):
     stored = Text("At this point, {entry} is on {servers}.")
     elected_without = Text("{leader}, which lacks {entry}, was elected.")
     replaced = Text("{server} replaced its entry at index {index} with {leader}'s.")
-
-
-class Alternatives(Texts):
-    """The results of a run without one action."""
-
-    happens = Text("Without that action, it happens anyway, at {time}: {event}")
-    happens_later = Text("Without that action, this does not happen then, but only at {time}: {event}")
-    does_not_happen = Text("Without that action, this has not happened by {time}: {event}")
-    still_arises = Text("Without that action, the question still arises at {time}, and has this answer: {says}")
-    cannot_tell = Text("The run is too long to tell whether this question arises without that action: {question}")
-    does_not_arise = Text("Without that action, this question does not arise at {time}: {question}")
-    committed = Text("Without that action, {entry} is committed by {time}. It is on {servers}.")
-    uncommitted = Text("Without that action, {entry} is not committed by {time}. It is on {servers}.")
-    request_ends = Text("Without that action, the request ends at {time}: {event}")
-    read_returns = Text("Without that action, the read returns {value} at {time}.")
-    request_waits = Text("Without that action, the request has no answer by {time}.")
-    impossible = Text("{outcome} These later actions were no longer possible: {actions}.")

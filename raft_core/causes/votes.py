@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+from raft_core.causes.counts import describe_quorum, describe_share
+from raft_core.causes.departures import describe_departures
 from raft_core.causes.elections import (
     candidacy_at,
     list_candidates,
@@ -15,7 +17,7 @@ from raft_core.causes.entries import trace_lack
 from raft_core.causes.faults import find_stop
 from raft_core.causes.history import History, LeaderPeriod, find_event
 from raft_core.causes.model import Answer, Moment
-from raft_core.causes.moments import evidence_ends, moment_at, victory_of
+from raft_core.causes.moments import evidence_ends, explain_departure, moment_at, victory_of
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.descriptions.table import tell
 from raft_core.event import BecameLeader, CandidateIgnored, ElectionStarted, PreVoteAnswered, VoteGranted, VoteRefused
@@ -33,14 +35,18 @@ def explain_candidacy(history: History, server: ServerId) -> Answer:
     question = Questions.stands if find_event(history.step(position), ElectionStarted) else Questions.asks_for_pre_votes
     says, moments = trace_election(history, server, position)
     return Answer(
-        question(server_name(server)), says, _without_last_why(*moments, *candidacy_at(history, server, position))
+        question(server_name(server)),
+        says,
+        _without_last_why(*moments, *candidacy_at(history, server, position)),
+        decided_at=position,
     )
 
 
 def explain_victory(history: History, period: LeaderPeriod) -> Answer:
     """Explain why a server, and no other, was elected."""
     moments = _without_last_why(*trace_victory(history, period), victory_of(history, period))
-    return Answer(Questions.leads(server_name(period.leader)), _describe_victory(history, period), moments)
+    question = Questions.leads(server_name(period.leader))
+    return Answer(question, _describe_victory(history, period), moments, decided_at=period.elected)
 
 
 def explain_step_down(history: History, server: ServerId) -> Answer | None:
@@ -54,7 +60,9 @@ def explain_step_down(history: History, server: ServerId) -> Answer | None:
     if node.current_term > period.term:
         says = Answers.newer_term(server=node.name, term=node.current_term)
     elif says.values.get("reason") == Because.no_quorum_heard():
-        says = Answers.no_quorum_heard(node.name)
+        says = Answers.no_quorum_heard(
+            server=node.name, quorum=describe_quorum(history.world(position), history.node(server, position - 1))
+        )
     elif not node.configuration.is_voter(node.id):
         says = Answers.removed_itself(node.name)
     return Answer(Questions.stepped_down(node.name), says, _without_last_why(*moments))
@@ -63,13 +71,17 @@ def explain_step_down(history: History, server: ServerId) -> Answer | None:
 def explain_vote(history: History, event: VoteGranted) -> Answer | None:
     """Explain why a server has given its vote in the last step."""
     position, voter, candidate = history.position, server_name(event.server), server_name(event.candidate)
-    # Under a changed rule, the vote may have had other reasons.
-    if history.world(position).settings.variant or event.server == event.candidate:
+    if event.server == event.candidate:
         return None
+    says = Answers.vote_was_free(server=voter, candidate=candidate, term=event.term)
+    if departures := describe_departures(history.run, position):
+        says = explain_departure(history, departures[0])[0]
+    elif history.world(position).settings.variant or history.find_wipes(event.server):
+        says = Answers.vote_seemed_free(server=voter, candidate=candidate, term=event.term)
     voted = moment_at(history, position, tell(event) or Answers.unknown(), event.server, event.candidate)
     return Answer(
         Questions.voted(server=voter, candidate=candidate),
-        Answers.vote_was_free(server=voter, candidate=candidate, term=event.term),
+        says,
         [
             *(
                 _trace_pause(history, event)
@@ -77,6 +89,7 @@ def explain_vote(history: History, event: VoteGranted) -> Answer | None:
             ),
             voted,
         ],
+        decided_at=position,
     )
 
 
@@ -91,7 +104,7 @@ def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered | Can
         says, moments = Answers.sticks(), trace_term(history, candidate, event.term - 1, sent)
     elif says.key in (Objections.older_log.key, Objections.shorter_log.key):
         moments = trace_lack(history, candidate, voter, position)
-    elif says.key == Objections.voted.key:
+    elif says.key == Objections.voted.key and history.node(candidate, sent).current_term == node.current_term:
         rivals = Moments.rivals(one=server_name(node.voted_for), other=server_name(candidate), term=node.current_term)
         stood = max(sent, history.find_candidate(node.voted_for, node.current_term - 1, position)[1])
         moments = [
@@ -106,7 +119,8 @@ def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered | Can
         moments = trace_election(history, candidate, sent)[1]
     else:
         moments = trace_variant(history, position) or [evidence_ends(history, position, voter)]
-    return Answer(question, says, [*moments, moment_at(history, position, tell(event) or says, voter, candidate)])
+    refused = moment_at(history, position, tell(event) or says, voter, candidate)
+    return Answer(question, says, [*moments, refused], decided_at=position)
 
 
 def _without_last_why(*moments: Moment) -> list[Moment]:
@@ -136,12 +150,13 @@ def _describe_victory(history: History, period: LeaderPeriod) -> Phrase:
     if won is None:
         return Moments.set_up()
     name, voters = server_name(period.leader), server_names(won.votes)
+    share = describe_share(history.world(period.elected), history.node(period.leader, period.elected - 1), won.votes)
     if rivals := [
         each for each in list_candidates(history.world(period.elected), period.term) if each != period.leader
     ]:
-        return Answers.beat_rivals(rivals=server_names(rivals), server=name, servers=voters)
+        return Answers.beat_rivals(rivals=server_names(rivals), server=name, servers=voters, share=share)
     stood = history.find_candidate(period.leader, period.term - 1, period.elected)[1]
     latest = max((one.node.current_term for one in history.world(max(0, stood - 1)).members()), default=0)
     if len(won.votes) > 1 and stood and latest < period.term and history.step(stood).cause.kind == BY_TIMER:
         return Answers.timed_out_first(server=name, term=period.term, servers=voters)
-    return Answers.voted_for(servers=voters, server=name)
+    return Answers.voted_for(servers=voters, server=name, share=share)

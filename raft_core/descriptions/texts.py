@@ -46,7 +46,7 @@ class Events(Texts):
     asked = Text("{client} requested {words}.")
     asked_again = Text("{client} tried again, now with {server}.")
     redirected = Text("{server} redirected {client} to {leader}.")
-    knows_no_leader = Text("{server} could not redirect {client}: it knows no leader.")
+    knows_no_leader = Text("{server} did not take {client}'s request, and named no leader.")
     answered = Text("{client} got its answer from {server}.")
     refused = Text("{server} refused {client}'s operation. It was not executed.")
     gave_up = Text("{client} gave up waiting for an answer.")

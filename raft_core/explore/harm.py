@@ -2,18 +2,17 @@
 
 from dataclasses import dataclass
 
+from raft_core.causes.decision import DecisionSearch
+from raft_core.causes.harms import find_latest_harm, harm_of
+from raft_core.causes.run import Run
+from raft_core.causes.work import finish
 from raft_core.check import Finding
-from raft_core.event import ElectionStarted, MessageSent
+from raft_core.event import ElectionStarted
 from raft_core.explore.search import Found
-from raft_core.ids import NOBODY, SERVER_NAMES
-from raft_core.messages import AppendEntriesReply
+from raft_core.ids import SERVER_NAMES
 from raft_core.script.parse import parse
 from raft_core.script.run import run_silently
 from raft_core.session import Session
-from raft_core.sim.intervention import Intervention, carry_out
-from raft_core.sim.step import Step, advance, settle_one
-from raft_core.sim.world import World
-from raft_core.trace.events import event_document
 from raft_core.variant import find
 
 
@@ -39,43 +38,19 @@ def analyse_found(found: Found, variants: tuple[str, ...]) -> HarmfulRun:
 
 
 def find_culprits(session: Session, variants: tuple[str, ...]) -> dict[str, int]:
-    """Return the servers that caused the first violation of safety, preferably of a property that a variant breaks.
+    """Return the servers that caused the harm with which an unsafe run ends.
 
-    Each step is repeated under Raft's own rules, and a server is a suspect if it then acts differently. Many such
-    differences are harmless, so only a suspect's last one counts, and suspects that the violation names are preferred.
+    They are those whose decision *Why* names. If there is none, they are the servers of the first violation,
+    preferably of a property that a variant breaks.
     """
     known = {name for variant in variants for name in find(variant).violates}
     unsafe = [each for each in session.checks(session.main).findings if each.property != "liveness"]
     first = next(iter([each for each in unsafe if each.property in known] or unsafe), None)
     if first is None:
         return {}
-    worlds, steps = session.timeline.stretch(session.main, 0, first.position)
-    suspects: dict[int, int] = {}
-    for before, after, step in zip(worlds, worlds[1:], steps, strict=False):
-        world = before.copy()
-        correct = _repeat_correctly(world, step)
-        if correct is None or _effects(world, correct) != _effects(after, step):
-            # An intervention has no server of its own. The one that reacts to it comes last.
-            actors = [step.cause.server, *(getattr(each, "server", NOBODY) for each in reversed(step.events))]
-            suspects[next(filter(None, actors), NOBODY)] = step.position
-    named = {server: suspects[server] for server in first.servers if server in suspects}
-    culprits = named or suspects or dict.fromkeys(first.servers, first.position)
-    return {SERVER_NAMES[server]: position for server, position in culprits.items() if server}
-
-
-def _effects(world: World, step: Step) -> list[object]:
-    """Return what a step did, for comparison. Its events alone omit what a server acknowledged or recovered."""
-    sent = (event.message for event in step.events if isinstance(event, MessageSent))
-    return [
-        *map(event_document, step.events),
-        *(message.match_index for message in sent if isinstance(message, AppendEntriesReply)),
-        *((server.node.voted_for, server.node.log.last_index) for server in world.members()),
-    ]
-
-
-def _repeat_correctly(world: World, step: Step) -> Step | None:
-    """Take a step again, in place and without any variant. Return None if it is then refused."""
-    world.rules = world.rules_for(())
-    if isinstance(action := step.cause.intervention, Intervention):
-        return None if action.refusal(world) else carry_out(world, action, step.time_us)
-    return settle_one(world, step.cause.settled_from_us) if step.is_settling else advance(world)
+    run = Run.judge(session, session.main)
+    harm = find_latest_harm(run, session.main.last_position) or harm_of(run, first)
+    decision = finish(DecisionSearch(run, harm).find_decision())
+    if decision is None:
+        return {SERVER_NAMES[server]: first.position for server in first.servers}
+    return {SERVER_NAMES[server]: decision.position for server in (decision.server, *decision.others)}

@@ -1,9 +1,10 @@
 """The status of a branch at each position. Each part is judged again only after a step that can change it."""
 
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Sequence
 from copy import copy
 from dataclasses import fields, replace
+from operator import itemgetter
 from typing import Final
 
 from raft_core import event as happened
@@ -61,6 +62,8 @@ class StatusHistory:
         self.latest = self._judge_cluster(start, checks, [])
         self._positions = [0]
         self._statuses = {0: self.latest}
+        # The position of each commit, and the committed index after it.
+        self._commits = [(0, checks.committed_index)]
 
     def fork(self, world: World) -> "StatusHistory":
         """Return the history of a new branch that starts at one of this branch's worlds."""
@@ -72,11 +75,28 @@ class StatusHistory:
         twin.latest = self.at(world.position)
         twin._positions = self._positions[: bisect_right(self._positions, world.position)]
         twin._statuses = {position: self._statuses[position] for position in twin._positions}
+        twin._commits = self._commits[: bisect_right(self._commits, world.position, key=itemgetter(0))]
         return twin
 
     def at(self, position: int) -> Status:
         """Return the status at a position."""
         return self._statuses[self._positions[bisect_right(self._positions, position) - 1]]
+
+    def committed_index_at(self, position: int) -> int:
+        """Return the highest index that any server had committed by a position, even if it has forgotten that since."""
+        return self._commits[bisect_right(self._commits, position, key=itemgetter(0)) - 1][1]
+
+    def find_commit(self, index: int) -> int:
+        """Return the position at which an index was first committed. Raises IndexError if it has not been."""
+        return self._commits[bisect_left(self._commits, index, key=itemgetter(1))][0]
+
+    def find_wrong_answer(self, client: str, serial: int, last: int) -> tuple[int, WrongAnswer] | None:
+        """Return the first position up to `last` at which a request was judged wrong, with the verdict."""
+        for position in self._positions[: bisect_right(self._positions, last)]:
+            for wrong in self._statuses[position].wrong_answers:
+                if (wrong.client, wrong.serial) == (client, serial):
+                    return position, wrong
+        return None
 
     def changes_at(self, position: int) -> dict[str, object] | None:
         """Return the fields of the status that the step at a position has changed, or None if there are none."""
@@ -89,6 +109,8 @@ class StatusHistory:
     def add(self, world: World, step: Step, checks: Checks, unknown_logs: Collection[ServerId] = ()) -> None:
         """Judge the branch's newest step, which `checks` has seen."""
         kinds = RELEVANT.intersection(map(type, step.events))
+        if kinds and checks.committed_index != self._commits[-1][1]:
+            self._commits.append((step.position, checks.committed_index))
         has_requests = world.clients != self._answers.clients
         is_imported = self._shown_findings is not None
         if not (kinds or has_requests or step.cause.intervention or self._depends_on_messages or is_imported):

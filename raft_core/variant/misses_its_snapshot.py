@@ -37,6 +37,7 @@ VARIANT: Final = Variant(
     story=(
         "The next entry that the follower needs is the last one in the leader's snapshot. Because of an off-by-one "
         "error, the leader sends empty AppendEntries instead of InstallSnapshot, so the follower never catches up. "
+        "Only a new leader, which does not know the follower's log yet, may go further back and send the snapshot. "
         "RedisLabs/raft had this bug (pull request 47)."
     ),
     citation="7",

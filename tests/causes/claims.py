@@ -12,6 +12,7 @@ from raft_core.log import COMMAND
 from raft_core.machine import in_short
 from raft_core.messages import AppendEntries
 from raft_core.role import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE
+from raft_core.variant import find
 
 CHANGES = {
     "moments.addition_requested": ADD_VOTER,
@@ -35,6 +36,8 @@ EVENTS = {
     "events.setting_changed": (happened.SettingChanged, {}),
     "events.message_dropped": (happened.MessageDropped, {"reason": "dropped"}),
     "events.message_delayed": (happened.MessageDelayed, {}),
+    "events.message_doubled": (happened.MessageDuplicated, {}),
+    "events.resumed": (happened.ServerResumed, {}),
     "moments.transfer_requested": (happened.TransferStarted, {}),
 }
 """The sentences that leave no trace in the world, with the event that the step must have."""
@@ -81,7 +84,16 @@ def check_moment(session, moment):
     assert moment.time_us == claim.world.time_us
     assert moment.directive == (claim.step.cause.directive if moment.kind == "action" else "")
     assert bool(moment.directive) == (moment.kind == "action")
-    checks = (check_event, check_server, check_network, check_election, check_heartbeats, check_entry, check_origin)
+    checks = (
+        check_event,
+        check_server,
+        check_network,
+        check_election,
+        check_heartbeats,
+        check_entry,
+        check_origin,
+        check_harm,
+    )
     if all(check(claim) is NotImplemented for check in checks):
         pytest.fail(f"the claim of {claim.key} is not checked: {moment}")
 
@@ -170,7 +182,8 @@ def check_election(claim):
         case "events.leads":
             assert (node.role.kind, node.current_term) == (LEADER, values["term"])
         case "events.stands":
-            assert (node.voted_for, node.current_term) == (node.id, values["term"])
+            own_vote = 0 if "leaves_own_vote_free" in claim.world.settings.variant else node.id
+            assert (node.voted_for, node.current_term) == (own_vote, values["term"])
         case "events.asks_for_pre_votes":
             assert values["term"] == claim.earlier(claim.server).node.current_term + 1
             assert node.role.kind != FOLLOWER
@@ -256,8 +269,7 @@ def check_entry(claim):
         case "moments.only_on" | "moments.stored":
             (term,) = {each.node.log.term_at(index) for each in claim.named["servers"]}
             holders = [each for each in claim.world.members() if each.node.log.term_at(index) == term]
-            assert claim.named["servers"] == holders
-            assert all(claim.has_named_entry(each, index) for each in holders)
+            assert claim.named["servers"] == [each for each in holders if claim.has_named_entry(each, index)]
         case "moments.replaced":
             assert claim.earlier(server).node.log.term_at(index) != server.node.log.term_at(index)
             assert claim.step.cause.flight.message.source == leader.id
@@ -274,6 +286,11 @@ def check_origin(claim):
             assert claim.server.node.timer_armed_at_position == claim.moment.position
         case "moments.snapshots_on":
             assert (claim.moment.position, bool(claim.world.settings.snapshot_every)) == (0, True)
+        case "moments.variant" | "moments.rule_changed":
+            assert all(find(name).title in claim.moment.says for name in claim.world.settings.variant)
+            assert claim.world.settings.variant
+        case "moments.heartbeat_by_hand":
+            assert claim.moment.directive == f"heartbeat {claim.server.node.name}"
         case "moments.set_up":
             assert claim.moment.position == 0
         case "moments.unknown":
@@ -281,3 +298,63 @@ def check_origin(claim):
         case _:
             return NotImplemented
     return None
+
+
+def check_harm(claim):
+    values, index, position = claim.values, claim.moment.index, claim.moment.position
+    checks = claim.session.checks(claim.session.main)
+    recent = claim.world.clients[values["client"]].recent if values.get("client") in claim.world.clients else ()
+    named = [each for each in recent if in_short(each.command) == values.get("entry")]
+    match claim.key:
+        case key if key.startswith("found."):
+            assert (position, claim.moment.says) in [(each.position, each.says) for each in checks.findings]
+        case "causes.decided":
+            check_decision(claim)
+        case "harmed.committed":
+            assert claim.earlier(claim.leader).node.commit_index < index <= claim.leader.node.commit_index
+            assert all(claim.has_named_entry(each, index) for each in claim.named["servers"])
+        case "harmed.rival":
+            assert claim.server.node.log.term_at(index) == values["term"] > checks.committed_log.term_at(index)
+        case "harmed.unaware":
+            assert claim.has_named_entry(claim.server, index)
+            assert claim.server.node.commit_index < index
+        case "harmed.lost":
+            held = [entry.data for each in claim.named["servers"] for entry in each.node.log.entries(1, 10**6)]
+            assert any(each.outcome == "ok" and each.command not in held for each in named)
+        case "harmed.twice":
+            assert {"exactly_once", "snapshot"} & {each.property for each in checks.findings}
+        case "harmed.denied":
+            assert checks.committed_log.entry(values["index"]).data in [
+                e.command for e in named if e.outcome == "refused"
+            ]
+        case "harmed.read":
+            reads = [(each.command.key, each.result or "none", each.server) for each in recent]
+            assert (values["key"], values["value"], claim.server.id) in reads
+        case "harmed.stalled":
+            assert claim.session.checks_at(claim.session.main, position).committed_index == values["index"]
+        case _:
+            return NotImplemented
+    return None
+
+
+def check_decision(claim):
+    """Take the step again under Raft's rules. It must be refused, or the server must decide or end up otherwise."""
+    assert claim.moment.instead.startswith("Raft would have ")
+    assert claim.moment.instead.values["did"] != claim.values["did"]
+    timeline, world = claim.session.timeline, claim.before.copy()
+    world.rules, world.verdicts = world.rules_for(()), []
+    action = claim.step.cause.intervention
+    if action and action.refusal(world):
+        return
+    timeline.replay(claim.session.main, world)
+    real = timeline.explain(claim.session.main, claim.moment.position)
+
+    def outline(verdicts, after):
+        node = after.server(claim.server.id).node
+        groups = [after.rules.majorities.pick(n, n.configuration) for n in (node, claim.earlier(claim.server).node)]
+        decided = [(each.rule, each.holds, each.value) for each in verdicts if each.server == node.name]
+        progress = [each.match_index for each in getattr(node.role, "progress", {}).values()]
+        stored = list(node.machine.sessions), list(node.snapshot.sessions), node.snapshot.configuration
+        return decided, groups, progress, stored, node.election_deadline_us, node.configuration, node.current_term
+
+    assert outline(real, claim.world) != outline(world.verdicts, world)

@@ -3,9 +3,13 @@
 from random import Random
 
 from raft_core import parse
-from raft_core.causes.answer import ask_why
+from raft_core.causes.answer import find_answers
 from raft_core.causes.model import Subject
+from raft_core.causes.run import Run
+from raft_core.causes.work import finish
 from raft_core.script.run import run_silently
+from raft_core.variant import VARIANTS
+from raft_core.variant.choices import CHOICES
 from tests.status.random_runs import OPTIONS, SERVERS, random_fault, random_request
 
 
@@ -29,6 +33,21 @@ def random_script(seed, rounds=6):
     return "\n".join(lines)
 
 
+def broken_script(seed, rounds=10):
+    """Return a script with one or two changed rules, many changes of leader, and values that repeat."""
+    random = Random(seed)  # noqa: S311
+    variants = ",".join(random.sample([*VARIANTS, *CHOICES], random.choice((1, 2, 2))))
+    options = f"{random.choice(OPTIONS)} {random.choice(('', '', 'noop=off'))}"
+    lines = [f"cluster {' '.join(SERVERS)} seed={seed} timing=classroom {options}", "run 5s", f"set variant={variants}"]
+    for _ in range(rounds):
+        one, other = random.sample(SERVERS, 2)
+        upsets = (f"timeout {one}; timeout {other}", f"crash {one}; restart {one}", f"heal; timeout {one}", "settle 9")
+        fault = random.choice(upsets) if random.random() < 0.45 else random_fault(random)
+        for line in (fault, random_request(random, random.randint(1, 2))):
+            lines += [line, f"run {random.choice((1, 300, 700, 1500, 3000))}ms"]
+    return "\n".join(lines)
+
+
 def list_subjects(session):
     """Yield every step. Before some actions and at the end, yield the cluster, the servers and their last entries."""
     branch, last = session.main, session.main.last_position
@@ -42,6 +61,7 @@ def list_subjects(session):
 
 def list_answers(session):
     """Yield each subject with each of its answers."""
+    run = Run.judge(session, session.main)
     for subject in list_subjects(session):
-        for answer in ask_why(session, session.main, subject):
+        for answer in finish(find_answers(run, subject)):
             yield subject, answer

@@ -75,9 +75,17 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
         ("set leader_stickiness=on; timeout S2; run 20ms", "S3 not vote for S2", ["timeout S2"]),
         ("remove S1; run 1s", "commit entry 2 again", ["remove S1"]),
         ("client c1 put x 1; run 100ms", "Why is x = 1 committed", ["client c1 put x 1"]),
-        ("crash S3; client c1 put x 1; run 100ms; snapshot S1; restart S3; run 200ms", "get a snapshot", ["crash S3"]),
+        (
+            "crash S3; client c1 put x 1; run 100ms; snapshot S1; restart S3; run 200ms",
+            "get a snapshot",
+            ["crash S3", "snapshot S1", "restart S3"],
+        ),
         ("crash S2; crash S3; client c1 put x 1 to=S1; run 2s", "was x = 1 not answered", ["crash S2", "crash S3"]),
-        ("isolate S3; client c1 put x 1; run 100ms; client c2 get x read=local to=S3", "old value", ["isolate S3"]),
+        (
+            "isolate S3; client c1 put x 1; run 100ms; client c2 get x read=local to=S3",
+            "old value",
+            ["isolate S3", "client c2 get x read=local to=S3"],
+        ),
     ],
 )
 def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
@@ -91,7 +99,7 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
     ("script", "server", "index", "question", "says", "actions"),
     [
         ("pause S2", 2, 0, "does S2 do nothing", "S2 is paused.", ["pause S2"]),
-        ("", 2, 0, "does S1 lead", "S1 got enough votes", ["timeout S1"]),
+        ("", 2, 0, "does S1 lead", "2 of 3 voters (2 needed)", ["timeout S1"]),
         ("isolate S3; run 2s", 3, 0, "is S3's term so high", "nobody has won those of terms 2 to", ["isolate S3"]),
         ("isolate S3; run 2s; heal; run 1s", 2, 0, "is S2's term so high", "nobody has won", ["isolate S3"]),
         ("crash S1; run 1s; restart S1; run 1s", 1, 0, "no longer lead", "as a follower", ["crash S1", "restart S1"]),
@@ -100,7 +108,7 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
         (f"{BEHIND}; heal; timeout S3; run 50ms", 3, 0, "has S3 not won", "behind those of too many", ["isolate S3"]),
         ("remove S3; run 50ms", 3, 0, "no longer a member", "has not reached it", ["remove S3"]),
         ("add S4 as=learner; run 50ms", 4, 0, "have no vote", "is a learner", ["add S4 as=learner"]),
-        ("crash S2; remove S3; run 50ms", 1, 0, "members not finished", "cannot reach enough", ["crash S2"]),
+        ("crash S2; remove S3; run 50ms", 1, 0, "members not finished", "only 1 of 2 voters", ["crash S2"]),
         ("crash S2; remove S3; run 50ms", 1, 0, "accept no change", "previous change", ["crash S2"]),
         ("crash S2; reconfigure S1 S2; run 50ms", 1, 0, "members not finished", "Joint consensus", ["crash S2"]),
         ("crash S1; timeout S2; timeout S3; run 50ms", 2, 0, "S2 not won", "S2 and S3 all stand", ["timeout S3"]),
@@ -109,7 +117,14 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
         ("add S4; run 100ms", 1, 0, "need 3 servers", "has 4 voters", ["add S4"]),
         ("pause S3; timeout S2; run 1s; resume S3; run 1ms", 3, 0, "S3 vote for S2", "had not voted", ["pause S3"]),
         ("crash S3; wipe S3; restart S3; run 100ms", 3, 0, "not caught up", "does not send them again", ["wipe S3"]),
-        (f"{BEHIND}; snapshot S1; heal; run 100ms", 3, 0, "get a snapshot", "had replaced the", ["isolate S3"]),
+        (
+            f"{BEHIND}; snapshot S1; heal; run 100ms",
+            3,
+            0,
+            "get a snapshot",
+            "had replaced the",
+            ["isolate S3", "snapshot S1", "heal"],
+        ),
         (
             "disk S1 fsync=9ms; client c1 put x 1; crash S1; run 20ms",
             2,
@@ -135,11 +150,11 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
         (f"set snapshot_every=2; {WRITE}", 2, 2, "with a snapshot", "2 more entries", ["set snapshot_every=2"]),
         (f"set noop=off; cut S2>S1; cut S3>S1; {WRITE}; crash S1; run 3s", 2, 3, "again", "index 2", [PUT]),
         ("", 2, 1, "add a no-op", "one of its own term", ["timeout S1"]),
-        (BEHIND, 1, 2, "is x = 1 committed", "enough servers had stored it", ["client c1 put x 1"]),
+        (BEHIND, 1, 2, "is x = 1 committed", "copies on 2 of 3 voters", ["client c1 put x 1"]),
         (BEHIND, 1, 2, "is x = 1 not on S3", "none has managed", ["isolate S3"]),
         (f"{BEHIND}; crash S2; restart S2", 2, 2, "S2 not know", "not stored on disk", ["crash S2"]),
-        ("client c1 put x 1", 1, 2, "x = 1 not committed", "Not enough servers", ["client c1 put x 1"]),
-        ("isolate S1; client c1 put x 1 to=S1", 1, 2, "x = 1 not committed", "cannot reach", ["isolate S1"]),
+        ("client c1 put x 1", 1, 2, "x = 1 not committed", "0 of 3 voters", ["client c1 put x 1"]),
+        ("isolate S1; client c1 put x 1 to=S1", 1, 2, "x = 1 not committed", "only 1 of 3 voters", ["isolate S1"]),
         (
             "isolate S1; client c1 put x 1 to=S1; run 1s",
             1,
@@ -148,7 +163,7 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
             "has another entry at index 2",
             ["isolate S1"],
         ),
-        ("clock S2 rate=9; clock S3 rate=9; client c1 put x 1", 1, 2, "not committed", "Not", ["client c1 put x 1"]),
+        ("clock S2 rate=9; clock S3 rate=9; client c1 put x 1", 1, 2, "not committed", "0 of 3", ["client c1 put x 1"]),
     ],
 )
 def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, server, index, question, says, actions):
@@ -162,7 +177,7 @@ def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, se
 @pytest.mark.parametrize(
     ("script", "question", "says", "actions"),
     [
-        ("crash S2; crash S3; client c1 put x 1", "not been answered", "cannot reach", ["crash S2", "crash S3"]),
+        ("crash S2; crash S3; client c1 put x 1", "not been answered", "only 1 of 3 voters", ["crash S2", "crash S3"]),
         ("crash S1; client c1 put x 1; run 10ms", "not been answered", "S1 is down", ["crash S1"]),
         ("crash S2; crash S3; crash S1; client c1 put x 1", "not been answered", "found no leader", ["crash S1"]),
         ("transfer S2; run 100ms; client c1 put x 1; run 1s", "redirected", "S1 is not the leader", ["transfer S2"]),
@@ -179,7 +194,7 @@ def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, se
         (f"{BEHIND}; client c2 get x; run 50ms", "that value of x", "x = 1 was the last", ["client c1 put x 1"]),
         (
             f"{BEHIND}; crash S1; crash S2; wipe S2; restart S2; heal; timeout S3; run 1s",
-            *("was x = 1 lost", "S3 was elected without it", ["isolate S3", "wipe S2"]),
+            *("was x = 1 lost", "S2 lost its disk", ["isolate S3", "crash S1", "crash S2", "wipe S2"]),
         ),
     ],
 )
@@ -189,6 +204,29 @@ def test_a_request_is_explained_as_of_the_latest_position(script, question, says
     (answer,) = [each for each in ask_why(session, session.main, subject) if question in each.question]
     assert says in answer.says
     assert [moment.directive for moment in answer.moments if moment.directive] == actions
+
+
+@pytest.mark.parametrize(
+    ("case", "subject", "says", "never"),
+    [
+        ("committed", (0, 3), "Why does S3 not know that x = 1 is committed?", "not committed"),
+        ("leader-deletes-confirmed-write", (24,), "S2 started to lead with the log up to index 1", "retry"),
+        ("write-during-transfer", (24,), "S1 is handing its leadership over to S2", "knows no leader"),
+        ("write-runs-twice", (71,), "Why did x += a run twice?", "not committed"),
+        ("one-way", (101,), "The link from S3 to S2 was cut.", "between S2 and S3"),
+        ("members", (356, 2), "1 of 3 new voters (2 needed)", "one of the new"),
+        ("members", (356, 2, 7), "Why does this change of members take two entries?", "enough"),
+        ("members", (385,), "S7 restarted", "enough"),
+        ("snapshot-stale", (127,), "S3 took a snapshot", "enough"),
+        ("snapshot-stale", (163,), "S5 had x = 4, but did not know that it was committed.", "lacks"),
+    ],
+)
+def test_an_answer_says_what_the_run_shows(case, subject, says, never):
+    session = play((CASES / f"{case}.raft").read_text())
+    answers = ask_why(session, session.main, Subject(subject[0] or session.main.last_position, *subject[1:]))
+    text = " ".join(line for answer in answers for line in lines_of(answer))
+    assert says in text
+    assert never not in text
 
 
 def test_each_deleted_write_has_a_question_and_the_answer_mentions_a_retry():

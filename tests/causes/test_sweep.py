@@ -1,17 +1,22 @@
-"""In random runs, answers lead back to a cause, their moments are true, and they blame no harmless action."""
+"""In random runs, answers lead back to a cause, their sentences are true, and they blame no harmless action."""
 
 from collections import Counter
 from random import Random
 
 import pytest
 
-from raft_core.causes.model import MAX_MOMENTS
+from raft_core.causes.alternative import Change
+from raft_core.causes.model import MAX_MOMENTS, Harm
+from raft_core.causes.run import Run
 from raft_core.role import CANDIDATE, LEADER, PRE_CANDIDATE
 from tests.causes.claims import check_moment, servers_in
-from tests.causes.random_runs import list_answers, play, random_script
+from tests.causes.random_runs import broken_script, list_answers, play, random_script
+from tests.causes.sentences import check_alternative, check_sentence
 
 RUNS_PER_CASE = 25
 MAX_WORDS = 80
+MAX_MOMENTS_OF_HARM = 10
+WHAT_IFS = 3
 OWN_EFFECTS = {
     "questions.lost": ("cut S3-S4", "crash S4"),
     "questions.idle": ("pause S5", "crash S4"),
@@ -50,13 +55,14 @@ def check_state(session, subject, answer):
         case "questions.uncommitted" if subject.index:
             assert all(each.commit_index < subject.index for each in holders)
         case "questions.unknown_commit":
-            assert node.commit_index < subject.index
+            assert node.commit_index < (subject.index or session.checks_at(session.main, position).committed_index)
         case "questions.change_unfinished":
             assert node.configuration_index > node.commit_index
 
 
-def check_run(seed):
-    session, seen, checked = play(random_script(seed)), Counter(), set()
+def check_run(seed, write_script=random_script):
+    session, seen, checked = play(write_script(seed)), Counter(), set()
+    run, changes = Run.judge(session, session.main), {}
     for subject, answer in list_answers(session):
         position = max(subject.position, subject.now)
         positions = [moment.position for moment in answer.moments]
@@ -65,16 +71,25 @@ def check_run(seed):
             assert positions == sorted(positions)
             assert positions[-1] <= position
             assert set(kinds) - {"event"}
-            assert len(kinds) <= MAX_MOMENTS or "event" not in kinds[:-1]
-            assert len(kinds) > MAX_MOMENTS or len(" ".join(one.says for one in answer.moments).split()) <= MAX_WORDS
+            if isinstance(answer.about, Harm):
+                assert len(kinds) <= MAX_MOMENTS_OF_HARM
+            else:
+                assert len(kinds) <= MAX_MOMENTS or "event" not in kinds[:-1]
+                assert len(kinds) > MAX_MOMENTS or sum(len(one.says.split()) for one in answer.moments) <= MAX_WORDS
             for moment in set(answer.moments) - checked:
                 check_moment(session, moment)
                 checked.add(moment)
             check_state(session, subject, answer)
+            check_sentence(session, subject, answer)
         except AssertionError as error:
             error.add_note(f"seed {seed}, {subject}: {answer}")
             raise
         seen.update(answers=1, unknown="unknown" in kinds, long=len(kinds) > MAX_MOMENTS)
+        for moment in answer.moments:
+            if moment.directive or moment.instead:
+                changes[answer.question.key] = subject, answer, Change(moment.position, bool(moment.instead))
+    for subject, answer, change in Random(seed).sample(list(changes.values()), min(WHAT_IFS, len(changes))):  # noqa: S311
+        check_alternative(run, subject, answer, change)
     return seen
 
 
@@ -85,6 +100,14 @@ def test_answers_lead_to_a_cause_through_true_moments(first):
     seen = sum(map(check_run, range(first, first + RUNS_PER_CASE)), Counter())
     assert seen["answers"] > 10 * RUNS_PER_CASE
     assert seen["unknown"] <= 0.05 * seen["answers"]
+
+
+@pytest.mark.slow
+@pytest.mark.ci_sample("0")
+@pytest.mark.parametrize("first", range(0, 200, 10))
+def test_answers_are_true_under_changed_rules(first):
+    for seed in range(first, first + 10):
+        assert check_run(seed, broken_script)["answers"] > 0
 
 
 @pytest.mark.slow

@@ -76,3 +76,10 @@ def test_correct_protocol_avoids_the_failure(variant: Variant) -> None:
         return
     assert outcome.failure is not None
     assert outcome.failure.place == harm(script)[0].place
+
+
+@pytest.mark.parametrize(("then", "catches_up"), [("snapshot S1", False), ("snapshot S2; crash S1", True)])
+def test_only_a_new_leader_sends_the_snapshot_that_the_variant_misses(then, catches_up):
+    behind = "timeout S1; run 100ms; crash S3; client c1 put x 1 to=S1; run 100ms"
+    script = f"cluster S1 S2 S3 seed=1 variant=misses_its_snapshot; {behind}; {then}; restart S3; run 1s"
+    assert run(parse(f"{script}; expect S3.commit {'>' if catches_up else '<='} 1")).passed

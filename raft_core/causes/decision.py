@@ -1,0 +1,137 @@
+"""The search for the decision without which a harm does not happen.
+
+Most departures from Raft are harmless. So the run is repeated with Raft's rules from just before one of them, starting
+with the latest. The decision is a departure at which that prevents the harm, while at the next one it is too late.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import chain
+from typing import Final
+
+from raft_core.causes.departures import Departure, describe_departures, find_departures
+from raft_core.causes.harms import has_recurred, remains
+from raft_core.causes.model import Harm
+from raft_core.causes.other_run import OtherRun
+from raft_core.causes.run import Run
+from raft_core.causes.work import Work
+from raft_core.ids import ServerId
+from raft_core.sim.intervention import ChangeClock, ForceNewCluster, SetSetting, Wipe
+from raft_core.sim.timeline import KEEP_EVERY, Recorded
+
+MAX_RUN_LENGTHS: Final = 4
+MIN_STEPS: Final = 10_000
+"""A search may simulate this many steps and that many times the run, so that its cost grows no faster than the run."""
+
+
+class DecisionSearch:
+    """The search for the cause of one harm."""
+
+    def __init__(self, run: Run, harm: Harm) -> None:
+        # The copy keeps the checkpoints that the forks need.
+        self._run, self._harm = replace(run, session=run.session.copy()), harm
+        self._records = [each for each in run.session.timeline.recorded(run.branch) if each.position <= harm.position]
+        self._steps_left = MIN_STEPS + MAX_RUN_LENGTHS * harm.position
+
+    def find_decision(self) -> Work[Departure | None]:
+        """Return the decision that caused the harm, or None if no departure from Raft was found to do so."""
+        positions, batches = list[int](), self._list_departures()
+        # The distance doubles until a departure is early enough, and is then halved.
+        late, early = -1, 0
+        while True:
+            while len(positions) <= early and (batch := next(batches, None)) is not None:
+                positions += batch
+                yield
+            early = min(early, len(positions) - 1)
+            if early == late or self._steps_left <= 0:
+                return None
+            if (yield from self._prevents(OtherRun.with_raft(self._run, positions[early]))):
+                break
+            late, early = early, max(1, 2 * early)
+        while early - late > 1:
+            if self._steps_left <= 0:
+                return None
+            middle = (late + early) // 2
+            is_early = yield from self._prevents(OtherRun.with_raft(self._run, positions[middle]))
+            late, early = (late, middle) if is_early else (middle, early)
+        decision = yield from self._choose_variant(positions[early])
+        decision = yield from self._find_first_time(decision)
+        return (yield from self._add_others(decision))
+
+    def find_assumption(self) -> Work[Recorded | None]:
+        """Return the latest action that breaks one of Raft's assumptions, and without which there is no harm."""
+        for record in reversed(self._records):
+            is_suspect = self._steps_left > 0 and isinstance(record.intervention, (Wipe, ForceNewCluster, ChangeClock))
+            if is_suspect and (yield from self._prevents(OtherRun.without(self._run, record.position))):
+                return record
+        return None
+
+    def _list_departures(self) -> Iterator[list[int]]:
+        """Yield the positions of the departures in batches, the latest first."""
+        settings = (each.position for each in self._records if isinstance(each.intervention, SetSetting))
+        changed = next((at for at in (0, *settings) if self._run.world(at).settings.variant), None)
+        last = self._harm.position
+        while changed is not None and last >= max(1, changed):
+            first = last - (last - 1) % KEEP_EVERY
+            yield find_departures(self._run, first, last)[::-1]
+            last = first - 1
+
+    def _choose_variant(self, position: int) -> Work[Departure]:
+        """Return the departure that matters, if several variants have one in the same step."""
+        departures, variants = describe_departures(self._run, position), self._run.world(position).settings.variant
+        for departure in departures if len(departures) > 1 else ():
+            kept = tuple(name for name in variants if name not in departure.variants)
+            if (yield from self._prevents(OtherRun.with_raft(self._run, position, kept))):
+                return departure
+        return departures[0]
+
+    def _find_first_time(self, decision: Departure) -> Work[Departure]:
+        """Return the first of a series of decisions, because Raft's rule may come too late to undo the earlier ones.
+
+        A stall's series begins after the last action. Otherwise it is the same reply to the same sender in one term.
+        """
+        run, last = self._run, decision.position - 1
+        if self._harm.is_stall:
+            first = max((each.position for each in self._records if each.position <= last), default=1)
+        elif "sender" in decision.did.values:
+            first = max(1, last - KEEP_EVERY)
+        else:
+            return decision
+        term = run.world(decision.position).server(decision.server).node.current_term
+        for position in find_departures(run, first, min(last, first + 2 * KEEP_EVERY)):
+            yield
+            for earlier in describe_departures(run, position):
+                then = run.world(position).server(earlier.server).node.current_term
+                is_same = (earlier.server, earlier.did, then) == (decision.server, decision.did, term)
+                if is_same or (self._harm.is_stall and earlier.did.key == decision.did.key):
+                    return earlier if (yield from self._prevents(OtherRun.with_raft(run, position))) else decision
+        return decision
+
+    def _add_others(self, decision: Departure) -> Work[Departure]:
+        """Return the first of the same decisions by several servers, such as votes, of which none alone is to blame."""
+        run, flight = self._run, self._run.step(decision.position).cause.flight
+        if flight is None:
+            return decision
+        first = max(flight.sent_at_position + 1, decision.position - KEEP_EVERY)
+        same: dict[ServerId, Departure] = {}
+        for position in find_departures(run, first, min(self._harm.position, decision.position + KEEP_EVERY)):
+            if run.step(position).cause.position == flight.sent_at_position:
+                same |= {each.server: each for each in describe_departures(run, position) if each.did == decision.did}
+                yield
+        if len(same) < 2:
+            return decision
+        earliest, *others = same.values()
+        if earliest != decision and not (yield from self._prevents(OtherRun.with_raft(run, earliest.position))):
+            return decision
+        return replace(earliest, others=tuple(each.server for each in others))
+
+    def _prevents(self, preparation: Work[OtherRun]) -> Work[bool]:
+        harm, other = self._harm, (yield from preparation)
+        steps = other.repeat(harm.position, self._run.world(harm.position).time_us)
+        # A violation may only have been delayed. A stall gets no extra time, in which it could end by itself.
+        for _ in steps if harm.is_stall else chain(steps, other.play_on(harm.command)):
+            self._steps_left -= 1
+            if has_recurred(harm, other):
+                return False
+            yield
+        return not remains(harm, other)

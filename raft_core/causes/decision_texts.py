@@ -1,0 +1,332 @@
+"""The sentences for a decision, and for what Raft would have done. They belong to rules, and not to variants."""
+
+from collections.abc import Callable, Mapping
+from typing import Any, Final, TypeAlias
+
+from raft_core.diagnosis.timing import format_time
+from raft_core.explain import Choice, Judgement, in_words
+from raft_core.ids import server_name
+from raft_core.machine import in_short
+from raft_core.messages import Message
+from raft_core.node import Node
+from raft_core.phrase import Phrase, Phrases, Text, Texts, Value
+from raft_core.rules.append_entries import Merge
+from raft_core.rules.pre_vote import Approach
+from raft_core.rules.reads import Acknowledgement
+from raft_core.snapshot import Snapshot
+
+Rule: TypeAlias = Judgement[Node, Any] | Choice[Node, Any, Any]
+
+
+class Decided(Texts):
+    """The results of rules. Each must fit after a server's name and after "Raft would have".
+
+    Several servers can react alike to a message, so a text with a `sender` or a `receiver` must fit a plural too.
+    """
+
+    sent_at_once = Text("sent the {message} to {receiver} without waiting for the disk")
+    waited_for_disk = Text("waited for the disk")
+    answered = Text("answered {sender}")
+    gave_no_answer = Text("left {sender} without an answer")
+    accepted_entries = Text("accepted {sender}'s AppendEntries")
+    refused_entries = Text("refused {sender}'s AppendEntries")
+    merged = Text("let {sender}'s request change the log")
+    left_log = Text("left the log as it was")
+    voted = Text("voted for {sender}")
+    refused_vote = Text("refused to vote for {sender}")
+    restarted_timer = Text("restarted the election timer at {sender}'s request")
+    kept_timer = Text("let the election timer run on")
+    executed = Text("executed {command}")
+    skipped = Text("skipped {command}")
+    stepped_down = Text("stepped down")
+    kept_role = Text("kept the same role after {sender}'s message")
+    stood = Text("started an election")
+    did_not_stand = Text("started no election")
+    counted_own_vote = Text("counted its own vote")
+    counted_vote = Text("counted {sender}'s reply as a vote")
+    ignored_reply = Text("left {sender}'s reply out of the count")
+    won = Text("declared itself the winner of term {number}")
+    waited_for_votes = Text("waited for more votes")
+    counted_copy = Text("counted {sender}'s reply as proof of a copy")
+    committed = Text("committed index {number}")
+    left_uncommitted = Text("left index {number} uncommitted")
+    accepted_change = Text("accepted a change of members")
+    refused_change = Text("refused the change of members")
+    left_joint = Text("appended C_new, the configuration of only the new voters")
+    kept_configuration = Text("appended no configuration")
+    led_on = Text("continued to lead")
+    sent_snapshot = Text("sent the snapshot")
+    sent_no_snapshot = Text("sent entries instead of its snapshot")
+    stored_chunk = Text("stored a chunk of {sender}'s snapshot")
+    refused_chunk = Text("refused the chunk")
+    installed = Text("installed {sender}'s snapshot")
+    ignored_snapshot = Text("ignored the snapshot")
+    kept_suffix = Text("kept the entries after the snapshot")
+    dropped_suffix = Text("discarded the entries after the snapshot")
+    resumed_entries = Text("returned to sending entries to {sender}")
+    kept_snapshot_mode = Text("kept sending the snapshot to {sender}")
+    considered = Text("considered {sender}'s request for a vote")
+    ignored_request = Text("ignored {sender}'s request")
+    granted_pre_vote = Text("granted {sender} a pre-vote")
+    refused_pre_vote = Text("refused {sender} the pre-vote")
+    counted_pre_vote = Text("counted {sender}'s pre-vote")
+    aborted_transfer = Text("aborted the transfer of leadership")
+    kept_transfer = Text("kept waiting for its transfer of leadership")
+    trusted_commit_index = Text("used its commitIndex for a read")
+    held_read = Text("made the read wait")
+    counted_for_read = Text("counted {sender}'s reply as confirming a read")
+    confirmed_read = Text("treated its leadership as confirmed for a read")
+    served_read = Text("answered a read")
+    used_lease = Text("relied on its lease for a read")
+    asked_others = Text("asked the other servers first")
+
+    kept_state = Text("kept term {term}, votedFor {vote} and the log up to index {index} through the crash")
+    set_vote = Text("continued with votedFor = {value}")
+    merged_log = Text("kept the log up to index {index} and appended {entries:entry|entries} from {sender}")
+    set_commit_index = Text("set commitIndex to {value}")
+    acknowledged = Text("acknowledged index {value} to {sender}")
+    applied_until = Text("applied the log up to index {value}")
+    applied_next = Text("applied index {value} next")
+    dropped_sessions = Text("dropped {count:client session|client sessions}")
+    continued_in_term = Text("continued in term {value} after {sender}'s message")
+    entered_term = Text("entered the new term with votedFor = {value}")
+    picked_timeout = Text("picked an election timeout between {shortest} and {longest}")
+    stood_with = Text("stood for election with votedFor = {value}")
+    required = Text("treated {value} of {voters:voter|voters} as a quorum")
+    led_with_log = Text("started to lead with the log up to index {value}")
+    led_with_match = Text("started to lead with a matchIndex of {value} for {follower}")
+    sent_heartbeat = Text("sent {follower} a heartbeat with prevLogIndex {value}")
+    assumed_match = Text("used a matchIndex of {value} for {receiver} before its reply")
+    set_match = Text("set {sender}'s matchIndex to {value}")
+    set_next = Text("set {sender}'s nextIndex to {value}")
+    counted_own_log = Text("counted the leader's own copy up to index {value}")
+    told_client = Text("told the client {value}")
+    used_configuration = Text("used the configuration {value}")
+    kept_members = Text("used the configuration {value} after deleting entries")
+    required_majority = Text("required a majority of {value}")
+    counted_servers = Text("counted {value} as voters")
+    appended_configuration = Text("appended the configuration {value}")
+    appended_joint = Text("appended a joint configuration of the old and the new voters first")
+    made_snapshot = Text("made a snapshot up to index {value}")
+    filled_snapshot = Text("saved {count:client session|client sessions} and the configuration {members} in a snapshot")
+    used_round = Text("relied on round {value} of heartbeats for a read")
+    used_read_index = Text("started a read with the read index {value}")
+    asked_leader = Text("asked the leader for the read index")
+    began_lease = Text("counted the lease from {time}")
+    held_lease = Text("let the lease last for {value}")
+
+
+class Purposes(Texts):
+    """The reason for each choice, under its name. A judgement gives its own, with the values that it compared."""
+
+    survives_restart = Text("The term, the vote and the log are on disk, so a crash takes back no promise.")
+    vote_under_leader = Text("A vote holds for the whole term, even after a leader is known.")
+    merged_log = Text(
+        "A follower deletes entries exactly from the first conflict on, and appends only those that it lacks."
+    )
+    follower_commit_index = Text(
+        "A follower commits only entries that the request shows to match the leader's, and never goes back."
+    )
+    acknowledged_index = Text(
+        "A reply vouches only for the entries that the request has checked. Later ones may be another leader's."
+    )
+    applies_until = Text("Only committed entries are applied, because any other entry can still be replaced.")
+    applies_next = Text("Every server applies every entry, in the order of the log.")
+    forgets_sessions = Text("A server needs a client's session to recognise a retry.")
+    observed_term = Text("A server adopts any newer term that it sees, in a request or in a reply.")
+    vote_in_new_term = Text("Each term gives a server a new vote.")
+    election_timeout = Text("Random timeouts let one server stand before the others, so that votes are rarely split.")
+    candidate_vote = Text("A candidate's vote for itself is its only vote in that term.")
+    quorum = Text("Any two majorities share a server, and a majority is left when a minority fails.")
+    log_in_office = Text("A leader never deletes its entries. They may be committed without its knowledge.")
+    match_index_in_office = Text("A follower's log may have changed since this server last led.")
+    heartbeat_after = Text("A heartbeat names the last entry that was sent, so that the follower can report a loss.")
+    match_index_when_sent = Text("A message can be lost, so only a reply proves that a follower has an entry.")
+    match_index = Text("matchIndex is the highest index that the follower has accepted in this term.")
+    next_index_after_success = Text("A late reply must not make the leader forget what it has sent since.")
+    next_index_after_conflict = Text("The follower's reply lets the leader skip a whole term of conflicting entries.")
+    own_match_index = Text("A copy counts only once it is on disk, because a crash would lose it before.")
+    outcome_without_office = Text("The entry is in a log, so another leader may still commit it.")
+    effective_configuration = Text("A server uses the latest configuration in its log, committed or not.")
+    configurations_after_truncation = Text("A configuration ends when its entry is deleted.")
+    majorities = Text("Only voters count. During joint consensus, the old and the new voters each need a majority.")
+    counted_servers = Text("A server that is not in its own configuration does not count itself.")
+    next_configuration = Text(
+        "A larger change goes through a joint configuration, so that old and new voters cannot decide separately."
+    )
+    snapshot_index = Text("A snapshot covers only applied entries, because only those are in the state machine.")
+    snapshot_contents = Text(
+        "A snapshot replaces entries, so it must keep their sessions and their latest configuration."
+    )
+    term_after_snapshot = Text("A server's term never goes back, whatever term the snapshot's last entry has.")
+    read_round = Text("Only heartbeats that are sent after a read has arrived show that the leader still leads.")
+    follower_read_index = Text("A follower's own commitIndex may be old.")
+    lease_start = Text(
+        "A lease begins when the heartbeats are sent, because the followers' timers may have run since then."
+    )
+    lease_end = Text("A lease is shorter than the election timeout by as much as the clocks may drift.")
+
+
+class Instead(Texts):
+    """The sentences that say what Raft would have done, and why."""
+
+    because = Text("Raft would have {did} ({section}). {reason}")
+    answers_no = Text("Raft would have {did} ({section}). {question} No: {reason}.")
+    answers_yes = Text("Raft would have {did} ({section}). {question} Yes: {reason}.")
+    asks_more = Text("Raft would have {did} ({section}). Only the changed rule asks: {question} No: {reason}.")
+    older_term = Text(
+        "The entry is from an earlier term, so another leader can still replace it, even on a majority. It commits "
+        "only with an entry of the leader's own term."
+    )
+    not_on_disk = Text("A crash could still undo what it relies on, because that is not on its disk yet.")
+    unconfirmed = Text("No majority has confirmed that it still leads, so a newer leader may have changed the value.")
+    dissertation = Text("dissertation {section}")
+
+
+JUDGEMENTS: Final[Mapping[str, tuple[Text, Text]]] = {
+    "may_answer": (Decided.sent_at_once, Decided.waited_for_disk),
+    "answers_old_leader": (Decided.answered, Decided.gave_no_answer),
+    "accepts_entries": (Decided.accepted_entries, Decided.refused_entries),
+    "compares_log": (Decided.merged, Decided.left_log),
+    "may_grant_vote": (Decided.voted, Decided.refused_vote),
+    "restarts_timer": (Decided.restarted_timer, Decided.kept_timer),
+    "may_execute": (Decided.executed, Decided.skipped),
+    "steps_down": (Decided.stepped_down, Decided.kept_role),
+    "may_campaign": (Decided.stood, Decided.did_not_stand),
+    "counts_own_vote": (Decided.counted_own_vote, Decided.waited_for_disk),
+    "counts_vote": (Decided.counted_vote, Decided.ignored_reply),
+    "wins_election": (Decided.won, Decided.waited_for_votes),
+    "counts_as_match": (Decided.counted_copy, Decided.ignored_reply),
+    "may_commit": (Decided.committed, Decided.left_uncommitted),
+    "may_change_membership": (Decided.accepted_change, Decided.refused_change),
+    "leaves_joint": (Decided.left_joint, Decided.kept_configuration),
+    "leaves_office": (Decided.stepped_down, Decided.led_on),
+    "needs_snapshot": (Decided.sent_snapshot, Decided.sent_no_snapshot),
+    "accepts_chunk": (Decided.stored_chunk, Decided.refused_chunk),
+    "installs_snapshot": (Decided.installed, Decided.ignored_snapshot),
+    "retains_entries": (Decided.kept_suffix, Decided.dropped_suffix),
+    "leaves_snapshot_mode": (Decided.resumed_entries, Decided.kept_snapshot_mode),
+    "hears_candidate": (Decided.considered, Decided.ignored_request),
+    "answers_pre_vote": (Decided.answered, Decided.gave_no_answer),
+    "may_grant_pre_vote": (Decided.granted_pre_vote, Decided.refused_pre_vote),
+    "counts_pre_vote": (Decided.counted_pre_vote, Decided.ignored_reply),
+    "gives_transfer_up": (Decided.aborted_transfer, Decided.kept_transfer),
+    "knows_commit_index": (Decided.trusted_commit_index, Decided.held_read),
+    "counts_for_read": (Decided.counted_for_read, Decided.ignored_reply),
+    "confirms_read": (Decided.confirmed_read, Decided.held_read),
+    "may_serve_read": (Decided.served_read, Decided.held_read),
+    "holds_lease": (Decided.used_lease, Decided.asked_others),
+}
+"""The texts for yes and for no. A test requires an entry here or in `CHOICES` for each rule that a variant changes."""
+
+CHOICES: Final[Mapping[str, Text]] = {
+    "survives_restart": Decided.kept_state,
+    "vote_under_leader": Decided.set_vote,
+    "merged_log": Decided.merged_log,
+    "follower_commit_index": Decided.set_commit_index,
+    "acknowledged_index": Decided.acknowledged,
+    "applies_until": Decided.applied_until,
+    "applies_next": Decided.applied_next,
+    "forgets_sessions": Decided.dropped_sessions,
+    "observed_term": Decided.continued_in_term,
+    "vote_in_new_term": Decided.entered_term,
+    "election_timeout": Decided.picked_timeout,
+    "candidate_vote": Decided.stood_with,
+    "quorum": Decided.required,
+    "log_in_office": Decided.led_with_log,
+    "match_index_in_office": Decided.led_with_match,
+    "heartbeat_after": Decided.sent_heartbeat,
+    "match_index_when_sent": Decided.assumed_match,
+    "match_index": Decided.set_match,
+    "next_index_after_success": Decided.set_next,
+    "next_index_after_conflict": Decided.set_next,
+    "own_match_index": Decided.counted_own_log,
+    "outcome_without_office": Decided.told_client,
+    "effective_configuration": Decided.used_configuration,
+    "configurations_after_truncation": Decided.kept_members,
+    "majorities": Decided.required_majority,
+    "counted_servers": Decided.counted_servers,
+    "next_configuration": Decided.appended_configuration,
+    "snapshot_index": Decided.made_snapshot,
+    "snapshot_contents": Decided.filled_snapshot,
+    "term_after_snapshot": Decided.continued_in_term,
+    "read_round": Decided.used_round,
+    "follower_read_index": Decided.used_read_index,
+    "lease_start": Decided.began_lease,
+    "lease_end": Decided.held_lease,
+}
+
+REFUSALS: Final[Mapping[str, Text]] = {
+    "may_commit.own_term": Instead.older_term,
+    "may_answer": Instead.not_on_disk,
+    "confirms_read": Instead.unconfirmed,
+}
+"""The reasons of the rules and clauses whose own sentences only compare numbers, which does not show the danger."""
+
+FIELDS: Final[Mapping[str, Callable[[Any, Any], Value]]] = {
+    "sender": lambda subject, _: _name_sender(subject),
+    "receiver": lambda message, _: server_name(message.target),
+    "message": lambda message, _: message.type_name,
+    "follower": lambda server, _: server_name(server),
+    "command": lambda command, _: in_short(command),
+    "number": lambda tally, _: tally.subject,
+    "voters": lambda voters, _: len(voters),
+    "term": lambda _, state: state.current_term,
+    "vote": lambda _, state: server_name(state.voted_for) if state.voted_for else Phrases.none(),
+    "index": lambda _, result: result.keep if isinstance(result, Merge) else result.log.last_index,
+    "members": lambda _, snapshot: snapshot.configuration.words,
+    "shortest": lambda _, bounds: format_time(bounds[0]),
+    "longest": lambda _, bounds: format_time(bounds[1]),
+    "time": lambda _, time_us: format_time(time_us),
+    "entries": lambda request, merge: max(0, len(request.entries) - merge.skip),
+    "count": lambda _, result: len(result.sessions if isinstance(result, Snapshot) else result),
+}
+"""The values in the texts, from a rule's second argument and its result. `value` is the result itself."""
+
+
+def describe_decision(rule: Rule, node: Node, subject: object) -> Phrase:
+    """Say what a rule makes a server do, without the server's name."""
+    if isinstance(rule, Judgement):
+        text = JUDGEMENTS[rule.name][not rule.holds(node, subject)]
+        return text(**{name: FIELDS[name](subject, None) for name in text.fields})
+    text, result = CHOICES[rule.name], rule.pick(node, subject)
+    if text is Decided.used_read_index and result < 0:
+        return Decided.asked_leader()
+    if text is Decided.appended_configuration and result.is_joint:
+        return Decided.appended_joint()
+    value = in_words(result if rule.words is None else rule.words(result))
+    return text(**{name: value if name == "value" else FIELDS[name](subject, result) for name in text.fields})
+
+
+def describe_raft(changed: Rule, raft: Rule, node: Node, subject: object) -> Phrase:
+    """Say what Raft's rule does where a changed one differs, with the clause that decides and its values."""
+    did = describe_decision(raft, node, subject)
+    if isinstance(raft, Choice):
+        return Instead.because(did=did, section=_cite(raft.citation), reason=getattr(Purposes, raft.name)())
+    if (verdict := raft.explain(node, subject)).holds and isinstance(changed, Judgement):
+        failed = changed.explain(node, subject).clauses[-1]
+        clause = next((each for each in verdict.clauses if each.question == failed.question), failed)
+        text = Instead.asks_more if clause is failed else Instead.answers_yes
+    else:
+        text, clause = Instead.answers_no, verdict.clauses[-1]
+        reason = REFUSALS.get(f"{raft.name}.{clause.name}") or REFUSALS.get(raft.name)
+        if objection := reason() if reason else raft.objection(node, subject):
+            return Instead.because(did=did, section=_cite(clause.citation), reason=objection)
+    return text(did=did, section=_cite(clause.citation), question=translatable(clause.question), reason=clause.says)
+
+
+def translatable(text: str) -> Phrase:
+    """Return a text without a key, such as a variant's title, as a phrase that is translated by its English."""
+    return text if isinstance(text, Phrase) else Phrase(text, english=text)
+
+
+def _cite(section: str) -> str:
+    if section.startswith("diss. "):
+        return Instead.dissertation(section.removeprefix("diss. "))
+    return f"§{section}" if section[:1].isdigit() else translatable(section)
+
+
+def _name_sender(subject: Message | Approach | Acknowledgement) -> str:
+    if isinstance(subject, Acknowledgement):
+        return subject.peer_name
+    return server_name((subject.request if isinstance(subject, Approach) else subject).source)

@@ -1,0 +1,223 @@
+"""The answer about a harm: the decision that caused it, and the actions that set that decision up."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
+
+from raft_core.causes.commits import find_commit
+from raft_core.causes.decision import DecisionSearch
+from raft_core.causes.decision_texts import translatable
+from raft_core.causes.elections import find_transfer, trace_term, trace_variant
+from raft_core.causes.entries import list_holders, name_entry, trace_append, trace_lack
+from raft_core.causes.faults import find_cut, find_stop, find_stopped_disk
+from raft_core.causes.harm_texts import Causes, Harmed, HarmQuestions
+from raft_core.causes.harms import LOST, find_operation
+from raft_core.causes.history import History, SearchLimitError
+from raft_core.causes.model import Answer, Harm, Moment
+from raft_core.causes.moments import action_at, evidence_ends, explain_departure, moment_at, victory_of
+from raft_core.causes.requests import find_origin
+from raft_core.causes.run import Run
+from raft_core.causes.texts import Moments, Questions
+from raft_core.causes.work import Work
+from raft_core.diagnosis.reach import count
+from raft_core.ids import ServerId, server_name, server_names, server_number
+from raft_core.machine import in_short
+from raft_core.node import Node
+from raft_core.phrase import Phrase, Phrases
+from raft_core.role import Leader
+from raft_core.sim.intervention import ChangeClock, ChangeDisk, DelayMessage, DuplicateMessage, ForceNewCluster, Wipe
+from raft_core.sim.world import World
+from raft_core.status.model import WrongAnswer
+
+MAX_ACTIONS: Final = 4
+MAX_CHAIN_LENGTH: Final = 12
+ASSUMPTIONS: Final = {Wipe: Causes.lost_disk, ForceNewCluster: Causes.forced, ChangeClock: Causes.clock}
+
+
+def explain_harm(run: Run, harm: Harm) -> Work[Answer | None]:
+    """Explain a harm. Return None only for a stall that no changed rule has caused."""
+    if harm in run.explained:
+        return run.explained[harm]
+    history, search = History(run, harm.position), DecisionSearch(run, harm)
+    question, last = _describe_harm(history, harm)
+    request = find_operation(history.world(harm.position), harm.wrong) if harm.wrong else None
+    if request is not None and request.read == "local":
+        says = Causes.local_read(server_name(request.server))
+        cause = replace(find_origin(history, request), servers=(request.server,))
+    elif decision := (yield from search.find_decision()):
+        says, cause = explain_departure(history, decision)
+    elif harm.is_stall and harm.finding is None:
+        return None
+    elif (record := (yield from search.find_assumption())) and isinstance(
+        action := record.intervention, (Wipe, ForceNewCluster, ChangeClock)
+    ):
+        says = ASSUMPTIONS[type(action)](server_name(action.server))
+        cause = action_at(history, record.position, action.server)
+    else:
+        says, cause = Causes.unknown(), evidence_ends(history, harm.position, *last.servers)
+    earlier: list[Moment] = []
+    # The cause is reported even if the actions before it lie too far back.
+    with suppress(SearchLimitError):
+        for moment in _trace_setup(history, harm, cause, last):
+            earlier.append(moment)
+            yield
+        if cause.instead and all(moment.kind == "event" for moment in earlier):
+            earlier += trace_variant(history, cause.position)
+    answer = Answer(question, says, _select(earlier, cause, last), harm, cause.position)
+    if not harm.is_stall or harm.finding:
+        run.explained[harm] = answer
+    return answer
+
+
+def _describe_harm(history: History, harm: Harm) -> tuple[Phrase, Moment]:
+    """Return the question about a harm, and the moment at which it was done."""
+    position, command = harm.position, harm.command
+    if harm.wrong is not None:
+        return _describe_wrong_answer(history, harm.wrong)
+    if finding := harm.finding:
+        question = getattr(HarmQuestions, finding.property)()
+        return question, moment_at(history, position, translatable(finding.says), *finding.servers)
+    if command is not None:
+        return Questions.waiting(in_short(command)), moment_at(
+            history, position, Moments.still_waits(command.client_id)
+        )
+    committed = history.status.committed_index_at(position)
+    return Questions.stall(), moment_at(history, position, Harmed.stalled(committed))
+
+
+def _describe_wrong_answer(history: History, wrong: WrongAnswer) -> tuple[Phrase, Moment]:
+    request = find_operation(history.world(history.position), wrong)
+    client, entry, servers = wrong.client, in_short(request.command), list(map(server_number, wrong.servers))
+    if wrong.kind in LOST:
+        members = history.world(history.position).members()
+        servers = [each.id for each in members if each.node.name not in wrong.holders]
+        question, says = (
+            Questions.write_lost(entry),
+            Harmed.lost(client=client, entry=entry, servers=server_names(servers)),
+        )
+    elif wrong.kind == "twice":
+        question, says = HarmQuestions.twice(entry), Harmed.twice(entry=entry, servers=server_names(servers))
+    elif wrong.kind == "denied":
+        question, says = HarmQuestions.denied(entry), Harmed.denied(client=client, entry=entry, index=wrong.indices[0])
+    else:
+        question = Questions.stale(client) if wrong.kind == "stale" else HarmQuestions.contradicted(request.command.key)
+        value, servers = Phrases.none() if request.result is None else str(request.result), [request.server]
+        says = Harmed.read(client=client, key=request.command.key, value=value, server=server_name(request.server))
+    return question, moment_at(history, history.position, says, *servers)
+
+
+def _trace_setup(history: History, harm: Harm, cause: Moment, last: Moment) -> Iterator[Moment]:
+    """Yield the moments that made a harm possible, the most telling first."""
+    if harm.index:
+        yield from _trace_entry(history, harm.index, last.servers)
+    elif harm.wrong and harm.wrong.missed:
+        yield from _trace_missed_write(history, harm.wrong.missed.index, last.servers[0])
+    elif harm.wrong and harm.wrong.kind == "twice":
+        for index in harm.wrong.indices:
+            yield from trace_append(history, index, history.committed_log.term_at(index))
+    yield from _trace_trigger(history, cause.position)
+    for server in cause.servers:
+        if (crashed := history.find_last_crash(server)) > cause.position:
+            yield action_at(history, crashed, server)
+    for moment in (cause, last):
+        for server in moment.servers:
+            yield from _trace_faults(history, server, moment.position)
+    if not harm.index and not harm.is_stall:
+        yield from _trace_trigger(history, last.position)
+    for server in (*cause.servers, *last.servers):
+        if (term := history.node(server, history.position).current_term) > 1:
+            yield from _only_actions(trace_term(history, server, term - 1, history.position))
+
+
+def _trace_entry(history: History, index: int, servers: tuple[ServerId, ...]) -> Iterator[Moment]:
+    """Yield where an entry was when it was committed, and why a server that leads, or could, lacks it."""
+    term, entry = history.committed_log.term_at(index), name_entry(history.committed_log, index)
+    if (commit := find_commit(history, index, term)) is None:
+        return
+    (leader, committed), newest = commit, history.newest_period(history.position)
+    world = history.world(committed)
+    if holders := list_holders(world, index, term, entry):
+        says = Harmed.committed(leader=server_name(leader), entry=entry, servers=server_names(holders))
+        yield moment_at(history, committed, says, *holders, index=index)
+    lacking = [each for each in world.members() if each.id not in holders and each.node.log.base_index < index]
+    winner = next((each for each in lacking if newest and each.id == newest.leader), None)
+    if winner and newest and committed < newest.elected < history.position:
+        log = history.node(winner.id, newest.elected).log
+        if log.base_index < index and log.term_at(index) != term:
+            says = Moments.elected_without(leader=winner.node.name, entry=entry)
+            yield replace(victory_of(history, newest), says=says)
+    rivals = [each for each in lacking if each.node.log.term_at(index) > term]
+    rival = next((each for each in rivals if _could_win(world, each.node)), None)
+    if rival is not None:
+        says = Harmed.rival(server=rival.node.name, term=rival.node.log.term_at(index), index=index, entry=entry)
+        yield moment_at(history, committed, says, rival.id, index=index)
+        yield from _only_actions(trace_append(history, index, rival.node.log.term_at(index)))
+    if holders and (server := winner or rival or next((each for each in lacking if each.id in servers), None)):
+        yield from _only_actions(trace_lack(history, server.id, holders[0], committed, index))
+
+
+def _could_win(world: World, candidate: Node) -> bool:
+    """Return whether a quorum would accept a server's log (5.4.1)."""
+    ends = {each.id: (each.node.log.last_term, each.node.log.last_index) for each in world.members()}
+    return count(world, candidate, [server for server, end in ends.items() if end <= ends[candidate.id]]).is_reached
+
+
+def _trace_missed_write(history: History, index: int, reader: ServerId) -> Iterator[Moment]:
+    """Yield the write that a read has missed, and how far the server that answered had got with it."""
+    yield from _trace_entry(history, index, (reader,))
+    node, log = history.node(reader, history.position), history.committed_log
+    if node.commit_index < index <= node.log.last_index and history.is_committed(node.log, index):
+        says = Harmed.unaware(server=node.name, entry=name_entry(log, index))
+        yield moment_at(history, history.position, says, reader, index=index)
+
+
+def _trace_trigger(history: History, position: int) -> Iterator[Moment]:
+    """Yield the action from which a chain of messages and disk writes led to a step, and those that held it up."""
+    for _ in range(MAX_CHAIN_LENGTH):
+        cause = history.step(position).cause
+        if cause.intervention is not None:
+            yield action_at(history, position, *filter(None, [cause.server]))
+            return
+        if cause.timer or not 0 < cause.position < position:
+            return
+        for record in history.records:
+            action = record.intervention
+            is_meanwhile = cause.flight and cause.position <= record.position < position
+            if is_meanwhile and isinstance(action, (DelayMessage, DuplicateMessage)) and action.target == cause.server:
+                yield action_at(history, record.position, cause.server)
+        position = cause.position
+
+
+def _trace_faults(history: History, server: ServerId, position: int) -> Iterator[Moment]:
+    """Yield the faults that a server is under at a position, and those that keep the others from it."""
+    for record in reversed(history.records):
+        action = record.intervention
+        if record.position <= position and isinstance(action, (ChangeDisk, ChangeClock)) and action.server == server:
+            yield action_at(history, record.position, server)
+            break
+    role = history.node(server, position).role
+    if isinstance(role, Leader) and role.leases_void:
+        yield find_transfer(history, position)
+    for other in history.world(position).members():
+        yield from (
+            find_cut(history, server, other.id, position)
+            or find_cut(history, other.id, server, position)
+            or find_stop(history, other.id, position)
+            or find_stopped_disk(history, other.id, position)
+        )
+
+
+def _only_actions(moments: list[Moment]) -> Iterator[Moment]:
+    return (moment for moment in moments if moment.directive)
+
+
+def _select(earlier: list[Moment], cause: Moment, last: Moment) -> list[Moment]:
+    """Return the cause, the harm, the events and the most telling actions, in the order in which they happened."""
+    origins: dict[int, Moment] = {cause.position: cause} if cause.directive else {}
+    for moment in earlier:
+        if moment.directive or (moment.kind == "setting" and not origins):
+            origins.setdefault(moment.position, moment)
+    events = [moment for moment in earlier if moment.kind == "event"]
+    chosen = dict.fromkeys([*list(origins.values())[:MAX_ACTIONS], cause, *events, last])
+    return sorted(chosen, key=lambda moment: moment.position)

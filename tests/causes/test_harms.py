@@ -1,0 +1,201 @@
+"""A harm leads to the decision without which it does not happen."""
+
+from dataclasses import fields
+from itertools import count, islice
+from pathlib import Path
+
+import pytest
+
+from app.cli import main
+from raft_core.causes.alternative import Change, describe_with_raft, play_alternative
+from raft_core.causes.answer import find_answers
+from raft_core.causes.decision_texts import CHOICES as CHOICE_TEXTS
+from raft_core.causes.decision_texts import JUDGEMENTS, Purposes
+from raft_core.causes.harm_texts import HarmQuestions
+from raft_core.causes.model import Harm, Subject
+from raft_core.causes.other_run import OtherRun
+from raft_core.causes.run import Run
+from raft_core.causes.work import finish
+from raft_core.check.finding import PROPERTIES
+from raft_core.explore.demonstration import list_scripts
+from raft_core.rules import RAFT
+from raft_core.trace.events import event_document
+from raft_core.variant import VARIANTS
+from raft_core.variant.choices import CHOICES
+from tests.causes.claims import check_moment
+from tests.causes.random_runs import broken_script, play
+from tests.causes.sentences import check_alternative
+
+CASES = Path(__file__).parents[1] / "cases" / "why"
+SCRIPTS = list_scripts()
+LED = "cluster S1 S2 S3 seed=1; timeout S1; run 200ms"
+
+
+def run_of(script):
+    session = play(script.read_text(encoding="utf-8") if isinstance(script, Path) else script)
+    return Run.judge(session, session.main)
+
+
+def ask(run, position=None, **more):
+    answers = finish(find_answers(run, Subject(position or run.branch.last_position, **more)))
+    return next(each for each in answers if isinstance(each.about, Harm))
+
+
+def lines_of(answer):
+    return [answer.question, answer.says, *filter(None, (line for m in answer.moments for line in (m.says, m.instead)))]
+
+
+def names_the_decision(run, position):
+    """Check the answer at a harm, and return whether it names a decision. If not, it must say that it cannot tell."""
+    answer = ask(run, position)
+    for moment in answer.moments:
+        check_moment(run.session, moment)
+    if answer.says.key == "causes.unknown":
+        return False
+    harm = answer.about
+    other = check_alternative(run, Subject(harm.position), answer, Change(answer.decided_at, with_raft=True))
+    assert other.branch.now_us >= run.world(harm.position).time_us
+    assert other.world().settings.variant == ()
+    if harm.finding:
+        assert (harm.finding.property, harm.finding.servers) not in [
+            (e.property, e.servers) for e in other.checks.findings
+        ]
+    elif harm.wrong:
+        assert harm.wrong.client not in [each.client for each in other.status.latest.wrong_answers]
+    else:
+        assert other.world().clients[harm.command.client_id].operation.outcome == "ok"
+    return True
+
+
+def test_the_write_that_is_lost_without_the_election_restriction():
+    run = run_of(SCRIPTS["votes_for_any_log"])
+    assert lines_of(ask(run)) == [
+        "Why was x = 1 lost?",
+        "S2 voted for S3, under the changed rule “Votes without comparing logs”.",
+        "S3 was cut off from all other servers.",
+        "When S1 committed x = 1, it was on S1 and S2.",
+        "S1 crashed.",
+        "S3 was timed out by hand.",
+        "S2 voted for S3.",
+        "Raft would have refused to vote for S3 (§5.4.1). S3's log ends at index 1, S2's at index 2.",
+        "S3, which lacks x = 1, was elected.",
+        "c1 was told OK, and x = 1 is now missing on S2 and S3.",
+    ]
+    assert "S3 has not won term 2, and x = 1 is committed and is on S1 and S2." in describe_with_raft(run, ask(run))
+
+
+@pytest.mark.parametrize("event", ["62", "78", "90"])
+def test_figure_8_is_traced_to_the_first_commit_by_counting(capsys, event):
+    assert main(["run", str(SCRIPTS["counts_old_terms"]), "--why", event]) == 0
+    printed = capsys.readouterr().out
+    assert "S1 committed index 1, under the changed rule “Commits entries of earlier terms" in printed
+    assert "S5 had an entry of the later term 2 at index 1, so it could still win and replace x = 1." in printed
+    assert "The decision is event 62. Raft would have left index 1 uncommitted (§5.4.2)." in printed
+    assert "With Raft's rule, x = 1 is neither committed nor confirmed" in printed
+
+
+def test_voters_that_make_the_same_mistake_are_named_together():
+    assert ask(run_of(CASES / "rule.raft")).says.startswith("S2, S4 and S5 voted for S3, under")
+
+
+@pytest.mark.parametrize("variants", ["votes_for_any_log,waits_after_refusing", "votes_twice,votes_for_any_log"])
+def test_only_the_harmful_one_of_two_changed_rules_is_named(variants):
+    script = SCRIPTS["votes_for_any_log"].read_text(encoding="utf-8").replace("votes_for_any_log", variants)
+    assert ask(run_of(script)).says.endswith("under the changed rule “Votes without comparing logs”.")
+
+
+def test_a_stall_under_a_changed_rule_has_the_same_form():
+    run = run_of(f"{LED}; set variant=waits_for_all; crash S3; client c1 put x 1; run 300ms")
+    answer = ask(run, is_stall=True)
+    assert answer.says.startswith("S1 treated 3 of 3 voters as a quorum")
+    assert "crash S3" in [moment.directive for moment in answer.moments]
+
+
+@pytest.mark.parametrize(
+    ("script", "says"),
+    [
+        (CASES / "snapshot-stale.raft", "The client asked for a local read"),
+        (
+            f"{LED}; isolate S3; client c1 put x 1; run 99ms; crash S1; crash S2; wipe S2; restart S2; heal; run 2s",
+            "S2 lost its disk.",
+        ),
+        (
+            SCRIPTS["lease_ignores_drift"]
+            .read_text(encoding="utf-8")
+            .replace(" variant=lease_ignores_drift", "")
+            .replace("rate=0.55", "rate=0.3"),
+            "S1's clock ran at another speed.",
+        ),
+    ],
+)
+def test_without_a_changed_rule_the_failed_assumption_is_named(script, says):
+    assert ask(run_of(script)).says.startswith(says)
+
+
+def test_rafts_rule_is_restored_at_the_first_of_a_series_of_decisions():
+    stalled = run_of(f"{LED}; set variant=waits_for_all; crash S3; client c1 put x 1; run 3s")
+    assert stalled.world(ask(stalled, is_stall=True).decided_at).time_us < 300_000
+    run = run_of(SCRIPTS["checks_index_only"])
+    assert "x = 2 is committed and is on S1, S2 and S3" in describe_with_raft(run, ask(run))
+
+
+def test_a_write_that_is_lost_in_the_other_run_too_is_called_lost():
+    run = run_of(SCRIPTS["votes_for_any_log"])
+    answer = ask(run)
+    crash = next(each.position for each in answer.moments if each.directive == "crash S1")
+    _, says = finish(play_alternative(run, Subject(run.branch.last_position), answer, Change(crash)))
+    assert "x = 1 is lost although it was committed" in says
+
+
+def test_the_earlier_violation_of_a_second_changed_rule_is_offered_too():
+    start = "cluster S1 S2 S3 timers=manual noop=off variant=votes_twice,commits_alone; cut S1-S3"
+    run = run_of(f"{start}; timeout S1; timeout S3; settle; isolate S1; client c1 put x 1 to=S1; settle")
+    first, second, *_ = finish(find_answers(run, Subject(run.checks.findings[-1].position)))
+    assert VARIANTS["commits_alone"].title in first.says
+    assert VARIANTS["votes_twice"].title in second.says
+
+
+def test_a_search_that_gives_up_says_that_it_cannot_tell(monkeypatch):
+    monkeypatch.setattr("raft_core.causes.decision.MIN_STEPS", -(10**6))
+    assert ask(run_of(CASES / "rule.raft")).says.startswith("The lab cannot tell.")
+
+
+def test_every_property_and_every_rule_that_can_be_changed_has_its_sentences():
+    changed = [variant.rules(RAFT) for variant in (*VARIANTS.values(), *CHOICES.values())]
+    names = {f.name for rules in changed for f in fields(RAFT) if getattr(rules, f.name) is not getattr(RAFT, f.name)}
+    assert names == {*JUDGEMENTS, *CHOICE_TEXTS}
+    assert all(hasattr(Purposes, name) for name in CHOICE_TEXTS)
+    assert [name for name in PROPERTIES if not hasattr(HarmQuestions, name)] == ["program"]
+
+
+@pytest.mark.slow
+def test_a_run_that_is_repeated_without_any_change_is_the_same():
+    """Otherwise the repetition itself could prevent a harm, and a harmless decision would get the blame."""
+    for script in (*SCRIPTS.values(), *map(broken_script, range(10))):
+        run = run_of(script)
+        other = OtherRun(run, 0, run.session.timeline.recorded(run.branch))
+        steps = other.repeat(run.branch.last_position, run.branch.now_us)
+        for original in run.session.timeline.steps(run.branch):
+            again = next(steps)
+            assert again.time_us == original.time_us, script
+            assert list(map(event_document, again.events)) == list(map(event_document, original.events)), script
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", sorted({path.parent.name for path in SCRIPTS.values()}))
+def test_every_demonstration_leads_to_its_changed_rule(kind):
+    for name, path in SCRIPTS.items():
+        if path.parent.name == kind:
+            run = run_of(path)
+            ends = [] if kind == "no_harm" else [run.branch.last_position]
+            for position in [*(each.position for each in run.checks.findings[:1]), *ends]:
+                assert names_the_decision(run, position), name
+                assert VARIANTS[name].title in ask(run, position).says
+
+
+@pytest.mark.slow
+def test_the_first_violation_of_an_untidy_run_leads_to_its_decision():
+    sessions = (play(broken_script(seed)) for seed in count())
+    broken = (Run.judge(each, each.main) for each in sessions if each.checks(each.main).findings)
+    named = [names_the_decision(run, run.checks.findings[0].position) for run in islice(broken, 200)]
+    assert sum(named) >= 0.95 * len(named)

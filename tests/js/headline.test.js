@@ -160,6 +160,7 @@ Deno.test("one gesture gets one sentence, about what it did to the sides", () =>
     ],
   );
   assert.deepEqual(newsOfGestures(["cut S1>S2"]), ["The link from S1 to S2 was cut."]);
+  assert.equal(newsOfGestures(["cut S2-S3", "heal S2>S3"])[1], "The link is now cut only from S3 to S2.");
 });
 
 Deno.test("a retry is announced when a leader takes it", () => {

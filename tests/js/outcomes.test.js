@@ -60,3 +60,10 @@ Deno.test("unanswered requests, truncated entries and violations are counted", (
   const one = branchStats([...shared, gaveUp, cut, broken], 2, 4_000_000);
   assert.deepEqual([one.unknown, one.removed, one.violated], [1, 3, ["log_matching"]]);
 });
+
+Deno.test("a leader that has had a successor does not count when the successor crashes", () => {
+  const leads = step(3, 3_000_000, [{ kind: "BecameLeader", server: "S2", term: 2, votes: ["S2", "S3"] }]);
+  const crashed = step(4, 4_000_000, [{ kind: "ServerCrashed", server: "S2", lost_entries: 0 }]);
+  const { leader, leaderless_us } = branchStats([...shared, leads, crashed], 3, 9_000_000);
+  assert.deepEqual([leader, leaderless_us], [null, 5_000_000]);
+});

@@ -133,6 +133,7 @@ function openTestLab() {
     interventions: new Map(),
     heldFor: null,
     pendingActions: new Map(),
+    askedSubjects: new Map(),
     acceptedActions: new Map(),
     done: new Map(),
     rewound: null,

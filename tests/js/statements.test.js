@@ -1,9 +1,12 @@
 // The lab's statements about commits, requests and messages.
 
 import assert from "node:assert/strict";
+import { describeAvailability } from "../../static/js/raft/availability_sentences.js";
+import { holding } from "../../static/js/raft/quorum.js";
 import { outcomesOf } from "../../static/js/raft/outcomes.js";
 import { describeNextCommit, describeQuorums } from "../../static/js/raft/quorum_sentences.js";
 import { fieldsOf } from "../../static/js/views/inspector/message_card.js";
+import { countWordings } from "../../static/js/views/stage/meter_model.js";
 import { electionStory } from "./fixtures/cluster_story.js";
 
 /**
@@ -42,6 +45,23 @@ Deno.test("a joint configuration is counted in both groups", () => {
   }];
   assert.match(describeNextCommit(state, "S5"), /both groups of voters: old 1 of 3, need 2; new 2 of 3, need 2\.$/);
   assert.equal(describeQuorums(quorums), "Joint: 2 of 3 old and 2 of 3 new voters");
+  assert.deepEqual(countWordings(holding(state, "S5", 1), false), [
+    "S5 counts 1 of 3 old and 2 of 3 new voters, needs 2 old and 2 new",
+  ]);
+});
+
+Deno.test("a stuck joint configuration names only the voters of which too few are up", () => {
+  const state = leading([8], 0);
+  state.servers.S5.quorums = [{ voters: ["S1", "S2", "S5"], needed: 2 }, { voters: ["S3", "S4", "S5"], needed: 2 }];
+  const availability = { verdict: "stuck", informed: "S5", group: [], obstacle: "down", may_have_leader: true };
+  Object.assign(state, { status: { availability, removed: [], leaders: {} } });
+  const without = (/** @type {string[]} */ ...down) => {
+    for (const [id, server] of Object.entries(state.servers)) server.up = !down.includes(id);
+    return describeAvailability(state).says.split(". ")[0];
+  };
+  assert.equal(without("S3", "S4"), "Only 1 of 3 new voters is up, and a majority is 2");
+  assert.equal(without("S1", "S2"), "Only 1 of 3 old voters is up, and a majority is 2");
+  assert.match(without("S1", "S2", "S3", "S4"), /a majority is 2 old and 2 new$/);
 });
 
 /**

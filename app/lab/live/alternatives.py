@@ -1,71 +1,84 @@
-"""The answers to *Why?* that a room may give, and the branches that repeat its run without one action."""
+"""The runs without one action, or with Raft's rule: shown in place of a room's own, or kept as a branch."""
 
 from __future__ import annotations
 
+from collections.abc import Hashable
+
+import orjson
+
 from app.common.errors import RequestError
+from app.common.languages import Words
 from app.common.texts import Errors
-from app.common.wire.browser import WhatIf
+from app.common.wire.browser import Preview, WhatIf
 from app.lab.live import branching
+from app.lab.live.answers import list_answers, run_of
+from app.lab.live.broadcast import keyframe_document
+from app.lab.live.commits import Commits
 from app.lab.live.directives import run_directive
 from app.lab.live.room import Room
-from app.learning.explain.causes import subject_of
-from raft_core.causes.alternative import Alternative
-from raft_core.causes.model import Answer, Subject
+from app.learning.explain.causes import awaits_answer, subject_of
+from raft_core.causes.alternative import Change, play_alternative
+from raft_core.causes.run import Run
 from raft_core.phrase import Phrase
 from raft_core.script import Settle
-from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 
 
-def find_answers(room: Room, branch: Branch, subject: Subject) -> list[Answer]:
-    """Answer the questions about a subject, unless that could give away an open question or a hidden fault."""
+async def preview_frame(room: Room, branch: Branch, frame: Preview, words: Words) -> str:
+    """Return the encoded `other_run` frame. The room does not change, so a lesson judges nothing of that run."""
+    guide = room.guide
+    # A step often asks how the run of the step before would go with another rule.
+    if guide is not None and awaits_answer(guide.progress(branch)):
+        raise RequestError("question_open", Errors.answer_before_other_run())
+    # Playing on could show the outcome of a prediction that is still to come.
+    looks_ahead = guide is None or all(guide.progress(branch).answer_to(each.id) for each in guide.scenario.questions)
+    _, other, says = await _play(room, branch, frame, looks_ahead=looks_ahead, is_whole=False)
+    checks = other.checks
+    end = keyframe_document("", other.world(), checks, [Commits.at_end(checks)], other.status, checks.linearizable)
+    end["time_us"] = other.branch.now_us
+    return orjson.dumps({"type": "other_run", "request": frame.request, "says": words(says), "end": end}).decode()
+
+
+async def keep_alternative(room: Room, branch: Branch, frame: WhatIf) -> Phrase:
+    """Make the other run a branch, activate it, and say what happens there. The caller must hold the write lock."""
     if room.guide is not None:
-        scenario = room.guide.scenario
-        hides_faults = any(step.dashboard and step.dashboard.hides for step in scenario.steps)
-        has_changed_rule = scenario.is_round or room.session.timeline.start.settings.variant
-        if hides_faults or has_changed_rule or room.guide.waiting(branch):
-            return []
-    return room.ask_why(room.session, branch, subject)
-
-
-async def play_without(room: Room, branch: Branch, frame: WhatIf) -> Phrase:
-    """Fork a branch before an action, repeat the later ones, and say what changes. Hold the write lock."""
-    alternative, end_us = _plan(room, branch, frame), branch.now_us
-    fork = branching.fork(room, branch, alternative.fork_position, says=None)
-
-    def observe(step: Step) -> bool:
-        alternative.observe(fork, step)
-        return False
-
-    async def run_until(time_us: int) -> None:
-        # A violation interrupts a run.
-        while await room.run(time_us, observe):
-            observe_since(fork.last_position - 1)
-
-    def observe_since(position: int) -> None:
-        for step in fork.steps[position - fork.fork_position :]:
-            observe(step)
-
-    for record in alternative.later:
-        await run_until(record.time_us)
-        room.check_steps()
-        action, position = record.intervention, fork.last_position
-        if action is not None and action.refusal(room.session.world(fork)) is not None:
-            alternative.impossible.append(record.directive)
-            continue
-        await run_directive(room, fork, action or Settle(record.count))
-        observe_since(position)
+        # A lesson judges each new branch as the learner's own work.
+        raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")
+    key, other, says = await _play(room, branch, frame, looks_ahead=frame.as_previewed, is_whole=not frame.as_previewed)
+    played = other.branch
+    known = room.session.timeline.branches.get(room.answers.kept.get(key, ""))
+    if known is not None and known.last_position == played.last_position:
+        branching.activate(room, known)
+        return says
+    room.check_steps(played.last_position - played.fork_position)
+    fork = branching.fork(room, branch, played.fork_position, says=None)
+    for record in played.recorded.values():
+        await _advance(room, record.position - 1, record.time_us)
+        await run_directive(room, fork, record.intervention or Settle(record.count))
         await room.give_way()
-    await run_until(end_us)
-    return alternative.describe(fork)
+    await _advance(room, played.last_position, played.now_us)
+    room.answers.kept[key] = fork.id
+    return says
 
 
-def _plan(room: Room, branch: Branch, frame: WhatIf) -> Alternative:
-    """Return the run without an action. Raises RequestError unless the answer to the frame's question names it."""
-    subject = subject_of(frame)
-    # A lesson judges each new branch as the learner's own work.
-    answers = find_answers(room, branch, subject) if room.guide is None else []
-    for answer in answers[frame.answer : frame.answer + 1]:
-        if any(each.directive and each.position == frame.action for each in answer.moments):
-            return Alternative(room.session, branch, frame.action, answer, subject)
-    raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")
+async def _play(
+    room: Room, branch: Branch, frame: Preview | WhatIf, *, looks_ahead: bool, is_whole: bool
+) -> tuple[Hashable, Run, Phrase]:
+    """Return the other run with its key in the cache. Raises RequestError unless the answer names the change."""
+    subject, change = subject_of(frame), Change(frame.action, frame.with_raft)
+    answers = (await list_answers(room, branch, subject))[frame.answer :]
+    if not answers or not change.fits(answers[0]):
+        raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")
+    key = branch.id, subject, frame.answer, change, looks_ahead, is_whole and (branch.last_position, branch.now_us)
+    work = play_alternative(
+        run_of(room, branch), subject, answers[0], change, looks_ahead=looks_ahead, is_whole=is_whole
+    )
+    return key, *await room.answers.get(key, work)
+
+
+async def _advance(room: Room, position: int, time_us: int) -> None:
+    """Play the active branch up to a position, through any violation, and then wait until a time."""
+    branch = room.branch
+    while branch.last_position < position and await room.run(time_us, lambda step: step.position >= position):
+        pass
+    branch.now_us = max(branch.now_us, time_us)

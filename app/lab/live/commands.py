@@ -21,6 +21,7 @@ from app.common.wire.browser import (
     OpenStep,
     Pause,
     Play,
+    Preview,
     RenameBranch,
     RestartStep,
     Resume,
@@ -33,7 +34,8 @@ from app.common.wire.browser import (
 from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Alternative, Refused, ServerFrame
 from app.lab.live import branching
-from app.lab.live.alternatives import find_answers, play_without
+from app.lab.live.alternatives import keep_alternative, preview_frame
+from app.lab.live.answers import describe_answers, is_withheld
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
@@ -54,7 +56,7 @@ from app.lab.live.skipping import skip_question
 from app.lab.live.step_opening import Openings, find_step, open_step
 from app.lab.live.viewer import Viewer
 from app.lab.saving.notes import NAMED
-from app.learning.explain.causes import answer_document, subject_of
+from app.learning.explain.causes import subject_of
 from app.learning.explain.why import explain
 from app.learning.lessons.acts import is_no_op
 from app.learning.lessons.designing import WHO
@@ -69,7 +71,7 @@ LOOK_AHEAD_STEPS: Final = 2_000
 """The limits of `next_interesting`: ten simulated minutes or this many steps."""
 EXAMPLE: Final = "example "
 """The prefix with which *Show how* asks for the lab's moves, and their author in the trace."""
-WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose)
+WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose, Preview)
 Asking: TypeAlias = (
     Intervene
     | Act
@@ -81,6 +83,7 @@ Asking: TypeAlias = (
     | Fork
     | Seek
     | Explain
+    | Preview
     | WhatIf
     | Diagnose
     | Answer
@@ -147,8 +150,8 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
         case Seek():
             return seek(room, frame)
         case Explain():
-            return explain_step(room, viewer, frame)
-        case WhatIf():
+            return await explain_step(room, viewer, frame)
+        case Preview() | WhatIf():
             return await what_if(room, viewer, frame)
         case Diagnose():
             return await diagnose(room, viewer, frame)
@@ -216,6 +219,8 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
     wanted = act_of(frame.text)
     branch, position = room.broadcast.stream(frame.branch).branch, frame.position
     check_position(branch, position or 0)
+    if frame.only_first and (branch.last_position or room.is_busy):
+        return Accepted(request=frame.request, branch=branch.id, position=len(wanted.lines))
     room.clock.set_speed(frame.speed, is_auto=frame.auto)
     room.clock.pauses_for_texts = frame.pauses
     began = next(each for each in (frame.began, position, branch.last_position) if each is not None)
@@ -394,28 +399,35 @@ def resume(room: Room, viewer: Viewer, frame: Resume) -> None:
     """Move the viewer's cursor so that it receives the steps after the requested position."""
     stream = room.broadcast.stream(frame.branch)
     check_position(stream.branch, frame.position)
-    viewer.cursor.resume(stream, frame.position)
+    if frame.until:
+        viewer.cursor.fill(stream, frame.position, frame.until)
+    else:
+        viewer.cursor.resume(stream, frame.position)
     viewer.wake()
 
 
-def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
+async def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
     """Explain a step in the viewer's language."""
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, max(frame.position, frame.now))
     wrong_answers = room.broadcast.stream(branch.id).status.at(frame.position).wrong_answers
     why = explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words, wrong_answers)
-    answers = find_answers(room, branch, subject_of(frame))
-    return why.model_copy(update={"answers": [answer_document(each, viewer.words) for each in answers] or None})
+    if is_withheld(room, branch, max(frame.position, frame.now)):
+        return why.model_copy(update={"is_withheld": True})
+    answers = await describe_answers(room, branch, subject_of(frame), viewer.words)
+    return why.model_copy(update={"answers": answers or None})
 
 
-async def what_if(room: Room, viewer: Viewer, frame: WhatIf) -> ServerFrame:
-    """Pause playback, and repeat a branch without one action."""
+async def what_if(room: Room, viewer: Viewer, frame: Preview | WhatIf) -> ServerFrame | str:
+    """Repeat a branch without one action or with Raft's rule: for one viewer, or on a new branch for all."""
     _check_rate(room, viewer)
+    branch = room.broadcast.stream(frame.branch).branch
+    check_position(branch, max(frame.position, frame.now))
+    if isinstance(frame, Preview):
+        return await preview_frame(room, branch, frame, viewer.words)
     room.clock.pause()
     async with room.writing():
-        branch = room.broadcast.stream(frame.branch).branch
-        check_position(branch, max(frame.position, frame.now))
-        says = viewer.words(await play_without(room, branch, frame))
+        says = viewer.words(await keep_alternative(room, branch, frame))
         return Alternative(request=frame.request, branch=room.branch.id, original=branch.id, says=says)
 
 

@@ -30,6 +30,17 @@ class Commits:
     indices: list[tuple[int, int]]
     repeats: dict[int, dict[str, int]] = field(default_factory=dict)
 
+    @classmethod
+    def at_end(cls, checks: Checks) -> "Commits":
+        """Return the commits of a run whose steps were not recorded, as if all were made at its start."""
+        log, originals, repeats = checks.committed_log, dict[Command, int](), dict[str, int]()
+        if all(finding.property != "exactly_once" for finding in checks.findings):
+            for index in range(log.base_index + 1, log.last_index + 1):
+                request = log.entry(index).data
+                if isinstance(request, Command) and request.client_id and originals.setdefault(request, index) < index:
+                    repeats[str(index)] = originals[request]
+        return cls([(0, checks.committed_index)], {0: repeats})
+
     def add(self, step: Step, checks: Checks) -> None:
         """Record the branch's newest step, which `checks` has seen."""
         known = self.indices[-1][1]
@@ -42,6 +53,11 @@ class Commits:
                     if known < index <= checks.committed_index:
                         original = _original_index(checks.committed_log, index)
                         self.repeats.setdefault(step.position, {})[str(index)] = original
+
+    def after(self, position: int) -> "Commits":
+        """Return the commits after a position."""
+        repeats = {at: found for at, found in self.repeats.items() if at > position}
+        return Commits([each for each in self.indices if each[0] > position], repeats)
 
     def index_at(self, position: int) -> int:
         """Return the committed index at a position."""

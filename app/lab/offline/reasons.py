@@ -26,7 +26,10 @@ EXPLAINED: Final = 20_000
 
 
 class Reasons:
-    """A table of explanations, with one row per branch position after the fork, and the verdicts they refer to."""
+    """A table of explanations, with one row per branch position after the fork, and the verdicts they refer to.
+
+    `answers` has the answers to some questions, and `withheld` the branches on which a lesson allows none yet.
+    """
 
     def __init__(self, words: Words = ENGLISH) -> None:
         self._words = words
@@ -34,6 +37,8 @@ class Reasons:
         self._first: dict[str, int] = {}
         self._verdicts: dict[bytes, int] = {}
         self._told = 0
+        self.answers: list[Row] = []
+        self.withheld: list[str] = []
 
     def add(
         self, branch: str, world: World, step: Step | None, listen: Listen, wrong_answers: Sequence[WrongAnswer] = ()
@@ -64,13 +69,15 @@ class Reasons:
         rows.append(_encoded({**row, "led": led_by(step) if step is not None else None, "of": others}))
 
     def lines(self) -> list[bytes]:
-        """Return the JSON lines to embed in the page: one per branch, and one for the verdicts."""
+        """Return the JSON lines to embed in the page: one per branch, one for the verdicts, and any answers."""
         branches = [
             b'{"type":"reasons","branch":%b,"first":%d,"rows":[%b]}'
             % (orjson.dumps(branch), self._first[branch], b",".join(rows))
             for branch, rows in self._rows.items()
         ]
         verdicts = b",".join(self._verdicts)
+        if self.answers or self.withheld:
+            branches.append(orjson.dumps({"type": "answers", "rows": self.answers, "withheld": self.withheld}))
         return [*branches, b'{"type":"verdicts","verdicts":[' + verdicts + b"]}"]
 
     def _row(self, told: Account) -> Row:

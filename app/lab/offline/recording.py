@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
 
 from app.common.languages import ENGLISH, Words
 from app.common.wire.server import Goal, Goals, Question, StepFigure
+from app.lab.live.answers import is_withheld
 from app.lab.live.room import Room
+from app.learning.explain.causes import withholds_answers
 from app.learning.lessons import AnswerRefused, Answers, Lesson, Progress, Scenario
 from app.learning.lessons.document import asked_questions, figures_document, goals_document, question_document
 from app.learning.lessons.recorded import RecordedAnswers
@@ -55,7 +57,8 @@ class Recording:
     """An immutable recording of a session, which can be sent to a worker process.
 
     `notices` are the frames that a new viewer receives in addition to the steps. `difference` is a divergence that was
-    found before rendering. `words` selects the language.
+    found before rendering. `words` selects the language. The page carries answers to *Why?* for the `answered`
+    branches, and says that they are withheld on any other. None means that it has no use for them.
     """
 
     setup: Setup
@@ -67,6 +70,7 @@ class Recording:
     notices: Sequence[str] = ()
     difference: Difference | None = None
     words: Words = ENGLISH
+    answered: Collection[str] | None = None
 
     @property
     def steps(self) -> int:
@@ -101,6 +105,11 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
         (guide.lesson, guide.scenario) if guide is not None else None,
         [notice.text for notice in room.broadcast.notices.values() if notice.for_newcomers],
         words=words,
+        answered=[
+            each.id
+            for each in room.session.timeline.branches.values()
+            if not is_withheld(room, each, each.last_position)
+        ],
     )
 
 
@@ -134,6 +143,7 @@ def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario]
         lesson,
         learner.notices() if learner is not None else (),
         difference,
+        answered=[] if learner is not None and learner.withholds_answers else [MAIN],
     )
 
 
@@ -143,6 +153,7 @@ class _Learner:
     def __init__(self, trace: Trace, scenario: Scenario) -> None:
         self._progress = Progress(scenario, Answers())
         self._recorded = RecordedAnswers(trace.answers)
+        self.withholds_answers = False
 
     def observe(self, world: World, checks: Checks, step: Step | None, refused_by: str = "") -> None:
         """Update the lesson's progress and submit the recorded answer if one is due."""
@@ -153,6 +164,7 @@ class _Learner:
             # The lesson may have been edited and no longer offer this answer.
             with suppress(AnswerRefused):
                 progress.answer(given.question, given.choice or None)
+        self.withholds_answers = withholds_answers(progress, world)
 
     def notices(self) -> list[str]:
         """Return the frames for the final state of the goals and questions."""

@@ -12,10 +12,13 @@ from app.common.languages import Words
 from app.common.wire.server import PaceNow, RoomLimits, Welcome
 from app.lab.live.broadcast import Broadcast
 from app.lab.live.stream import Stream
+from app.lab.offline.answers import MAX_SUBJECTS, answer_rows, list_subjects
 from app.lab.offline.reasons import Reasons
 from app.lab.offline.recording import BranchRecording, Difference, Recording
 from app.learning.lessons.document import lesson_document
 from raft_core import ENGINE_VERSION
+from raft_core.causes.model import Subject
+from raft_core.causes.run import Run
 from raft_core.script import format_scenario
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -94,6 +97,7 @@ class _Renderer:
         """Replay one branch and return its frames."""
         timeline = self.session.timeline
         frames: list[str] = []
+        subjects: list[Subject] = []
         listen = partial(timeline.explain, branch)
         if branch.parent is None:
             self.reasons.add(branch.id, timeline.start, None, list)
@@ -106,6 +110,7 @@ class _Renderer:
                 if self.explains:
                     world, wrong_answers = self.session.world(branch), stream.status.latest.wrong_answers
                     self.reasons.add(branch.id, world, step, partial(listen, step.position), wrong_answers)
+                    subjects += list_subjects(step, recorded.last_position)
                 self._count()
         except ReplayError as error:
             self.difference = self.difference or Difference(error.position, error.says)
@@ -116,7 +121,19 @@ class _Renderer:
         frames += [frame.text for frame in stream.frames[len(frames) :]]
         if not stream.frames or stream.frames[-1].reached_us != stream.reached_us:
             frames.append(stream.clock())
+        self._add_answers(Run(self.session, branch, stream.status), subjects)
         return frames
+
+    def _add_answers(self, run: Run, subjects: list[Subject]) -> None:
+        recording = self.recording
+        if recording.answered is None or self.difference is not None:
+            return
+        if run.branch.id not in recording.answered:
+            self.reasons.withheld.append(run.branch.id)
+            return
+        limit = MAX_SUBJECTS if run.branch.id == recording.shown else MAX_SUBJECTS // len(recording.strands)
+        # A lesson may go on to ask what happens with Raft's rule.
+        self.reasons.answers += answer_rows(run, subjects, limit, recording.words, tries_raft=recording.lesson is None)
 
     def _count(self) -> None:
         self.taken += 1

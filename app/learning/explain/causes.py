@@ -3,25 +3,78 @@
 from __future__ import annotations
 
 from app.common.languages import Words
-from app.common.wire.browser import Explain, WhatIf
-from app.common.wire.server import CauseAnswer, CauseMoment
+from app.common.wire.browser import Explain, Preview, WhatIf
+from app.common.wire.server import CauseAnswer, CauseMoment, DecidingStep
+from app.learning.explain.why import account
+from app.learning.lessons import Progress
+from raft_core.causes.alternative import is_own_request
+from raft_core.causes.harm_texts import Causes
 from raft_core.causes.model import Answer, Moment, Subject
+from raft_core.causes.run import Run
+from raft_core.causes.work import Work
 from raft_core.ids import NOBODY, server_name, server_number
+from raft_core.sim.world import World
 
 
-def subject_of(frame: Explain | WhatIf) -> Subject:
+def subject_of(frame: Explain | Preview | WhatIf) -> Subject:
     """Return what a request asks about."""
     server = server_number(frame.server) if frame.server else NOBODY
     return Subject(frame.position, server, frame.index, frame.now, frame.is_stall, frame.client)
 
 
-def answer_document(answer: Answer, t: Words) -> CauseAnswer:
-    """Translate an answer."""
-    moments = [_moment_document(moment, t) for moment in answer.moments]
-    return CauseAnswer(question=t(answer.question), says=t(answer.says), moments=moments)
+def withholds_answers(progress: Progress, world: World) -> bool:
+    """Return whether the answers about a world could give away something that a lesson has yet to ask."""
+    scenario = progress.scenario
+    if progress.is_complete:
+        return False
+    if progress.held or any(step.dashboard and step.dashboard.hides for step in scenario.steps):
+        return True
+    # Raft's rule is what the learner has to find, until a rule of their own has been attacked.
+    if scenario.is_round and not any(map(progress.is_decided, scenario.repairs)):
+        return True
+    # A step may break something before it asks about that. What the step before it has broken can be explained.
+    return awaits_answer(progress) and bool(world.settings.variant) and progress.is_past_earlier_steps(world.position)
 
 
-def _moment_document(moment: Moment, t: Words) -> CauseMoment:
+def awaits_answer(progress: Progress) -> bool:
+    """Return whether the current step has a question without an answer, even if it has not been asked yet."""
+    question = None if progress.is_complete else progress.scenario.steps[progress.step].question
+    return question is not None and progress.answer_to(question.id) is None
+
+
+def answer_documents(run: Run, answers: list[Answer], t: Words) -> Work[list[CauseAnswer]]:
+    """Translate some answers, each with the rules of the step that decided it."""
+    documents = []
+    for answer in answers:
+        moments = [_moment_document(run, answer, moment, t) for moment in answer.moments]
+        decided = _step_document(run, answer.decided_at, t) if answer.decided_at else None
+        documents.append(
+            CauseAnswer(
+                question=t(answer.question),
+                says=t(answer.says),
+                moments=moments,
+                decided=decided,
+                names_decision=answer.says.key == Causes.changed_rule.key,
+            )
+        )
+        yield
+    return documents
+
+
+def _step_document(run: Run, position: int, t: Words) -> DecidingStep:
+    verdicts, wrong = run.session.timeline.explain(run.branch, position), run.status.at(position).wrong_answers
+    told = account(run.world(position), run.step(position), None, verdicts, t, wrong)
+    return DecidingStep(
+        position=position,
+        server=told.server,
+        headline=told.headline,
+        text=told.text,
+        source=told.source,
+        verdicts=told.verdicts,
+    )
+
+
+def _moment_document(run: Run, answer: Answer, moment: Moment, t: Words) -> CauseMoment:
     names = map(server_name, moment.servers)
     return CauseMoment(
         position=moment.position,
@@ -31,4 +84,6 @@ def _moment_document(moment: Moment, t: Words) -> CauseMoment:
         directive=moment.directive,
         targets=[f"{name}:{moment.index}" if moment.index else name for name in names],
         has_why=moment.has_why,
+        instead=t(moment.instead or ""),
+        is_subject=bool(moment.directive) and is_own_request(run, answer, moment.position),
     )

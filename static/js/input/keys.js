@@ -70,13 +70,15 @@ function everywhere(lab) {
 }
 
 /**
- * Return the action for Escape: close the side panel or the diagnosis, else clear the selection, else leave projector mode.
+ * Return the action for Escape: close the side panel, the other run or the diagnosis, else clear the selection, else
+ * leave projector mode.
  * @param {Lab} lab
  * @returns {Action}
  */
 function leave(lab) {
   const { side, projector, selection, viewpoint } = lab.uiState;
   if (side) return { type: "side", side: null };
+  if (lab.uiState.otherRun?.isShown) return { type: "other_run", change: null };
   if (lab.uiState.isDiagnosing) return { type: "show_diagnosis", on: false };
   if (viewpoint && !selection) return { type: "viewpoint", server: null };
   return projector && !selection ? { type: "projector" } : { type: "select", selection: null };
@@ -104,7 +106,7 @@ function nameOf(event) {
 
 /**
  * The button last clicked with a pointer. Reset when Tab moves the focus.
- * @type {Element|null}
+ * @type {HTMLButtonElement|null}
  */
 let clicked = null;
 
@@ -242,6 +244,8 @@ function handle(lab, event) {
     return runShortcut(lab, event, clusterMenu("seat", currentModel(lab)), SEAT, middleOf(null));
   }
   const action = /^[1-9]$/.test(event.key) ? pickServer(lab, event.key) : everywhere(lab)[nameOf(event)]?.();
+  // A clicked button that kept the focus would take the Enter that is meant for the selected server.
+  if (action?.type === "select" && action.selection?.kind === "server") clicked?.blur();
   if (action) lab.send(action);
   return Boolean(action);
 }

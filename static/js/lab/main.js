@@ -8,10 +8,12 @@ import { restorePanels } from "../room/actions/layout.js";
 import { listenToKeys } from "../input/keys.js";
 import { Loop } from "../state/loop.js";
 import { Narrator } from "../views/narrator.js";
+import { withOtherRun } from "../state/other_run.js";
 import { Playhead } from "../state/playhead.js";
 import { fit, isProjecting } from "../page/projector.js";
+import { createOutlineFiller } from "../room/outlines.js";
 import { createReceive } from "../room/receive.js";
-import { currentTheme, isMotionReduced, loadPreference, partsShown, showPanel } from "../page/shell.js";
+import { currentTheme, isCompactLab, isMotionReduced, loadPreference, partsShown, showPanel } from "../page/shell.js";
 import { Store } from "../state/store.js";
 import { createBanner } from "../views/banner.js";
 import { createClientCard } from "../views/client/card.js";
@@ -63,7 +65,7 @@ function initialUiState(recorded) {
     opened: [],
     closed: [],
     // A frame has no room for the full view.
-    full: loadPreference("full") === "on" && document.body.id !== "compact",
+    full: loadPreference("full") === "on" && !isCompactLab(),
     stepping: false,
     acted: new Set(),
     actedAt: 0,
@@ -118,6 +120,8 @@ function setConnection(lab, connection) {
     lab.uiState.pace = { ...lab.uiState.pace, playing: false };
     // No reply will arrive, so the buttons must not wait for one.
     lab.pendingActions.clear();
+    lab.askedSubjects.clear();
+    lab.uiState.otherRun = null;
     lab.deferred = [];
     lab.uiState.syncRequest = null;
     lab.uiState.acting = false;
@@ -152,12 +156,20 @@ const createEditorLink = (send) => ({
 });
 
 /**
+ * Wrap a view, so that it draws the other run while the Why tab shows one.
+ * @param {View} view
+ * @returns {View}
+ */
+const inOtherRun = (view) => ({ update: (vm) => view.update(withOtherRun(vm)) });
+
+/**
  * @param {Send} send
  * @param {(view: View) => View} asSeen
  * @param {View} client
+ * @param {EventTarget} actions
  * @returns {View[]}
  */
-const makeViews = (send, asSeen, client) => [
+const makeViews = (send, asSeen, client, actions) => [
   asSeen(createTermColours()),
   createTop(landmark("top"), send),
   createColumn(landmark("column")),
@@ -165,16 +177,16 @@ const makeViews = (send, asSeen, client) => [
   asSeen(createStage(landmark("stage"), send)),
   createStageSwitch(landmark("stage"), send),
   createPickHint(landmark("stage"), send),
-  createSuggestions(landmark("stage"), send),
+  createSuggestions(landmark("stage"), send, actions),
   createBanner(landmark("stage"), send),
   createPictures(landmark("picture"), send),
-  client,
+  inOtherRun(client),
   asSeen(createLogs(landmark("logs"), send)),
   createTimeline(landmark("time"), send),
   createInspector(landmark("inspector"), send),
   createLesson(landmark("lesson"), send, landmark("spoken-lesson")),
   createSide(landmark("lesson"), send),
-  createFigure(landmark("notes")),
+  inOtherRun(createFigure(landmark("notes"))),
   createPhoneBar(landmark("panels"), send),
   createLaser(landmark("overlay")),
   createSounds(),
@@ -221,7 +233,7 @@ export function openLab(makeSource, recorded = null, more = []) {
     grown: () => {},
     notify: (notice) => {
       toasts.say(notice);
-      if (!notice.silent) narrator.answer([notice.says, notice.rule].filter(Boolean).join(" "));
+      narrator.answer([notice.says, notice.rule].filter(Boolean).join(" "));
     },
     dismiss: (about) => toasts.dismiss(about),
     speak: (says) => narrator.speak(says),
@@ -234,6 +246,7 @@ export function openLab(makeSource, recorded = null, more = []) {
     heldFor: null,
     isSpeedUnsent: false,
     pendingActions: new Map(),
+    askedSubjects: new Map(),
     deferred: [],
     acceptedActions: new Map(),
     done: new Map(),
@@ -256,13 +269,17 @@ export function openLab(makeSource, recorded = null, more = []) {
     connection: (connection) => setConnection(lab, connection),
   });
   const act = createSend(lab);
+  const actions = new EventTarget();
   lab.send = (action) => {
     loop.catchUp();
     act(action);
+    if (action.type === "directive") actions.dispatchEvent(new CustomEvent("directive", { detail: action.text }));
   };
   const headline = createHeadline(landmark("headline"), send, (says) => narrator.tell(says));
-  const asSeen = createViewpointFilter();
-  const loop = new Loop(lab, [...makeViews(send, asSeen, client), menu, palette, narrator, asSeen(headline), ...more]);
+  const fromViewpoint = createViewpointFilter();
+  const asSeen = (/** @type {View} */ view) => inOtherRun(fromViewpoint(view));
+  const services = [menu, palette, narrator, asSeen(headline), createOutlineFiller(lab)];
+  const loop = new Loop(lab, [...makeViews(send, asSeen, client, actions), ...services, ...more]);
   lab.changed = () => loop.changed();
   lab.grown = () => loop.grown();
   const receive = createReceive(lab);

@@ -3,8 +3,10 @@
 /** @import { Branch, BrowserFrame, ServerFrame, Verdict } from "../types/frames.js" */
 /** @import { FileFormat, Recorded } from "../types/view.js" */
 /** @import { Lab, Listeners, Source } from "../room/lab.js" */
+/** @import { Answers } from "./answers.js" */
 /** @import { Rows } from "./reasons.js" */
 
+import { findAnswers } from "./answers.js";
 import { Reasons } from "./reasons.js";
 
 /** @typedef {{branch: string, format: FileFormat, name: string, text: string}} SavedFile */
@@ -15,6 +17,7 @@ import { Reasons } from "./reasons.js";
  *   {type: "recorded"} & Recorded |
  *   {type: "reasons"} & Rows |
  *   {type: "verdicts", verdicts: Verdict[]} |
+ *   {type: "answers"} & Answers |
  *   {type: "file"} & SavedFile |
  *   ServerFrame
  * )} Line
@@ -27,6 +30,8 @@ export class Recording {
   #rows = [];
   /** @type {Verdict[]} */
   #verdicts = [];
+  /** @type {Answers} */
+  #answers = { rows: [], withheld: [] };
   /** @type {SavedFile[]} */
   #files = [];
   /** @type {Branch[]} */
@@ -47,6 +52,7 @@ export class Recording {
     if (line.type === "recorded") this.about = line;
     else if (line.type === "reasons") this.#rows.push(line);
     else if (line.type === "verdicts") this.#verdicts = line.verdicts;
+    else if (line.type === "answers") this.#answers = line;
     else if (line.type === "file") this.#files.push(line);
     else {
       this.#frames.push(line);
@@ -67,7 +73,7 @@ export class Recording {
         for (const frame of this.#frames) listeners.frame(frame);
       },
       retry: () => {},
-      send: (frame) => this.#answer(frame, reasons, listeners),
+      send: (frame) => this.#answer(frame, reasons, listeners, lab.store),
       file: (format, branch) => this.#file(format, branch),
       begins: null,
       pageActions: null,
@@ -78,12 +84,13 @@ export class Recording {
    * @param {BrowserFrame} frame
    * @param {Reasons} reasons
    * @param {Listeners} listeners
+   * @param {Lab["store"]} store
    * @returns {number|null}
    */
-  #answer(frame, reasons, listeners) {
+  #answer(frame, reasons, listeners, store) {
     if (frame.type === "explain") {
       const why = reasons.why(frame.branch, frame.position, frame.server, 0);
-      if (why) listeners.frame(why);
+      if (why) listeners.frame({ ...why, ...findAnswers(this.#answers, frame, store) });
       return why && 0;
     }
     if (frame.type === "select_branch") {

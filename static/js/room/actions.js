@@ -8,7 +8,16 @@ import { shownCause, subjectAt } from "../state/answers.js";
 import { openQuestion } from "../state/view_model.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
-import { openPanel, openTab, pinSubject, setFull, setOpened, showStep, toggleSide } from "./actions/layout.js";
+import {
+  openPanel,
+  openTab,
+  pinSubject,
+  setFull,
+  setOpened,
+  showInspector,
+  showStep,
+  toggleSide,
+} from "./actions/layout.js";
 import {
   act,
   actByHand,
@@ -34,13 +43,16 @@ import {
   showView,
   showViewpoint,
 } from "./actions/page.js";
+import { keepOtherRun, showOtherRun } from "./actions/other_run.js";
 import { intervene } from "./actions/interventions.js";
 import { hold, interesting, pause, play, seek, seekTime, setSpeed, showCause, step } from "./actions/playback.js";
-import { explain, findBreak, fork, switchBranch, watchHarm, whatIf } from "./actions/requests.js";
+import { explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
 
 const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
 /** These actions open panels that no single server could see. */
 const SHOWS_EVERYTHING = new Set(["tab", "inspect", "view", "compare", "show_break"]);
+/** These actions, like those that move the playhead, are about the user's own run. */
+const LEAVES_OTHER_RUN = new Set(["select", "menu", "request", "tab", "view", "viewpoint", "branch", "undo", "fork"]);
 const MOVES_PLAYHEAD = new Set([
   "play_branch",
   "show_break",
@@ -125,7 +137,9 @@ export function createSend(lab) {
     viewpoint: ({ server }) => showViewpoint(lab, server),
     compare: ({ branch }) => compare(lab, branch),
     explain: ({ type: _, ...subject }) => explain(lab, { ...subjectAt(subject.position), ...subject }),
-    what_if: ({ action }) => whatIf(lab, action),
+    other_run: ({ change }) => showOtherRun(lab, change),
+    keep_other_run: ({ compares }) => keepOtherRun(lab, compares),
+    show_inspector: () => showInspector(lab),
     ask_why: () => askAboutNewest(lab),
     choose_question: ({ question }) => {
       if (shownCause(uiState, playhead)) showCause(lab, null);
@@ -156,6 +170,7 @@ export function createSend(lab) {
     client: ({ client, key }) => void Object.assign(uiState, { client, requestKey: key }),
     request: ({ request, at }) => lab.sendRequest(request, at),
     panel: ({ panel }) => {
+      if (panel === "lesson") uiState.otherRun = null;
       showPanel(panel);
       if (panel !== "lesson" && panel !== "logs") openTab(lab, panel);
     },
@@ -183,6 +198,7 @@ export function createSend(lab) {
   return (action) => {
     const handle = /** @type {(action: any) => void} */ (handlers[action.type]);
     if (MOVES_PLAYHEAD.has(action.type)) uiState.stepping = action.type === "step" || action.type === "interesting";
+    if (MOVES_PLAYHEAD.has(action.type) || LEAVES_OTHER_RUN.has(action.type)) uiState.otherRun = null;
     if (SHOWS_EVERYTHING.has(action.type)) uiState.viewpoint = null;
     if (mustWait(lab, action)) lab.deferred.push(action);
     else handle(action);

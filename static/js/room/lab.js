@@ -15,7 +15,6 @@
  * @property {string} [about] the subject; the notice replaces an earlier one with the same subject
  * @property {Anchor} [at] the place to show it
  * @property {boolean} [stays] keep it until it is closed or another persistent notice replaces it
- * @property {boolean} [silent] do not announce it, because screen readers are notified in another way
  */
 
 /**
@@ -94,6 +93,8 @@
  * @property {{message: string, wasLive: boolean}|null} heldFor the open message for which playback has stopped
  * @property {boolean} isSpeedUnsent whether the room has yet to learn of a speed that was chosen during a pause
  * @property {Map<number, LessonAction>} pendingActions pending lesson actions, by request number
+ * @property {Map<number, import("../types/view.js").WhySubject>} askedSubjects what the unanswered requests for an
+ *   explanation are about, by request number
  * @property {Action[]} deferred playback commands that wait for the server to confirm an answer
  * @property {Map<string, LessonAction>} acceptedActions accepted lesson actions, by branch and position of their last
  *   line
@@ -117,8 +118,6 @@ export const WAIT = "wait";
  * may no longer hold.
  */
 export const REFUSAL = "refusal";
-/** The `about` value of the toast that names a violated property. It closes when a lesson goes back. */
-export const VIOLATION = "violation";
 
 /**
  * Send a frame to the source.

@@ -7,7 +7,8 @@
 
 /**
  * The answer that a class's presenter shows: its place among those about the subject, and that of its moment or -1.
- * @typedef {{subject: WhySubject, answer: number, moment: number}} FollowedAnswer
+ * `change` is that of the other run on the screen.
+ * @typedef {{subject: WhySubject, answer: number, moment: number, change?: import("./other_run.js").Change|null}} FollowedAnswer
  */
 
 /**
@@ -24,6 +25,12 @@ export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab, selecti
   if (followedAnswer) return answers[followedAnswer.answer] ?? null;
   return answers.find(({ question }) => question === chosenQuestion) ?? answers[0] ?? null;
 }
+
+/**
+ * Return the moment of an answer at which a changed rule decided, if it has one.
+ * @param {import("../types/frames.js").CauseAnswer|null} answer
+ */
+export const decisionOf = (answer) => answer?.moments.find(({ instead }) => instead);
 
 /**
  * Return the subject of a step, or of a server there.

@@ -8,8 +8,9 @@
 
 import { pickingOf } from "../raft/picking.js";
 import { nameAuthorsIn } from "../raft/lamps.js";
-import { chosenAnswer, shownCause } from "./answers.js";
+import { chosenAnswer, decisionOf, shownCause } from "./answers.js";
 import { layoutOf } from "./layout.js";
+import { openOtherRun } from "./other_run.js";
 import { speedAfter } from "./pacing.js";
 
 /**
@@ -57,6 +58,10 @@ import { speedAfter } from "./pacing.js";
  * @property {string} life identifies the server's current instance of the room, and changes on a restart
  * @property {Why|null} why
  * @property {import("../types/view.js").WhySubject} [whySubject]
+ * @property {import("../types/view.js").WhySubject} [answeredSubject] the subject of `why`, which can be an earlier one
+ * @property {import("./other_run.js").OtherRun|null} [otherRun]
+ * @property {boolean} [comparesOtherRun] whether the branch that is being made of it opens in the comparison
+ * @property {string} [inspectedStep] the lesson step in which the user has asked for the inspector
  * @property {string} [chosenQuestion] the one of its questions that the user has chosen
  * @property {import("./answers.js").FollowedAnswer|null} [followedAnswer]
  * @property {boolean} [isDiagnosing]
@@ -64,6 +69,9 @@ import { speedAfter } from "./pacing.js";
  * @property {Goal[]} goals
  * @property {ViewModel["skipped"]} [skipped]
  * @property {ViewModel["opening"]} [opening]
+ * @property {ViewModel["opensStep"]} [opensStep]
+ * @property {ViewModel["shownOutcomes"]} [shownOutcomes]
+ * @property {ViewModel["unasked"]} [unasked]
  * @property {ViewModel["latest"]} [latest]
  * @property {ReadonlyMap<string, Question>} questions the latest state of each question, by ID
  * @property {string|null} told the ID of the last question received
@@ -205,6 +213,15 @@ export function isAheadOfWhatIf({ inClass, unexpected, lesson, needs }, { stage,
 }
 
 /**
+ * Return the questions to show. In a step that is played again, its question waits for the moment that it describes.
+ * @param {UiState} uiState
+ */
+function askedQuestions({ questions, unasked }) {
+  if (!unasked?.some((id) => questions.has(id))) return questions;
+  return new Map([...questions].filter(([id]) => !unasked.includes(id)));
+}
+
+/**
  * @param {Store} store
  * @param {Playhead} playhead
  * @param {UiState} uiState
@@ -216,12 +233,16 @@ export function viewModel(store, playhead, uiState, at_ms) {
   const state = store.stateAt(branch, position);
   const edge = store.edge(branch);
   const steps = store.stepsOf(branch);
+  const branches = store.branchesSeenFrom(branch);
   const open = openQuestion(uiState, branch);
+  const questions = askedQuestions(uiState);
   const cause = shownCause(uiState, playhead);
+  const answer = chosenAnswer(uiState, branch);
   const figure = cause ?? uiState.needs?.figure ?? null;
   // The next step may begin with a question, which must not mark this step's figure.
   const picked = figure ? null : open;
   const layout = layoutOf(uiState, state);
+  const decision = layout.folded.includes("inspector") ? null : decisionOf(answer);
   if (state && layout.picture === "lamps") nameAuthorsIn(state);
   return {
     state,
@@ -232,7 +253,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     at_ms,
     position,
     branch,
-    branches: store.branchesSeenFrom(branch),
+    branches,
     step: store.stepAt(branch, position),
     steps,
     origin: store.stateAt(branch, steps.length > 0 ? steps[0].position - 1 : position),
@@ -270,6 +291,9 @@ export function viewModel(store, playhead, uiState, at_ms) {
     figures: uiState.figures,
     skipped: uiState.skipped,
     opening: uiState.opening,
+    opensStep: uiState.opensStep,
+    shownOutcomes: uiState.shownOutcomes,
+    unasked: uiState.unasked,
     latest: uiState.latest,
     figure,
     cause,
@@ -286,7 +310,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     compare: comparedWith(store, branch, uiState),
     side: uiState.side,
     search: uiState.search,
-    culprits: culpritsAt(uiState.harm, branch, position),
+    culprits: decision && decision.position <= position ? decision.targets : culpritsAt(uiState.harm, branch, position),
     replay: uiState.replay,
     played: uiState.played,
     failedTest: uiState.failedTest,
@@ -295,13 +319,15 @@ export function viewModel(store, playhead, uiState, at_ms) {
     why: uiState.why,
     whySubject: uiState.whySubject,
     followedSubject: uiState.followedAnswer?.subject,
-    answer: chosenAnswer(uiState, branch),
+    answer,
+    otherRun: openOtherRun(uiState, answer),
+    isLoading: edge.position < (branches.find(({ id }) => id === branch)?.last_position ?? 0),
     isDiagnosing: Boolean(uiState.isDiagnosing) && uiState.tab === "why",
     diagnosis: uiState.diagnosis ?? null,
     goals: uiState.goals,
     judged: uiState.judged,
-    question: open ?? uiState.questions.get(uiState.told ?? "") ?? null,
-    questions: uiState.questions,
+    question: open ?? questions.get(uiState.told ?? "") ?? null,
+    questions,
     // A projector shows the class what it can pick.
     picking: mayAnswer(uiState) ? pickingOf(picked, uiState.pick) : pickingOf(uiState.projector ? picked : null, null),
     pickVotes: uiState.inClass?.splits.get(uiState.needs?.pick ?? ""),

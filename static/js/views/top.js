@@ -9,6 +9,7 @@ import { clauses } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { button } from "../page/buttons.js";
 import { createRenderer, guard, html, icon, mount, render } from "../page/html.js";
+import { isInventing } from "../state/view_model.js";
 import { createShareMenu } from "./share_menu.js";
 import { createViewMenu } from "./view_menu.js";
 
@@ -163,7 +164,9 @@ export function createTop(root, send) {
   /** @param {Partial<ViewModel>} vm */
   function drawTools({ recorded, projector, shown, lesson, inClass, isComplete }) {
     // Beginners meet the rules together with the inspector, which explains them.
-    const hidesRules = Boolean(recorded || projector || (shown && !shown.has("inspector")));
+    const hidesRules = Boolean(
+      recorded || projector || (shown && !shown.has("inspector")) || isInventing({ lesson, shown }),
+    );
     const hidesSetup = hidesRules || Boolean(lesson || inClass);
     // A run may have to be handed in, even if no step of its scenario introduces the tools.
     const hidesSharing = Boolean(recorded?.imported || (shown && !shown.has("tools") && !isComplete));

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 import re
 from pathlib import Path
 
@@ -144,6 +145,27 @@ def test_an_invalid_log_reports_the_bad_line(lab: Lab, watch: Watch) -> None:
     expect(said).to_be_visible()
     assert lab.page.url == before
     refused(watch)
+
+
+def test_a_gzip_file_opens_with_all_its_members_unless_it_is_cut_off(lab: Lab) -> None:
+    def drop_bytes(content: bytes) -> None:
+        lab.page.evaluate(
+            """(bytes) => {
+                const dataTransfer = new DataTransfer();
+                dataTransfer.items.add(new File([new Uint8Array(bytes)], "mine.jsonl.gz"));
+                dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+            }""",
+            list(content),
+        )
+
+    # Each browser has its own DecompressionStream, so the test in deno does not show this.
+    appended = b"".join(gzip.compress(line) for line in text_of(*BROKEN).encode().splitlines(keepends=True))
+    drop_bytes(appended[:-3])
+    expect(lab.notices.get_by_text("mine.jsonl.gz is a gzip file that is cut off or damaged.")).to_be_visible()
+    drop_bytes(appended)
+    lab.page.wait_for_url(re.compile("/imports/"))
+    # The findings need the lines of later members.
+    expect(lab.page.get_by_role("group", name="Recording")).to_contain_text("2 findings")
 
 
 def test_a_free_form_log_asks_for_a_pattern(lab: Lab) -> None:

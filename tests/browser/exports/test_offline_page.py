@@ -123,7 +123,8 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
     lab.unfold("Timeline")
     lab.time.get_by_role("button", name="Forward to next interesting event").click()
     keys.press("y")
-    expect(alone.why()).to_have_text(re.compile(r"^S\d asks for votes in term 1$"))
+    expect(alone.why()).to_have_text(re.compile(r"^Why did S\d start an election\?$"))
+    lab.inspector.get_by_text("The rules that decided").click()
     expect(lab.inspector.get_by_text("May S", exact=False).first).to_be_visible()
 
     # space-time
@@ -149,10 +150,11 @@ def test_why_explains_servers_and_events(story: Path, alone: OfflinePage) -> Non
     keys.press("Alt+2")
     alone.to_the_end()
     keys.press("4")
-    expect(alone.why()).to_have_text(re.compile("^S4 "))
+    expect(alone.why()).to_have_text("Why does S2 lead?")
+    expect(lab.inspector).to_contain_text(re.compile("Why (did|is) S4 "))
     server = lab.server("S5")
     server.click()
-    expect(alone.why()).to_have_text(re.compile("^S5 "))
+    expect(lab.inspector).to_contain_text(re.compile(r"Why \w+ S5 "))
     seen = set()
     lab.unfold("Timeline")
     for _ in range(12):
@@ -172,7 +174,9 @@ def test_why_explains_servers_and_events(story: Path, alone: OfflinePage) -> Non
     chain = lab.inspector.get_by_role("list").last.get_by_role("button").first
     cause = chain.text_content()
     chain.click()
-    expect(alone.why()).to_have_text(cause or "")
+    expect(chain).to_have_attribute("aria-pressed", "true")
+    lab.inspector.get_by_role("button", name="And why that?").first.click()
+    expect(lab.inspector.locator(".why-t, .why-rule > h3", has_text=cause.strip(". \n"))).to_have_count(1)
 
 
 def test_a_long_recording_reports_omitted_explanations(

@@ -64,10 +64,10 @@ def test_the_headline_tells_what_mattered_and_why_explains_it(page: Page, server
     expect(why.get_by_role("list", name="What led here")).to_contain_text("S2 won the election of term 2")
     lab.logs.get_by_role("rowheader", name=re.compile("^S4, ")).click()
     # A server that had no part in the last event is not explained by that event's causes.
-    expect(why.get_by_role("button", name="Why did S4 vote for S2?")).to_be_visible()
+    why.get_by_role("button", name="Why did S4 vote for S2?").click()
     why.get_by_text("The rules that decided").click()
-    expect(why.get_by_role("heading", name="S4 did nothing")).to_be_visible()
-    expect(why.locator(".chain")).to_have_count(0)
+    expect(why.get_by_role("heading", name="How S4 decided")).to_be_visible()
+    expect(why.get_by_role("heading", name="What led here")).to_have_count(0)
 
 
 def test_a_broken_property_announces_itself(page: Page, server: Server) -> None:
@@ -75,7 +75,8 @@ def test_a_broken_property_announces_itself(page: Page, server: Server) -> None:
     expect(lab.headline).to_contain_text("Safety broken: ")
     expect(lab.inspector.get_by_role("tab", name=re.compile("Safety.*broken"))).to_be_visible()
     page.get_by_role("button", name="Why?", exact=True).click()
-    expect(lab.inspector.locator(".violation").first).to_be_visible()
+    expect(lab.inspector.locator(".why-answer")).to_contain_text("under the changed rule")
+    expect(lab.inspect("Safety").locator(".violation").first).to_be_visible()
 
 
 def test_opened_panels_and_the_full_view_are_remembered(page: Page, server: Server) -> None:

@@ -54,9 +54,37 @@ def test_one_suggestion_is_shown_and_another_can_be_picked_or_all_hidden(page: P
     expect(lab.suggestion).to_be_visible()
 
 
+def test_the_suggestion_goes_away_once_the_learner_experiments_alone(page, server):
+    lab = Lab(page).enter(server.url, "cluster S1 S2 S3 S4 S5 timing=classroom\ntimeout S1\nrun 3s\n")
+    expect(lab.suggestion).to_contain_text("press Write")
+    for number in "345":
+        expect(lab.suggestion).to_be_visible()
+        page.keyboard.press(number)
+        page.keyboard.press("c")
+        page.locator(f'.node.down[data-server="S{number}"]').wait_for()
+    expect(lab.suggestion).to_be_hidden()
+    lab.view("Suggestions")
+    expect(lab.suggestion).to_be_visible()
+
+
+def test_a_number_and_enter_open_a_servers_actions_after_a_click_on_pause(page, server):
+    lab = Lab(page).open(f"{server.url}/lab")
+    # Without a selected link, this button can be neither seen nor reached with Tab.
+    expect(lab.stage.locator(".one-way")).to_have_css("display", "none")
+    lab.play.click()
+    lab.expect_time_to_pass(0.2)
+    lab.pause.click()
+    lab.expect_paused()
+    page.keyboard.press("5")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("menu")).to_contain_text("S5")
+    lab.expect_paused()
+
+
 def test_only_the_first_action_starts_time(page, server):
     lab = Lab(page).open(f"{server.url}/lab")
     Stage(lab).write()
+    lab.expect_time_to_pass(0.2)
     lab.pause.click()
     lab.expect_paused()
     choose(lab, "S1", "Crash")

@@ -78,7 +78,7 @@ def test_servers_entries_and_requests_offer_their_own_questions(page, server):
     expect(question).to_have_text("Why has x = 2 not been answered?")
     why.get_by_role("button", name="Why is x = 2 not committed?").click()
     why.get_by_role("button", name="What if I had not? S3 crashed.").click()
-    expect(lab.notices).to_contain_text("Without that action, x = 2 is committed by")
+    expect(why.get_by_role("status")).to_contain_text("Without that action, x = 2 is committed and is on")
 
 
 def test_a_snapshot_is_asked_about_and_a_servers_menu_leaves_the_answer_free(page, server):
@@ -145,12 +145,44 @@ def test_the_projector_and_the_class_follow_the_presenters_question_and_moment(n
             expect(page.locator(".why-t")).to_contain_text("start an election?")
             expect(page.locator(".figure-note")).to_have_text("S1 crashed.")
         expect(hall.projector.locator(".why-t")).to_be_in_viewport()
-        expect(hall.lab.get_by_role("button", name="What if I had not?")).to_have_count(0)
+        why.get_by_role("button", name="What if I had not? S1 crashed.").click()
+        for page in hall.pages:
+            expect(page.locator(".other-run")).to_contain_text("Without that action, S1 still leads")
+            expect(Lab(page).headline).to_contain_text("Without that action, at")
+        expect(hall.projector.locator(".other-run > p")).to_be_in_viewport()
+        expect(why.get_by_role("button", name="Continue in that run")).to_have_count(0)
+        why.get_by_role("button", name="What happened").click()
+        for page in hall.pages:
+            expect(page.locator("[data-other-run]")).to_have_count(0)
 
 
-def test_a_run_is_repeated_without_an_action_and_compared_with_the_original(page, server):
-    lab, why, _ = ask_why(page, server, "discarded.raft")
-    why.get_by_role("button", name="What if I had not?").first.click()
-    expect(lab.notices).to_contain_text("Without that action, this has not happened by")
+def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, server, tmp_path):
+    lab, why, _ = ask_why(page, server, "rule.raft")
+    expect(why.locator(".why-answer")).to_contain_text("S2, S4 and S5 voted for S3, under the changed rule")
+    expect(page.locator(".node.culprit")).to_have_count(3)
+    why.get_by_text("The rules that decided").click()
+    expect(why.locator(".why-rule h3").first).to_contain_text("voted for S3")
+    end, s3_leads = lab.event(), lab.stage.get_by_role("button", name=re.compile("^S3, leader, term 2"))
+
+    why.get_by_role("button", name="Try it with Raft’s rule").press("Enter")
+    expect(why.get_by_role("status")).to_contain_text("S3 has not won term 2")
+    expect(s3_leads).to_have_count(0)
+    assert violations(page) == []
+    page.keyboard.press("Escape")
+    expect(s3_leads).to_be_visible()
+    lab.expect_event(end)
+
+    offline = lab.open_offline_page(tmp_path)
+    offline.page.keyboard.press("End")
+    offline.expect_event(end)
+    offline.page.get_by_role("button", name="Why?", exact=True).click()
+    expect(offline.inspector.locator(".instead")).to_contain_text(
+        re.compile("Raft would have.*S3 has not won", re.DOTALL)
+    )
+    offline.server("S3").click()
+    expect(offline.inspector).to_contain_text("Why does S3 lead?")
+    offline.page.close()
+
+    why.get_by_role("button", name="Compare").click()
     expect(lab.inspector.get_by_role("tabpanel", name="Compare").get_by_role("table")).to_be_visible()
     assert violations(page) == []

@@ -3,22 +3,26 @@
 /** @import { Needs, Subject, Tab } from "../../types/view.js" */
 /** @import { Lab } from "../lab.js" */
 
-import { foldLesson, loadPreference, save, showLayout, showParts } from "../../page/shell.js";
+import { foldLesson, isCompactLab, loadPreference, save, showLayout, showParts } from "../../page/shell.js";
 import { layoutOf, PANELS, TABS } from "../../state/layout.js";
 
 /**
  * Show the parts that the lesson has introduced and the views that its current step needs.
  * @param {Lab} lab
- * @param {string[]|null} parts
+ * @param {string[]|null} introduced
  * @param {Needs} needs
  */
-export function showStep({ uiState }, parts, needs) {
+export function showStep({ uiState }, introduced, needs) {
+  const parts = introduced && uiState.inspectedStep === needs.step ? [...introduced, "inspector"] : introduced;
   const before = uiState.needs;
   uiState.shown = parts && new Set(parts);
   uiState.needs = needs;
   showParts(parts);
-  // The server that was picked as an answer would stand out in the figure.
-  if (needs.figure && !before?.figure && uiState.selection?.kind !== "event") uiState.selection = null;
+  // The server that was picked as an answer would stand out in the figure. One that Why is about stays selected,
+  // because the figure also comes back after a look at one of the answer's moments.
+  const isAskedAbout = uiState.selection?.kind === "event" ||
+    (uiState.tab === "why" && uiState.opened.includes("inspector"));
+  if (needs.figure && !before?.figure && !isAskedAbout) uiState.selection = null;
   if (before?.step === needs.step) return;
   uiState.closed = [];
   uiState.viewpoint = needs.viewpoint ?? null;
@@ -28,6 +32,17 @@ export function showStep({ uiState }, parts, needs) {
   if (uiState.opened.includes("stage")) return;
   if (needs.views.includes("spacetime")) uiState.view = "spacetime";
   else if (before?.views.includes("spacetime")) uiState.view = "ring";
+}
+
+/**
+ * Add the inspector to a lesson that has not introduced it, for the current step.
+ * @param {Lab} lab
+ */
+export function showInspector(lab) {
+  const { needs, shown } = lab.uiState;
+  if (!needs || !shown) return;
+  lab.uiState.inspectedStep = needs.step;
+  showStep(lab, [...shown], needs);
 }
 
 /**
@@ -46,7 +61,8 @@ export function setOpened({ uiState }, panels) {
  * Return whether the panels are the user's own, which are remembered. A lesson, class or frame arranges them itself.
  * @param {Lab} lab
  */
-const isOwnLayout = ({ uiState }) => !uiState.lesson && !uiState.inClass && !uiState.needs && !uiState.verbs;
+const isOwnLayout = ({ uiState }) =>
+  !uiState.lesson && !uiState.inClass && !uiState.needs && !uiState.verbs && !isCompactLab();
 
 /**
  * Open the panels that the user left open in the last sandbox.

@@ -2,8 +2,6 @@
 
 /** @import { Lab } from "../lab.js" */
 
-import { chosenAnswer } from "../../state/answers.js";
-import { ask } from "../lab.js";
 import { mayAct, sendOrNotify } from "./guards.js";
 
 /**
@@ -14,21 +12,8 @@ export function explain(lab, subject) {
   // These requests are delayed, so the user may have moved to a shorter branch since.
   if (Math.max(subject.position, subject.now) > lab.playhead.edge.position) return;
   lab.uiState.whySubject = subject;
-  ask(lab, { type: "explain", branch: lab.playhead.branch, ...subject });
-}
-
-/**
- * Repeat the run without one of the actions that the current answer names.
- * @param {Lab} lab
- * @param {number} action its position
- */
-export function whatIf(lab, action) {
-  const { uiState, playhead: { branch } } = lab;
-  const chosen = chosenAnswer(uiState, branch);
-  if (!chosen || !uiState.whySubject || !mayAct(lab)) return;
-  const answer = uiState.why?.answers?.indexOf(chosen) ?? 0;
-  Object.assign(uiState, { cause: null, isDiagnosing: false });
-  sendOrNotify(lab, { type: "what_if", branch, ...uiState.whySubject, answer, action });
+  const request = lab.source.send({ type: "explain", branch: lab.playhead.branch, ...subject });
+  if (request) lab.askedSubjects.set(request, subject);
 }
 
 /**

@@ -183,7 +183,7 @@
  *
  * `given`: the class had met it before the student left. `part` is the share that is met, from 0 to 1.
  * @typedef {object} Cell
- * @property {"open"|"partial"|"met"|"lost"|"given"} state
+ * @property {"open"|"partial"|"met"|"lost"|"given"|"skipped"} state
  * @property {number} part
  * @property {number|null} time_us
  */

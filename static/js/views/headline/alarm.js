@@ -24,8 +24,10 @@ export function harmNews(vm) {
   const rivalry = vm.state?.violations.findLast(({ property }) => property === "election_safety");
   const before = rivalry && !isInventing(vm) && vm.stateAt?.(rivalry.position - 1);
   if (before && harmsIn(before).some(({ outcome }) => outcome.key === harm.outcome.key)) return null;
-  const { position } = vm.violations.at(-1) ?? stepOf(harm.outcome, vm.steps) ?? vm;
-  return { says: harm.says, position, alarming: true, isHarm: true };
+  const step = stepOf(harm.outcome, vm.steps);
+  const { position } = vm.violations.at(-1) ?? step ?? vm;
+  const request = step && { position: step.position, client: harm.outcome.client };
+  return { says: harm.says, position, alarming: true, isHarm: true, request };
 }
 
 /**

@@ -7,8 +7,10 @@
 
 import { html, render } from "../../page/html.js";
 import { findLaggard, looksStalled, mayDiagnose } from "../../state/diagnosis.js";
+import { nameChange, shownEnd } from "../../state/other_run.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts, isFreePlay } from "../../state/view_model.js";
+import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { describeAlarm, harmNews } from "./alarm.js";
 import { createNewsFinder } from "./news.js";
@@ -27,7 +29,10 @@ const PROJECTOR_STAY_MS = 2000;
 /** @param {Situation} situation */
 const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted";
 
-/** @typedef {Required<Situation> & {says: string, alarming: boolean, hasWhy: boolean, viewpoint: string|null}} Lines */
+/**
+ * @typedef {Required<Situation> & {says: string, alarming: boolean, hasWhy: boolean, isOtherRun: boolean,
+ *   viewpoint: string|null}} Lines
+ */
 
 /**
  * @param {Lines} lines
@@ -35,13 +40,15 @@ const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted
  * @param {Send} send
  * @param {() => void} explain
  */
-function headline({ says, hasWhy, viewpoint, verdict, question }, second, send, explain) {
+function headline({ says, hasWhy, isOtherRun, viewpoint, verdict, question }, second, send, explain) {
   const showAll = () => send({ type: "viewpoint", server: null });
+  const goBack = () => send({ type: "other_run", change: null });
   const diagnose = () => send({ type: "show_diagnosis", on: true });
   return html`
     <p>${says}</p>
     <button type="button" ?hidden="${!hasWhy}" @click="${explain}">${t("Why?")}</button>
     <button type="button" ?hidden="${!viewpoint}" @click="${showAll}">${t("Show everything")}</button>
+    ${isOtherRun && html`<button type="button" @click="${goBack}">${t("Back")}</button>`}
     <div class="situation" data-verdict="${verdict}" ?hidden="${second === null}">
       ${second}${question !== "" &&
         html`${" "}<button type="button" @click="${diagnose}">${question}</button>`}
@@ -83,12 +90,15 @@ export function createHeadline(root, send, announce) {
   let inputs = [];
   /** @type {Lines|null} */
   let drawn = null;
+  /** The position on the screen once an attack has beaten the learner's rule, or else 0. */
+  let attackEnd = 0;
 
   function explain() {
     if (!shown) return;
-    const { position, alarming } = shown;
-    if (!alarming) send({ type: "select", selection: { kind: "event", id: String(position), position } });
-    send({ type: "panel", panel: alarming ? "safety" : "why" });
+    const subject = shown.request ?? { position: attackEnd && !shown.alarming ? attackEnd : shown.position };
+    if (attackEnd) send({ type: "show_inspector" });
+    send({ type: "select", selection: { kind: "event", id: String(subject.position), ...subject } });
+    send({ type: "panel", panel: "why" });
   }
 
   /** Draw the longest second line that fits. No line is cut off, so the second gives way to a very long first one. */
@@ -96,6 +106,7 @@ export function createHeadline(root, send, announce) {
     if (!drawn) return;
     root.toggleAttribute("data-alarming", drawn.alarming);
     root.toggleAttribute("data-harm", Boolean(shown?.isHarm));
+    document.body.toggleAttribute("data-other-run", drawn.isOtherRun);
     if (drawn.viewpoint) document.body.dataset.viewpoint = drawn.viewpoint;
     else delete document.body.dataset.viewpoint;
     const focused = root.querySelector(":focus");
@@ -129,6 +140,10 @@ export function createHeadline(root, send, announce) {
    * @returns {News}
    */
   function nextNews(vm) {
+    if (vm.otherRun && shownEnd(vm)) {
+      const says = t("{run}, at {seconds} s", { run: nameChange(vm.otherRun.change), seconds: seconds(vm.time_us, 1) });
+      return { says, position: 0, alarming: false };
+    }
     /** @type {News} */
     const news = vm.viewpoint
       ? { says: t("As {id} sees it", { id: vm.viewpoint }), position: 0, alarming: false }
@@ -163,7 +178,7 @@ export function createHeadline(root, send, announce) {
     const next = describeSituation(vm, state);
     if (situation && isTrouble(situation) !== isTrouble(next) && next.verdict !== "unknown") announce(next.wordings[0]);
     // A frame has no room for the answer.
-    const mayAsk = vm.position > 0 && mayDiagnose(vm) && document.body.matches(".lab:not(#compact)");
+    const mayAsk = vm.position > 0 && !shownEnd(vm) && mayDiagnose(vm) && document.body.matches(".lab:not(#compact)");
     if (mayAsk && looksStalled(state, vm.playing)) return { ...next, question: t("Why no progress?") };
     const id = mayAsk && !vm.playing && findLaggard(state);
     return id ? { ...next, question: t("Why is {id} behind?", { id }) } : next;
@@ -174,6 +189,7 @@ export function createHeadline(root, send, announce) {
       if (!vm.state) return;
       shown = nextNews(vm);
       situation = nextSituation(vm, vm.state);
+      attackEnd = vm.question?.repair && vm.question.state === "wrong" && !vm.recorded ? vm.position : 0;
       const alarm = describeAlarm(vm, vm.state, shown);
       // An alarm takes the second line, but a sandbox in trouble still offers the diagnosis.
       const question = (isFreePlay(vm) && isTrouble(situation) && situation.question) || "";
@@ -184,7 +200,9 @@ export function createHeadline(root, send, announce) {
         ...second,
         says: shown.isHarm ? shown.says.replaceAll(" = ", "\u00a0=\u00a0") : shown.says,
         alarming: shown.alarming,
-        hasWhy: shown.position > 0 && (vm.shown?.has("inspector") ?? true),
+        // While the history arrives, the sentence is about some earlier event, and changes under the pointer.
+        hasWhy: shown.position > 0 && !vm.isLoading && (attackEnd > 0 || (vm.shown?.has("inspector") ?? true)),
+        isOtherRun: Boolean(shownEnd(vm)),
         viewpoint: vm.viewpoint ?? null,
       };
       // Drawing measures the page, which is too slow for every frame.

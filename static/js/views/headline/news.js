@@ -25,6 +25,7 @@ import { describePrompt } from "./prompt.js";
  * @property {string} says
  * @property {number} position the step that the sentence is about, or 0 if nothing has mattered yet
  * @property {boolean} alarming whether it reports a broken property
+ * @property {{position: number, client: string}} [request] the step of the request that was harmed
  * @property {boolean} [isHarm] whether it reports harm to a client
  * @property {boolean} [isCount] whether it counts towards a majority
  */
@@ -213,6 +214,12 @@ function describe({ step, drag, followsFailure }, event, run) {
       const sides = before && state && describeSides(before, state);
       if (sides) return sides;
       if (event.kind === "LinkHealed" && state?.links.every(({ up }) => up)) return t("Every link works again.");
+      // Choosing one direction of a link that is cut heals the other direction.
+      const isOnlyHealed = event.kind === "LinkHealed" &&
+        step.events.filter(({ kind }) => kind === event.kind).length === 1;
+      if (isOnlyHealed && state?.links.some(({ from, to, up }) => from === event.to && to === event.from && !up)) {
+        return t("The link is now cut only from {from} to {to}.", { from: event.to, to: event.from });
+      }
       break;
     }
     case "ClientRetried": {

@@ -150,6 +150,7 @@ export function createInspector(root, send) {
       draw(tabs);
       // Closing an answer returns from the figure of its moment.
       if (vm.cause && !isOpen) queueMicrotask(() => send({ type: "show_cause", figure: null }));
+      if (vm.otherRun?.isShown && !isOpen) queueMicrotask(() => send({ type: "other_run", change: null }));
       for (const tab of TABS) if (isShown(tab, tabs)) views[tab].update(vm);
       setData(root, "open", isOpen ? vm.tab : null);
     },

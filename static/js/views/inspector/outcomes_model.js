@@ -20,20 +20,21 @@
 class Leaders {
   /** @type {Map<string, number>} */
   #terms = new Map();
+  #lastWonTerm = 0;
 
   /** @param {Step} step */
   take({ events }) {
     for (const event of events) {
-      if (event.kind === "BecameLeader") this.#terms.set(event.server, event.term);
-      else if (event.kind === "SteppedDown" || event.kind === "ServerCrashed") this.#terms.delete(event.server);
+      if (event.kind === "BecameLeader") {
+        this.#terms.set(event.server, event.term);
+        this.#lastWonTerm = Math.max(this.#lastWonTerm, event.term);
+      } else if (event.kind === "SteppedDown" || event.kind === "ServerCrashed") this.#terms.delete(event.server);
     }
   }
 
-  /** @returns {[string|null, number]} the leader with the highest term, and that term */
+  /** @returns {[string|null, number]} the leader and its term. One that has had a successor does not count. */
   get newest() {
-    let found = /** @type {[string|null, number]} */ ([null, 0]);
-    for (const [server, term] of this.#terms) if (term > found[1]) found = [server, term];
-    return found;
+    return [...this.#terms].find(([, term]) => term === this.#lastWonTerm) ?? [null, 0];
   }
 }
 

@@ -4,25 +4,23 @@ import { count, seconds } from "../../words/numbers.js";
 import { withoutFullStop } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
-import { guard, html, render, svg } from "../../page/html.js";
+import { guard, html, render } from "../../page/html.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
-import { termClass } from "../../page/term_hues.js";
 import { stepAt } from "../fold.js";
 import { createLazyView } from "../lazy.js";
 import { drawMessage } from "./message_card.js";
-import { drawAnswer } from "./why_answer.js";
+import { drawAnswer, drawChain } from "./why_answer.js";
 import { drawPictures } from "./why_picture.js";
 import { drawPlayed } from "./why_played.js";
 import { decisions } from "./why_rules.js";
 import { ExplanationRequester, selectedMessage } from "./why_target.js";
 
 /**
- * @import { CauseAnswer, ChainLink, Why } from "../../types/frames.js"
+ * @import { CauseAnswer, Why } from "../../types/frames.js"
  * @import { Send, ViewModel } from "../../types/view.js"
  * @import { Message, State, Step } from "../../types/state.js"
  */
 
-const CHAIN_SHOWN = 5;
 const LOG_POSITION = /(\(term \d+, index \d+\))/;
 
 export class WhyTab {
@@ -31,10 +29,10 @@ export class WhyTab {
   /** The question or the event whose explanation is shown, so that only a new one scrolls to the top. */
   #shown = "";
   /**
-   * The explanation whose long chain the user has expanded.
-   * @type {Why|null}
+   * The outcome of the other run that has been scrolled into view.
+   * @type {unknown}
    */
-  #unfolded = null;
+  #otherEnd;
 
   /**
    * @param {HTMLElement} node
@@ -53,8 +51,16 @@ export class WhyTab {
 
   /** @param {ViewModel} vm */
   update(vm) {
-    // An answer stays while one of its moments is shown.
-    if (!vm.cause || vm.followedSubject) this.#requester.update(vm);
+    this.#draw(vm);
+    const end = vm.otherRun?.end;
+    if (end && end !== this.#otherEnd) this.node.querySelector("[data-tried]")?.scrollIntoView({ block: "nearest" });
+    this.#otherEnd = end;
+  }
+
+  /** @param {ViewModel} vm */
+  #draw(vm) {
+    // An answer stays while one of its moments or its other run is shown.
+    if (!(vm.cause || vm.otherRun) || vm.followedSubject) this.#requester.update(vm);
     if (vm.isDiagnosing) {
       this.#scrollUpFor("diagnosis");
       return this.#diagnosis.update(vm);
@@ -110,10 +116,11 @@ export class WhyTab {
   }
 
   /**
-   * @param {Why} why
+   * @param {Why} asked
    * @param {ViewModel} vm
    */
-  #explanation(why, vm) {
+  #explanation(asked, vm) {
+    const why = { ...asked, ...vm.answer?.decided };
     const step = stepAt(vm.steps, why.position);
     // A server does not decide what is done to it by hand, such as a crash.
     const isByHand = step?.cause.kind === "intervention" && !step.cause.message;
@@ -127,16 +134,16 @@ export class WhyTab {
     ];
     const decision = html`
       <p class="why-p">${emphasize(why.text)}</p>
-      ${guard([why, step], () => drawPictures(why, step, vm))}
+      ${guard([asked, vm.answer, step], () => drawPictures(why, step, vm))}
       ${why.bare ? html`<p class="why-bare muted">${bare}</p>` : null}
-      ${guard([why, step], rules)}
+      ${guard([asked, vm.answer, step], rules)}
     `;
     const footer = !vm.recorded && this.#footer(why);
     const withAnswer = (/** @type {CauseAnswer} */ answer) =>
       html`
         ${drawAnswer(answer, vm, this.send)}
         <details class="why-rule" ?open="${Boolean(vm.lesson) && vm.selection?.kind === "event"}">
-          <summary>${t("The rules that decided")}</summary>
+          <summary>${answer.decided ? t("The rules that decided") : t("What happened in this event")}</summary>
           <h3>${withoutFullStop(why.headline)}</h3>
           ${decision}${footer}
         </details>
@@ -144,18 +151,19 @@ export class WhyTab {
     const goBack = () => this.send({ type: "show_cause", figure: null });
     const withChain = () =>
       html`
+        ${why.is_withheld && answerFirst()}
         <h2 class="why-t">${withoutFullStop(why.headline)}</h2>
         ${decision}
-        ${why.chain.length > 1 && !isBystander(why.server, step) && this.#chain(why, vm)}
+        ${why.chain.length > 1 && !isBystander(why.server, step) && drawChain(why, vm, this.send)}
         ${footer}
       `;
     const place = () =>
       html`
-        <span class="num">${t("Event {position}", { position: count(why.position) })}</span>
+        <span class="num">${t("Event {position}", { position: count(asked.position) })}</span>
         <span class="num">${t("{seconds} s", { seconds: seconds(why.time_us) })}</span>
         <span class="spacer"></span>
-        ${this.#arrow(why.position - 1, "chevl", t("Previous event"), vm)}
-        ${this.#arrow(why.position + 1, "chevr", t("Next event"), vm)}
+        ${this.#arrow(asked.position - 1, "chevl", t("Previous event"), vm)}
+        ${this.#arrow(asked.position + 1, "chevr", t("Next event"), vm)}
       `;
     return html`
       <div class="ev-h">${vm.cause ? button(t("Back to where I was"), goBack, { look: "sm" }) : place()}</div>
@@ -174,47 +182,6 @@ export class WhyTab {
     return iconButton(look, label, () => this.#show(position), { look: "sm", disabled });
   }
 
-  /**
-   * @param {Why} why
-   * @param {ViewModel} vm
-   */
-  #chain(why, vm) {
-    const links = why.chain.map((link) => this.#link(link, link === why.chain.at(-1), vm));
-    if (links.length > CHAIN_SHOWN && this.#unfolded !== why) {
-      const hidden = links.length - CHAIN_SHOWN + 1;
-      const unfold = () => {
-        this.#unfolded = why;
-        this.update(vm);
-      };
-      const label = t("{hidden:event|events} between", { hidden });
-      const fold =
-        html`<li class="folded"><span class="cg">⋮</span><button type="button" @click="${unfold}">${label}</button></li>`;
-      links.splice(1, hidden, fold);
-    }
-    return html`
-      <h3>${t("What led here")}</h3>
-      <ol class="chain">${links}</ol>
-    `;
-  }
-
-  /**
-   * @param {ChainLink} link
-   * @param {boolean} isHere
-   * @param {ViewModel} vm
-   */
-  #link(link, isHere, vm) {
-    const step = stepAt(vm.steps, link.position);
-    const says = withoutFullStop(link.says);
-    const show = () => this.#show(link.position);
-    return html`
-      <li class="${isHere && "here"}" aria-current="${isHere && "true"}">
-        <span class="cg">${guard([link, step], () => chainGlyph(link, step))}</span>
-        ${isHere ? html`<b>${says}</b>` : html`<button type="button" class="chl" @click="${show}">${says}</button>`}
-        <span class="num faint">${seconds(link.time_us)}</span>
-      </li>
-    `;
-  }
-
   /** @param {Why} why */
   #footer({ position }) {
     const showCause = () => {
@@ -228,6 +195,9 @@ export class WhyTab {
     `;
   }
 }
+
+const answerFirst = () =>
+  html`<p class="why-first muted">${t("Answer first. The causes could give the lesson’s answer away.")}</p>`;
 
 const noSelection = () =>
   html`<p class="why-none muted">${t("Select a server, an event, a message or a log cell to ask why.")}</p>`;
@@ -247,35 +217,3 @@ function isBystander(server, step) {
  * @param {string} text
  */
 const emphasize = (text) => text.split(LOG_POSITION).map((part, i) => i % 2 === 1 ? html`<b>${part}</b>` : part);
-
-/**
- * Create the glyph for a link in the chain. As on the stage, votes are diamonds and entries are squares.
- * @param {ChainLink} link
- * @param {Step|null} step
- */
-function chainGlyph(link, step) {
-  let shape = "circle";
-  let term = 0;
-  let sent = false;
-  for (const event of step?.events ?? []) {
-    const message = "message" in event ? event.message : null;
-    const kind = message ? message.type : event.kind;
-    const eventTerm = message
-      ? message.term
-      : "term" in event
-      ? event.term
-      : event.kind === "TermChanged"
-      ? event.new
-      : 0;
-    if (eventTerm > 0) term = eventTerm;
-    if (/Vote|Election/.test(kind)) shape = "diamond";
-    else if (shape === "circle" && /Append|Entries|Commit|Leader|Match/.test(kind)) shape = "square";
-    if (event.kind === "MessageSent") sent = true;
-  }
-  const look = `${termClass(term)}${sent && link.kind === "message" ? " on" : ""}`;
-  const turn = shape === "diamond" && "rotate(45 8 8)";
-  const drawn = shape === "circle"
-    ? svg`<circle cx="8" cy="8" r="5" />`
-    : svg`<rect x="3.5" y="3.5" width="9" height="9" rx="2" transform="${turn}" />`;
-  return html`<svg viewBox="0 0 16 16" class="${look}" aria-hidden="true">${drawn}</svg>`;
-}

@@ -29,7 +29,7 @@ export class CompareMarks {
     { class: "firstdiff" },
     svg("path"),
     svg("rect", { rx: 4, height: 20 }),
-    svg("text", {}, t("first difference")),
+    svg("text"),
   );
   node = svg("g", {}, this.#curves, this.#fork, this.#titles, this.#differs);
   #joinCurves = createJoin(this.#curves, {
@@ -93,7 +93,10 @@ export class CompareMarks {
     if (!first) return;
     const along = scale.at(first.time_us);
     const [line, box, says] = this.#differs.children;
-    const width = textWidth(t("first difference"), 11, 600) + 16;
+    // The label stays in view when its line has scrolled away, and then points to it.
+    const label = along < frame.scroll ? t("← first difference, earlier") : t("first difference");
+    setText(says, label);
+    const width = textWidth(label, 11, 600) + 16;
     const left = Math.max(along - width / 2, free + LABEL_GAP);
     const middle = (frame.panels[0].bottom + frame.panels[1].top - 12) / 2 - 3;
     setAttribute(line, "d", `M${along.toFixed(1)},${frame.top}V${frame.bottom}`);

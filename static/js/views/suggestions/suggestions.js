@@ -11,6 +11,7 @@ import { groupsOf } from "../../raft/links.js";
 import { leaderOf, leadersOf } from "../../raft/members.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t, tc } from "../../words/translate.js";
+import { createOwnActionCounter } from "./own_actions.js";
 import { createTriedFinder } from "./tried.js";
 
 /** The suggestions, in an order in which each one prepares the next. */
@@ -54,12 +55,14 @@ export function prerequisiteOf(id, state, isBegun) {
   return ["stale", "crash"].includes(id) && !leaderOf(state) ? t("Try: play until there is a leader.") : null;
 }
 
-export const areSuggestionsHidden = () => loadPreference("suggestions") === "off";
+export const areSuggestionsHidden = () =>
+  loadPreference("suggestions") === "off" || document.querySelector(".suggestion.ignored") !== null;
 
 /** @param {boolean} hidden */
 export function hideSuggestions(hidden) {
   save("suggestions", hidden ? "off" : null);
   document.querySelector(".suggestion")?.classList.toggle("off", hidden);
+  document.querySelector(".suggestion")?.classList.remove("ignored");
 }
 
 /**
@@ -101,9 +104,10 @@ function menu(tried, pick, hide) {
 /**
  * @param {HTMLElement} stage
  * @param {Send} send
+ * @param {EventTarget} actions gets a "directive" event for each of the user's actions
  * @returns {View}
  */
-export function createSuggestions(stage, send) {
+export function createSuggestions(stage, send, actions) {
   const findTried = createTriedFinder();
   const look = classes("suggestion", areSuggestionsHidden() && "off");
   const root = mount(
@@ -122,6 +126,11 @@ export function createSuggestions(stage, send) {
   let picked = { at: -1, tried: 0 };
   /** Whether a click starts time. The first suggestion is to press Play, and looks like the button for that. */
   let plays = false;
+  /** The ID of the suggestion that is shown. */
+  let shown = "";
+  /** Whether the suggestions still go away by themselves. They stay for a user who opens their list or restores them. */
+  let mayHide = true;
+  const isIgnoredAfter = createOwnActionCounter();
 
   function draw() {
     const { vm: { state, playing }, met, begun } = last;
@@ -130,6 +139,7 @@ export function createSuggestions(stage, send) {
     const says = next && state
       ? instruction(next, state, Boolean(begun[next.id]) && !met.has(next.id), playing)
       : t("You have tried everything on the list.");
+    shown = next?.id ?? "";
     plays = says === SUGGESTIONS[0].how;
     root.setAttribute("aria-haspopup", plays ? "false" : "menu");
     const of = SUGGESTIONS.length;
@@ -149,7 +159,15 @@ export function createSuggestions(stage, send) {
     hideSuggestions(true);
   }
 
-  popup.onopen = () => popup.fill(t("Things to try"), menu(last.met, pick, hide));
+  popup.onopen = () => {
+    mayHide = false;
+    popup.fill(t("Things to try"), menu(last.met, pick, hide));
+  };
+  actions.addEventListener("directive", (event) => {
+    if (!mayHide || !isIgnoredAfter(shown, /** @type {CustomEvent<string>} */ (event).detail)) return;
+    mayHide = false;
+    root.classList.add("ignored");
+  });
   root.addEventListener("click", () => plays ? send({ type: "play" }) : popup.toggle());
 
   return {

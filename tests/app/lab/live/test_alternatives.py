@@ -1,15 +1,23 @@
 """Why leads back to an action in a sandbox, and *What if I had not?* repeats the run without it."""
 
+import asyncio
+
 import pytest
 
 from app.common.errors import RequestError
+from app.lab.live.answer_cache import AnswerCache
+from app.lab.live.answers import list_answers
+from app.learning.explain.causes import awaits_answer
 from app.storage import MemoryJournal
+from raft_core.causes.model import Subject
 from tests.app import persistence
 from tests.app.round_player import Player, story
 from tests.app.watching import ask
+from tests.catalogue import built_in_lessons
 
 LED = "cluster S1 S2 S3 seed=1\ntimeout S1\nrun 200ms\n"
 WRITE = "client c1 put x 1 to=S1; run 100ms"
+LOSS = f"set variant=votes_for_any_log; crash S3; {WRITE}; crash S1; restart S3; timeout S3; settle"
 READ = "client c2 get x read=local to=S3"
 
 
@@ -34,6 +42,16 @@ async def find_answer(room, viewer, question, server=None):
     raise AssertionError(f"nothing was asked about {question!r}")
 
 
+async def find_decision(room, viewer):
+    """Return the fields of `preview` for the decision behind the harm at the end of the run."""
+    asked = {"request": 1, "branch": room.branch.id, "position": room.branch.last_position}
+    answers = (await ask(room, viewer, type="explain", **asked))["answers"]
+    number, answer = next(each for each in enumerate(answers) if each[1]["names_decision"])
+    (decision,) = [each for each in answer["moments"] if each["instead"]]
+    assert answer["decided"]["position"] == decision["position"]
+    return asked | {"answer": number, "action": decision["position"], "with_raft": True}
+
+
 def directives_of(room):
     return [record.directive for record in room.session.timeline.recorded(room.branch)]
 
@@ -41,30 +59,30 @@ def directives_of(room):
 @pytest.mark.parametrize(
     ("script", "question", "server", "action", "says"),
     [
-        ("crash S1; run 1s", "start an election", None, "crash S1", "this has not happened by 1.2s: S"),
+        ("crash S1; run 1s", "start an election", None, "crash S1", "S1 still leads term 1, and S"),
         ("crash S1; run 1s; restart S1", "start an election", None, "crash S1", "no longer possible: restart S1."),
         ("cut S1>S2; run 1ms; isolate S2; run 1s", "S2 start an election", None, "cut S1>S2", "it happens anyway, at"),
-        ("crash S1; crash S2; run 1s", "S3 not won", "S3", "crash S2", "does not arise at 1.2s: Why has S3 not won?"),
-        ("pause S1; timeout S2; settle", "S2 lead", None, "timeout S2", "this has not happened"),
+        ("crash S1; crash S2; run 1s", "S3 not won", "S3", "crash S2", "leads term 2"),
+        ("pause S1; timeout S2; settle", "S2 lead", None, "timeout S2", "S2 is a follower in term 1"),
         (
             "pause S1; run 1s; resume S1; run 5s; timeout S3; run 1s",
             "S1 step down",
             "S1",
             "pause S1",
-            "but only at 6.2",
+            "S3 leads term 2",
         ),
-        ("isolate S3; run 2s", "term so high", "S3", "isolate S3", "does not arise at 2.2s"),
-        ("cut S1>S2; crash S1; run 1s", "S2 not started", "S2", "crash S1", "still arises at"),
+        ("isolate S3; run 2s", "term so high", "S3", "isolate S3", "S3 is a follower in term 1"),
+        ("cut S1>S2; crash S1; run 1s", "S2 not started", "S2", "crash S1", "S2 leads term 2"),
         (
             f"isolate S1; {WRITE}",
             "x = 1 not committed",
             "S1:2",
             "isolate S1",
-            "committed by 300ms. It is on S1, S2 and",
+            "x = 1 is committed and is on S1, S2 and",
         ),
-        (f"isolate S1; {WRITE}", "not been answered", None, "isolate S1", "c1 got its answer from S1."),
-        (f"cut S1-S2; isolate S1; {WRITE}", "not been answered", None, "cut S1-S2", "has no answer by 300ms"),
-        (f"isolate S3; {WRITE}; {READ}", "old value", None, "isolate S3", "the read returns 1 at 300ms"),
+        (f"isolate S1; {WRITE}", "not been answered", None, "isolate S1", "x = 1 is confirmed by S1."),
+        (f"cut S1-S2; isolate S1; {WRITE}", "not been answered", None, "cut S1-S2", "x = 1 still waits"),
+        (f"isolate S3; {WRITE}; {READ}", "old value", None, "isolate S3", "get x returns 1"),
     ],
 )
 @story
@@ -82,13 +100,68 @@ async def test_a_run_is_repeated_without_an_action(make_settings, script, questi
 
 
 @story
-async def test_a_search_that_gives_up_does_not_claim_that_the_question_is_gone(make_settings, monkeypatch):
-    room, viewer, _ = await open_room(make_settings, "crash S1; crash S2; run 1s")
-    asked, actions = await find_answer(room, viewer, "S3 not won", "S3")
-    # The original answer is cached, so only the search in the new branch reaches this limit.
-    monkeypatch.setattr("raft_core.causes.history.MAX_LOOKUPS", 2)
-    reply = await ask(room, viewer, type="what_if", **asked, action=actions["crash S2"])
-    assert "too long to tell" in reply["says"]
+async def test_a_script_runs_to_its_end_through_a_violation(make_settings):
+    room, _, _ = await open_room(make_settings, LOSS.replace("settle", "run 1s"))
+    assert room.session.checks(room.branch).findings[0].time_us < room.branch.now_us == 1_300_000
+
+
+@story
+async def test_a_watcher_previews_the_other_run_without_changing_the_room(make_settings):
+    room, viewer, _ = await open_room(make_settings, LOSS)
+    asked, steps = await find_decision(room, viewer), room.steps_taken
+    reply = await ask(room, room.enter("watch"), type="preview", **asked)
+    assert "S3 has not won term 2, S2 leads term" in reply["says"]
+    assert (reply["end"]["state"]["servers"]["S2"]["role"], reply["end"]["state"]["violations"]) == ("leader", [])
+    assert (room.steps_taken, list(room.session.timeline.branches)) == (steps, ["main"])
+
+
+@story
+async def test_a_previewed_run_becomes_one_branch_if_the_room_has_steps_left(make_settings):
+    room, viewer, restore = await open_room(make_settings, LOSS)
+    asked = await find_decision(room, viewer)
+    previewed = await ask(room, viewer, type="preview", **asked)
+    steps, room.steps_taken = room.steps_taken, room.settings.max_steps - 2
+    with pytest.raises(RequestError, match="more than this room has left"):
+        await ask(room, viewer, type="what_if", **asked, as_previewed=True)
+    room.steps_taken = steps
+    for _ in range(2):
+        assert (await ask(room, viewer, type="what_if", **asked, as_previewed=True))["branch"] == "A"
+    end = await ask(room, viewer, type="seek", request=1, branch="A", position=room.branch.last_position)
+    assert end["state"] == previewed["end"]["state"]
+    assert (await restore()).branch.last_position == room.branch.last_position
+
+
+@story
+async def test_a_search_lets_other_tasks_run_and_serves_all_who_ask(make_settings):
+    room, _, _ = await open_room(make_settings, LOSS)
+    turns = []
+
+    async def give_way():
+        turns.append(asyncio.current_task())
+        await asyncio.sleep(0)
+
+    room.answers = AnswerCache(give_way, slice_s=-1)
+    subject = Subject(room.branch.last_position)
+    first, second = await asyncio.gather(*(list_answers(room, room.branch, subject) for _ in range(2)))
+    assert first is second
+    assert len(turns) > 10
+    assert len(set(turns)) == 1
+
+
+@story
+async def test_an_earlier_write_of_the_same_value_is_not_taken_for_the_one_in_question(make_settings):
+    room, viewer, _ = await open_room(make_settings, f"{WRITE}; crash S2; isolate S2; crash S3; {WRITE}")
+    asked, actions = await find_answer(room, viewer, "x = 1 not committed", "S1:3")
+    reply = await ask(room, viewer, type="preview", **asked, action=actions["crash S2"])
+    assert "x = 1 is neither committed nor confirmed to the client (it is on S1)" in reply["says"]
+
+
+@story
+async def test_the_request_in_question_is_not_offered_for_leaving_out(make_settings):
+    room, viewer, _ = await open_room(make_settings, f"isolate S3; {WRITE}; {READ}")
+    why = await ask(room, viewer, type="explain", request=1, branch="main", position=room.branch.last_position)
+    offered = {each["directive"]: not each["is_subject"] for each in why["answers"][0]["moments"] if each["directive"]}
+    assert offered == {"isolate S3": True, READ: False}
 
 
 @story
@@ -117,4 +190,69 @@ async def test_a_lesson_gets_no_answer_that_could_give_something_away(make_setti
     room, viewer = player.room, player.viewer
     for position in range(room.branch.last_position + 1):
         why = await ask(room, viewer, type="explain", request=1, branch=room.branch.id, position=position)
-        assert why.get("answers") is None
+        assert (why.get("answers"), why["is_withheld"]) == (None, True)
+    with pytest.raises(RequestError):
+        await ask(room, viewer, type="preview", request=1, branch=room.branch.id, position=position, action=1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "scenario", [each.id for each in built_in_lessons().lesson("invent-raft").scenarios if each.is_round]
+)
+@story
+async def test_a_rule_that_a_learner_has_built_is_explained_after_its_attack(make_settings, scenario):
+    player = await Player.at_the_repair(make_settings, scenario)
+    room, viewer = player.room, player.viewer
+    await player.choose_repair(player.guide.scenario.repairs["rule"].start)
+    while player.guide.running_test(room.branch):
+        await player.go_on()
+    asked, trace = await find_decision(room, viewer), player.trace.splitlines()[1:]
+    assert (await ask(room, viewer, type="preview", **asked))["says"].startswith("With Raft's rule, ")
+    with pytest.raises(RequestError):
+        await ask(room, viewer, type="what_if", **asked)
+    assert player.trace.splitlines()[1:] == trace
+
+
+@story
+async def test_the_other_run_waits_for_the_prediction_that_it_would_give_away(make_settings):
+    player = await Player.open(make_settings(max_rate=10_000), "the-raft-algorithm", "the-election-restriction")
+    room, viewer = player.room, player.viewer
+    await player.follow(0)
+    asked = await find_decision(room, viewer)
+    with pytest.raises(RequestError, match="next question first"):
+        await ask(room, viewer, type="preview", **asked)
+    await player.follow(1)
+    assert "S4 has not won term 3" in (await ask(room, viewer, type="preview", **asked))["says"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("lesson", "scenario", "step"),
+    [
+        ("why-consensus-is-hard", "the-runbook", 0),
+        ("why-consensus-is-hard", "the-november-storm", 2),
+        ("the-raft-algorithm", "the-path-of-one-write", 2),
+        ("the-raft-algorithm", "log-repair", 1),
+        ("raft-in-practice", "one-server-at-a-time", 1),
+    ],
+)
+@story
+async def test_the_harm_on_which_a_step_ends_is_explained_before_the_next_question(
+    make_settings, lesson, scenario, step
+):
+    player = await Player.open(make_settings(max_rate=10_000), lesson, scenario)
+    for each in range(step + 1):
+        await player.follow(each)
+    assert awaits_answer(player.progress)
+    assert await find_decision(player.room, player.viewer)
+
+
+@story
+async def test_a_step_with_a_changed_rule_explains_nothing_before_it_has_asked_its_question(make_settings):
+    player = await Player.open(make_settings(max_rate=10_000), "why-consensus-is-hard", "the-runbook")
+    room = player.room
+    await player.follow(0)
+    await player.do("crash S1")
+    assert player.progress.held is None
+    why = await ask(room, player.viewer, type="explain", request=1, branch="main", position=room.branch.last_position)
+    assert (why.get("answers"), why["is_withheld"]) == (None, True)

@@ -63,7 +63,7 @@ def test_a_condition_with_a_trial_lets_other_tasks_run(make_settings, monkeypatc
     async def story():
         room = room_of(make_settings(), "cluster S1 S2 S3 variant=refuses_equal_logs")
         viewer, asked = room.enter("control"), {"request": 1, "branch": "main", "position": None}
-        monkeypatch.setattr("app.lab.live.directives.SLICE_S", 0)
+        monkeypatch.setattr("app.lab.live.directives.SLICE_S", -1)
         room.give_way = AsyncMock()
         assert (await ask(room, viewer, type="intervene", directive="expect stalled", **asked))["type"] == "accepted"
         assert room.give_way.await_count > 100

@@ -6,6 +6,7 @@
 
 import { lastIntervention } from "../../../room/actions/branches.js";
 import { isShown } from "../../../state/answers.js";
+import { followOtherRun } from "../../../room/actions/other_run.js";
 import { setOpened } from "../../../room/actions/layout.js";
 
 const TABS = ["compare", "state", "why", "safety", "metrics"];
@@ -35,7 +36,7 @@ export function selectionOf(name) {
 }
 
 /**
- * Name the open answer and its moment by numbers, because followers can have other languages.
+ * Name the open answer, its moment and its other run by numbers, because followers can have other languages.
  * @param {ViewModel} vm
  */
 function nameAnswer(vm) {
@@ -43,7 +44,10 @@ function nameAnswer(vm) {
   if (!answer || !whySubject || playing || isDiagnosing) return null;
   const { position, server, index, now, client } = whySubject;
   const moment = answer.moments.findIndex((each) => isShown(each, vm));
-  return [position, server ?? "-", index, now, why?.answers?.indexOf(answer), moment, client].join(" ");
+  const change = vm.otherRun?.isShown
+    ? [`${vm.otherRun.change.with_raft ? "+" : "-"}${vm.otherRun.change.action}`]
+    : [];
+  return [position, server ?? "-", index, now, why?.answers?.indexOf(answer), moment, client, ...change].join(" ");
 }
 
 /**
@@ -51,13 +55,14 @@ function nameAnswer(vm) {
  * @returns {import("../../../state/answers.js").FollowedAnswer|null}
  */
 function parseAnswer(name) {
-  const found = /^(\d+) (S\d|-) (\d+) (\d+) (\d+) (-?\d+) (\S*)$/.exec(name ?? "");
+  const found = /^(\d+) (S\d|-) (\d+) (\d+) (\d+) (-?\d+) (\S*)(?: ([+-])(\d+))?$/.exec(name ?? "");
   if (!found) return null;
   const [position, , index, now, answer, moment] = found.slice(1).map(Number);
   return {
     subject: { position, server: found[2] === "-" ? null : found[2], index, now, is_stall: false, client: found[7] },
     answer,
     moment,
+    change: found[8] ? { action: Number(found[9]), with_raft: found[8] === "+" } : null,
   };
 }
 
@@ -127,6 +132,7 @@ export function applyView(lab, send, looked) {
     send({ type: "select", selection: selectionOf(looked.selection) });
   }
   uiState.followedAnswer = parseAnswer(looked.why);
+  if (!uiState.followedAnswer) uiState.otherRun = null;
   if (looked.tab && TABS.includes(looked.tab) && looked.tab !== "compare" && looked.tab !== uiState.tab) {
     send({ type: "tab", tab: /** @type {Tab} */ (looked.tab) });
   }
@@ -135,5 +141,6 @@ export function applyView(lab, send, looked) {
   }
   // This comes last, because selecting an event or a tab opens the inspector.
   if (looked.opened) setOpened(lab, looked.opened);
+  followOtherRun(lab);
   lab.changed();
 }

@@ -1,0 +1,41 @@
+"""The answers to *Why?* that a room may give."""
+
+from __future__ import annotations
+
+from app.common.languages import Words
+from app.common.wire.server import CauseAnswer
+from app.lab.live.room import Room
+from app.learning.explain.causes import answer_documents, withholds_answers
+from raft_core.causes.answer import find_answers
+from raft_core.causes.model import Answer, Subject
+from raft_core.causes.run import Run
+from raft_core.sim.timeline import Branch
+
+
+def run_of(room: Room, branch: Branch) -> Run:
+    """Return a room's branch with its status."""
+    return Run(room.session, branch, room.broadcast.stream(branch.id).status, room.answers.harms[branch.id])
+
+
+def is_withheld(room: Room, branch: Branch, position: int) -> bool:
+    """Return whether the answers about a position could give away a lesson's open question or a hidden fault."""
+    if room.guide is None:
+        return False
+    world = room.session.timeline.world(branch, position)
+    return bool(room.guide.waiting(branch)) or withholds_answers(room.guide.progress(branch), world)
+
+
+async def list_answers(room: Room, branch: Branch, subject: Subject) -> list[Answer]:
+    """Answer the questions about a subject, unless they are withheld."""
+    if is_withheld(room, branch, max(subject.position, subject.now)):
+        return []
+    return await room.answers.get((branch.id, subject), find_answers(run_of(room, branch), subject))
+
+
+async def describe_answers(room: Room, branch: Branch, subject: Subject, words: Words) -> list[CauseAnswer]:
+    """Return the answers about a subject in a viewer's language."""
+    if not (answers := await list_answers(room, branch, subject)):
+        return []
+    return await room.answers.get(
+        (branch.id, subject, words.tag), answer_documents(run_of(room, branch), answers, words)
+    )

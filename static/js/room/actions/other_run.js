@@ -1,0 +1,68 @@
+// Actions on the run without one action, or with Raft's rule.
+
+/** @import { Change } from "../../state/other_run.js" */
+/** @import { OtherRun } from "../../types/frames.js" */
+/** @import { Lab } from "../lab.js" */
+
+import { chosenAnswer, shownCause } from "../../state/answers.js";
+import { isSameChange, openOtherRun } from "../../state/other_run.js";
+import { stateOfKeyframe } from "../../state/store.js";
+import { mayAct, notifyUnavailable, sendOrNotify } from "./guards.js";
+import { pause, showCause } from "./playback.js";
+
+/**
+ * Show the run with a change that the open answer names, or the user's own for null.
+ * @param {Lab} lab
+ * @param {Change|null} change
+ */
+export function showOtherRun(lab, change) {
+  const { uiState, playhead } = lab;
+  const answer = chosenAnswer(uiState, playhead.branch);
+  const known = openOtherRun(uiState, answer);
+  if (change && shownCause(uiState, playhead)) showCause(lab, null);
+  if (change && uiState.role === "control" && (uiState.pace.playing || playhead.replaying)) pause(lab);
+  if (change) uiState.view = "ring";
+  uiState.followedAnswer &&= { ...uiState.followedAnswer, change };
+  if (!change || isSameChange(known?.change, change)) {
+    uiState.otherRun = known && { ...known, isShown: change !== null };
+  } else if (answer && uiState.answeredSubject) {
+    const asked = { ...uiState.answeredSubject, answer: uiState.why?.answers?.indexOf(answer) ?? 0 };
+    const request = lab.source.send({ type: "preview", branch: playhead.branch, ...asked, ...change });
+    if (request === null) notifyUnavailable(lab);
+    else uiState.otherRun = { change, answer, asked, request, isShown: true };
+  }
+}
+
+/**
+ * Show what the presenter shows, once the presenter's answer has arrived here.
+ * @param {Lab} lab
+ */
+export function followOtherRun(lab) {
+  const { followedAnswer, answeredSubject } = lab.uiState;
+  if (followedAnswer && JSON.stringify(followedAnswer.subject) === JSON.stringify(answeredSubject)) {
+    showOtherRun(lab, followedAnswer.change ?? null);
+  }
+}
+
+/**
+ * @param {Lab} lab
+ * @param {OtherRun} frame
+ */
+export function receiveOtherRun({ uiState }, { request, says, end }) {
+  if (uiState.otherRun?.request !== request) return;
+  const state = stateOfKeyframe({ ...end.state, status: end.status }, end.committed, end.lamps);
+  uiState.otherRun = { ...uiState.otherRun, end: { says, state, time_us: end.time_us } };
+}
+
+/**
+ * Make the other run a branch, to continue in it or to compare it with the user's own.
+ * @param {Lab} lab
+ * @param {boolean} compares
+ */
+export function keepOtherRun(lab, compares) {
+  const { uiState, playhead: { branch } } = lab;
+  if (!uiState.otherRun || !mayAct(lab)) return;
+  const { asked, change } = uiState.otherRun;
+  Object.assign(uiState, { otherRun: null, cause: null, isDiagnosing: false, comparesOtherRun: compares });
+  sendOrNotify(lab, { type: "what_if", branch, ...asked, ...change, as_previewed: true });
+}

@@ -1,0 +1,84 @@
+// The run without one action, or with Raft's rule, which the views of the cluster draw in place of the user's own.
+
+/** @import { State, Step } from "../types/state.js" */
+/** @import { ViewModel } from "../types/view.js" */
+/** @import { UiState } from "./view_model.js" */
+
+import { t } from "../words/translate.js";
+
+/**
+ * The removal of the action at a position or, `with_raft`, Raft's rules from the decision there on.
+ * @typedef {{action: number, with_raft: boolean}} Change
+ */
+
+/**
+ * @typedef {object} OtherRun
+ * @property {Change} change
+ * @property {import("../types/frames.js").CauseAnswer} answer the answer that it belongs to
+ * @property {import("../types/view.js").WhySubject & {answer: number}} asked that answer, as the room knows it
+ * @property {number} request
+ * @property {boolean} isShown whether the switch is on its side
+ * @property {{says: string, state: State, time_us: number}} [end] its outcome, once that has arrived
+ */
+
+/** @type {Step[]} */
+const NO_STEPS = [];
+
+/** @param {Change} change */
+export const nameChange = ({ with_raft }) => with_raft ? t("With Raft’s rule") : t("Without that action");
+
+/**
+ * @param {Change|null|undefined} one
+ * @param {Change} other
+ */
+export const isSameChange = (one, other) => one?.action === other.action && one.with_raft === other.with_raft;
+
+/**
+ * Return the other run for as long as its answer is open.
+ * @param {UiState} uiState
+ * @param {import("../types/frames.js").CauseAnswer|null} answer
+ */
+export const openOtherRun = ({ otherRun }, answer) =>
+  otherRun && otherRun.answer.question === answer?.question && otherRun.answer.says === answer.says ? otherRun : null;
+
+/**
+ * Return the end of the other run while it is on the screen.
+ * @param {ViewModel} vm
+ */
+export const shownEnd = ({ otherRun }) => otherRun?.isShown ? otherRun.end : undefined;
+
+/**
+ * Return a view model with the end of the other run, which can only be looked at. If none is shown, return the same.
+ * @param {ViewModel} vm
+ * @returns {ViewModel}
+ */
+export function withOtherRun(vm) {
+  const end = shownEnd(vm);
+  if (!end) return vm;
+  const { state, time_us } = end;
+  return {
+    ...vm,
+    state,
+    time_us,
+    position: state.position,
+    branch: `other ${vm.otherRun?.request}`,
+    edge: { position: state.position, time_us },
+    violations: state.violations,
+    previous: null,
+    origin: null,
+    stateAt: () => null,
+    step: null,
+    steps: NO_STEPS,
+    playing: false,
+    rate: 0,
+    role: "watch",
+    gestures: [],
+    undoable: null,
+    culprits: [],
+    selection: null,
+    targets: undefined,
+    figure: null,
+    cause: null,
+    diagnosis: null,
+  };
+}

@@ -9,6 +9,7 @@ from app.teaching.courses.plans import expected_hours, read_plans
 from app.teaching.grading.exercises import exercises_for
 from tests.app.classmates import instructor, person
 from tests.app.graded import Solver, right, spy_on_keys
+from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.teaching.classroom.test_lecture_grades import teach
 from tests.catalogue import built_in_lessons
 from tests.courses.material import Author, draft
@@ -132,6 +133,7 @@ def complete(term, ada, assignment, keys):
 
 @pytest.mark.slow
 @pytest.mark.timeout(600)
+@pytest.mark.usefixtures("replay_cache")
 @pytest.mark.parametrize("plan", PLANS, ids=["three weeks", "one week"])
 def test_a_student_can_earn_all_points_of_a_plan(serve, keys, plan):
     # The solutions are sent faster than a person could act.

@@ -98,8 +98,9 @@ def test_a_question_that_was_never_asked_is_shown_without_placeholders() -> None
     idle = Session(parse(the_scenario(lesson, scenario).setup).scenario)
     answers = graded(write_trace(idle, idle.main, Header(f"{lesson}/{scenario}")), lesson=lesson, key=None).answers
     assert "not_asked" in {answer.state for answer in answers}
-    assert any("…" in answer.prompt for answer in answers)
-    assert not [answer.prompt for answer in answers if "{" in answer.prompt]
+    titles = {step.title for step in the_scenario(lesson, scenario).steps}
+    assert any(answer.prompt in titles for answer in answers)
+    assert not [answer.prompt for answer in answers if "{" in answer.prompt or "…" in answer.prompt]
 
 
 def test_the_number_one_has_no_plural_unit():

@@ -21,9 +21,10 @@ class AssignedScenario(Titled):
 
 
 class Taken(TypedDict):
-    """A student's progress in one scenario: the goals met, out of all goals."""
+    """A student's progress in one scenario: the goals met and those skipped, out of all goals."""
 
     met: int
+    skipped: int
     goals: int
 
 
@@ -75,7 +76,8 @@ class Own(Task):
     """An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
 
     `points` is null until the work is handed in and graded. `shares` is null if the lesson no longer exists.
-    `rules` has the student's accepted rule in each round, by `scenario/question`.
+    `rules` has the student's accepted rule in each round, by `scenario/question`, and `worth` the points of each
+    prediction. `shows_answers` is true once the student can no longer hand in.
     """
 
     you: str
@@ -84,6 +86,8 @@ class Own(Task):
     points: Points | None
     taken: dict[str, Taken]
     rules: dict[str, str]
+    worth: dict[str, float]
+    shows_answers: bool
     handed_in: int | None
     ahead: bool
     files: int
@@ -132,9 +136,11 @@ class Results(Task):
 
     `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
     attempts that students have deleted. In a course, `same_runs` names the students who have identical runs.
+    `autograder` has the shares in the autograder for Gradescope, which has no generated problems.
     """
 
     shares: Shares | None
+    autograder: Shares | None
     students: list[Row]
     missing: list[str]
     listed: int

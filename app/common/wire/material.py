@@ -135,6 +135,17 @@ class OfferedProblem(TypedDict):
     needed: int
 
 
+class OfferedPoints(TypedDict):
+    """The points for a scenario's questions, goals or participation.
+
+    They are `usual` by default. With a weight, they are the rubric's `fixed` ones plus `weighted` times the weight.
+    """
+
+    usual: float
+    fixed: float
+    weighted: float
+
+
 class OfferedScenario(TypedDict):
     """A scenario. Homework adds its `problems`, which take an estimated `problem_minutes` on top of its `minutes`."""
 
@@ -147,6 +158,7 @@ class OfferedScenario(TypedDict):
     challenge: bool
     problems: list[OfferedProblem]
     problem_minutes: int
+    points: dict[str, OfferedPoints]
 
 
 class OfferedLesson(TypedDict):

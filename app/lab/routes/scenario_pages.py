@@ -31,7 +31,8 @@ class Reading:
     """A scenario in the revision that a reader gets, and what else they may see and do.
 
     `query` names the class or homework that admits them. `presents` is the ID of the class that they can take to a
-    step. Without one, `starts_lectures` lets them start a new class there.
+    step. Without one, `starts_lectures` lets them start a new class there. `homework` is the ID of the open homework
+    in which their links to the lab stay. With `is_uncounted`, the reader comes from homework that is over.
     """
 
     lesson: Lesson
@@ -40,6 +41,8 @@ class Reading:
     shows_notes: bool = False
     presents: str = ""
     starts_lectures: bool = False
+    homework: str = ""
+    is_uncounted: bool = False
 
     @property
     def key(self) -> tuple[str, ...]:
@@ -117,7 +120,7 @@ def scenario_pages_router(context: LabContext, find_reading: FindReading | None 
 
 
 def _keep_private(response: R, reading: Reading) -> R:
-    if reading.query or reading.shows_notes:
+    if reading.query or reading.shows_notes or reading.homework:
         response.headers["Cache-Control"] = "no-store"
     return response
 

@@ -35,6 +35,7 @@ class ScenarioTexts(Texts):
     actions = Text("The clicker does this:")
     ungraded = Text("In a lecture, this question earns no points.")
     teach = Text("Teach this scenario")
+    uncounted = Text("The homework is closed. Work in the lab no longer counts for it.")
     open_step = Text("Open this step")
     present = Text("Present from here")
     save_picture = Text("Save picture")

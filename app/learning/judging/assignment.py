@@ -60,10 +60,16 @@ class GradedLesson:
 
     def possible(self, scenario: Scenario) -> float:
         """Return the maximum points for a scenario, before scaling."""
-        rubric = self.rubric
-        goals = sum(rubric.goal_points(scenario.id, goal.id, goal.points) for goal in scenario.goals)
-        answers = sum(rubric.question_points(scenario.id, asked.id, asked.points) for asked in scenario.questions)
-        return goals + answers + rubric.participation
+        return sum(points_by_part(scenario, self.rubric).values())
+
+    @property
+    def parts(self) -> dict[str, float]:
+        """The maximum score for generated problems, goals, questions and participation."""
+        found = {"problems": self.problem_points, "goals": 0.0, "questions": 0.0, "participation": 0.0}
+        for scenario in self.scenarios:
+            for part, points in points_by_part(scenario, self.rubric).items():
+                found[part] += points
+        return {part: points * self.scale for part, points in found.items()}
 
     @property
     def total(self) -> float:
@@ -107,6 +113,15 @@ def _ids(scenario: Scenario) -> tuple[str, ...]:
 
 
 # JSON serialization.
+
+
+def points_by_part(scenario: Scenario, rubric: Rubric) -> dict[str, float]:
+    """Return the maximum points for a scenario's goals, questions and participation, before scaling."""
+    return {
+        "goals": sum(rubric.goal_points(scenario.id, goal.id, goal.points) for goal in scenario.goals),
+        "questions": sum(rubric.question_points(scenario.id, asked.id, asked.points) for asked in scenario.questions),
+        "participation": rubric.participation,
+    }
 
 
 def write_assignment(assignment: GradedLesson) -> dict[str, Any]:

@@ -114,7 +114,9 @@ class LessonReplay:
         if given is None:
             return
         try:
-            self.progress.answer(given.question, given.choice or None)
+            self.progress.answer(
+                given.question, given.choice or given.late_choice or None, is_late=bool(given.late_choice)
+            )
         except AnswerRefused as error:
             self.refused_answers.append(str(error))
 

@@ -16,8 +16,8 @@ the replay differs or the signature is invalid. `not_graded`: the trace is not p
 State = Literal["right", "wrong", "skipped", "undecided", "not_answered", "not_asked"]
 """The state of an answer.
 
-`skipped`: the student skipped the question, or kept acting until the run decided it. `not_answered`: the student
-neither answered nor skipped it.
+`skipped`: the student skipped the question, kept acting until the run decided it, or answered after the outcome had
+been shown. `not_answered`: the student neither answered nor skipped it.
 """
 
 SAYS_STATUS: Final[dict[str, str]] = {
@@ -36,7 +36,7 @@ class GoalResult:
     """The result of a goal in a replay. `says` describes the step at which it was met or lost.
 
     `given` means that it was met before the student took over the run, and earns no points. `elsewhere` means that it
-    comes from a different trace than the one displayed.
+    comes from a different trace than the one displayed. `skipped` means that the student jumped over its step.
     """
 
     id: str
@@ -51,11 +51,12 @@ class GoalResult:
     lost_at: int | None = None
     given: bool = False
     elsewhere: bool = False
+    skipped: bool = field(default=False, kw_only=True)
 
     @property
     def state(self) -> str:
         """A short label for the result."""
-        return "given" if self.given else "met" if self.met else "not met"
+        return "given" if self.given else "met" if self.met else "skipped" if self.skipped else "not met"
 
     @property
     def earned(self) -> float:
@@ -79,7 +80,8 @@ class AnswerResult:
     """The result of a question in a replay. `earned` counts only if the trace is verified.
 
     `answered_s` is the Unix time of the answer, if known. `elsewhere` means that it comes from a different trace than
-    the one displayed. `repeated` means that a later answer was ignored.
+    the one displayed. `repeated` means that a later answer was ignored. A `late` answer came after its outcome had been
+    shown, and counts as skipped.
     """
 
     id: str
@@ -99,6 +101,7 @@ class AnswerResult:
     answered_s: int | None = None
     elsewhere: bool = False
     repeated: bool = False
+    late: bool = False
 
     @property
     def outcome_seen(self) -> bool:

@@ -49,7 +49,7 @@ def _goal(
     )
     if mark.is_skipped:
         says = "The step was skipped."
-        return GoalResult(goal.id, goal.title, result.worth, False, goal.required, says=says)
+        return GoalResult(goal.id, goal.title, result.worth, False, goal.required, says=says, skipped=True)
     if goal.id in replay.progress.skipped_goals:
         return replace(result, position=None, time_us=None, says="Met in the attack before this run.")
     if mark.met and any(each.first_step <= goal.step < each.step for each in scenario.repairs.values()):
@@ -72,15 +72,20 @@ def _answer(
     worth = rubric.question_points(scenario.id, question.id, question.points)
     asked, answer = replay.progress.asked(question.id), _answer_in(replay, question.id)
     values = asked.values if asked is not None else {}
+    # The prompt of a question that was never asked may name servers that are not known yet.
+    has_gaps = _PLACEHOLDER.search(filled(question.prompt, values)) is not None
+    prompt = (has_gaps and scenario.steps[question.step].title) or readable(question.prompt, values)
     if answer is not None and answer.is_skipped:
-        # The learner has not seen the outcome, so an answer in another run still counts.
-        return AnswerResult(question.id, readable(question.prompt, values), worth, 0, "skipped", aim=question.aim)
+        # An answer from before the jump may be in another trace. One from after it is marked as late there.
+        return AnswerResult(question.id, prompt, worth, 0, "skipped", aim=question.aim)
     state = _state(question, answer, replay, header) if asked is not None else "not_asked"
+    is_late = answer is not None and answer.is_late and rubric.answers != "best"
+    state = "skipped" if is_late else state
     earned = worth if state == "right" else min(worth, rubric.kept_when_wrong) if state == "wrong" else 0
     came_true = answer.came_true if answer is not None else None
     return AnswerResult(
         question.id,
-        readable(question.prompt, values),
+        prompt,
         worth,
         earned,
         state,
@@ -94,6 +99,7 @@ def _answer(
         answer.decided_us if answer is not None else None,
         question.aim,
         _answered_s(replay.given.get(question.id), header),
+        late=is_late,
     )
 
 

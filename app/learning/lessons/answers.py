@@ -29,6 +29,7 @@ class Answer:
     `position` is where the question was asked. `given_at` may be later, since a learner can act before answering.
     `came_true` is the outcome, determined at `decided_at`. `told` has the placeholder values for the feedback.
     If it `is_skipped`, the lab has passed the question on one branch, and the learner can still answer it on another.
+    That answer `is_late` if the outcome has been shown by then. It gets its verdict, but no points.
     """
 
     question: Question
@@ -40,6 +41,7 @@ class Answer:
     told: Mapping[str, str] = field(default_factory=dict)
     given_at: int | None = None
     is_skipped: bool = False
+    is_late: bool = False
 
     @property
     def is_passed(self) -> bool:
@@ -52,6 +54,11 @@ class Answer:
         if self.came_true is None or self.choice is None:
             return None
         return self.question.is_right(self.choice, self.came_true)
+
+    @property
+    def is_earned(self) -> bool:
+        """Whether the learner gets the question's points."""
+        return bool(self.correct) and not (self.is_skipped or self.is_late)
 
 
 @dataclass(slots=True)

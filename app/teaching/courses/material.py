@@ -15,8 +15,10 @@ from math import ceil
 from typing import Any, Final
 
 from app.common.errors import RequestError
-from app.common.wire.material import Draft, LessonFolder, MaterialSummary, OfferedLesson
-from app.learning.lessons import Catalogue, Lesson, Library
+from app.common.wire.material import Draft, LessonFolder, MaterialSummary, OfferedLesson, OfferedPoints
+from app.learning.judging.assignment import points_by_part
+from app.learning.judging.rubric import Rubric, read_rubric
+from app.learning.lessons import Catalogue, Lesson, Library, Scenario
 from app.learning.lessons.document import catalogue_document
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.front_matter import split
@@ -197,4 +199,13 @@ def offered_lesson(lesson: Lesson, public: Catalogue) -> OfferedLesson:
         exercises = exercises_for([scenario], public)
         offered["problems"] = [{"type": each.type, "level": each.level, "needed": each.needed} for each in exercises]
         offered["problem_minutes"] = ceil(estimate_minutes(exercises))
+        offered["points"] = _offered_points(scenario, read_rubric(lesson.rubric))
     return {"id": lesson.id, "title": lesson.title, "scenarios": entry["scenarios"]}
+
+
+def _offered_points(scenario: Scenario, rubric: Rubric) -> dict[str, OfferedPoints]:
+    zero, one = (points_by_part(scenario, replace(rubric, goals=n, questions=n, participation=n)) for n in (0, 1))
+    return {
+        part: {"usual": usual, "fixed": zero[part], "weighted": one[part] - zero[part]}
+        for part, usual in points_by_part(scenario, rubric).items()
+    }

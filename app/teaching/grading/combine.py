@@ -107,7 +107,7 @@ def _best_goal(goal: Goal, traces: Sequence[Result], rubric: Rubric) -> _Found[G
     return max(_goals(goal.id, traces, rubric), key=_by_goal)
 
 
-def _by_goal(found: _Found[GoalResult]) -> tuple[float, bool, bool, bool, float]:
+def _by_goal(found: _Found[GoalResult]) -> tuple[float, bool, bool, bool, float, bool]:
     goal = found.item
     holding, parts = goal.parts
     return (
@@ -116,6 +116,7 @@ def _by_goal(found: _Found[GoalResult]) -> tuple[float, bool, bool, bool, float]
         goal.met,
         goal.position is not None,
         holding / parts if parts else 0,
+        goal.skipped,
     )
 
 

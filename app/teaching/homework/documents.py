@@ -6,7 +6,7 @@ from app.common.errors import RequestError
 from app.common.wire import homework as wire
 from app.learning.judging.assignment import GradedLesson
 from app.learning.lessons import Catalogue
-from app.teaching.homework.gradebook import assignment_of, problem_set
+from app.teaching.homework.gradebook import assignment_of, problem_set, without_problems
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkState, Student
 from app.teaching.homework.tries import accepted_rules
@@ -56,8 +56,10 @@ def student_document(
         "due": homework.state.due_for(student),
         "open": homework.state.is_open_for(student, homework.now()),
         "you": student.identity,
-        "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
+        "taken": _taken(student),
         "rules": accepted_rules(student, homework.rounds),
+        "worth": _prediction_points(assignment) if assignment else {},
+        "shows_answers": homework.state.is_over_for(student, homework.now()),
         "handed_in": student.handed_in,
         "ahead": student.has_unsubmitted_work,
         "files": student.files,
@@ -72,6 +74,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
     return {
         **homework_document(state, catalogue),
         "shares": _shares(assignment) if assignment else None,
+        "autograder": _shares(without_problems(homework)) if assignment else None,
         "students": [
             {
                 "id": student.id,
@@ -81,7 +84,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
                 "deleted": len(state.deletions_of(student.id)),
                 "asks_deletion": state.asks_deletion(student.id),
                 "began_as": state.former_identities.get(student.id, []),
-                "taken": {name: {"met": each.met, "goals": each.goals} for name, each in student.attempts.items()},
+                "taken": _taken(student),
                 "handed_in": student.handed_in,
                 "late": state.days_late(student, student.handed_in) if student.handed_in is not None else 0,
                 "ahead": student.has_unsubmitted_work,
@@ -102,6 +105,23 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
     }
 
 
+def _taken(student: Student) -> dict[str, wire.Taken]:
+    return {
+        name: {"met": each.met, "skipped": len(each.skipped_goals), "goals": each.goals}
+        for name, each in student.attempts.items()
+    }
+
+
+def _prediction_points(assignment: GradedLesson) -> dict[str, float]:
+    points = assignment.rubric.question_points
+    return {
+        f"{scenario.id}/{question.id}": round(points(scenario.id, question.id, question.points) * assignment.scale, 2)
+        for scenario in assignment.scenarios
+        for question in scenario.questions
+        if not question.is_per_branch and assignment.rubric.answers != "best"
+    }
+
+
 def _assignment(homework: HomeworkSession) -> GradedLesson | None:
     try:
         return assignment_of(homework)
@@ -111,14 +131,12 @@ def _assignment(homework: HomeworkSession) -> GradedLesson | None:
 
 
 def _shares(assignment: GradedLesson) -> wire.Shares:
-    rubric, scenarios = assignment.rubric, assignment.scenarios
-    questions = [rubric.question_points(each.id, one.id, one.points) for each in scenarios for one in each.questions]
-    goals = [rubric.goal_points(each.id, one.id, one.points) for each in scenarios for one in each.goals]
+    parts, scenarios = assignment.parts, assignment.scenarios
     return {
-        "problems": round(assignment.problem_points * assignment.scale, 2),
-        "questions": round(sum(questions) * assignment.scale, 2),
-        "goals": round(sum(goals) * assignment.scale, 2),
-        "participation": round(rubric.participation * len(scenarios) * assignment.scale, 2),
+        "problems": round(parts["problems"], 2),
+        "questions": round(parts["questions"], 2),
+        "goals": round(parts["goals"], 2),
+        "participation": round(parts["participation"], 2),
         "total": round(assignment.possible_score, 2),
         "question_count": sum(bool(one.points) for each in scenarios for one in each.questions),
         "round_count": sum(each.is_round for each in scenarios),

@@ -18,7 +18,7 @@ from app.common.wire.classroom import Seat
 from app.common.wire.server import Question, ServerFrame
 from app.lab.live.commands import WATCHER_FRAMES
 from app.lab.live.own_work import entries_of_private_room, own_points, tested_rules
-from app.lab.live.recording import sign, trace_in_slices
+from app.lab.live.recording import sign
 from app.lab.live.room import Admitted, Room
 from app.lab.live.rooms import Rooms
 from app.lab.live.viewer import Viewer
@@ -180,6 +180,7 @@ class HomeworkSession:
         if student is None or isinstance(frame, WATCHER_FRAMES):
             return None
         self.check_released()
+        self._share_progress(room)
         # Not every action needs a record: one a day, and the first after a start, keep `acted_at` accurate enough.
         if not student.has_unsubmitted_work or student.acted_at < max(self._loaded_at, self._clock() - DAY_S):
             self.log.note("acted", member=student.id)
@@ -194,10 +195,8 @@ class HomeworkSession:
         if owner is None or room.guide is None:
             return
         student, scenario = owner
-        goals = room.guide.goals(room.branch).goals
-        met, attempt = sum(goal.met for goal in goals), student.attempts[scenario]
-        if met > attempt.met or attempt.goals != len(goals):
-            self.log.note("progress", member=student.id, scenario=scenario, met=met, goals=len(goals))
+        attempt = student.attempts[scenario]
+        self._share_progress(room)
         for question, rule in tested_rules(room):
             if rule not in attempt.rules.get(question, ()):
                 self.log.note("tried", member=student.id, scenario=scenario, question=question, rule=rule)
@@ -210,6 +209,23 @@ class HomeworkSession:
             if student.has_unsubmitted_work and not student.has_unsubmitted_points:
                 self.log.note("earned", member=student.id)
             self.announce(student)
+
+    def _share_progress(self, room: Room) -> None:
+        """Record a room's goals and shown outcomes, and tell it the outcomes that the student has seen in others."""
+        guide, owner = room.guide, self.state.room_owners.get(room.id)
+        if guide is None or owner is None or guide.visited.skipping is not None:
+            return
+        student, scenario = owner
+        attempt, visited, goals = student.attempts[scenario], guide.visited, len(guide.scenario.goals)
+        met, shown = attempt.met_goals | visited.earned_goals({}), frozenset(guide.shown_outcomes())
+        skipped = visited.skipped_goals() - met
+        is_known = skipped <= attempt.skipped_goals and shown <= attempt.shown_outcomes
+        if not is_known or met != attempt.met_goals or goals != attempt.goals:
+            lists = {"met_goals": sorted(met), "skipped_goals": sorted(skipped), "shown_outcomes": sorted(shown)}
+            self.log.note("progress", member=student.id, scenario=scenario, met=len(met), goals=goals, **lists)
+        if attempt.shown_outcomes - shown:
+            visited.shown_elsewhere = attempt.shown_outcomes
+            room.tell(guide.goals(room.branch), "goals", for_newcomers=True)
 
     def branch_author(self, room: str, branch: Branch) -> tuple[str, int | None]:
         """Return the identity of the room's student. No part of the run is a presenter's work."""
@@ -362,9 +378,10 @@ class HomeworkSession:
         async with self.loaded(student, name) as room:
             if room is None or room.guide is None:
                 return []
+            self._share_progress(room)
             for entry in entries_of_private_room(room, None):
                 header = replace(room.header(entry.branch), participant=student.identity, created=now)
-                trace = await trace_in_slices(room.session, entry.branch, header, entry.extras, room.give_way)
+                trace = await room.trace(entry.branch, header, entry.extras, room.give_way)
                 late = f"-late{days}" if days else ""
                 stem = f"{room.lesson_name.partition('/')[2]}-{room.id[:6]}-{entry.branch.id}{late}"
                 found.append(Recording(stem, sign(trace, self._signer), now))

@@ -27,6 +27,11 @@ class Attempt:
     rooms: list[str] = field(default_factory=list)
     met: int = 0
     goals: int = 0
+    met_goals: frozenset[str] = frozenset()
+    skipped_goals: frozenset[str] = frozenset()
+    """The goals that the student has jumped over, and has not met in any room."""
+    shown_outcomes: frozenset[str] = frozenset()
+    """The questions whose outcomes the student has seen in any room."""
     rules: dict[str, list[str]] = field(default_factory=dict)
     """For each repair, the different rules that the student has tested, in order."""
     hints: dict[str, int] = field(default_factory=dict)
@@ -147,6 +152,10 @@ class HomeworkState(RosterState):
         """Return whether a student can work. Closed homework stays open until their extension ends."""
         settings = self.settings
         return settings.open or (not settings.is_scheduled and now < (self.extension(student.id) or 0))
+
+    def is_over_for(self, student: Student, now: float) -> bool:
+        """Return whether a student can no longer hand in. Postponed homework opens again."""
+        return not self.is_open_for(student, now) and not self.settings.is_scheduled
 
     @property
     def closed_at(self) -> int | None:
@@ -294,7 +303,14 @@ class HomeworkState(RosterState):
 
     def _on_progress(self, data: Mapping[str, Any]) -> None:
         attempt = self.students[data["member"]].attempts[data["scenario"]]
-        attempt.met, attempt.goals = max(attempt.met, data["met"]), data["goals"]
+        attempt.met_goals |= frozenset(data.get("met_goals", ()))
+        attempt.skipped_goals = attempt.skipped_goals.union(data.get("skipped_goals", ())) - attempt.met_goals
+        attempt.shown_outcomes |= frozenset(data.get("shown_outcomes", ()))
+        # Records of earlier versions have only a number, which counted skipped goals as met.
+        attempt.met, attempt.goals = (
+            data["met"] if attempt.skipped_goals else max(attempt.met, data["met"]),
+            data["goals"],
+        )
 
     def _on_tried(self, data: Mapping[str, Any]) -> None:
         attempt = self.students[data["member"]].attempts[data["scenario"]]

@@ -32,7 +32,7 @@ class ScenarioAccess:
         Anyone whom the class or homework does not admit gets the public page, so that its address can be shared.
         """
         tag, query = self._context.words(request).tag, request.query_params
-        is_instructor = self._classes.is_instructor(request)
+        is_instructor, public = self._classes.is_instructor(request), self._context.catalogue.spoken(tag)
         with suppress(RequestError):
             if identity := query.get("class"):
                 session = self._classes.session(request, identity, *PRESENTING, may_be_over=True)
@@ -45,14 +45,15 @@ class ScenarioAccess:
                     query=f"?{urlencode({'class': identity})}",
                     shows_notes=True,
                     presents="" if state.ended else identity,
-                    starts_lectures=is_instructor and not is_private(lesson),
+                    starts_lectures=not is_private(lesson),
                 )
             if identity := query.get("homework"):
                 homework, student = self._homework.student(request, identity)
-                # A course's own answers are nowhere else, and a student can hand in again while the homework is open.
-                is_secret = is_private(lesson) and homework.state.is_open_for(student, homework.now())
-                if student.handed_in is not None and scenario in homework.state.scenarios and not is_secret:
+                if lesson == homework.state.lesson and scenario in homework.state.scenarios:
+                    if not homework.state.is_over_for(student, homework.now()):
+                        # The student gets only what is public, because they can still hand in.
+                        return Reading(*look_up_scenario(public, lesson, scenario), homework=identity)
                     found = look_up_scenario(homework.catalogue.spoken(tag), lesson, scenario)
-                    return Reading(*found, query=f"?{urlencode({'homework': identity})}")
-        found = look_up_scenario(self._context.catalogue.spoken(tag), lesson, scenario)
-        return Reading(*found, shows_notes=is_instructor, starts_lectures=is_instructor)
+                    return Reading(*found, query=f"?{urlencode({'homework': identity})}", is_uncounted=True)
+        # The page that starts a lecture asks for the instructor key.
+        return Reading(*look_up_scenario(public, lesson, scenario), shows_notes=is_instructor, starts_lectures=True)

@@ -7,7 +7,7 @@ import { listenToDrops, pickFile } from "../input/files.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { createProgressSaver } from "../lab/save_progress.js";
 import { landmark, openLab } from "../lab/main.js";
-import { warnIfAssigned } from "../room/assigned.js";
+import { findAssigned } from "../page/assigned.js";
 import {
   beginAnew,
   downloadUrl,
@@ -28,6 +28,7 @@ import { setTrialsLoader } from "../views/pictures/election_times.js";
 import { Socket } from "../room/socket.js";
 import { t } from "../words/translate.js";
 import { createStartLogs } from "../views/start_logs/start_logs.js";
+import { scenarioOf } from "../views/lesson/scenario.js";
 import { showNoRoom } from "../views/no_room.js";
 
 /**
@@ -37,6 +38,18 @@ import { showNoRoom } from "../views/no_room.js";
 async function watchLesson(lesson) {
   const { createAuthoring } = await import("../views/lesson/authoring.js");
   createAuthoring(landmark("lesson")).watch(lesson);
+}
+
+/** The step that the address has asked for. The lesson removes it from there. */
+const requestedStep = new URLSearchParams(location.search).get("step");
+
+/**
+ * Say that work does not count, if this is the public copy of a scenario of the student's homework.
+ * @param {import("../types/frames.js").Lesson|null} lesson
+ */
+async function warnIfAssigned(lesson) {
+  const assigned = findAssigned(lesson?.id ?? null, scenarioOf(lesson)?.id ?? null, requestedStep);
+  if (assigned) await (await import("../teaching/homework/working.js")).showNotCounted(assigned);
 }
 
 /**
@@ -94,6 +107,7 @@ const roomOf = (seat, attending) => (lab, listeners) => {
     if (document.body.dataset.authoring) watchLesson(frame.lesson);
     // Reopening the run in another language would create a room outside the class.
     if (!attending) offerLanguage(lab, seat, frame);
+    if (!attending) void warnIfAssigned(frame.lesson);
   };
   const socket = new Socket(() => socketUrl(seat, lab.resumeFrom, lab.uiState.life), { ...listeners, frame });
   return {
@@ -140,7 +154,6 @@ async function start() {
     pauseWhileHidden(lab);
     // A class URL contains no room ID.
     if (!attending) reloadOnRoomChange(seat);
-    if (!attending) warnIfAssigned(lab);
     if (seat.resumed) {
       lab.notify({ says: t("You are back where you left off."), action: { says: t("Start over"), does: beginAnew } });
     }

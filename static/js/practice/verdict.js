@@ -34,6 +34,8 @@ export function drawVerdict({ response, verdict }, showMe, task) {
     </div>
   `;
   const review = look === "wrong" && scenario && t("Review the rule in “{title}”", { title: scenario.title });
+  // An assignment's own scenarios have a path.
+  const aside = !scenario?.path && document.getElementById("graded") && ` ${t("(earns no points)")}`;
   return html`
     <div class="problem-verdict" data-verdict="${look}" role="group" aria-label="${TITLES[look]}" tabindex="-1">
       <p class="verdict-title">${icon(look === "wrong" ? "cross" : "check")}${TITLES[look]}</p>
@@ -42,7 +44,7 @@ export function drawVerdict({ response, verdict }, showMe, task) {
       ${marking && html`<p class="verdict-marking">${marking}</p>`}
       ${explanation.map((sentence) => html`<p>${sentence}</p>`)}
       ${shows}
-      ${review && html`<p><a class="verdict-review" href="${ruleUrl(scenario)}">${review}</a></p>`}
+      ${review && html`<p><a class="verdict-review" href="${ruleUrl(scenario)}">${review}</a>${aside}</p>`}
     </div>
   `;
 }

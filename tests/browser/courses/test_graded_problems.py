@@ -92,7 +92,8 @@ def test_student_solves_problems_on_a_phone_and_sees_the_score(page, new_context
     assert violations(phone) == []
 
     phone.goto(f"{served.http}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction")
-    expect(phone.get_by_text("This copy does not count for your homework “Week 3”.").first).to_be_visible()
+    expect(phone.get_by_role("group", name="Homework")).to_contain_text("Work here does not count")
+    expect(phone.get_by_role("button", name="Open the homework")).to_be_visible()
 
     page.reload()
     expect(page.get_by_role("row", name="Amara")).to_contain_text(re.compile(r"40 of 100\s*40 of 80\s*0 of \d"))

@@ -65,6 +65,8 @@ def answer_says(answer: AnswerResult) -> str:
         told.append(f"What happened: {answer.right_says}, at {seconds(answer.decided_us)}.")
     if answer.feedback:
         told.append(answer.feedback)
+    if answer.late:
+        told.append("It was given after the outcome had been shown, so it earns nothing.")
     if answer.repeated:
         told.append("Answered again later; the first answer counts.")
     return " ".join(sentence.replace("..", ".").replace("?.", "?") for sentence in told)

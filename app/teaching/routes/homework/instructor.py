@@ -14,10 +14,9 @@ from app.teaching.courses.implicit import create_implicit_course
 from app.teaching.courses.kinds.settings import find_lesson
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.progress import apply_gradebook
-from app.teaching.grading.formats.dashboard import GradeRequest
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.homework.documents import homework_document, results_document
-from app.teaching.homework.gradebook import assignments_of, export_recordings, grades
+from app.teaching.homework.gradebook import export_recordings, grades, without_problems
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.lti.status import add_deliveries
 from app.teaching.roster.class_list import read_class_list
@@ -110,8 +109,7 @@ def results_router(context: Context) -> APIRouter:
         auth.check_instructor(request)
         homework = registry.find(identity)
         state = homework.state
-        assigned = assignments_of(homework, GradeRequest(points={"problems": 0}))
-        package = grade_package(assigned[state.lesson], context.signer.key, _roster(context, homework))
+        package = grade_package(without_problems(homework), context.signer.key, _roster(context, homework))
         return _zip(package, f"homework-{state.code}-autograder")
 
     return router

@@ -33,7 +33,7 @@ export const IDENTIFIER_LABELS = { sis_id: t("Student ID"), login: t("Login"), e
 /** @type {Record<string, string>} */
 export const KIND_SUMMARIES = {
   lecture: t("You present, and the class votes on predictions."),
-  homework: t("A lesson, with problems that differ for each student."),
+  homework: t("A lesson, and the generated problems that go with it."),
   practice: t("Students try until they master the levels you choose."),
   quiz: t("One attempt at each problem. Feedback after it closes."),
   project: t("Students write their own Raft and pass its test stages."),

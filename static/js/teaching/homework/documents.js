@@ -18,9 +18,10 @@
  */
 
 /**
- * A student's progress in one scenario: the goals met, out of all goals.
+ * A student's progress in one scenario: the goals met and those skipped, out of all goals.
  * @typedef {object} Taken
  * @property {number} met
+ * @property {number} skipped
  * @property {number} goals
  */
 
@@ -71,7 +72,8 @@
  * An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
  *
  * `points` is null until the work is handed in and graded. `shares` is null if the lesson no longer exists.
- * `rules` has the student's accepted rule in each round, by `scenario/question`.
+ * `rules` has the student's accepted rule in each round, by `scenario/question`, and `worth` the points of each
+ * prediction. `shows_answers` is true once the student can no longer hand in.
  * @typedef {object} Own
  * @property {string} homework
  * @property {string} code
@@ -93,6 +95,8 @@
  * @property {Points|null} points
  * @property {{[key: string]: Taken}} taken
  * @property {{[key: string]: string}} rules
+ * @property {{[key: string]: number}} worth
+ * @property {boolean} shows_answers
  * @property {number|null} handed_in
  * @property {boolean} ahead
  * @property {number} files
@@ -139,6 +143,7 @@
  *
  * `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
  * attempts that students have deleted. In a course, `same_runs` names the students who have identical runs.
+ * `autograder` has the shares in the autograder for Gradescope, which has no generated problems.
  * @typedef {object} Results
  * @property {string} homework
  * @property {string} code
@@ -155,6 +160,7 @@
  * @property {boolean} in_course
  * @property {string|null} course
  * @property {Shares|null} shares
+ * @property {Shares|null} autograder
  * @property {Row[]} students
  * @property {string[]} missing
  * @property {number} listed

@@ -12,6 +12,8 @@ import { emptyPage, muted, renderPage, strip } from "../shared/templates.js";
 import { linkToCourse } from "../shared/way_back.js";
 import { classes, html, mount, render, repeat } from "../../page/html.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
+import { withSkipped } from "./progress.js";
+import { describeParts } from "../shared/shares.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { clauses, list } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
@@ -134,7 +136,9 @@ function rowOf(row, { scenarios, listed, in_course, course, shares }) {
   ];
   const says = remarks.filter((remark) => typeof remark === "string" && remark !== "").join(", ");
   const goals = scenarios.map(({ id }) => row.taken[id])
-    .map((taken) => numberCell(taken && t("{met} of {all}", { met: count(taken.met), all: count(taken.goals) })));
+    .map((taken) =>
+      numberCell(taken && withSkipped(t("{met} of {all}", { met: count(taken.met), all: count(taken.goals) }), taken))
+    );
   return html`
     <tr>
       <th scope="row" title="${row.identity}"><div class="who"><b>${row.name}</b></div></th>
@@ -270,13 +274,33 @@ function drawStudents(known) {
   `;
 }
 
+/** @param {Pick<Results, "in_course">} known */
+const offersAutograder = ({ in_course }) => hasKey && !in_course;
+
+/**
+ * Say what counts here, and in the autograder if that differs.
+ * @param {Results} known
+ */
+function drawShares({ shares, autograder, ...known }) {
+  if (!shares?.total) return null;
+  const differs = autograder && shares.problems > 0 && offersAutograder(known);
+  return muted([
+    t("What counts: {parts}.", { parts: describeParts(shares) }),
+    " ",
+    differs && t("The autograder has no generated problems, so its {total} points are for {parts}.", {
+      total: shownPoints(autograder.total),
+      parts: describeParts(autograder),
+    }),
+  ]);
+}
+
 /** @param {Results} known */
 function drawActions(known) {
   const traces = download(t("All recordings"), "handed-in", t("Everything that was handed in, with names"));
-  const autograder = hasKey && !known.in_course && download(
+  const autograder = offersAutograder(known) && download(
     t("Autograder for Gradescope"),
     "autograder",
-    t("Grades goals and questions, but not generated problems. Contains the server's key: keep it from students"),
+    t("Contains the server's key: keep it from students"),
     "wide",
   );
   return html`
@@ -326,6 +350,7 @@ function draw(known) {
       </div>
       <div class="cl-a">${drawActions(known)}</div>
     </header>
+    ${drawShares(known)}
     ${!open && strip(t("Closed"), t("Nobody can start or hand in."))}
     ${unidentifiable}
     ${known.same_runs.map((names) =>

@@ -13,11 +13,12 @@ import { confirmButton } from "../shared/confirm_button.js";
 import { emptyPage, hint, muted, renderPage } from "../shared/templates.js";
 import { enterThroughCourse, linkToCourse } from "../shared/way_back.js";
 import { drawExercise } from "../../practice/exercises.js";
-import { forgetAssigned, rememberAssigned } from "../../room/assigned.js";
+import { forgetAssigned, noteAssigned } from "../../page/assigned.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { shownDate } from "../../words/dates.js";
+import { withSkipped } from "./progress.js";
 import { drawWeights } from "./weights.js";
 import { identityForm } from "../shared/identity_form.js";
 
@@ -100,21 +101,19 @@ function askWho(task, code) {
 }
 
 /** @param {Own} own */
-function scenarios({ homework, scenarios: all, taken, exercises, lesson, handed_in, open }) {
-  // A scenario's page has its answers. The server shows those of a course's own lesson once the homework is closed.
-  const mayRead = handed_in !== null && !(open && lesson.id.startsWith("course-"));
+function scenarios({ homework, scenarios: all, taken, exercises, lesson, shows_answers }) {
   const items = all.map(({ id, title, minutes }) => {
     const known = taken[id];
     const href = at(`/lab?${new URLSearchParams({ homework, scenario: id })}`);
     const state = known
-      ? t("{met} of {all:goal|goals} met", { met: count(known.met), all: known.goals })
+      ? withSkipped(t("{met} of {all:goal|goals} met", { met: count(known.met), all: known.goals }), known)
       : [t("not started"), minutes > 0 ? t("{n} min", { n: count(minutes) }) : ""].filter(Boolean).join(", ");
     const problems = exercises.filter(({ scenario }) => scenario === id).map((each) =>
       drawExercise(at(`/homework/${homework}/problems`), each)
     );
     const link = linkButton(known ? t("Continue") : t("Start"), href, { look: !known && "primary", subject: title });
     const steps = scenarioPageOf({ lesson: lesson.id, scenario: id }, { homework });
-    const read = mayRead && linkButton(t("Read all steps"), steps, { look: "ghost", subject: title });
+    const read = shows_answers && linkButton(t("Read all steps"), steps, { look: "ghost", subject: title });
     return html`
       <li>
         <div class="hw-r"><div><b>${title}</b><span class="faint">${state}</span></div>${read}${link}</div>
@@ -261,16 +260,7 @@ function showOwn(own) {
     ask("GET", `/${own.homework}/score`)
       .then(({ points }) => update({ points, scoreNote: "" }), (error) => update({ scoreNote: error.message }));
   }
-  const { homework: id, title, lesson, due } = own;
-  if (own.open) {
-    rememberAssigned({
-      id,
-      title,
-      lesson: lesson.id,
-      scenarios: own.scenarios.map((each) => each.id),
-      href: location.href,
-    }, due);
-  } else forgetAssigned(id);
+  noteAssigned(own);
 }
 
 async function start() {

@@ -6,9 +6,11 @@
 
 import { at } from "../../page/base.js";
 import { ApiError, ask as askServer, withErrorNotice } from "../../api/client.js";
+import { confirmJump } from "../shared/jumps.js";
 import { createBar } from "../shared/status_bar.js";
 import { courseCrumbs } from "../shared/way_back.js";
 import { problemUrl } from "../../practice/exercises.js";
+import { noteAssigned } from "../../page/assigned.js";
 import { NoRoom } from "../../room/session.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
@@ -64,6 +66,9 @@ export class Working {
       onHint: (step, opened) =>
         ask("POST", `/${this.own.homework}/hints`, { scenario: this.scenario, step, opened }).catch(() => {}),
       rules: this.own.rules,
+      confirmJump,
+      worth: (question) => this.own.worth[`${this.scenario}/${question}`] ?? 0,
+      total: this.own.shares?.total,
       gradesChallenge: this.own.exercises.length > 0,
     };
     lab.uiState.inClass.parents = [...courseCrumbs(this.own.course, false), {
@@ -105,7 +110,12 @@ export class Working {
   }
 
   #tell() {
-    const { title, due, handed_in } = this.own;
+    const { title, due, handed_in, open } = this.own;
+    const overview = { href: this.#overview(), says: t("All scenarios") };
+    if (!open) {
+      const closed = { key: "uncounted", title: t("Work here does not count"), text: t("This homework is closed.") };
+      return void this.#bar?.update(closed, overview);
+    }
     const state = handed_in === null
       ? tc("working saved", "Your work is saved.")
       : t("Handed in {date}.", { date: shownDate(handed_in) });
@@ -115,7 +125,7 @@ export class Working {
       title: t("Homework: {title}", { title }),
       text,
       button: { says: t("Hand in"), does: () => void this.#handIn() },
-    }, { href: this.#overview(), says: t("All scenarios") });
+    }, overview);
   }
 
   async #handIn() {
@@ -131,18 +141,35 @@ export class Working {
 }
 
 /**
+ * Show a bar above the public copy of a homework's scenario, which leads back to the homework.
+ * @param {{title: string, href: string}} assigned
+ */
+export async function showNotCounted({ title, href }) {
+  await fetchSheet("class_lab");
+  // The room welcomes the page again after a reconnection.
+  if (document.querySelector(".klassbar")) return;
+  createBar(/** @type {HTMLElement} */ (document.getElementById("top")), t("Homework")).update({
+    key: "uncounted",
+    title: t("Work here does not count"),
+    text: t("This is not the copy for your homework “{title}”.", { title }),
+    button: { says: t("Open the homework"), does: () => location.assign(href) },
+  });
+}
+
+/**
  * @param {string} id of the homework
  * @param {URLSearchParams} fields the URL's query parameters
  * @returns {Promise<Working>}
  * @throws {NoRoom} if this browser is not enrolled in the homework
  */
 export async function workAt(id, fields) {
-  await fetchSheet("class_lab");
+  await Promise.all(["class_lab", "class_move"].map(fetchSheet));
   const scenario = fields.get("scenario") ?? "";
   let instead = { href: at("/"), says: /** @type {string|undefined} */ (undefined) };
   try {
     const own = await ask("GET", `/${encodeURIComponent(id)}`);
     instead = { href: at(`/homework#${own.code}`), says: t("All scenarios") };
+    noteAssigned(own);
     const { seat } = await ask("POST", `/${encodeURIComponent(id)}/room`, { scenario });
     return new Working(own, scenario, seat);
   } catch (error) {

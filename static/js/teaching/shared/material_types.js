@@ -116,6 +116,16 @@
  */
 
 /**
+ * The points for a scenario's questions, goals or participation.
+ *
+ * They are `usual` by default. With a weight, they are the rubric's `fixed` ones plus `weighted` times the weight.
+ * @typedef {object} OfferedPoints
+ * @property {number} usual
+ * @property {number} fixed
+ * @property {number} weighted
+ */
+
+/**
  * A scenario. Homework adds its `problems`, which take an estimated `problem_minutes` on top of its `minutes`.
  * @typedef {object} OfferedScenario
  * @property {string} id
@@ -127,6 +137,7 @@
  * @property {boolean} challenge
  * @property {OfferedProblem[]} problems
  * @property {number} problem_minutes
+ * @property {{[key: string]: OfferedPoints}} points
  */
 
 /**

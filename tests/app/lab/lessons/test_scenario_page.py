@@ -22,7 +22,7 @@ def test_the_page_has_each_steps_texts_without_its_buttons_and_notes(client):
     assert 'href="/lab?lesson=invent-raft&amp;scenario=whose-log"' in answer
     assert "Let S4 ask again" not in page
     assert "let the class compare" not in page
-    assert "Present from here" not in page
+    assert '/classroom?lesson=the-raft-algorithm&amp;scenario=the-election-restriction&amp;step=longest"' in page
     assert 'href="/classroom?lesson=the-raft-algorithm&amp;scenario=the-election-restriction">Teach this' in page
     assert "/lab?lesson=the-raft-algorithm&amp;scenario=the-election-restriction&amp;step=longest" in page
 

@@ -41,7 +41,7 @@ def test_homework_is_started_submitted_and_graded(serve: Serve) -> None:
     assert (told["you"], told["ahead"], told["handed_in"] > 0) == ("ada@example.edu", False, True)
     results = teacher.ask("GET", f"/api/homework/{homework['homework']}/results")
     rows = {row["name"]: row for row in results["students"]}
-    assert rows["Ada Lovelace"]["taken"] == {SCENARIO: {"met": 1, "goals": 11}}
+    assert rows["Ada Lovelace"]["taken"] == {SCENARIO: {"met": 1, "skipped": 0, "goals": 11}}
     assert (rows["Ben Stone"]["handed_in"], results["missing"]) == (None, ["Wei Wang"])
     assert scores(teacher, homework) == {"Ada Lovelace": 2, "Ben Stone": 0}
     moodle = b64decode(grades(teacher, homework, "moodle-csv")["content"]).decode("utf-8-sig")

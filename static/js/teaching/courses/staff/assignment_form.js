@@ -19,7 +19,15 @@ import { t, tc } from "../../../words/translate.js";
 import { api, say } from "../page.js";
 import { backLink } from "../templates.js";
 import { dateFields } from "./date_fields.js";
-import { choices, describeLesson, gradingOptions, lectureFields, OPTION_FIELDS, weightFields } from "./kind_fields.js";
+import {
+  choices,
+  describeLesson,
+  gradingOptions,
+  lectureFields,
+  OPTION_FIELDS,
+  scenariosOf,
+  weightFields,
+} from "./kind_fields.js";
 import { sendWithPreview } from "./effects.js";
 import { viewHead } from "./view.js";
 
@@ -78,7 +86,7 @@ function assignmentForm(draft, saved, showsAll = false) {
   const isFixed = saved && (kind === "homework" || (kind === "lecture" && saved.state !== "scheduled"));
   const options = isFixed ? null : OPTION_FIELDS[kind]({ ...(!saved && { trust_reports: false }), ...draft.options });
   const dates = kind === "lecture" ? null : dateFields(draft, !saved);
-  const weights = weightFields(kind, draft.weights, showsAll);
+  const weights = weightFields(kind, draft.weights, showsAll, options?.chosen ?? (() => scenariosOf(draft.options)));
   const grading = gradingOptions(kind, draft.options, showsAll);
   const lecture = kind === "lecture" ? lectureFields(draft.options) : null;
   const optionValues = () => ({ ...options?.values(), ...lecture?.values(), ...grading.values() });
@@ -123,6 +131,7 @@ function assignmentForm(draft, saved, showsAll = false) {
         dates?.more(),
         fieldset(tc("assignment", "Points"), weights.view(), grading.view(draw)),
       ),
+      weights.summary(),
       saved && saved.graded > 0 &&
       hint(
         t(

@@ -12,6 +12,7 @@ import { byId, FieldError } from "../../shared/form.js";
 import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { count } from "../../../words/numbers.js";
+import { describeParts, partsOf } from "../../shared/shares.js";
 import { SOURCES } from "../grade_card.js";
 import { main } from "../page.js";
 import { editedDate } from "./date_fields.js";
@@ -26,8 +27,8 @@ import { editedDate } from "./date_fields.js";
  */
 
 /**
- * @typedef {{view: (draw: () => void) => unknown, values: () => Record<string, unknown>, title?: () => string}} Fields
- *   `title` proposes one
+ * @typedef {{view: (draw: () => void) => unknown, values: () => Record<string, unknown>, title?: () => string,
+ *   chosen?: () => OfferedScenario[]}} Fields `title` proposes one, and `chosen` returns a homework's scenarios
  */
 /**
  * @typedef {{lesson?: string, scenario?: string, scenarios?: string[], exercises?: Exercise[], stages?: string[],
@@ -48,9 +49,6 @@ const WEIGHT_LABELS = {
 const WEIGHT_HINTS = {
   ...SOURCES,
   lecture: t("Goals count nothing by default, because only the presenter can reach them. Students see the weights."),
-  homework: t(
-    "Goals and questions are the same for everyone, so most points should come from generated problems. Students see the weights.",
-  ),
 };
 const ADD_BUTTON = "add-row";
 
@@ -193,6 +191,7 @@ function homeworkOptions(options) {
     ],
     values: () => ({ lesson: lesson().id, scenarios: chosenIn(checked) }),
     title: () => (chosen().length === 1 && offered().length > 1 ? chosen()[0] : lesson()).title,
+    chosen,
   };
 }
 
@@ -332,6 +331,40 @@ export function gradingOptions(kind, { unsigned = 0 }, showsAll) {
 }
 
 /**
+ * Return the scenarios of a saved homework, as far as they are still offered.
+ * @param {Options} options
+ */
+export const scenariosOf = ({ lesson, scenarios = [] }) =>
+  choices.lessons.find(({ id }) => id === lesson)?.scenarios.filter(({ id }) => scenarios.includes(id)) ?? [];
+
+/**
+ * Say what really counts in a homework, and what students can copy or look up.
+ * @param {OfferedScenario[]} scenarios
+ * @param {Record<string, number|null>} weights
+ */
+function homeworkHints(scenarios, weights) {
+  const parts = describeParts(partsOf(scenarios, weights));
+  const isBuiltIn = choices.lessons.some((each) =>
+    !each.id.startsWith("course-") && each.scenarios.includes(scenarios[0])
+  );
+  const advice = [
+    t("Goals and questions are the same for everyone."),
+    isBuiltIn && t("The answers of built-in lessons are public."),
+    hasProblems(scenarios)
+      ? t("So most points should come from generated problems, which differ for each student.")
+      : t("These scenarios have no generated problems, so students can copy all answers."),
+    t("Students see the weights."),
+  ];
+  return [
+    html`<p class="shares" role="status"><b>${parts && t("What counts: {parts}.", { parts })}</b></p>`,
+    hint(advice.filter(Boolean).join(" ")),
+  ];
+}
+
+/** @param {OfferedScenario[]} scenarios */
+const hasProblems = (scenarios) => scenarios.length === 0 || scenarios.some(({ problems }) => problems.length > 0);
+
+/**
  * Name the lesson and scenarios of a lecture or homework.
  * @param {Options} options
  */
@@ -349,8 +382,9 @@ export function describeLesson({ lesson: id, scenario = "", scenarios = [scenari
  * @param {KindName} kind
  * @param {Record<string, number>} weights
  * @param {boolean} showsAll whether to show the rarely used ones too
+ * @param {() => OfferedScenario[]} scenarios those of a homework
  */
-export function weightFields(kind, weights, showsAll) {
+export function weightFields(kind, weights, showsAll, scenarios) {
   const hasLesson = kind === "lecture" || kind === "homework";
   const minor = ["questions", "goals", "participation"];
   // Homework shows these only if it was given others than the defaults, so that no weight in use is hidden.
@@ -372,16 +406,17 @@ export function weightFields(kind, weights, showsAll) {
       : { placeholder: t("as in the lesson") };
     return field(WEIGHT_LABELS[name], state, name, { type: "number", ...limits });
   }
+  const values = () => ({
+    ...Object.fromEntries(names.map((name) => [name, numberIn(state[name])])),
+    ...(kind === "lecture" && { asked_only: state.asked_only ? 1 : 0 }),
+  });
   return {
     view: () => [
-      fieldRow(names.map(weightField)),
+      fieldRow(names.filter((name) => name !== "problems" || hasProblems(scenarios())).map(weightField)),
       kind === "lecture" && checkbox(t("Count only the questions that were asked"), state, "asked_only"),
-      hint(WEIGHT_HINTS[kind]),
-      kind === "homework" && labAnswersHint(),
+      kind === "homework" ? hasProblems(scenarios()) && labAnswersHint() : hint(WEIGHT_HINTS[kind]),
     ],
-    values: () => ({
-      ...Object.fromEntries(names.map((name) => [name, numberIn(state[name])])),
-      ...(kind === "lecture" && { asked_only: state.asked_only ? 1 : 0 }),
-    }),
+    summary: () => kind === "homework" && homeworkHints(scenarios(), values()),
+    values,
   };
 }

@@ -1,0 +1,60 @@
+// The question before a student jumps past predictions that can still earn points.
+
+/** @import { Lab } from "../../room/lab.js" */
+
+import { button } from "../../page/buttons.js";
+import { showDialog } from "../../page/dialog.js";
+import { html } from "../../page/html.js";
+import { scenarioOf } from "../../views/lesson/scenario.js";
+import { shownPoints } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
+
+/**
+ * Return the steps before one whose predictions the student has yet to make, with their points if those are known.
+ * @param {Lab} lab
+ * @param {string} target the ID of a step
+ */
+function openPredictions({ uiState: { lesson, questions, shownOutcomes, inClass } }, target) {
+  const steps = scenarioOf(lesson)?.steps ?? [];
+  return steps.slice(0, Math.max(0, steps.findIndex(({ id }) => id === target))).flatMap((step, at) => {
+    const question = step.question ?? "";
+    const isOpen = (questions.get(question)?.state ?? "open") === "open" && !shownOutcomes?.includes(question);
+    const points = inClass?.worth ? inClass.worth(question) : null;
+    return step.is_prediction && isOpen && points !== 0 ? [{ ...step, at, points }] : [];
+  });
+}
+
+/**
+ * Open a step. If that would cost points, first offer the earliest question that is still open.
+ * @param {Lab} lab
+ * @param {string} target
+ * @param {(step: string) => void} open
+ */
+export function confirmJump(lab, target, open) {
+  const skipped = openPredictions(lab, target);
+  if (skipped.length === 0) return open(target);
+  const [first] = skipped;
+  const points = skipped.reduce((sum, each) => sum + (each.points ?? 0), 0);
+  const cost = points > 0
+    ? t("Skipping costs {points} of the homework’s {total} points.", {
+      points: shownPoints(points),
+      total: shownPoints(lab.uiState.inClass?.total ?? 0),
+    })
+    : t("If the lecture is graded, skipping costs their points.");
+  const choose = (/** @type {string|null} */ step) => () => {
+    dialog.close();
+    if (step !== null) open(step);
+  };
+  // Opening the step on the screen would undo what the student has done in it.
+  const answer = choose(first.id === lab.uiState.needs?.step ? null : first.id);
+  const content = html`
+    <h2>${t("Skip {n:question|questions}?", { n: skipped.length })}</h2>
+    <ul>${skipped.map(({ at, title }) => html`<li>${t("Step {number}: {title}", { number: at + 1, title })}</li>`)}</ul>
+    <p>${t("Later steps show what happens, and a prediction counts only before that.")}${" "}<b>${cost}</b></p>
+    <div class="ways">
+      ${button(t("Skip anyway"), choose(target))}
+      ${button(t("Answer step {step} first", { step: first.at + 1 }), answer, { look: "primary", autofocus: true })}
+    </div>
+  `;
+  const dialog = showDialog("movec", html`<form method="dialog">${content}</form>`);
+}

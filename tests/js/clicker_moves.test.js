@@ -52,6 +52,10 @@ Deno.test("Page Down waits until a restarted server has sent the question of the
   assert.equal(nextKind({}, false), "close");
 });
 
+Deno.test("Page Down repeats the action that asks the question, in a step that has started again", () => {
+  assert.equal(nextKind({ held: false, question: null, questions: new Map(), unasked: ["first"] }, true), "act");
+});
+
 Deno.test("Page Down restores the lesson's run before the next step and before a vote, but tries it only once", () => {
   const steps = [
     { id: "one", goals: [], question: null, acts: [{ id: "one/0" }, { id: "one/1" }] },

@@ -9,13 +9,14 @@ from dataclasses import dataclass, replace
 from io import StringIO
 from time import gmtime, time
 from typing import Final
-from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
+from zipfile import ZIP_DEFLATED, ZipFile
 
+from app.common.archives import archive_entry
 from app.common.security import Signer
 from app.common.texts import Errors
 from app.lab.live.guide import Guide
 from app.lab.live.own_work import Entry, entries_of_private_room
-from app.lab.live.recording import header_of, sign, trace_in_slices
+from app.lab.live.recording import header_of, sign
 from app.lab.live.room import Room
 from app.learning.lessons.marks import PRESENTER
 from app.teaching.classroom.session import ClassSession
@@ -83,9 +84,7 @@ async def archive(
             lesson = room.lesson_name
             for entry in _entries(job, room):
                 header = header_of(room.id, lesson, participant, entry.given_until, room.revision)
-                text = sign(
-                    await trace_in_slices(room.session, entry.branch, header, entry.extras, room.give_way), signer
-                )
+                text = sign(await room.trace(entry.branch, header, entry.extras, room.give_way), signer)
                 name = f"{_folder(job.member, names)}/{job.kind}-{room.id[:6]}-{entry.branch.id}.trace.jsonl"
                 _write(folder, name, text)
                 told = [participant, shown, name, job.kind, lesson, left_at, entry.points, entry.possible]
@@ -107,7 +106,7 @@ async def trace_of(session: ClassSession, signer: Signer, job: Job) -> str | Non
     if room is None or entry is None:
         return None
     header = header_of(room.id, room.lesson_name, job.member.name, entry.given_until, room.revision)
-    return sign(await trace_in_slices(room.session, entry.branch, header, entry.extras, room.give_way), signer)
+    return sign(await room.trace(entry.branch, header, entry.extras, room.give_way), signer)
 
 
 def list_jobs(session: ClassSession, only: Container[str] | None) -> Iterator[Job]:
@@ -213,8 +212,7 @@ def _text(cell: str) -> str:
 
 
 def _write(folder: ZipFile, name: str, text: str) -> None:
-    entry = ZipInfo(name, gmtime(time())[:6])
-    folder.writestr(entry, text, ZIP_DEFLATED)
+    folder.writestr(archive_entry(name, gmtime(time())[:6], 0o600), text)
 
 
 class _Sink:

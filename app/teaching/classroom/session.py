@@ -162,7 +162,7 @@ class ClassSession(LiveClass, Lecture):
             member.last_act = int(self.clock())
             self.subscribers.mark_changed(member.id)
         if self.state.frozen and not member.presents and not isinstance(frame, WATCHER_FRAMES):
-            raise RequestError("frozen", FROZEN, where="type", legal="seek, resume, explain, diagnose")
+            raise RequestError("frozen", FROZEN, where="type", legal="seek, resume, explain, diagnose, preview")
         if isinstance(frame, Answer) and room.id == self.state.round.room and member.role == "learner":
             return self._vote(room, member, frame, role)
         return None
@@ -217,7 +217,7 @@ class ClassSession(LiveClass, Lecture):
             return
         if poll.closed and not poll.is_held:
             return
-        self._note_vote(poll, member, question.chosen)
+        self._note_vote(poll, member, None if question.is_late else question.chosen)
         self.subscribers.mark_all_changed()
 
     def _take_over_answers(self, poll: Poll) -> None:

@@ -42,12 +42,12 @@ def progress_of(room: Room, private: Private) -> dict[str, Any]:
 
 def _spot(branch: Branch, position: int) -> tuple[str, int]:
     """Return a position with the branch that first reached it, so that repeated forks of forks count as one spot."""
-    while branch.parent is not None and position <= branch.fork_position:
-        branch = branch.parent
-    return branch.id, position
+    return branch.holder(position).id, position
 
 
 def _cell(goal: Goal, *, is_own: bool) -> Cell:
+    if goal.met and goal.is_skipped:
+        return Cell(state="skipped", part=0.0, time_us=None)
     if goal.met:
         return Cell(state="met" if is_own else "given", part=1.0, time_us=goal.met_at_us)
     if goal.lost:

@@ -125,6 +125,8 @@ def test_a_long_name_does_not_hide_the_status(new_context: NewContext, server: S
     chidi = student(new_context, server, dashboard.code, "Chidi Eze-Okonkwo-Featherstonehaugh")
     chidi.page.get_by_role("button", name="Explore alone").click()
     row = dashboard.row("Chidi")
+    # The goals' columns appear with this status, and their titles move the row down.
+    row.get_by_text("alone", exact=True).wait_for()
     row.scroll_into_view_if_needed()
     expect(row.get_by_text("alone", exact=True)).to_be_in_viewport(ratio=1)
     box = row.get_by_role("rowheader").locator("b").bounding_box()

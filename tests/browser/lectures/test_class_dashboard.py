@@ -52,7 +52,8 @@ def test_students_can_be_searched_filtered_and_sorted(page: Page, new_context: N
     page.get_by_role("button", name="Next scenario").click()
     page.get_by_role("button", name="Take the class there").click()
     expect(page.get_by_role("heading", level=1, name="Log replication: the path of one write")).to_be_visible()
-    first_goal = dashboard.students.get_by_role("columnheader", name="S4 starts an election")
-    expect(first_goal).to_have_count(0)
+    # Nobody has explored alone, so only the questions have columns.
+    predictions = dashboard.students.get_by_role("columnheader", name="Prediction")
+    expect(predictions).to_have_count(5)
     page.get_by_role("combobox", name="Scenario").select_option("Earlier: Leader election")
-    expect(first_goal).to_have_count(1)
+    expect(predictions).to_have_count(4)

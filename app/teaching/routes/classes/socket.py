@@ -92,7 +92,7 @@ async def _serve(websocket: WebSocket, session: ClassSession, watcher: Watcher, 
     """Exchange frames until either side closes the connection."""
     reading = _read(websocket, session, watcher, context)
     sending = watcher.run(websocket.send_text, context.settings.stall_seconds)
-    if await run_duplex(reading, sending) and watcher.is_over:
+    if await run_duplex(websocket, reading, sending) and watcher.is_over:
         with contextlib.suppress(WebSocketDisconnect):
             await websocket.close(ROOM_OVER)
 

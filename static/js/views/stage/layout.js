@@ -40,6 +40,8 @@ const FLOOR_SHARE = 0.85;
 const PADDING = 0.36;
 /** The gap between two sides, relative to the body's radius. */
 const CHANNEL = 0.9;
+/** The ratio of width to height above which a projector's ring becomes a flat oval, as it does in a figure. */
+const WIDE_RATIO = 2.6;
 /** The shares of the stage that are tried for the first of two parts, relative to its weight. */
 const BIASES = [1, 0.7, 1.4];
 
@@ -265,7 +267,8 @@ export function ringLayout(ids, sides, space) {
   });
   // The main side stays between the servers that were dragged away from it.
   if (groups.some(({ near }) => near)) { for (const group of groups) if (group.isMain) group.anchor = { x: 0, y: 0 }; }
-  const sizes = sizesFor(ids.length, { lines, hasStrip, room }, audience);
+  const isWide = audience === "projector" && width > WIDE_RATIO * height;
+  const sizes = sizesFor(ids.length, { lines, hasStrip, room }, audience).map((size) => ({ ...size, isWide }));
   /**
    * @param {Size} size
    * @param {Spot[]} spots

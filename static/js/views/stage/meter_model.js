@@ -188,11 +188,24 @@ function bareCounts({ kind, asker: id, circles: [{ yes, stands }] }) {
 }
 
 /**
+ * Describe the count of a joint configuration, in which the old and the new voters must each agree.
+ * @param {Question} tally
+ * @param {boolean} isBare
+ */
+function describeJointCount({ asker: id, circles: [old, next] }, isBare) {
+  const [first, second] = [old, next].map(({ yes, stands }) => t("{yes} of {voters}", { yes, voters: stands.size }));
+  const count = t("{id} counts {first} old and {second} new voters", { id, first, second });
+  const needed = t("{first} old and {second} new", { first: old.needed, second: next.needed });
+  return isBare ? count : t("{count}, needs {needed}", { count, needed });
+}
+
+/**
  * Return the wordings of the count, and of whether it is enough.
  * @param {Question} tally
  * @param {boolean} isBare whether to leave out if it is enough
  */
 export function countWordings(tally, isBare) {
+  if (tally.circles.length > 1) return [describeJointCount(tally, isBare)];
   const [[circle], counts] = [tally.circles, bareCounts(tally)];
   if (isBare) return counts;
   if (tally.blocked && isEnough(tally)) {

@@ -44,6 +44,8 @@ const MAX_PAIR_SPACING = 5;
  * space.
  */
 const ROUND_SPACING = 6;
+/** The ratio of a ring's two radii on a flat stage. */
+const WIDE_STRETCH = 2.4;
 /** The smallest body that links have to keep clear of. */
 const MIN_TIDY_BODY = 10;
 /** The fractions of the way by which a tag may slide along its server's side, to get clear of the links. */
@@ -84,7 +86,8 @@ function tagBox(side, to, all, size) {
       : { x: side === "left" ? -x : x, y: down };
     return boxAround(centre, width / 2, height / 2);
   });
-  const far = all.map((other) => ({ x: 1000 * (other.x - to.x), y: 1000 * (other.y - to.y) }));
+  const stretch = size.isWide ? WIDE_STRETCH : 1;
+  const far = all.map((other) => ({ x: 1000 * stretch * (other.x - to.x), y: 1000 * (other.y - to.y) }));
   /** @param {number} margin */
   const clearBy = (margin) => boxes.find((box) => !far.some((end) => crosses(origin, end, grown(box, margin))));
   // On a large stage, a message's words have room to pass too.
@@ -184,7 +187,8 @@ export function seat({ tagged, across, down, weight, spacing }, box, { size, obs
   const [wide, high] = [maxRadius(across, box.right - box.left), maxRadius(down, box.bottom - box.top)];
   if (wide < 0 || high < 0 || Math.max(wide, high) * spacing < 2 * timer + size.gap) return null;
   const round = Math.min(wide, high, (tagged.length > 2 ? MAX_SPACING : MAX_PAIR_SPACING) * timer / spacing);
-  const stretched = tagged.length > 2 ? clamp(ROUND_SPACING * timer / spacing, round, size.stretch * round) : round;
+  const oval = size.isWide ? WIDE_STRETCH * round : clamp(ROUND_SPACING * timer / spacing, round, size.stretch * round);
+  const stretched = tagged.length > 2 ? oval : round;
   // In an oval, the links take other directions than the tags were placed for.
   for (const reach of new Set([stretched, (stretched + round) / 2, round])) {
     const [rx, ry] = [Math.min(wide, reach), Math.min(high, reach)];

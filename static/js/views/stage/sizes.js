@@ -14,6 +14,7 @@ import { clamp } from "./geometry.js";
  * @property {number} gap the minimum length of a link
  * @property {number} stretch the maximum ratio of a ring's two radii. Smaller servers in a circle look better than
  *   large ones in an oval.
+ * @property {boolean} [isWide] whether the stage is so flat that a circle would leave most of it empty
  * @property {{id: number, term: number, role: number, line: number, label: number}} fonts
  */
 

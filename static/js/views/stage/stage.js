@@ -23,6 +23,7 @@ import { centroid, clamp, overlaps, shifted, touches } from "./geometry.js";
 import { Glide } from "./glide.js";
 import { createHeader } from "./header.js";
 import { Hint } from "./hint.js";
+import { shownEnd } from "../../state/other_run.js";
 import { ringLayout, withPlaces } from "./layout.js";
 import { Links } from "./links.js";
 import { Losses } from "./losses.js";
@@ -215,9 +216,11 @@ class Stage {
     if (before?.key === key && before.space === this.#space.current) return before.ring;
     this.#space.measure();
     const space = this.#space.current;
+    const isResized = before?.space.width !== space.width || before.space.height !== space.height;
+    // The servers keep their places in the other run, so that the eye sees what differs.
+    if (shownEnd(vm) && !isResized && before.key.startsWith(`[${JSON.stringify(sides)},`)) return before.ring;
     const ring = ringLayout(ids, sides, { ...space, ...needs, audience, dropped });
     this.#layout = { ring, key, space };
-    const isResized = before?.space.width !== space.width || before.space.height !== space.height;
     if (this.#drawn && !isResized && !vm.calm) this.#glide.start(this.#drawn.spots, this.#seat.centre());
     else this.#glide.stop();
     this.#zoom.fit(space);

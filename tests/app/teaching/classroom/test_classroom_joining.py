@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING
@@ -56,7 +57,8 @@ def test_instructor_key_is_generated_once_and_stored_hashed(tmp_path: Path) -> N
     first = Instructor(tmp_path)
     assert first.fresh is not None
     assert first.fresh not in (tmp_path / "instructor.key").read_text(encoding="ascii")
-    assert (tmp_path / "instructor.key").stat().st_mode & 0o077 == 0
+    if os.name == "posix":
+        assert (tmp_path / "instructor.key").stat().st_mode & 0o077 == 0
     again = Instructor(tmp_path)
     assert again.fresh is None
     assert again.holds(first.fresh)

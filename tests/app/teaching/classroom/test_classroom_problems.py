@@ -203,7 +203,7 @@ def test_demonstration_leaves_the_scenario_and_its_points_unchanged(serve, known
 
     def results():
         row = row_of(owner, ada)
-        gradebook = owner.client.get(f"{owner.path}/gradebook").raise_for_status().text
+        gradebook = owner.client.get(f"{owner.path}/gradebook").raise_for_status().content.decode("utf-8-sig")
         # The posed problem gets a row of its own, which is no part of the scenario.
         rows = [each for each in csv.DictReader(io.StringIO(gradebook)) if each["kind"] != "problem"]
         return row["answers"], row["missed"], row["points"], owner.whole()["splits"], rows

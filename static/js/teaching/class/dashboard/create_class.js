@@ -127,4 +127,6 @@ listenToForm(/** @type {HTMLFormElement} */ (byId("open")), t("Opening"), {
 }, open);
 listenToForm(/** @type {HTMLFormElement} */ (byId("teach")), t("Opening"), { bad_instructor_key: "show-key" }, show);
 byId("lists").after(classList.node);
+// A presenter who comes from a step has chosen the scenario, and only has to fill in the rest.
+if (new URLSearchParams(location.search).has("step")) input("title").focus();
 addEventListener("pageshow", () => void checkInstructor());

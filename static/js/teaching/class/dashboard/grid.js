@@ -50,6 +50,8 @@ function goalCell(mark, isNew) {
       return cell("g y", html`<span class="${classes("gb", isNew && "tick")}">${icon("check")}</span>`);
     case "given":
       return cell("g", html`<span class="gb e given">${icon("check")}</span>`);
+    case "skipped":
+      return cell("g", html`<span class="gb e given" title="${mark.says}">${icon("chevr")}</span>`);
     case "partial":
       return cell("g h", html`<span class="gb p" .style="--p: ${mark.part ?? 0}"></span>`);
     default:

@@ -13,6 +13,7 @@ const GOAL_LABELS = {
   met: t("met"),
   partial: (/** @type {number} */ percent) => (percent > 0 ? t("partly, {percent}%", { percent }) : t("partly")),
   given: t("the class had met it before"),
+  skipped: t("skipped"),
   lost: t("was met, no longer holds"),
   open: t("open"),
 };
@@ -149,7 +150,10 @@ export function dashOf(known, line, origin) {
     steps: lesson.steps,
     // Any following student is at the presenter's step.
     step: students.find(({ place }) => place === "following")?.step ?? 0,
-    goals: lesson.goals,
+    // Only students who explore alone can meet goals.
+    goals: rows?.some(({ where, goals }) => where === "exploring" || goals.some(({ state }) => state !== "open"))
+      ? lesson.goals
+      : [],
     questions: lesson.questions.map(({ id }, i) => ({ id, number: i + 1 })),
     follow: head.follow_me,
     frozen: head.frozen,

@@ -4,7 +4,7 @@
 
 /**
  * @typedef {object} GoalMark a student's progress on a goal
- * @property {"met"|"partial"|"lost"|"open"|"given"} state "given" means that the class had met it before the student
+ * @property {"met"|"partial"|"lost"|"open"|"given"|"skipped"} state "given" means that the class had met it before the student
  *   began exploring alone
  * @property {number} part the completed fraction of a partly met goal
  * @property {string} says

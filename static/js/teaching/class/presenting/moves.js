@@ -157,8 +157,9 @@ export function forward(situation) {
   if (!step) return { kind: "play", says: t("Play or pause"), actions: [{ type: vm.playing ? "pause" : "play" }] };
   if (vm.pending || vm.judged !== vm.branch) return wait();
   // After a restart of the server, the room sends its questions last. Until then, the run does not seem to be held.
-  const { voting } = known.head;
-  if (voting?.question === step.question && !vm.questions?.has(voting.question)) return wait();
+  // But in a step that has started again, the question of an earlier vote comes only with its action.
+  const voted = known.head.voting?.question;
+  if (voted && voted === step.question && !vm.questions?.has(voted) && !vm.unasked?.includes(voted)) return wait();
   const [latest, next] = [latestStep(situation), steps[at + 1]];
   if ((vm.latest || at < latest) && canLookBackAt(at + 1, steps, vm)) return lookBackAt(next, vm);
   if (vm.latest) {

@@ -7,6 +7,7 @@
 import { html, icon, mount, render } from "../../../page/html.js";
 import { ruleForm, ruleSummary } from "../../../views/answers/rule_form.js";
 import { Conclusions } from "../../../views/lesson/moments.js";
+import { openingNotice } from "../../../views/lesson/notices.js";
 import { keepEquations } from "../../../views/lesson/reading.js";
 import { count, seconds } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
@@ -159,7 +160,7 @@ export function createSlide() {
             known.head.closing?.until_ms,
           )}</p>
         </header>
-        ${body}
+        ${openingNotice(vm)}${body}
       `;
       render(slide, node);
       // The height is the same throughout a step, so that the cluster does not move when the question opens.

@@ -164,6 +164,8 @@ export function stepContent(step, vm, splits, conclusions) {
   if (conclusion && (!question || isEarlier || (isAtFigure && question.repair))) {
     return { title, conclusion, isAtFigure };
   }
+  // The text leads to a question that was skipped, and does not describe the figure.
+  if (!question && step.question && isAtFigure) return { title, isAtFigure };
   if (!question) return { title, text: step.text, prompt: pointOf(step, vm) };
 
   const split = splits.find((each) => each.question === question.id && each.revealed);

@@ -14,6 +14,7 @@ import { ApiError, ask, withErrorNotice } from "../../../api/client.js";
 import { dashboardOf, labOf, ofClass } from "../../shared/addresses.js";
 import { createBadge } from "./badge.js";
 import { createBar } from "../../shared/status_bar.js";
+import { confirmJump } from "../../shared/jumps.js";
 import { courseCrumbs, courseUrl } from "../../shared/way_back.js";
 import { Ballots } from "./ballots.js";
 import { ClassSocket } from "../socket.js";
@@ -381,6 +382,7 @@ export class Attending {
       splits: this.alone ? new Map() : this.#splits(splits),
       vote: this.alone ? null : lessonVote(this.known, isPerBranch(asked), (path, body) => this.#ask(path, body)),
       goOn: teaches && !head.ended ? this.#actions.goOn : null,
+      confirmJump: this.alone && !teaches ? confirmJump : undefined,
       parents: head.course ? courseCrumbs(head.course, teaches) : undefined,
     };
     this.#ballots?.refresh(this.#votes);
@@ -458,7 +460,12 @@ export class Attending {
  * @throws {NoRoom} if the class does not exist or the user is not a member
  */
 export async function attendClass(id, fields) {
-  await Promise.all([fetchSheet("class_lab"), fetchSheet("class_slide"), fetchSheet("link_dialog")]);
+  await Promise.all([
+    fetchSheet("class_lab"),
+    fetchSheet("class_move"),
+    fetchSheet("class_slide"),
+    fetchSheet("link_dialog"),
+  ]);
   if (fields.get("mode") === "projector" && mayProject()) project(true);
   try {
     const known = await ask("GET", ofClass(id));

@@ -1,6 +1,7 @@
 """A timeline with property checks on every branch, and scheduled interventions."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from raft_core.check import Checks, Finding
@@ -12,7 +13,7 @@ from raft_core.sim.players import Players
 from raft_core.sim.scheduled import Plan, Planned, ScheduledInterventions
 from raft_core.sim.settings import Scenario
 from raft_core.sim.step import Step
-from raft_core.sim.timeline import KEEP, MAIN, Branch, Timeline
+from raft_core.sim.timeline import KEEP, KEEP_EVERY, MAIN, Branch, Timeline
 from raft_core.sim.world import World
 from raft_core.variant import Variant
 
@@ -20,6 +21,21 @@ CHECKPOINT_EVERY: Final = 1_024
 """The number of positions between checkpoints of the checkers. A fork rechecks the steps after the nearest one."""
 MOST_CHECKPOINTS: Final = 24
 """The limit above which every second checkpoint is dropped, since each grows with the history."""
+
+
+@dataclass(slots=True, frozen=True)
+class Stretch:
+    """The result of `count` steps without an intervention, with enough worlds to compute each of them again.
+
+    `now_us` and `checks` are those at the end, and `checkpoints` has the checkers at some positions on the way.
+    """
+
+    count: int
+    now_us: int
+    last_step: Step
+    worlds: dict[int, World]
+    checks: Checks
+    checkpoints: dict[int, Checks]
 
 
 class Session:
@@ -42,6 +58,14 @@ class Session:
     def main(self) -> Branch:
         """The initial branch."""
         return self.timeline.branches[MAIN]
+
+    def copy(self) -> "Session":
+        """Return a session whose forks this one does not get. The existing branches are shared, for reading only."""
+        twin = Session.__new__(Session)
+        twin.timeline = self.timeline.copy()
+        twin._checks, twin._agendas = self._checks.copy(), self._agendas.copy()
+        twin._checkpoints = {branch: kept.copy() for branch, kept in self._checkpoints.items()}
+        return twin
 
     def world(self, branch: Branch) -> World:
         """Return the newest world of a branch."""
@@ -74,6 +98,26 @@ class Session:
         self.timeline.append(branch, world, step)
         self._fold(branch, step)
 
+    def stretch(self, branch: Branch, first: int) -> Stretch:
+        """Return the result of a branch's own steps after a position. They must not include an intervention."""
+        last = branch.last_position
+        worlds = {
+            position: world
+            for position, world in branch.worlds.items()
+            if position >= last - 1 or (position > first + 1 and position % KEEP_EVERY == 0)
+        }
+        checkpoints = {position: each for position, each in self._checkpoints[branch.id].items() if position > first}
+        return Stretch(last - first, branch.now_us, branch.steps[-1], worlds, self.checks(branch).copy(), checkpoints)
+
+    def append_stretch(self, branch: Branch, stretch: Stretch) -> None:
+        """Append the steps that another session has taken from the same state, without taking them again."""
+        branch.steps.forget_until(len(branch.steps) + stretch.count - 1)
+        branch.steps.append(stretch.last_step)
+        branch.worlds.update(stretch.worlds)
+        branch.last_position, branch.now_us = stretch.last_step.position, stretch.now_us
+        self._checks[branch.id] = stretch.checks.copy()
+        self._checkpoints[branch.id].update(stretch.checkpoints)
+
     def next_due_us(self, branch: Branch) -> int:
         """Return the time of the next event or scheduled intervention, or NEVER."""
         planned = self._agendas[branch.id].next
@@ -87,6 +131,11 @@ class Session:
         """Schedule (time, intervention) pairs, replacing the previous schedule."""
         items = tuple(Planned(time_us, intervention) for time_us, intervention in plan)
         self._agendas[branch.id].plan(Plan(branch.last_position, who, items))
+
+    def restore_plan(self, branch: Branch) -> None:
+        """Give a branch without steps the schedule that it had when it was forked."""
+        if branch.parent is not None:
+            self._agendas[branch.id] = self._agendas[branch.parent.id].at(branch.fork_position)
 
     def catch_up(self, branch: Branch) -> Iterator[Step]:
         """Apply the scheduled interventions that are due, and yield their steps."""
@@ -120,6 +169,19 @@ class Session:
         self._checkpoints[fork.id] = {position: checks.copy()}
         self._agendas[fork.id] = self._agendas[branch.id].at(position)
         return fork
+
+    def prepare_fork(self, branch: Branch, position: int) -> Iterator[None]:
+        """Add checkpoints up to a position, and yield after each. Forks at or before it then take little time."""
+        holder = branch.holder(position)
+        kept = self._checkpoints[holder.id]
+        nearest = max(checkpoint for checkpoint in kept if checkpoint <= position)
+        world, checks = self.timeline.world(holder, nearest).copy(), kept[nearest].copy()
+        while world.position < position - position % KEEP_EVERY:
+            checks.fold(world, self.timeline.replay(holder, world))
+            if world.position % KEEP_EVERY == 0:
+                kept[world.position] = checks.copy()
+                world = world.copy()
+                yield
 
     def checks_at(self, branch: Branch, position: int) -> Checks:
         """Return a copy of the checkers as of a position."""

@@ -30,6 +30,10 @@ class StepHistory(Sequence[Step]):
             del self._kept[: number - self._forgotten]
             self._forgotten = number
 
+    def is_stored(self, number: int) -> bool:
+        """Return whether the steps from index `number` on are the original objects, whose events their worlds share."""
+        return number >= self._forgotten
+
     def __len__(self) -> int:
         return self._forgotten + len(self._kept)
 

@@ -73,6 +73,13 @@ class Branch:
     recorded: dict[int, Recorded] = field(default_factory=dict)
     settled_from: dict[int, int] = field(default_factory=dict)
 
+    def holder(self, position: int) -> "Branch":
+        """Return the branch that took the step at a position: this one, or an ancestor."""
+        branch = self
+        while position <= branch.fork_position and branch.parent is not None:
+            branch = branch.parent
+        return branch
+
 
 def _earlier_arguments(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any] | None:
     """Translate a `Branch` call of the first release, which had no `last_position` and took `steps` as a list."""
@@ -133,6 +140,13 @@ class Timeline:
             branch.recorded, branch.settled_from = recorded, settled_from
             branch.steps.forget_until(last_position - branch.fork_position)
         self.start = self.branches[MAIN].worlds[0]
+
+    def copy(self) -> "Timeline":
+        """Return a timeline that shares the existing branches, but not those that are forked later."""
+        twin = Timeline.__new__(Timeline)
+        twin.scenario, twin.start, twin.branches = self.scenario, self.start, self.branches.copy()
+        twin._keep, twin._listener = self._keep, self._listener
+        return twin
 
     # Advancing.
 
@@ -204,8 +218,7 @@ class Timeline:
 
     def step(self, branch: Branch, position: int) -> Step | None:
         """Return the step that led to `position`, or None for position 0."""
-        while position <= branch.fork_position and branch.parent is not None:
-            branch = branch.parent
+        branch = branch.holder(position)
         return branch.steps[position - branch.fork_position - 1] if position > branch.fork_position else None
 
     def steps(self, branch: Branch) -> list[Step]:
@@ -250,12 +263,12 @@ class Timeline:
     def successor(self, branch: Branch, world: World) -> tuple[World, Step]:
         """Return the world and the step that follow one of a branch's worlds. This replays at most one step."""
         position = world.position + 1
-        while position <= branch.fork_position and branch.parent is not None:
-            branch = branch.parent
-        if position in branch.worlds and world.position in branch.worlds:
-            return branch.worlds[position], branch.steps[position - branch.fork_position - 1]
+        branch = branch.holder(position)
+        number = position - branch.fork_position - 1
+        if position in branch.worlds and world.position in branch.worlds and branch.steps.is_stored(number):
+            return branch.worlds[position], branch.steps[number]
         world = world.copy()
-        return world, self._replay(branch, world)
+        return world, self.replay(branch, world)
 
     def stretch(self, branch: Branch, first: int, last: int) -> tuple[list[World], list[Step]]:
         """Return the worlds at positions `first` to `last`, and the steps between them.
@@ -263,12 +276,12 @@ class Timeline:
         The positions must not be inherited from the parent branch. The worlds share their unchanged parts.
         """
         kept = [branch.worlds[position] for position in range(first, last + 1) if position in branch.worlds]
-        if len(kept) > last - first:
+        if len(kept) > last - first and branch.steps.is_stored(first - branch.fork_position):
             return kept, branch.steps[first - branch.fork_position : last - branch.fork_position]
         worlds, steps = [self.world(branch, first)], []
         for _ in range(first, last):
             world = worlds[-1].copy()
-            steps.append(self._replay(branch, world))
+            steps.append(self.replay(branch, world))
             worlds.append(world)
         return worlds, steps
 
@@ -279,7 +292,7 @@ class Timeline:
         world = self.world(branch, position - 1).copy()
         world.listener = self._listener
         self._listener.begin()
-        self._replay(branch, world)
+        self.replay(branch, world)
         return self._listener.verdicts
 
     def again(self, branch: Branch) -> Iterator[tuple[World, World]]:
@@ -287,7 +300,7 @@ class Timeline:
         world = self.start
         for _ in range(branch.last_position):
             before, world = world, world.copy()
-            self._replay(branch, world)
+            self.replay(branch, world)
             yield before, world
 
     def edge(self, branch: Branch) -> World:
@@ -298,12 +311,12 @@ class Timeline:
         """Create a branch that starts at `world`. `parent` is None for the main branch."""
         position = world.position
 
-        def replay(first: int, until: int) -> list[Step]:
+        def replay_steps(first: int, until: int) -> list[Step]:
             copy = self.world(branch, position + first).copy()
-            return [self._replay(branch, copy) for _ in range(first, until)]
+            return [self.replay(branch, copy) for _ in range(first, until)]
 
         branch = Branch(
-            identity, identity, parent, position, world.time_us, position, StepHistory(replay), {position: world}
+            identity, identity, parent, position, world.time_us, position, StepHistory(replay_steps), {position: world}
         )
         self.branches[identity] = branch
         return branch
@@ -315,7 +328,7 @@ class Timeline:
             nearest = max(kept for kept in branch.worlds if kept <= position)
         world = (earlier or branch.worlds[nearest]).copy()
         while world.position < position:
-            self._replay(branch, world)
+            self.replay(branch, world)
             if world.position % KEEP_EVERY == 0:
                 # Checkpoints contain few worlds. Cache this one, since nearby positions are usually requested next.
                 branch.worlds[world.position] = world
@@ -323,11 +336,10 @@ class Timeline:
         return world
 
     @staticmethod
-    def _replay(branch: Branch, world: World) -> Step:
+    def replay(branch: Branch, world: World) -> Step:
         """Replay in place the branch's step that follows `world`."""
         position = world.position + 1
-        while position <= branch.fork_position and branch.parent is not None:
-            branch = branch.parent
+        branch = branch.holder(position)
         record = branch.recorded.get(position)
         if record is not None and record.intervention is not None:
             return carry_out(world, record.intervention, record.time_us, record.who)

@@ -54,6 +54,13 @@ class Digest:
                     values = (values[0], self._message(values[1]), *values[2:])
                 lines.append(form.template % values)
 
+    def copy(self) -> "Digest":
+        """Return a digest of the same steps, which can continue on its own."""
+        self._hash_lines()
+        twin = Digest()
+        twin._hash = self._hash.copy()
+        return twin
+
     def hexdigest(self) -> str:
         """Return the current digest in hexadecimal."""
         self._hash_lines()

@@ -136,6 +136,7 @@ def read_trace(text: str) -> Trace:
                 line["correct"],
                 _optional(number, line, "given_at"),
                 _optional(number, line, "answered_s"),
+                str(line.get("late_choice") or ""),
             )
             for number, line in body
             if line["type"] == "answer"

@@ -6,7 +6,8 @@ Each line is a JSON object with sorted keys and only integer numbers.
 import json
 from collections.abc import Iterator
 from dataclasses import asdict, dataclass, field, replace
-from typing import Any, Final
+from hashlib import sha256
+from typing import Any, Final, TypeAlias
 
 from raft_core import ENGINE_VERSION
 from raft_core.check import Finding
@@ -22,6 +23,9 @@ from raft_core.trace.events import event_document
 TRACE_FORMAT: Final = "orbital-raft-trace"
 TRACE_VERSION: Final = 1
 SLICE_STEPS: Final = 64
+
+SliceDigests: TypeAlias = dict[bytes, tuple[Digest, dict[int, str]]]
+"""A cache for `trace_parts`: the digest at the end of a slice of some run, and its value after each intervention."""
 
 Line = dict[str, Any]
 
@@ -47,7 +51,8 @@ class Answered:
     """An answer, with the position of its question and whether it was correct (None while undecided).
 
     `given_at` is set if it was given at a later position. `answered_s` is the real time in seconds since 1970, if
-    known; it orders the answers from several runs of one learner.
+    known; it orders the answers from several runs of one learner. An answer that was given after its outcome had
+    been shown is the `late_choice`. Its `choice` is empty, so that graders of earlier versions take it for a skip.
     """
 
     question: str
@@ -56,6 +61,7 @@ class Answered:
     correct: bool | None
     given_at: int | None = None
     answered_s: int | None = None
+    late_choice: str = ""
 
 
 @dataclass(slots=True, frozen=True)
@@ -111,11 +117,17 @@ def write_trace(
 
 
 def trace_parts(
-    session: Session, branch: Branch, header: Header, extras: Extras | None = None, with_events: bool = False
+    session: Session,
+    branch: Branch,
+    header: Header,
+    extras: Extras | None = None,
+    with_events: bool = False,
+    cache: SliceDigests | None = None,
 ) -> Iterator[str]:
     """Yield a branch's trace in parts that each take few steps to compute.
 
-    The branch may advance in between. The trace ends where the branch ended when the first part was requested.
+    The branch may advance in between. The trace ends where the branch ended when the first part was requested. With
+    a `cache`, the steps that an earlier trace has digested are not computed again.
     """
     extras = replace(extras, goals=dict(extras.goals)) if extras is not None else Extras()
     timeline, last, now_us = session.timeline, branch.last_position, branch.now_us
@@ -127,10 +139,22 @@ def trace_parts(
     script = format_scenario(replace(timeline.scenario, edition=EDITION))
     yield encode(header_line(header, script, timeline.scenario.edition)) + "\n"
     digest, final = Digest(), last // SLICE_STEPS
+    key = f"{timeline.scenario.edition} {script}".encode()
     for number in range(final + 1):
-        steps = _steps_between(branch, number * SLICE_STEPS, min(last, (number + 1) * SLICE_STEPS))
+        own, end = records.get(number, []), min(last, (number + 1) * SLICE_STEPS)
+        key = sha256(
+            key + repr([end, *[(each.position, each.time_us, each.directive) for each in own]]).encode()
+        ).digest()
+        known = cache.get(key) if cache is not None and not with_events else None
+        steps = _steps_between(branch, number * SLICE_STEPS, end) if known is None else []
+        if known is None:
+            checks = running_digests(steps, {record.position for record in own}, digest)
+            if cache is not None:
+                cache[key] = digest.copy(), checks
+        else:
+            digest, checks = known[0].copy(), known[1]
         answers = [each for each in extras.answers if min(max(each.position - 1, 0) // SLICE_STEPS, final) == number]
-        lines = body_lines(steps, records.get(number, []), Extras(tuple(answers)), with_events, digest)
+        lines = body_lines(steps if with_events else [], own, Extras(tuple(answers)), checks)
         yield "".join([encode(line) + "\n" for line in lines])
     yield encode(end_line(last, now_us, digest.hexdigest(), findings, extras)) + "\n"
 
@@ -162,12 +186,9 @@ def header_line(header: Header, script: str, edition: int = EDITION) -> Line:
     }
 
 
-def body_lines(
-    steps: list[Step], records: list[Recorded], extras: Extras, with_events: bool, digest: Digest
-) -> list[Line]:
-    """Return the lines for interventions, answers and optionally events, by position. Add all steps to `digest`."""
+def body_lines(steps: list[Step], records: list[Recorded], extras: Extras, checks: dict[int, str]) -> list[Line]:
+    """Return the lines for interventions, answers and the events of `steps`, by position."""
     by_position: dict[int, list[Line]] = {}
-    checks = running_digests(steps, {record.position for record in records}, digest)
     for record in records:
         by_position.setdefault(record.position, []).append(intervention_line(record, checks[record.position]))
     for answer in extras.answers:
@@ -180,11 +201,11 @@ def body_lines(
                 "correct": answer.correct,
                 **({"given_at": answer.given_at} if answer.given_at is not None else {}),
                 **({"answered_s": answer.answered_s} if answer.answered_s is not None else {}),
+                **({"late_choice": answer.late_choice} if answer.late_choice else {}),
             }
         )
-    if with_events:
-        for step in steps:
-            by_position.setdefault(step.position, []).extend(event_lines(step))
+    for step in steps:
+        by_position.setdefault(step.position, []).extend(event_lines(step))
     return [line for position in sorted(by_position) for line in by_position[position]]
 
 

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { subjectAt } from "../../static/js/state/answers.js";
 import { createSend } from "../../static/js/room/actions.js";
-import { VIOLATION } from "../../static/js/room/lab.js";
 import { Playhead } from "../../static/js/state/playhead.js";
 import { createReceive } from "../../static/js/room/receive.js";
 import { Store } from "../../static/js/state/store.js";
@@ -54,6 +53,7 @@ function openTestLab() {
     interventions: new Map(),
     heldFor: null,
     pendingActions: new Map(),
+    askedSubjects: new Map(),
     deferred: [],
     acceptedActions: new Map(),
     done: new Map(),
@@ -442,10 +442,7 @@ Deno.test("rewind seeks to the start of the lesson step", () => {
   const { lab, send, receive } = openTestLab();
   lab.uiState.lesson = { id: "a", title: "A", languages: [], scenario: { steps: [{ id: "elect" }, { id: "lose" }] } };
   receive({ type: "goals", branch: "main", goals: [], step: 1, points: 0, possible_points: 0, began: [0, 6] });
-  const closed = new Set();
-  lab.dismiss = (about) => void closed.add(about);
   send({ type: "act", text: "rewind", step: "lose", id: "lose/1" });
-  assert.ok(closed.has(VIOLATION), "the violation is no longer on the screen");
   assert.deepEqual([lab.playhead.position, lab.playhead.live, [...lab.uiState.acted]], [6, false, ["lose/1"]]);
 });
 
@@ -497,6 +494,7 @@ Deno.test("a beginner's action applies to the newest branch", () => {
   const { lab, send, sent, receive } = openTestLab();
   const fork = { id: "A", name: "A", parent: "main", fork_position: 4, last_position: 6, time_us: 1_500_000 };
   lab.store.setBranches([branch, fork]);
+  lab.uiState.latest = { branch: "A", step: 0 };
   lab.uiState.shown = new Set(["stage", "timeline"]);
   const write =
     /** @type {const} */ ({ type: "act", text: "client c1 put x 9; play until converged", step: "lose", id: "lose/1" });
@@ -583,4 +581,12 @@ Deno.test("after an action on an open message, the steps that it replaces are no
   send({ type: "directive", text: "drop #1" });
   send({ type: "hold", message: null });
   assert.deepEqual([lab.playhead.replaying, lab.resumeAtEdge], [false, true]);
+});
+
+Deno.test("a violation is left to the headline, without a notice", () => {
+  const { lab, receive } = openTestLab();
+  lab.notify = ({ says }) => assert.fail(says);
+  const state = lab.store.stateAt("main", lab.playhead.edge.position);
+  Object.assign(state ?? {}, { violations: [{ property: "election_safety", says: "Two servers lead term 1." }] });
+  receive({ type: "pace", playing: false, speed: 1, auto: true, because: "violation" });
 });

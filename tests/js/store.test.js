@@ -201,3 +201,20 @@ Deno.test("a branch that replaces its parent takes that parent's place among the
   assert.deepEqual(seen, [["C", null, 0], ["A", "C", 3]]);
   assert.equal(store.branchesSeenFrom("main").length, 4);
 });
+
+Deno.test("the steps that an outline leaves out are requested once, and then give their states", () => {
+  const { keyframe, steps, states } = electionStory();
+  const store = new Store();
+  const last = steps.length;
+  store.setBranches([branch("main", null, 0), branch("A", "main", 5)]);
+  store.addKeyframe("main", keyframe, 0);
+  store.addOutline("main", { first: 1, steps: [steps[2]] }, last);
+  assert.deepEqual([store.stepAt("main", 3), store.stateAt("main", 3)], [steps[2], null]);
+
+  assert.deepEqual(store.takeOutlined("A", 2, last), [[2, 5]]);
+  assert.deepEqual([1, 2, 6].map((position) => store.isOutlined("main", position)), [true, false, true]);
+  assert.deepEqual(store.takeOutlined("main", 1, last), [[1, 1], [6, last]]);
+  store.addSteps("main", steps, 0);
+  assert.deepEqual(store.stepsOf("main"), steps);
+  assert.deepEqual(store.stateAt("main", 3), states.find(({ position }) => position === 3));
+});

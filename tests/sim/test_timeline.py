@@ -93,7 +93,7 @@ def test_replayed_step_equals_the_original() -> None:
     timeline, branch = session.timeline, session.main
     for step in branch.steps:
         world = timeline.world(branch, step.position - 1).copy()
-        again = timeline._replay(branch, world)
+        again = timeline.replay(branch, world)
         known, repeated = Digest(), Digest()
         known.update(step)
         repeated.update(again)

@@ -46,7 +46,7 @@ class Act(BrowserFrame):
     """Run an action from the lesson's text, which may start playback. Acting on a past position starts a branch.
 
     If the learner has done its first lines by hand, `text` is the rest, and `began` the position before those lines.
-    `auto` and `pauses` are as for `Play`.
+    `auto` and `pauses` are as for `Play`. With `only_first`, nothing happens if the run has already begun.
     """
 
     type: Literal["act"]
@@ -58,6 +58,7 @@ class Act(BrowserFrame):
     auto: bool = False
     pauses: bool = False
     began: Position = OPTIONAL
+    only_first: bool = OPTIONAL
 
 
 class RestartStep(BrowserFrame):
@@ -159,11 +160,15 @@ class Seek(BrowserFrame):
 
 
 class Resume(BrowserFrame):
-    """Resume after reconnecting: request the steps of the branch after this position."""
+    """Resume after reconnecting: request the steps of the branch after this position.
+
+    With `until`, it requests only a part of the history, such as the steps that an outline has left out.
+    """
 
     type: Literal["resume"]
     branch: BranchId
     position: Position
+    until: Position = OPTIONAL
 
 
 class Explain(BrowserFrame):
@@ -185,13 +190,7 @@ class Explain(BrowserFrame):
     client: str = Field("", max_length=40)
 
 
-class WhatIf(BrowserFrame):
-    """Repeat a branch without the action at the position `action`, on a new branch that becomes the active one.
-
-    The action must be among the moments of the answer number `answer`, from 0, to `explain` with the same fields.
-    """
-
-    type: Literal["what_if"]
+class _OtherRunRequest(BrowserFrame):
     request: Request
     branch: BranchId
     position: Position
@@ -202,6 +201,27 @@ class WhatIf(BrowserFrame):
     client: str = Field("", max_length=40)
     answer: Position = 0
     action: Position
+    with_raft: bool = False
+
+
+class Preview(_OtherRunRequest):
+    """Ask for the end of the run without the action at the position `action`, without changing the room.
+
+    The action must be among the moments of the answer number `answer`, from 0, to `explain` with the same fields. With
+    `with_raft`, `action` is the position of that answer's decision, and Raft's rules apply from there on.
+    """
+
+    type: Literal["preview"]
+
+
+class WhatIf(_OtherRunRequest):
+    """Play the run that `preview` describes on a branch, which becomes the active one.
+
+    It repeats all later actions, unless it is to be `as_previewed`.
+    """
+
+    type: Literal["what_if"]
+    as_previewed: bool = False
 
 
 class Diagnose(BrowserFrame):
@@ -269,6 +289,7 @@ AnyBrowserFrame: TypeAlias = (
     | Seek
     | Resume
     | Explain
+    | Preview
     | WhatIf
     | Diagnose
     | Answer

@@ -12,7 +12,7 @@ from app.common.wire.state import Document
 
 Role = Literal["owner", "presenter", "learner", "viewer"]
 Where = Literal["following", "exploring", "away"]
-GoalState = Literal["open", "partial", "met", "lost", "given"]
+GoalState = Literal["open", "partial", "met", "lost", "given", "skipped"]
 Missed = Literal["away", "late", "silent"]
 Reason = Literal["idle", "slow_step", "wrong_predictions", "forks_at_one_spot"]
 

@@ -144,8 +144,18 @@ class Welcome(ServerFrame):
     failed_test: FailedTest | None = OPTIONAL
 
 
+class Outline(Document):
+    """The notable steps from the position `first` on: interventions, and those that are interesting or have metrics."""
+
+    first: int
+    steps: list[Step]
+
+
 class Keyframe(ServerFrame):
-    """The full state at a position: on joining, on request, and for a viewer that fell behind."""
+    """The full state at a position: on joining, on request, and for a viewer that fell behind.
+
+    With an `outline`, it replaces the long run to a lesson step that was opened. `resume` requests the other steps.
+    """
 
     type: Literal["keyframe"] = "keyframe"
     branch: str
@@ -155,6 +165,7 @@ class Keyframe(ServerFrame):
     committed: Committed | None = None
     status: Status = OPTIONAL
     lamps: Lamps = OPTIONAL
+    outline: Outline = OPTIONAL
 
 
 class Steps(ServerFrame):
@@ -183,7 +194,7 @@ class Pace(ServerFrame):
     """Whether simulated time runs, how fast, and why it stopped by itself.
 
     `rests` is true when an action of the lesson paused it at a chosen moment. With `auto`, each step may ask for a
-    slower pace.
+    slower pace. `opens_step` is the index of the lesson step that the room is opening. Nothing else arrives meanwhile.
     """
 
     type: Literal["pace"] = "pace"
@@ -192,6 +203,7 @@ class Pace(ServerFrame):
     auto: bool = False
     because: Literal["question", "violation", "limit", "in_vain"] | None = None
     rests: bool = False
+    opens_step: int | None = OPTIONAL
 
 
 class Standing(ServerFrame):
@@ -318,7 +330,8 @@ class CauseMoment(Document):
     """One of the moments that led to something. `targets` are what it is about, as in a figure.
 
     An action has its line of script as `directive`. An "event" follows from the moments before it. If it `has_why`,
-    `explain` at its position, for its first target, goes further back.
+    `explain` at its position, for its first target, goes further back. The decision of a changed rule says what Raft
+    would have done `instead`. An action `is_subject` if it made the very request that the question is about.
     """
 
     position: int
@@ -328,21 +341,41 @@ class CauseMoment(Document):
     directive: str
     targets: list[str]
     has_why: bool
+    instead: str = OPTIONAL
+    is_subject: bool = OPTIONAL
+
+
+class DecidingStep(Document):
+    """The step whose rules settled a question. Its fields are as in `why`."""
+
+    position: int
+    server: str | None
+    headline: str
+    text: str
+    source: str | None
+    verdicts: list[Verdict]
 
 
 class CauseAnswer(Document):
-    """A question about the run, its answer in one sentence, and the moments that led there."""
+    """A question about the run, its answer in one sentence, and the moments that led there.
+
+    If it `names_decision`, that sentence is about the changed rule. An offline page cannot play another run, so it
+    says how that would end `with_raft`.
+    """
 
     question: str
     says: str
     moments: list[CauseMoment]
+    decided: DecidingStep | None = None
+    names_decision: bool = OPTIONAL
+    with_raft: str = OPTIONAL
 
 
 class Why(ServerFrame):
     """The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
 
     If the request named a server, `arrivals` has the requests that are on their way to it. `answers` has up to three
-    questions about the request's subject, unless they could give away an open question or a hidden fault.
+    questions about the request's subject. That `is_withheld` if it could give away an open question or a hidden fault.
     """
 
     type: Literal["why"] = "why"
@@ -359,6 +392,16 @@ class Why(ServerFrame):
     played: Played | None = None
     arrivals: list[Arrival] | None = None
     answers: list[CauseAnswer] | None = None
+    is_withheld: bool = OPTIONAL
+
+
+class OtherRun(ServerFrame):
+    """The reply to `preview`: what happens instead, and the state at the `end` of that run."""
+
+    type: Literal["other_run"] = "other_run"
+    request: int
+    says: str
+    end: Keyframe
 
 
 class Alternative(ServerFrame):
@@ -433,7 +476,9 @@ class Goals(ServerFrame):
     `points` are for met goals and right answers, out of `possible_points`. `began` lists the position at which each
     step of the lesson has begun on the branch. `unexpected` has the latest interventions on the branch that the lesson
     did not ask for. `figures` has those that the branch has reached, or the learner's own on other branches. `skipped`
-    has the IDs of the steps that are left to play. `latest` is set while another branch is the active one.
+    has the IDs of the steps that are left to play. `latest` is set while another branch is the active one. An answer to
+    one of the questions in `shown_outcomes` would be late, and earn no points. The `unasked` questions have not
+    come up since a step was opened. If one was answered before, its text describes a moment that is yet to come.
     """
 
     type: Literal["goals"] = "goals"
@@ -448,6 +493,8 @@ class Goals(ServerFrame):
     skipped: list[str] = OPTIONAL
     opening: StepOpening = OPTIONAL
     latest: LatestBranch = OPTIONAL
+    shown_outcomes: list[str] = OPTIONAL
+    unasked: list[str] = OPTIONAL
 
 
 class Option(Document):
@@ -588,7 +635,8 @@ class Question(ServerFrame):
     `branch` is the branch of a design, or the one on which an open question waits while the run continues elsewhere.
     The run decided the question at `position` on the branch `decided_on`. It is `disturbed` if the learner has changed
     what it assumes. The lab then asks them to restart the step, because the active branch may give no verdict.
-    If it `is_skipped`, the active branch has continued without the learner's answer.
+    If it `is_skipped`, the active branch has continued without the learner's answer. If it `is_late`, the answer came
+    after the outcome had been shown, and earns no points.
 
     A verdict describes the run at `position`. If a line of an action decided it, the action's other lines follow at the
     same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is
@@ -622,6 +670,7 @@ class Question(ServerFrame):
     because: str = OPTIONAL
     disturbed: bool = False
     is_skipped: bool = OPTIONAL
+    is_late: bool = OPTIONAL
     repair: RepairStatus = OPTIONAL
     details: dict[str, Any] = OPTIONAL
 
@@ -677,6 +726,7 @@ AnyServerFrame: TypeAlias = (
     | Refused
     | Error
     | Why
+    | OtherRun
     | Alternative
     | Diagnosis
     | Goals

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal, Parts
 from app.common.wire.server import Branches
 from app.lab.live.room import Room
-from app.lab.saving.notes import BRANCH_SELECTED, FORKED
+from app.lab.saving.notes import BRANCH_SELECTED, FORKED, REOPENED
 from raft_core.phrase import Text
 from raft_core.role import NEVER
 from raft_core.sim.timeline import Branch
+
+LAB_BRANCH_STEPS: Final = 50
+"""The steps that a branch counts as if it opens a lesson step. Those branches have no limit of their own."""
 
 
 def activate(room: Room, branch: Branch, because: str | None = None) -> None:
@@ -32,10 +37,32 @@ def fork(room: Room, branch: Branch, position: int, says: Text | None = Parts.fo
     return new_branch
 
 
+def fork_for_step(room: Room, branch: Branch, position: int) -> Branch:
+    """Activate a new fork on which the lab opens a lesson step. The caller must hold the write lock."""
+    new_branch = _create(room, branch, position, opens_step=True)
+    _activate(room, new_branch, None)
+    return new_branch
+
+
+def reopen(room: Room, branch: Branch) -> None:
+    """Activate an unused branch as if it had just been forked. The caller must hold the write lock."""
+    room.log.mark(room.branch)
+    room.log.note(REOPENED, branch=branch.id)
+    room.session.restore_plan(branch)
+    if room.guide is not None:
+        room.guide.fork(branch, opens_step=True)
+    _activate(room, branch, None)
+
+
 def check_branches(room: Room) -> None:
     """Raise RequestError if the room may have no more branches."""
-    limit = room.settings.max_branches
-    if len(room.broadcast.streams) - len(room.broadcast.replacements) >= limit:
+    limit, visited = room.settings.max_branches, room.guide.visited if room.guide is not None else None
+    if visited is not None and visited.skipping is not None:
+        return
+    if (
+        len(room.broadcast.streams) - len(room.broadcast.replacements) - (visited.lab_branches if visited else 0)
+        >= limit
+    ):
         raise RequestError("branches_limit", Errors.branches_limit(limit), legal=Legal.most_branches(limit))
 
 
@@ -69,7 +96,8 @@ def _create(room: Room, branch: Branch, position: int, **noted: bool) -> Branch:
     room.log.note(FORKED, branch=branch.id, position=position, id=new_branch.id, **noted)
     room.broadcast.open(new_branch)
     if room.guide is not None:
-        room.guide.fork(new_branch)
+        room.guide.fork(new_branch, opens_step=noted.get("opens_step", False))
+        room.steps_taken += LAB_BRANCH_STEPS if room.guide.visited.skipping is not None else 0
     return new_branch
 
 

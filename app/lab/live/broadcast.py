@@ -13,13 +13,16 @@ from app.common.errors import RequestError
 from app.common.texts import Errors
 from app.common.wire.server import Branch as BranchDocument
 from app.common.wire.server import ServerFrame
-from app.lab.live.commits import committed_document
+from app.lab.live.commits import Commits, committed_document
 from app.lab.live.disks import with_disks
 from app.lab.live.lamps import lamps_field
 from app.lab.live.stream import Stream
+from raft_core.check import Checks
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
+from raft_core.sim.world import World
+from raft_core.status.history import StatusHistory
 from raft_core.trace.document import state_document
 
 KEPT_KEYFRAMES: Final = 8
@@ -39,11 +42,29 @@ class Notice:
     for_newcomers: bool
 
 
+def keyframe_document(
+    branch: str, world: World, checks: Checks, commits: list[Commits], status: StatusHistory, linearizable: str
+) -> dict[str, object]:
+    """Serialize the full state of a world. `checks` are those at the end of its branch."""
+    findings = [finding for finding in checks.findings if finding.position <= world.position]
+    return {
+        "type": "keyframe",
+        "branch": branch,
+        "position": world.position,
+        "time_us": world.time_us,
+        "state": with_disks(state_document(world, findings, linearizable), world),
+        "committed": committed_document(commits, world, checks),
+        "status": status.at(world.position),
+        **lamps_field(world, checks),
+    }
+
+
 class Broadcast:
     """The frames shared by all viewers of a room.
 
     Streams are append-only and notices are versioned, so each viewer needs only a cursor and no queue.
-    `replacements` has the branches that viewers show in place of their parents.
+    `replacements` has the branches that viewers show in place of their parents. While the lab opens a lesson step,
+    viewers get only the frame `waiting`, because the run passes states that they should not see.
     """
 
     def __init__(self, session: Session) -> None:
@@ -54,6 +75,8 @@ class Broadcast:
         self.notices: dict[str, Notice] = {}
         self.version = 0
         self.replacements: set[str] = set()
+        self.waiting: str | None = None
+        self._outlined: tuple[tuple[str, int, int], str] | None = None
 
     def __getstate__(self) -> tuple[object, ...]:
         """Pickle the streams and the notices meant for new viewers. Other notices are transient."""
@@ -64,7 +87,7 @@ class Broadcast:
 
     def __setstate__(self, state: tuple[Any, ...]) -> None:
         self._session, self.streams, self.active, self.notices, self.version, self.replacements = state
-        self._keyframes = OrderedDict()
+        self._keyframes, self.waiting, self._outlined = OrderedDict(), None, None
 
     def open(self, branch: Branch) -> Stream:
         """Create the stream for a new branch."""
@@ -100,22 +123,27 @@ class Broadcast:
         session = self._session
         world = session.timeline.world(branch, position)
         lineage = [each for each in self.lineage(self.streams[branch.id]) if each.branch.fork_position <= position]
-        findings = session.findings(branch, position)
-        frame = {
-            "type": "keyframe",
-            "branch": branch.id,
-            "position": position,
-            "time_us": world.time_us,
-            "state": with_disks(state_document(world, findings, lineage[-1].linearizable(position)), world),
-            "committed": committed_document([each.commits for each in lineage], world, session.checks(branch)),
-            "status": self.streams[branch.id].status.at(position),
-            **lamps_field(world, session.checks(branch)),
-        }
+        commits, status = [each.commits for each in lineage], self.streams[branch.id].status
+        frame = keyframe_document(
+            branch.id, world, session.checks(branch), commits, status, lineage[-1].linearizable(position)
+        )
         text = orjson.dumps(frame).decode()
         self._keyframes[branch.id, position] = text
         if len(self._keyframes) > KEPT_KEYFRAMES:
             self._keyframes.popitem(last=False)
         return text
+
+    def outlined(self, stream: Stream, start: int, end: int) -> str:
+        """Return a keyframe that stands for the frames with these indices, and has their outline.
+
+        The last result is cached, because a whole class wants the same one.
+        """
+        key = stream.branch.id, start, end
+        if self._outlined is None or self._outlined[0] != key:
+            keyframe = self.keyframe(stream.branch, stream.frames[end - 1].last)
+            outline = f'{{"first":{stream.frames[start].first},"steps":[{stream.outline(start, end)}]}}'
+            self._outlined = key, f'{keyframe[:-1]},"outline":{outline}}}'
+        return self._outlined[1]
 
     def branches(self) -> list[BranchDocument]:
         """Return all branches in their wire format."""

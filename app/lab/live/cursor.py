@@ -12,6 +12,9 @@ from app.lab.live.stream import Stream
 
 WINDOW: Final = 4_000
 """The number of past steps sent to a new viewer. Earlier steps are sent on request."""
+RECENT: Final = 200
+MIN_OUTLINED: Final = 500
+"""If the lab has played this many steps before the `RECENT` ones, a viewer gets only their outline."""
 
 
 class Outgoing(NamedTuple):
@@ -29,6 +32,7 @@ class _FrameRange:
     stream: Stream
     index: int
     end: int
+    may_outline: bool = False
 
 
 class Cursor:
@@ -44,11 +48,14 @@ class Cursor:
         self._sent_us = -1
         self._left_at: dict[str, int] = {}
         self._is_catching_up = True
+        self._requested_until = 0
         self._seen = self._seen_branches = broadcast.version
         self._initial_notices = [notice.text for notice in broadcast.notices.values() if notice.for_newcomers]
 
     def next(self) -> Outgoing | None:
         """Return the next frame to send, or None if the viewer is up to date."""
+        if self._broadcast.waiting is not None:
+            return None
         if self._seen_branches != self._broadcast.version:
             branches = self._broadcast.next_notice(self._seen_branches, BRANCHES)
             self._seen_branches = self._broadcast.version
@@ -82,8 +89,18 @@ class Cursor:
         index = stream.index_after(last)
         if stream is self._broadcast.active:
             self._move_to(stream, index)
+            self._requested_until = len(stream.frames)
         else:
             backlog.append(_FrameRange(stream, index, len(stream.frames)))
+
+    def fill(self, stream: Stream, position: int, until: int) -> None:
+        """Queue the frames with the steps after `position` up to `until`, in addition to all others."""
+        lineage = self._broadcast.lineage(stream)
+        ends = [child.branch.fork_position for child in lineage[1:]]
+        for each, end in zip(lineage, [*ends, until], strict=True):
+            if max(position, each.branch.fork_position) < (last := min(end, until)):
+                after_last = min(each.index_after(last - 1) + 1, len(each.frames))
+                self._side_backlog.append(_FrameRange(each, each.index_after(position), after_last))
 
     def _follow(self, stream: Stream) -> None:
         """Switch to another stream.
@@ -122,7 +139,7 @@ class Cursor:
         self._backlog.append(self._broadcast.keyframe(first.branch, position))
         for parent, child in pairwise(lineage):
             end = _end(parent, child)
-            self._backlog.append(_FrameRange(parent, index, end))
+            self._backlog.append(_FrameRange(parent, index, end, may_outline=True))
             self._left_at.setdefault(parent.branch.id, end)
             index = 0
         self._move_to(stream, index)
@@ -132,14 +149,26 @@ class Cursor:
         self._index = index
         self._sent_us = -1
         self._is_catching_up = True
+        self._requested_until = 0
 
-    @staticmethod
-    def _next_of(backlog: deque[str | _FrameRange]) -> Outgoing | None:
+    def _outline_end(self, stream: Stream, index: int, end: int) -> int:
+        """Return the end of the frames from `index` on that an outline replaces, or `index` if there are none."""
+        if index >= end or stream.frames[index].shared is None:
+            return index
+        end = min(end, stream.index_after(self._broadcast.active.last_position - RECENT))
+        last = next((at for at in reversed(range(index, end)) if stream.frames[at].shared is not None), index)
+        return last + 1 if stream.frames[last].last - stream.frames[index].first >= MIN_OUTLINED else index
+
+    def _next_of(self, backlog: deque[str | _FrameRange]) -> Outgoing | None:
         while backlog:
             here = backlog[0]
             if isinstance(here, str):
                 backlog.popleft()
                 return Outgoing(here)
+            start = here.index
+            if here.may_outline and (end := self._outline_end(here.stream, start, here.end)) > start:
+                here.index = end
+                return Outgoing(self._broadcast.outlined(here.stream, start, end))
             if here.index < here.end:
                 here.index += 1
                 return Outgoing(here.stream.frames[here.index - 1].text)
@@ -150,6 +179,10 @@ class Cursor:
         stream = self._stream
         if stream is None:
             return None
+        start = self._index
+        if start >= self._requested_until and (end := self._outline_end(stream, start, len(stream.frames))) > start:
+            self._index, self._is_catching_up = end, True
+            return Outgoing(self._broadcast.outlined(stream, start, end))
         behind = len(stream.frames) - self._index
         if behind > self._lag_frames and not self._is_catching_up:
             self._index = len(stream.frames)

@@ -127,11 +127,16 @@ class Guide:
         """Return the values that the lesson has recorded for the placeholders in its actions."""
         return self._progress[branch.id].remembered
 
-    def fork(self, branch: Branch) -> None:
-        """Initialize a new branch with its parent's progress at the fork position."""
+    def fork(self, branch: Branch, *, opens_step: bool = False) -> None:
+        """Initialize a new branch with its parent's progress at the fork position.
+
+        If the branch `opens_step`, a design that was asked there is asked again.
+        """
         if branch.parent is not None:
             parent = self._progress[branch.parent.id]
             self._progress[branch.id] = parent.fork(branch.fork_position, self.visited.skipping)
+            if opens_step and self._progress[branch.id].reopen_design():
+                self._session.plan(branch, [], WHO)
             self.visited.fork(branch.id)
             known = self._declined[branch.parent.id]
             self._declined[branch.id] = tuple(each for each in known if each.position <= branch.fork_position)
@@ -190,14 +195,32 @@ class Guide:
         # A fixed answer is that of the lesson's run, whichever branch decides it.
         return (known.is_fixed and not before) or before == self.unexpected(branch)
 
+    def has_outcome(self, branch: Branch, question: Question) -> bool:
+        """Return whether the step that decided a question is part of a branch's history."""
+        answer, decided_on = self._progress[branch.id].answer_to(question.id), self._decided_on.get((question.id, ""))
+        if answer is None or answer.decided_at is None or answer.decided_at > branch.last_position:
+            return False
+        # A design is decided on each branch.
+        other = self._session.timeline.branches[decided_on] if decided_on is not None else branch
+        return branch.holder(answer.decided_at) is other.holder(answer.decided_at)
+
     def held(self, branch: Branch) -> Question | None:
         """Return the open question that blocks playback, if any."""
         return self._progress[branch.id].held
 
-    def answer(self, branch: Branch, question: str, choice: str | None, answered_s: int | None = None) -> Question:
+    def shown_outcomes(self) -> list[str]:
+        """Return the predictions to which an answer would now be late. Designs can always be tried again."""
+        if self.lesson.rubric.get("answers") == "best":
+            return []
+        shown = self.visited.shown_outcomes()
+        return [each.id for each in self.scenario.questions if each.id in shown and not each.is_per_branch]
+
+    def answer(
+        self, branch: Branch, question: str, choice: str | None, answered_s: int | None = None, *, is_late: bool = False
+    ) -> Question:
         """Record an answer given at the Unix time `answered_s`. Raises RequestError if the answer is invalid."""
         try:
-            answered = self.visited.answer(branch.id, question, choice).question
+            answered = self.visited.answer(branch.id, question, choice, is_late=is_late).question
         except AnswerRefused as error:
             raise _not_taken(error) from None
         self._note_answer(answered)
@@ -296,6 +319,7 @@ class Guide:
             began=progress.began,
             unexpected=[record.directive for record in self.unexpected(branch)[-MAX_UNEXPECTED:]],
             figures=self._figures(branch),
+            shown_outcomes=self.shown_outcomes(),
             **self.visited.frame_fields(branch.id),
         )
 
@@ -322,6 +346,8 @@ class Guide:
         on = self._decided_on.get(_key(question, branch)) if document["position"] is not None else None
         more = {"branch": own, "decided": known, "decided_on": on, "disturbed": self.is_disturbed(branch, question.id)}
         stopped_at = self._stopped_at.get(_key(question, branch))
+        answer = self._progress[branch.id].answer_to(question.id)
+        more["is_late"] = answer is not None and answer.is_late
         if repair := self.scenario.repairs.get(question.id):
             document["repair"] |= self._repair_status(branch, repair)
         return QuestionFrame.model_validate({**document, **more, "stopped_at": stopped_at})
@@ -351,9 +377,9 @@ class Guide:
         return (answer.correct, feedback(answer)) if answer is not None else (None, None)
 
     def answers(self, branch: Branch) -> dict[str, tuple[str | None, bool | None]]:
-        """Return each answer's choice and whether it was correct, by question ID."""
-        given = self._progress[branch.id].given
-        return {answer.question.id: (answer.choice, answer.correct) for answer in given if not answer.is_skipped}
+        """Return each answer's choice and whether it was correct, by question ID. A late one counts as a skip."""
+        given = (answer for answer in self._progress[branch.id].given if not answer.is_skipped)
+        return {each.question.id: (None, None) if each.is_late else (each.choice, each.correct) for each in given}
 
     def enter(self, branch: Branch) -> list[Question]:
         """Switch to a branch, and return the questions whose state may differ there.
@@ -372,11 +398,12 @@ class Guide:
         answers = [
             Answered(
                 answer.question.id,
-                answer.choice or "",
+                "" if answer.is_late else answer.choice or "",
                 answer.position,
-                answer.correct,
+                None if answer.is_late else answer.correct,
                 self._given_at(branch, answer),
                 self._answered_s.get(answer.question.id),
+                answer.choice or "" if answer.is_late else "",
             )
             for answer in progress.given
             if progress.asked(answer.question.id) is not None

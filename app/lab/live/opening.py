@@ -205,12 +205,13 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
         says = Errors.script_cannot_start().reworded(str(error))
         raise RequestError("bad_script", says, where="script", status=422) from None
     async with room.writing():
-        began = 0.0
+        began, room.is_running_script = 0.0, True
         for action in script.doings:
             if monotonic() - began > SLICE_S:
                 await room.give_way()
                 began = monotonic()
             await run_directive(room, room.branch, action)
+        room.is_running_script = False
     return room
 
 
@@ -235,7 +236,7 @@ async def _from_trace(text: str, builder: _Builder, history: LessonHistory) -> R
     """Create a room and replay a trace in it."""
     trace = await builder.workers.submit(read, text) if len(text) > SMALL_TRACE else read(text)
     if trace.end["position"] > builder.settings.max_steps:
-        says = Errors.trace_too_long(f"{trace.end['position']:,}")
+        says = Errors.trace_too_long(steps=f"{trace.end['position']:,}", most=f"{builder.settings.max_steps:,}")
         legal = Legal.most_steps(f"{builder.settings.max_steps:,}")
         raise RequestError("too_large", says, where="trace", legal=legal, status=413)
     verification = await builder.workers.submit(verified, text)

@@ -34,7 +34,7 @@ class Entry:
 
 
 def entries_of_private_room(room: Room, fork: Fork | None) -> list[Entry]:
-    """Return the branch with the most points, followed by each branch that adds a goal or a skipped question."""
+    """Return the branch with the most points, followed by each branch that adds a goal or an answer."""
     guide, entries = room.guide, list[Entry]()
     if guide is None:
         # The room's lesson cannot be found. Its run is still listed, so that the grades can explain that.
@@ -44,9 +44,11 @@ def entries_of_private_room(room: Room, fork: Fork | None) -> list[Entry]:
     skipped = {question for each in points for question in guide.progress(each).skipped.questions}
     for branch in sorted(points, key=lambda each: (points[each], each is room.branch), reverse=True):
         goals = own_goals(guide, branch, fork) - guide.progress(branch).skipped_goals
-        # Only a branch that asks a question can grade its answer.
+        # Only a branch that asks a question has its answer, and only one that reaches the outcome earns the points.
         answered = skipped & guide.answers(branch).keys()
         goals |= {f"question {each}" for each in answered if guide.progress(branch).asked(each)}
+        earned = (each.question for each in guide.progress(branch).given if each.is_earned)
+        goals |= {f"outcome {each.id}" for each in earned if guide.has_outcome(branch, each)}
         if not entries or goals - known:
             known |= goals
             given = given_until(branch, fork) if fork is not None else None

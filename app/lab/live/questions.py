@@ -20,8 +20,9 @@ async def submit_answer(room: Room, guide: Guide, question: str, choice: str | N
         _rewind_to_attack(room, guide, repair)
         choice = guide.repairs.with_stop(repair, choice, room.branch, room.branch.last_position)
     now_s = int(time())
-    await room.log.act(room.branch, ANSWERED, question=question, choice=choice, answered_s=now_s)
-    answered(room, guide.answer(room.branch, question, choice, now_s))
+    late = {"is_late": True} if choice is not None and question in guide.shown_outcomes() else {}
+    await room.log.act(room.branch, ANSWERED, question=question, choice=choice, answered_s=now_s, **late)
+    answered(room, guide.answer(room.branch, question, choice, now_s, **late))
 
 
 def _rewind_to_attack(room: Room, guide: Guide, repair: Question) -> None:

@@ -11,7 +11,7 @@ from app.common.security import Signer
 from raft_core.export.script import script_parts
 from raft_core.session import Session
 from raft_core.sim.timeline import Branch, Lineage
-from raft_core.trace.record import Extras, Header, trace_parts, write_trace
+from raft_core.trace.record import Extras, Header, SliceDigests, trace_parts, write_trace
 
 SLICE_S: Final = 0.004
 
@@ -40,10 +40,15 @@ def signed_trace(session: Session, branch: Branch, signer: Signer, header: Heade
 
 
 async def trace_in_slices(
-    session: Session, branch: Branch, header: Header, extras: Extras | None, give_way: GiveWay
+    session: Session,
+    branch: Branch,
+    header: Header,
+    extras: Extras | None,
+    give_way: GiveWay,
+    cache: SliceDigests | None = None,
 ) -> str:
     """Return a branch's trace as it is now, without blocking the event loop."""
-    return await _join(trace_parts(session, branch, header, extras), give_way)
+    return await _join(trace_parts(session, branch, header, extras, cache=cache), give_way)
 
 
 async def _join(parts: Iterator[str], give_way: GiveWay) -> str:

@@ -102,4 +102,5 @@ def _answer(room: Room, answers: RecordedAnswers, position: int) -> None:
     if room.guide is not None and given is not None:
         # The lesson may have changed since and no longer offer this answer.
         with contextlib.suppress(RequestError):
-            room.guide.answer(room.branch, given.question, given.choice or None, given.answered_s)
+            choice = given.choice or given.late_choice or None
+            room.guide.answer(room.branch, given.question, choice, given.answered_s, is_late=bool(given.late_choice))

@@ -12,7 +12,6 @@ import logging
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
-from functools import lru_cache
 from time import monotonic
 from typing import Final, Protocol, TypeVar
 
@@ -38,10 +37,12 @@ from app.common.wire.server import (
 )
 from app.common.wire.server import Question as QuestionFrame
 from app.common.workers import Workers
+from app.lab.live.answer_cache import AnswerCache
 from app.lab.live.broadcast import Broadcast
 from app.lab.live.guide import Guide
 from app.lab.live.playback_clock import Because, Ending, PlaybackClock
-from app.lab.live.recording import header_of, script_of
+from app.lab.live.recording import GiveWay, header_of, script_of, trace_in_slices
+from app.lab.live.shared_runs import SharedRuns
 from app.lab.live.turns import wait_for_turn
 from app.lab.live.viewer import Role, Viewer
 from app.lab.saving.generations import Generations
@@ -50,7 +51,6 @@ from app.learning.lessons import Changes, Lesson, Question
 from app.learning.lessons import Scenario as LessonScenario
 from app.learning.lessons.marks import LEARNER
 from raft_core import ENGINE_VERSION
-from raft_core.causes.answer import ask_why
 from raft_core.event import ClientCompleted
 from raft_core.role import NEVER
 from raft_core.script import format_scenario
@@ -59,9 +59,8 @@ from raft_core.sim.settings import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.status.model import is_reported_stale
-from raft_core.trace.record import Header
+from raft_core.trace.record import Extras, Header
 
-CACHED_SUBJECTS: Final = 8
 SLICE_S: Final = 0.004
 """The time that the writer may compute before it yields to other tasks."""
 FRAME_S: Final = 0.04
@@ -152,20 +151,21 @@ class Room:
         self.lesson_name = self.guide.id if self.guide is not None else ""
         self.revision = lesson[0].revision.id if lesson is not None else ""
         self.workers = workers or Workers()
+        self.shared_runs = SharedRuns()
         self.search: Search | None = None
         self.replay: Replay | None = None
         self.failed_test: FailedTest | None = None
         self.log = NullRoomLog()
         self.standing: Standing | None = None
         self.generations = Generations()
-        # The students of a class all ask what their presenter asks.
-        self.ask_why = lru_cache(maxsize=CACHED_SUBJECTS)(ask_why)
+        self.answers = AnswerCache(self.give_way, SLICE_S)
         self.viewers: set[Viewer] = set()
         self.owner: RoomOwner | None = None
         self.seen_at = monotonic()
         self.steps_taken = 0
         self.saved_steps = 0
         self.is_over = False
+        self.is_running_script = False
         self._lock = asyncio.Lock()
         self._shown_violations: set[str] = set()
         self._log = logging.getLogger(f"{LOGGER}.room")
@@ -190,6 +190,8 @@ class Room:
         viewer = Viewer(role, self.broadcast, self.metrics, self.settings, words, self.give_way)
         viewer.member = member
         viewer.reply(self.welcome(role, words, life))
+        if self.broadcast.waiting is not None:
+            viewer.reply(self.broadcast.waiting)
         self.viewers.add(viewer)
         self.metrics.viewers.inc()
         self._count_viewers()
@@ -237,6 +239,12 @@ class Room:
         """Return the header for a branch's trace."""
         participant, given_until = self.owner.branch_author(self.id, branch) if self.owner is not None else ("", None)
         return header_of(self.id, self.lesson_name, participant, given_until, self.revision)
+
+    async def trace(self, branch: Branch, header: Header, extras: Extras | None, give_way: GiveWay) -> str:
+        """Return a branch's trace as it is now, without blocking the event loop."""
+        # The script does not determine the run of a student's program, so its digests cannot be shared.
+        cache = self.shared_runs.digests() if self.processes is None else None
+        return await trace_in_slices(self.session, branch, header, extras, give_way, cache)
 
     def announce(self) -> None:
         """Wake all viewers to send new frames."""
@@ -373,10 +381,10 @@ class Room:
         return is_held or stops
 
     def _has_stopping_point(self) -> bool:
-        """Return whether the lesson, an attack or a jump decides where playback stops, so that no violation does."""
+        """Return whether a script, the lesson, an attack or a jump decides where the run stops, and no violation."""
         guide = self.guide
         is_planned = guide is not None and (guide.scenario.is_round or guide.visited.skipping is not None)
-        return is_planned or self.clock.moment is not None
+        return is_planned or self.is_running_script or self.clock.moment is not None
 
     def _tell_intervention(self) -> None:
         """Send what an intervention can change without changing a goal: whether the lesson expected it."""
@@ -416,7 +424,7 @@ class Room:
         changes = guide.observe(branch, refused_by, refused, who)
         for question in (*changes.questions, *changes.asked_again, *changes.disturbed):
             self.tell_question(question)
-        if changes or branch.last_position == 0:
+        if changes or changes.asked_again or branch.last_position == 0:
             self.broadcast.post(guide.goals(branch), "goals", for_newcomers=True)
             self.notify_owner()
         if (held := guide.held(branch)) is not None:
@@ -451,11 +459,11 @@ class Room:
                 self.owner.asked(self, frame)
             self.announce()
 
-    def check_steps(self) -> None:
-        """Pause playback and raise RequestError if the room has reached its step limit."""
-        if self.steps_taken >= self.settings.max_steps:
+    def check_steps(self, more: int = 0) -> None:
+        """Pause playback and raise RequestError if the room has reached its step limit, or would with `more` steps."""
+        if self.steps_taken + more >= self.settings.max_steps:
             self.clock.hold("limit")
-            says = Errors.steps_limit(f"{self.steps_taken:,}")
+            says = Errors.too_few_steps_left(f"{more:,}") if more else Errors.steps_limit(f"{self.steps_taken:,}")
             raise RequestError("steps_limit", says, legal=Legal.most_steps_of_room(f"{self.settings.max_steps:,}"))
 
     def next_due_us(self) -> int | None:

@@ -19,6 +19,7 @@ from app.common.wire.server import Error, Standing
 from app.lab.live.metronome import Metronome
 from app.lab.live.read_only import set_read_only
 from app.lab.live.room import Room, RoomOwner
+from app.lab.live.shared_runs import SharedRuns
 from app.lab.live.store.room_store import RoomStore
 from app.lab.live.viewer import Role
 from app.lab.saving.room_log import NullRoomLog
@@ -64,6 +65,7 @@ class Rooms:
         self._rooms: dict[str, Room] = {}
         self._loaded_at: dict[str, float] = {}
         self._metronome = Metronome(metrics.tick_lag.observe)
+        self._shared_runs = SharedRuns()
         self.closed = 0
         self._owners: dict[str, RoomOwner] = {}
         """The owner of each room by room ID, including rooms that are not loaded."""
@@ -174,6 +176,7 @@ class Rooms:
         self._loaded_at[room.id] = room.seen_at = monotonic()
         self._metrics.rooms.set(len(self._rooms))
         room.clock.metronome = self._metronome
+        room.shared_runs = self._shared_runs
         room.owner = self._owners.get(room.id)
         if self._store is not None:
             self._update_read_only(room, self._store.journal.trouble)

@@ -23,6 +23,7 @@ def end_skipping(room: Room, step: int | None) -> None:
     if room.guide is not None:
         room.guide.visited.end_skipping(step)
         room.tell(room.guide.goals(room.branch), "goals", for_newcomers=True)
+        room.notify_owner()
 
 
 @asynccontextmanager

@@ -2,13 +2,15 @@
 
 Going back to where the step began is not enough, because the learner may have changed the cluster before that, or never
 have been there. So a new branch does the actions of the earlier steps, as `lessons check` has proved them. The old
-branch stays. What the learner has earned counts on the new branch too, and the rest is skipped.
+branch stays. What the learner has earned counts on the new branch too, and the rest is skipped. The time
+between the actions is simulated once for all rooms (`shared_runs`).
 """
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from hashlib import sha256
 from typing import Final
 
 from app.common.errors import RequestError
@@ -20,6 +22,7 @@ from app.lab.live.playback_clock import Moment
 from app.lab.live.questions import submit_answer
 from app.lab.live.room import Room
 from app.lab.live.skipping import skip_question, skipping
+from app.lab.live.stretches import run_stretch
 from app.lab.live.visited_steps import Start
 from app.learning.lesson_tools.trial import solution_script
 from app.learning.lessons import Question, Step
@@ -29,11 +32,13 @@ from app.learning.lessons.questions.repair_answer import rule_of
 from raft_core.phrase import Text, Texts
 from raft_core.script import RunFor, RunUntil, Settle, StepOn, parse_directive
 from raft_core.sim.intervention import Intervention
+from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Skipped
 
 READING_US: Final = 1_000_000
 """The time between two actions, if the first one leaves the cluster running."""
 MAX_WAIT_US: Final = 120_000_000
+_ONLY_THIS_STEP: Final = "only this step"
 
 
 class Openings(Texts):
@@ -58,22 +63,38 @@ def find_step(guide: Guide, step: str) -> int:
 
 
 async def open_step(room: Room, guide: Guide, step: int, *, may_skip: bool) -> None:
-    """Activate a new branch that ends at the start of a step. The caller must hold the write lock.
+    """Activate a branch that ends at the start of a step. The caller must hold the write lock.
 
     Without `may_skip`, the run stops at an earlier question that the learner has neither answered nor skipped. With it,
     this raises RequestError if the lesson's actions do not lead to the step.
     """
-    branching.check_branches(room)
     room.clock.moment = None
-    room.tell_pace(None)
-    await _leave_question(room, guide, step, may_skip=may_skip)
-    skipped, designs = _plan(room, guide, step, may_skip=may_skip)
-    async with skipping(room, skipped, step):
-        with suppress(_Interrupted):
-            await _Repetition(room, guide, skipped, designs).play(guide.scenario.steps[:step])
-    room.clock.hold("question" if guide.held(room.branch) is not None else None)
+    with _viewers_waiting(room, step):
+        await _leave_question(room, guide, step, may_skip=may_skip)
+        skipped, designs = _plan(room, guide, step, may_skip=may_skip)
+        async with skipping(room, skipped, step):
+            repetition = _Repetition(room, guide, skipped, designs)
+            with suppress(_Interrupted):
+                await repetition.play(guide.scenario.steps[:step])
+            repetition.remember_end(step)
+        room.clock.hold("question" if guide.held(room.branch) is not None else None)
     if may_skip and (reached := guide.progress(room.branch).step) < step:
         raise RequestError("step_not_reached", Openings.not_reached(step=reached + 1))
+
+
+@contextmanager
+def _viewers_waiting(room: Room, step: int) -> Iterator[None]:
+    """Tell the viewers which step is being opened, and send them nothing else until the block has ended."""
+    waiting = room.clock.frame(None).model_copy(update={"opens_step": step}).encode()
+    for viewer in room.viewers:
+        viewer.reply(waiting)
+    room.broadcast.waiting = waiting
+    try:
+        yield
+    finally:
+        room.broadcast.waiting = None
+        room.broadcast.active.flush()
+        room.tell_pace(room.clock.because)
 
 
 async def _leave_question(room: Room, guide: Guide, step: int, *, may_skip: bool) -> None:
@@ -121,6 +142,8 @@ class _Repetition:
         self._designs = designs
         self._is_running = False
         """Whether the last action left the cluster running."""
+        self._lesson: bytes | None = sha256(repr((room.script, room.edition, guide.scenario)).encode()).digest()
+        """The name under which the run is shared with other rooms, or None if it has the learner's own work."""
 
     async def play(self, steps: Sequence[Step]) -> None:
         """Play the first steps of the scenario, or as few of them as necessary."""
@@ -131,11 +154,23 @@ class _Repetition:
             await self._play_solution(len(steps))
             return
         if first > 0:
-            branching.fork(room, room.branch, began[first], says=None)
+            self._lesson = None
+            self._fork(room.branch, began[first])
         for at in range(first or await self._fork_at_known_start(len(steps)), len(steps)):
             await self._do_step(at, steps[at])
             if first == 0:
                 self._remember_start(at + 1)
+
+    def _fork(self, parent: Branch, position: int, time_us: int = 0) -> None:
+        """Activate a branch that ends at a position, and not after a time. Reuse one on which nothing has happened."""
+        room, timeline = self._room, self._room.session.timeline
+        for identity in sorted(self._guide.visited.unused):
+            branch = timeline.branches[identity]
+            is_here = branch.last_position == position and branch.holder(position) is parent.holder(position)
+            if is_here and branch.now_us <= max(time_us, timeline.edge(branch).time_us):
+                branching.reopen(room, branch)
+                return
+        branching.fork_for_step(room, parent, position)
 
     def _key(self, step: int) -> Hashable:
         """Return all that the lab's run up to a step depends on."""
@@ -156,15 +191,22 @@ class _Repetition:
             starts[self._key(step)] = Start(branch.id, branch.last_position, branch.now_us, self._is_running)
         elif opening is not None and [opening.position] == progress.began[step : step + 1]:
             # The step's question interrupts the action before it, so the lab cannot continue from here.
-            starts[self._key(step), "question"] = Start(branch.id, opening.position, 0, is_running=False)
+            starts[self._key(step), _ONLY_THIS_STEP] = Start(branch.id, opening.position, 0, is_running=False)
+
+    def remember_end(self, step: int) -> None:
+        """Cache the place where a step was opened, if the lab could not continue from there to later steps."""
+        branch, starts = self._room.branch, self._guide.visited.starts
+        if self._lesson is not None and self._is_past(step - 1) and self._key(step) not in starts:
+            end = Start(branch.id, branch.last_position, branch.now_us, is_running=False)
+            starts.setdefault((self._key(step), _ONLY_THIS_STEP), end)
 
     async def _fork_at_known_start(self, step: int) -> int:
         """Fork at the last cached start that is not after a step, and return the index of the step there."""
         room, starts = self._room, self._guide.visited.starts
-        keys = [(step, (self._key(step), "question")), *((at, self._key(at)) for at in range(step, 0, -1))]
+        keys = [(step, (self._key(step), _ONLY_THIS_STEP)), *((at, self._key(at)) for at in range(step, 0, -1))]
         beginning = Start(room.session.main.id, 0, 0, is_running=False)
         known, start = next(((at, starts[key]) for at, key in keys if key in starts), (0, beginning))
-        branching.fork(room, room.session.timeline.branches[start.branch], start.position, says=None)
+        self._fork(room.session.timeline.branches[start.branch], start.position, start.time_us)
         self._is_running = start.is_running
         if start.time_us > room.branch.now_us:
             await room.run(start.time_us, lambda _: False)
@@ -173,7 +215,7 @@ class _Repetition:
     async def _play_solution(self, step: int) -> None:
         """Run the scenario's solution until a step begins."""
         room, guide = self._room, self._guide
-        branching.fork(room, room.session.main, 0, says=None)
+        self._fork(room.session.main, 0)
 
         def is_there() -> bool:
             return guide.progress(room.branch).step >= step
@@ -184,10 +226,10 @@ class _Repetition:
                 return
             match action:
                 case RunFor():
-                    await self._play(Moment(lambda _: is_there(), room.branch.now_us + action.duration_us))
+                    await self._play(Moment(lambda _: is_there(), room.branch.now_us + action.duration_us), step)
                 case RunUntil(predicate=until):
                     end_us = room.branch.now_us + action.within_us
-                    await self._play(Moment(lambda view: is_there() or until.holds(view), end_us))
+                    await self._play(Moment(lambda view: is_there() or until.holds(view), end_us), (step, until.text))
                 case Intervention():
                     await self._intervene(action.directive, LAB)
                 case Settle() | StepOn():
@@ -200,7 +242,7 @@ class _Repetition:
             acts, self._is_running = acts[rewinds[-1] + 1 :], False
             began = self._guide.progress(room.branch).began
             if at < len(began) and began[at] < room.branch.last_position:
-                branching.fork(room, room.branch, began[at], says=None)
+                self._fork(room.branch, began[at])
         is_played = any(goal.id not in self._skipped.goals for goal in step.goals)
         for act in acts:
             if self._is_running:
@@ -208,9 +250,12 @@ class _Repetition:
             await self._do(act, LEARNER if is_played else LAB)
         if step.question is not None and step.question.is_per_branch and not self._is_past(at):
             await self._choose_design()
-            await self._play(end_of_test(room) or Moment(lambda _: self._is_past(at), room.branch.now_us + MAX_WAIT_US))
+            await (self._play(end) if (end := end_of_test(room)) is not None else self._finish(at))
         elif self._is_running:
-            await self._play(Moment(lambda _: self._is_past(at), room.branch.now_us + MAX_WAIT_US))
+            await self._finish(at)
+
+    async def _finish(self, step: int) -> None:
+        await self._play(Moment(lambda _: self._is_past(step), self._room.branch.now_us + MAX_WAIT_US), step + 1)
 
     def _is_past(self, step: int) -> bool:
         return self._guide.progress(self._room.branch).step > step
@@ -224,7 +269,7 @@ class _Repetition:
             moment = moment_of(self._room, act)
             self._is_running = moment is None
             if moment is not None:
-                await self._play(moment)
+                await self._play(moment, act.until)
 
     async def _intervene(self, line: str, who: str) -> None:
         room, branch = self._room, self._room.branch
@@ -240,11 +285,12 @@ class _Repetition:
             room.log.refused(branch, refusal.rule, action.directive)
             room.observe(refusal.rule, action.directive)
 
-    async def _play(self, moment: Moment) -> None:
+    async def _play(self, moment: Moment, condition: Hashable = None) -> None:
+        """Run until a moment. `condition` names what it waits for: a predicate, or the index of a step to begin."""
         room = self._room
         while not moment.has_come(room.session, room.branch):
             await self._choose_design()
-            if not await room.run(moment.time_us, lambda _: moment.has_come(room.session, room.branch)):
+            if not await run_stretch(room, self._guide, moment, self._lesson and (self._lesson, condition)):
                 return
 
     async def _choose_design(self) -> None:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from operator import attrgetter, itemgetter
 from time import monotonic
 from typing import Any, Final, TypeAlias
@@ -33,6 +34,8 @@ UNPACKED_STEPS: Final = 128
 COMPRESSION_LEVEL: Final = 1
 CACHED_STEPS: Final = 4_000
 """The number of recent steps whose encoded frames are cached for new viewers. Older frames are encoded on demand."""
+CACHED_SHARED_STEPS: Final = 800
+"""The same for steps that rooms share."""
 CLOCK_S: Final = 0.4
 """The minimum interval between frames without steps. Browsers advance their own clocks in between."""
 FOREVER_US: Final = 3_600_000_000
@@ -41,8 +44,29 @@ MAX_MERGED_STEPS: Final = 2_000
 """The number of steps at which `Stream.after` stops merging frames."""
 
 
-Saved: TypeAlias = tuple[int, int, int, bytes | None, int]
-"""A pickled frame: first position, last position, simulated time, compressed batch and index in that batch."""
+Saved: TypeAlias = tuple[int, int, int, bytes | None, int, bytes | None]
+"""A pickled frame: first and last position, simulated time, compressed batch, index in that batch, and outline."""
+
+
+@dataclass(slots=True)
+class SharedSteps:
+    """The steps of a frame that the lab has played, compressed, for all rooms that have them.
+
+    The `outline` has only those that matter in a long history. `whole` is None until some viewer needs the others.
+    """
+
+    outline: bytes
+    whole: bytes | None = None
+
+
+@dataclass(slots=True, frozen=True)
+class StreamPart:
+    """All that a stream has recorded about some steps. A frame is its positions, its two times and its steps."""
+
+    frames: list[tuple[int, int, int, int | None, SharedSteps]]
+    status: StatusHistory
+    commits: Commits
+    verdicts: list[tuple[int, str]]
 
 
 class Frame:
@@ -53,7 +77,7 @@ class Frame:
     tenth of their size.
     """
 
-    __slots__ = ("_pack", "_place", "_stream", "_text", "first", "last", "made_at", "quiet_us", "reached_us")
+    __slots__ = ("_pack", "_place", "_stream", "_text", "first", "last", "made_at", "quiet_us", "reached_us", "shared")
 
     def __init__(self, first: int, last: int, reached_us: int, stream: Stream, quiet_us: int | None = None) -> None:
         self.first = first
@@ -61,6 +85,7 @@ class Frame:
         self.reached_us = reached_us
         self.quiet_us = quiet_us
         self.made_at = monotonic()
+        self.shared: SharedSteps | None = None
         self._stream = stream
         self._text: str | None = None
         self._pack: bytes | None = None
@@ -73,6 +98,9 @@ class Frame:
             return self._text
         if self._pack is not None:
             return self._stream.unpacked(self._pack)[self._place]
+        if self.shared is not None and self.last < self._stream.last_position - CACHED_SHARED_STEPS:
+            # All rooms have this text already, compressed.
+            return self._stream.write(self)
         text = self._text = self._stream.write(self)
         if self._stream.is_packed(self):
             self.pack([self])
@@ -94,14 +122,16 @@ class Frame:
     @property
     def saved(self) -> Saved:
         """The frame's pickled form. It includes the text only if the frame is compressed."""
-        return self.first, self.last, self.reached_us, self._pack, self._place
+        outline = self.shared.outline if self.shared is not None else None
+        return self.first, self.last, self.reached_us, self._pack, self._place, outline
 
     @classmethod
     def restored(cls, saved: Saved, stream: Stream) -> Frame:
         """Create a frame from its pickled form."""
-        first, last, reached_us, pack, place = saved
+        first, last, reached_us, pack, place, outline = saved
         frame = cls(first, last, reached_us, stream)
         frame._pack, frame._place = pack, place
+        frame.shared = SharedSteps(outline) if outline is not None else None
         return frame
 
 
@@ -135,10 +165,12 @@ class Stream:
         self._packed = len(self.frames)
         frames: list[Saved] = []
         for frame in self.frames[:recent]:
-            if frames and frame.last - frames[-1][0] < MAX_FRAME_STEPS:
-                frames[-1] = (frames[-1][0], frame.last, frame.reached_us, None, 0)
+            if frame.shared is not None:
+                frames.append(frame.saved)
+            elif frames and frames[-1][-1] is None and frame.last - frames[-1][0] < MAX_FRAME_STEPS:
+                frames[-1] = (frames[-1][0], frame.last, frame.reached_us, None, 0, None)
             else:
-                frames.append((frame.first, frame.last, frame.reached_us, None, 0))
+                frames.append((frame.first, frame.last, frame.reached_us, None, 0, None))
         frames += [frame.saved for frame in self.frames[recent:]]
         return self._session, self.branch.id, self.reached_us, self._verdicts, self.commits, self.status, frames
 
@@ -183,6 +215,41 @@ class Stream:
                 self._pack()
         return bool(pending) or reached_us != self.reached_us
 
+    def is_notable(self, step: Step) -> bool:
+        """Return whether a step belongs in an outline: it is interesting, or has metrics or a new status."""
+        has_metrics = bool(self._session.readings(self.branch, step.position, step.position))
+        return step.interesting or has_metrics or self.status.changes_at(step.position) is not None
+
+    def share(self, position: int, outline: Mapping[int, str]) -> StreamPart:
+        """Return the part of the stream after a position, at which a frame ends. `outline` has its notable steps."""
+        self.flush()
+        frames = []
+        for frame in self.frames[self.index_after(position) :]:
+            notable = [text for at, text in outline.items() if frame.first <= at <= frame.last]
+            frame.shared = SharedSteps(compress(",".join(notable).encode(), COMPRESSION_LEVEL))
+            frames.append((frame.first, frame.last, frame.reached_us, frame.quiet_us, frame.shared))
+        verdicts = [each for each in self._verdicts if each[0] > position]
+        status = self.status.fork(self._session.world(self.branch))
+        return StreamPart(frames, status, self.commits.after(position), verdicts)
+
+    def append_shared(self, part: StreamPart) -> None:
+        """Append another stream's part, whose steps the branch has just received."""
+        for first, last, reached_us, quiet_us, shared in part.frames:
+            self.frames.append(Frame(first, last, reached_us, self, quiet_us))
+            self.frames[-1].shared = shared
+        self.status = part.status.fork(self._session.world(self.branch))
+        self.commits.indices += part.commits.indices
+        self.commits.repeats |= part.commits.repeats
+        self._verdicts += part.verdicts
+
+    def outline(self, start: int, end: int) -> str:
+        """Return the notable steps of the frames with these indices, separated by commas."""
+        parts = (
+            decompress(frame.shared.outline).decode() if frame.shared else self.describe(frame.first, frame.last)
+            for frame in self.frames[start:end]
+        )
+        return ",".join(filter(None, parts))
+
     def linearizable(self, position: int) -> str:
         """Return the linearizability verdict at a position."""
         return self._verdicts[max(0, bisect_right(self._verdicts, position, key=itemgetter(0)) - 1)][1]
@@ -190,7 +257,7 @@ class Stream:
     def clock(self) -> str:
         """Return a frame without steps that reports the simulated time. The text is cached for all viewers."""
         if self._clock[0] != self.reached_us:
-            self._clock = (self.reached_us, self._encode([], self.reached_us, self._quiet_us))
+            self._clock = (self.reached_us, self._encode("", self.reached_us, self._quiet_us))
         return self._clock[1]
 
     def index_after(self, position: int) -> int:
@@ -209,7 +276,7 @@ class Stream:
                 break
         last = steps[-1]["position"] if steps else position
         is_complete = last >= self.last_position
-        return self._encode(steps, self.reached_us if is_complete else steps[-1]["time_us"]), last
+        return self._encode(_joined(steps), self.reached_us if is_complete else steps[-1]["time_us"]), last
 
     def unpacked(self, pack: bytes) -> list[str]:
         """Decompress a batch of frames. The last batch is cached, because new viewers read frames in order."""
@@ -231,8 +298,18 @@ class Stream:
 
     def write(self, frame: Frame) -> str:
         """Encode a frame."""
+        shared = frame.shared
+        if shared is not None and shared.whole is not None:
+            return self._encode(decompress(shared.whole).decode(), frame.reached_us, frame.quiet_us)
+        steps = self.describe(frame.first, frame.last)
+        if shared is not None:
+            shared.whole = compress(steps.encode(), COMPRESSION_LEVEL)
+        return self._encode(steps, frame.reached_us, frame.quiet_us)
+
+    def describe(self, first: int, last: int) -> str:
+        """Encode the steps at the positions `first` to `last`, separated by commas."""
         session, branch = self._session, self.branch
-        worlds, taken = session.timeline.stretch(branch, frame.first - 1, frame.last)
+        worlds, taken = session.timeline.stretch(branch, first - 1, last)
         if self._writer.world is not worlds[0]:
             self._writer.move_to(worlds[0])
         found: dict[int, list[Finding]] = {}
@@ -258,10 +335,14 @@ class Stream:
             if rests:
                 document["rest"] = {"simulated_us": REST_US, "real_us": round(REST_S * 1_000_000)}
             steps.append(document)
-        for reading in session.readings(branch, frame.first, frame.last):
-            steps[reading.position - frame.first] |= {"metrics": reading_document(reading), "sample": reading.sample}
-        return self._encode(steps, frame.reached_us, frame.quiet_us)
+        for reading in session.readings(branch, first, last):
+            steps[reading.position - first] |= {"metrics": reading_document(reading), "sample": reading.sample}
+        return _joined(steps)
 
-    def _encode(self, steps: list[Document], time_us: int, quiet_us: int | None = None) -> str:
-        frame = {"type": "steps", "branch": self.branch.id, "steps": steps, "time_us": time_us, "quiet_us": quiet_us}
-        return orjson.dumps(frame).decode()
+    def _encode(self, steps: str, time_us: int, quiet_us: int | None = None) -> str:
+        times = f'"time_us":{time_us},"quiet_us":{"null" if quiet_us is None else quiet_us}'
+        return f'{{"type":"steps","branch":"{self.branch.id}","steps":[{steps}],{times}}}'
+
+
+def _joined(steps: list[Document]) -> str:
+    return orjson.dumps(steps)[1:-1].decode()

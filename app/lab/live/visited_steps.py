@@ -36,7 +36,9 @@ class VisitedSteps:
     """The learner's way through a scenario. `progress` is the guide's, by branch.
 
     `latest` is the branch that was last forked or advanced. Looking back at a figure activates another one. `skipping`
-    is set while the lab plays the lesson, and `starts` caches the places that it has reached.
+    is set while the lab plays the lesson, and `starts` caches the places that it has reached. It has created
+    `lab_branches` branches, of which those that are still `unused` can be opened again. `shown_elsewhere` has the
+    questions whose outcomes the learner has seen in other rooms.
     """
 
     def __init__(self, scenario: Scenario, progress: Mapping[str, Progress], main: str) -> None:
@@ -45,6 +47,11 @@ class VisitedSteps:
         self.latest = main
         self.skipping: Skipped | None = None
         self.starts: dict[Hashable, Start] = {}
+        self.lab_branches = 0
+        self.unused: set[str] = set()
+        self.shown_elsewhere: frozenset[str] = frozenset()
+        self._jumped_over = NOTHING_SKIPPED
+        self._unasked: set[str] = set()
         self._openings = 0
         self._opened_step = 0
         # The last opening may have skipped a detour, which leaves no mark on the latest branch.
@@ -54,6 +61,8 @@ class VisitedSteps:
     def observe(self, branch: str, changes: Changes) -> None:
         """Record that a branch has advanced."""
         self.latest = branch
+        self.unused.discard(branch)
+        self._unasked.difference_update(question.id for question in (*changes.questions, *changes.asked_again))
         for at in changes.figures:
             if self.skipping is None or at not in self._taken or not self._taken[at].is_own:
                 self._taken[at] = _Taken(branch, self.skipping is None, self._openings)
@@ -62,6 +71,9 @@ class VisitedSteps:
         """Record a new branch."""
         self.latest = branch
         self._progress[branch].skip(self.skipping or NOTHING_SKIPPED)
+        if self.skipping is not None and branch not in self.unused:
+            self.lab_branches += 1
+            self.unused.add(branch)
 
     def begin_skipping(self, branch: str, skipped: Skipped) -> list[Question]:
         """Begin to skip goals and questions, and return the open questions that this closes."""
@@ -75,6 +87,10 @@ class VisitedSteps:
             skipped = self.skipping or NOTHING_SKIPPED
             earlier = {goal.id for goal in self._scenario.goals if goal.step < step}
             self._skipped_by_opening = Skipped(skipped.goals & earlier, skipped.questions)
+            passed = {question.id for question in self._scenario.questions if question.step < step}
+            self._jumped_over |= Skipped(skipped.goals & earlier, skipped.questions & passed)
+            here = self._progress[self.latest]
+            self._unasked = {each.id for each in self._scenario.questions if not here.asked(each.id)} - passed
         self.skipping = None
         for progress in self._progress.values():
             progress.skip(NOTHING_SKIPPED)
@@ -84,11 +100,13 @@ class VisitedSteps:
         progress = self._progress[branch]
         return question.is_per_branch and question.id in (progress.skipping | progress.skipped).questions
 
-    def answer(self, branch: str, question: str, choice: str | None) -> Answer:
+    def answer(self, branch: str, question: str, choice: str | None, *, is_late: bool) -> Answer:
         """Answer a question. The test of a repair takes over the goals of the attack, even if that was skipped."""
         progress = self._progress[branch]
+        if choice is not None and any(each.id == question and each.is_per_branch for each in self._scenario.questions):
+            self.unused.discard(branch)
         if self.skipping is not None or question not in self._scenario.repairs:
-            return progress.answer(question, choice)
+            return progress.answer(question, choice, is_late=is_late)
         progress.skip(Skipped(self.skipped_anywhere().goals - self.earned_goals({})))
         try:
             return progress.answer(question, choice)
@@ -115,6 +133,21 @@ class VisitedSteps:
         for progress in self._progress.values():
             skipped |= progress.skipped
         return skipped
+
+    def skipped_goals(self) -> frozenset[str]:
+        """Return the goals that the learner has jumped over, and has not met since."""
+        met = {goal for progress in self._progress.values() for goal in progress.skipped.goals}
+        required = {goal.id for goal in self._scenario.goals if goal.required}
+        return (self._jumped_over.goals & (met | required)) - self.earned_goals({})
+
+    def shown_outcomes(self) -> frozenset[str]:
+        """Return the questions that a run has decided, and those that a later step's text may have given away."""
+        decided = {
+            question.id
+            for question in self._scenario.questions
+            if any(progress.is_decided(question.id) for progress in self._progress.values())
+        }
+        return self.shown_elsewhere | self._jumped_over.questions | decided
 
     def figures(self, branch: str) -> dict[int, tuple[str, dict[str, Any]]]:
         """Return the branch and the document of each figure to show while a branch is active, by step."""
@@ -152,6 +185,7 @@ class VisitedSteps:
             ]
         if self._openings:
             fields["opening"] = StepOpening(number=self._openings, step=self._opened_step)
+        fields["unasked"] = [each for each in sorted(self._unasked) if not self._progress[branch].asked(each)]
         if branch != self.latest:
             step = max([self._opened_step, *(at + 1 for at in self.figures(self.latest))])
             fields["latest"] = LatestBranch(branch=self.latest, step=step)

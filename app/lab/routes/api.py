@@ -20,7 +20,7 @@ from app.common.workers import Workers
 from app.lab.context import LabContext
 from app.lab.live.exporting import exported, kind_of
 from app.lab.live.opening import MAX_TRACE, OpenRoomRequest, open_room
-from app.lab.live.recording import script_in_slices, sign, trace_in_slices
+from app.lab.live.recording import script_in_slices, sign
 from app.lab.live.room import Room
 from app.lab.live.turns import wait_for_turn
 from app.lab.offline.rooms import RoomPages
@@ -256,8 +256,8 @@ async def _parse_body(request: Request) -> OpenRoomRequest:
         found = error.errors(include_url=False)[0]
         where = ".".join(["body", *map(str, found["loc"])])
         if found["type"] == "string_too_long":
-            legal = Legal.most_characters(f"{found['ctx']['max_length']:,}")
-            says = Errors.too_large()
+            most = f"{found['ctx']['max_length']:,}"
+            says, legal = Errors.too_large(most), Legal.most_characters(most)
             raise RequestError("too_large", says, where=where, legal=legal, status=413) from None
         bodies = Legal.room_bodies(
             empty="{}", lesson='{"lesson": "..", "scenario": ".."}', script='{"script": ".."}', trace='{"trace": ".."}'
@@ -286,7 +286,7 @@ def _workers_for(context: LabContext, request: Request, room: Room) -> Workers:
 
 
 async def _trace_of(room: Room, branch: Branch, extras: Extras | None = None) -> str:
-    return await trace_in_slices(room.session, branch, room.header(branch), extras, wait_for_turn)
+    return await room.trace(branch, room.header(branch), extras, wait_for_turn)
 
 
 async def _log_of(room: Room, branch: Branch) -> str:

@@ -8,7 +8,7 @@ from collections.abc import Coroutine, Iterator
 from typing import Any, Final
 
 from fastapi import WebSocket
-from starlette.websockets import WebSocketDisconnect
+from starlette.websockets import WebSocketDisconnect, WebSocketState
 
 from app.common.errors import RequestError
 from app.common.http.own_pages import foreign
@@ -78,7 +78,9 @@ async def received(websocket: WebSocket) -> str | bytes:
     return text if text is not None else message.get("bytes") or b""
 
 
-async def run_duplex(reading: Coroutine[Any, Any, None], sending: Coroutine[Any, Any, None]) -> bool:
+async def run_duplex(
+    websocket: WebSocket, reading: Coroutine[Any, Any, None], sending: Coroutine[Any, Any, None]
+) -> bool:
     """Run both coroutines until one finishes.
 
     Return True if the server ended the exchange, or False if the client disconnected or stalled.
@@ -89,6 +91,11 @@ async def run_duplex(reading: Coroutine[Any, Any, None], sending: Coroutine[Any,
         for task in done:
             task.result()
     except (WebSocketDisconnect, Stalled):
+        return False
+    except RuntimeError:
+        # Starlette raises this, or a subclass, if another task has already found the connection closed.
+        if WebSocketState.DISCONNECTED not in (websocket.application_state, websocket.client_state):
+            raise
         return False
     finally:
         for task in tasks:

@@ -97,7 +97,7 @@ async def _serve(websocket: WebSocket, room: Room, viewer: Viewer, settings: Set
     _resume_from_address(websocket, room, viewer)
     reading = _read(websocket, room, viewer, settings, metrics)
     sending = viewer.run(websocket.send_text, websocket.scope["extensions"].get(DIRECT))
-    if not await run_duplex(reading, sending):
+    if not await run_duplex(websocket, reading, sending):
         return
     with contextlib.suppress(WebSocketDisconnect):
         if room.is_over:

@@ -65,6 +65,9 @@ class NullRoomLog:
         """Process the steps that a branch took before the room was saved, and yield between slices of them."""
         return iter(())
 
+    def restart_digest(self, branch: Branch) -> None:
+        """Leave a branch's steps so far out of later checks, because they would have to be computed again."""
+
     def assume_write_failed(self) -> None:
         """Assume that the last background write may have failed."""
 
@@ -169,6 +172,10 @@ class RoomLog(NullRoomLog):
     def catch_up(self, branch: Branch) -> Iterator[None]:
         """Add a branch's earlier steps to its digest, and yield between slices of them."""
         return self._digests.catch_up(branch)
+
+    def restart_digest(self, branch: Branch) -> None:
+        """Restart a branch's digest at its end."""
+        self._digests.begin_at_the_edge([branch])
 
     def assume_write_failed(self) -> None:
         """Make the next `mark` log the position again."""

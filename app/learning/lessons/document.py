@@ -142,6 +142,7 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "begins_ms": step.begins_us // 1_000 if step.begins_us is not None else None,
         "goals": [goal.id for goal in step.goals],
         "question": step.question.id if step.question is not None else None,
+        "is_prediction": step.question is not None and not step.question.is_per_branch,
         "hints": list(step.hints),
         "solution": {"html": step.solution, "moves": _count_moves(step)} if step.solution else None,
         "reveal": step.reveal,

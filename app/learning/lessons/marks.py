@@ -64,7 +64,7 @@ class GoalMark:
 class Changes:
     """The changes caused by one observation. `questions` lists those that were opened or decided, in order.
 
-    `asked_again` lists undecided questions that were answered on another branch. Their texts may name different servers
+    `asked_again` lists questions that were answered on another branch. Their texts may name different servers
     on this one. `disturbed` lists those that this branch can no longer decide. `figures` lists the steps whose figures
     were taken.
     """

@@ -14,6 +14,7 @@ that nobody can watch a disturbed run and then answer again. Another branch deci
 
 While the lab plays steps that the learner has skipped, their goals are met and their questions are decided as usual, so
 that the next step begins at the same moment. But they earn nothing, and other branches can still ask the questions.
+An answer that is given after its outcome was shown is late, and earns nothing either.
 """
 
 from __future__ import annotations
@@ -64,6 +65,8 @@ class Progress:
         self._is_own_refusal = False
         self.skipping = NOTHING_SKIPPED
         self.is_over = False
+        self.changes = 0
+        """The number of observations that have changed anything."""
 
     def copy(self) -> Progress:
         """Return a copy with its own answers, which can observe further steps without affecting any branch."""
@@ -93,6 +96,16 @@ class Progress:
         twin._position = position
         twin.enter()
         return twin
+
+    def reopen_design(self) -> bool:
+        """Forget the design that was chosen at the current position, and return whether there was one."""
+        chosen = [each for each in self._marks.answers.values() if each.question.is_per_branch]
+        here = [each.question.id for each in chosen if each.position == self._position]
+        for design in here:
+            del self._change().answers[design]
+            self._note(self._position)
+        self.enter()
+        return bool(here)
 
     def enter(self) -> None:
         """Make this the current branch, and open its first unanswered question, if any."""
@@ -172,10 +185,11 @@ class Progress:
         if self._marks is not before or not self._history:
             changes.goals = self._marks.goals != before.goals
             self._note(position)
+        self.changes += self._marks is not before or bool(changes)
         self.is_over = self.is_complete and not self._marks.awaited and self._is_settled()
         return changes
 
-    def answer(self, question: str, choice: str | None) -> Answer:
+    def answer(self, question: str, choice: str | None, *, is_late: bool = False) -> Answer:
         """Answer the open question, or skip it if `choice` is None. Raises AnswerRefused.
 
         A design can be chosen again on any branch that is at the position where it was asked.
@@ -185,7 +199,8 @@ class Progress:
             return self._begin_repair(repair, choice)
         asked = self._marks.asked.get(question)
         if asked is None or not (design := self._questions[question]).is_per_branch:
-            given = replace(self.answers.close(self._questions[question], choice), given_at=self._position)
+            closed = self.answers.close(self._questions[question], choice)
+            given = replace(closed, given_at=self._position, is_late=is_late)
             self.answers.given[question] = given
             return given
         self.answers.open = None
@@ -295,6 +310,11 @@ class Progress:
         ends = (taken.position for at, taken in self.figures.items() if at < step and not steps[at].is_detour)
         return max([self.began[step], *ends])
 
+    def is_past_earlier_steps(self, position: int) -> bool:
+        """Return whether a position comes after the earlier steps, whose runs continue up to their figures."""
+        ends = (taken.position for taken in self.figures.values())
+        return not self._marks.awaited and position > max([self.began[-1], *ends])
+
     def asked(self, question: str) -> Asked | None:
         """Return the state of a question on this branch, or None if it has not been asked here."""
         return self._marks.asked.get(question)
@@ -331,6 +351,30 @@ class Progress:
         answers = (self.answer_to(question.id) for question in self.scenario.questions)
         return [answer for answer in answers if answer is not None and not answer.is_passed]
 
+    def stretch_key(self) -> str:
+        """Return a cache key for the state that decides which simulation step changes the progress next.
+
+        It leaves out who has met a goal and what was predicted, so that it is the same for many learners.
+        """
+        marks = self._marks
+        goals = [mark.met if mark.is_settled else mark for mark in marks.goals]
+        designs = {question: (answer.choice, answer.correct) for question, answer in marks.answers.items()}
+        # Until its goals are met, a step cannot end, whether its question is decided or not.
+        may_end = (
+            self.is_complete or marks.awaited or all(self.mark(each.id).met for each in self._required[marks.step])
+        )
+        questions = [
+            (
+                each.id in marks.asked and (self.is_decided(each.id) or self.asked(each.id)),
+                bool(may_end) and self.is_decided(each.id),
+                each.is_per_branch and designs.get(each.id),
+            )
+            for each in self.scenario.questions
+            if each.step <= marks.step
+        ]
+        figures = [(at, marks.began_us, self.known_in(at)) for at in marks.awaited]
+        return repr((marks.step, marks.values, goals, questions, sorted(marks.disturbed), figures, self.is_over))
+
     def showing(self, question: Question, moment: Moment) -> list[str]:
         """Return the answers to an asked question whose conditions hold at `moment`."""
         return question.showing(self._judge, self._marks.asked[question.id], moment)
@@ -343,7 +387,7 @@ class Progress:
     def points(self) -> int:
         """The points earned for met goals and correct answers."""
         goals = sum(goal.points for goal in self.scenario.goals if self.mark(goal.id).is_earned())
-        return goals + sum(answer.question.points for answer in self.given if answer.correct and not answer.is_skipped)
+        return goals + sum(answer.question.points for answer in self.given if answer.is_earned)
 
     @property
     def possible_points(self) -> int:
@@ -517,7 +561,7 @@ class Progress:
         if answer is None:
             self.answers.ask(question, asked)
             changes.questions.append(question)
-        elif answer.came_true is None:
+        else:
             changes.asked_again.append(question)
         return False
 

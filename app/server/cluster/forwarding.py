@@ -166,7 +166,7 @@ async def relay(websocket: WebSocket, upstream: ClientConnection) -> None:
 
     try:
         await websocket.accept(upstream.subprotocol)
-        await run_duplex(to_owner(), to_client())
+        await run_duplex(websocket, to_owner(), to_client())
     finally:
         code = upstream.close_code
         with contextlib.suppress(WebSocketDisconnect, RuntimeError):

@@ -6,14 +6,12 @@
 import { forgetActsFrom, isBeginner } from "./actions/lesson.js";
 import { continueIntervention, reportFailure, UNDO } from "./actions/interventions.js";
 import { adoptPace } from "./actions/playback.js";
+import { followOtherRun, receiveOtherRun } from "./actions/other_run.js";
 import { sync } from "./actions/requests.js";
 import { precedes, withAct } from "./acted.js";
-import { ask, REFUSAL, VIOLATION, WAIT } from "./lab.js";
-import { onPhone } from "../page/shell.js";
+import { ask, REFUSAL, WAIT } from "./lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
 import { citation } from "../raft/citations.js";
-import { harmsIn } from "../raft/harm.js";
-import { propertyName } from "../raft/properties.js";
 import { isInventing } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 
@@ -45,6 +43,7 @@ function welcome(lab, frame) {
   setPhrases({ ...frame.phrases, ...frame.sentences }, globalThis.document?.documentElement.lang);
   store.setBranches(frame.branches);
   uiState.life = frame.life;
+  uiState.opensStep = null;
   uiState.role = frame.role;
   uiState.lesson = frame.lesson;
   uiState.title = frame.title;
@@ -83,6 +82,10 @@ function translateViolations(violations) {
 function keyframe(lab, frame) {
   const { playhead, store } = lab;
   translateViolations(frame.state.violations);
+  if (frame.outline) {
+    for (const { delta } of frame.outline.steps) translateViolations(delta.violations);
+    store.addOutline(frame.branch, frame.outline, frame.position);
+  }
   store.addKeyframe(
     frame.branch,
     { ...frame.state, status: frame.status },
@@ -95,7 +98,7 @@ function keyframe(lab, frame) {
     // On joining, the keyframe may arrive before the steps that follow it.
     playhead.seek(frame.position, { past: frame.position < lab.joined });
     // The position precedes the history sent on joining, so request the steps that follow it.
-    if (!store.stepAt(frame.branch, frame.position + 1)) {
+    if (!store.stepAt(frame.branch, frame.position + 1) && !store.isOutlined(frame.branch, frame.position + 1)) {
       ask(lab, { type: "resume", branch: frame.branch, position: frame.position });
     }
   } else if (playhead.live && store.stateAt(playhead.branch, playhead.position) === null) playhead.toEdge();
@@ -161,31 +164,6 @@ function branches(lab, frame) {
 }
 
 /**
- * Show which violated property stopped playback, with a link to the Safety tab.
- * @param {Lab} lab
- */
-function notifyViolation(lab) {
-  const { store, playhead } = lab;
-  if (isInventing(lab.uiState)) return;
-  const found = store.stateAt(playhead.branch, playhead.edge.position)?.violations.at(-1);
-  const does = () => {
-    lab.send({ type: "tab", tab: "safety" });
-    lab.send({ type: "panel", panel: "safety" });
-  };
-  // The finding would give away the answer to the step's question.
-  if (lab.uiState.needs?.awaitsAnswer) {
-    return lab.notify({ says: t("The simulation has paused. Continue with the step.") });
-  }
-  // The headline names a new harm, and the property with it.
-  const [before, now] = [1, 0].map((back) => store.stateAt(playhead.branch, playhead.edge.position - back));
-  if (!found || (before && now && harmsIn(now).length > harmsIn(before).length)) return;
-  // On a phone, the notice would cover the cluster. The headline names the violation too.
-  if (onPhone()) return;
-  const says = t("Broken: {property}. {says}", { property: propertyName(found.property), says: found.says });
-  lab.notify({ says, action: { says: t("Show"), does }, about: VIOLATION, stays: true, silent: true });
-}
-
-/**
  * @param {Lab} lab
  * @param {Extract<ServerFrame, {type: "pace"}>} frame
  */
@@ -193,6 +171,7 @@ function pace(lab, frame) {
   // An action stops without notice. The next one would seem to start late, with its messages already on their way.
   if (lab.uiState.rests && !frame.playing) lab.store.takeBackQuietTime(lab.playhead.branch);
   adoptPace(lab, frame);
+  lab.uiState.opensStep = frame.opens_step ?? null;
   lab.uiState.rests = frame.rests === true;
   lab.uiState.paused = null;
   const [id, last] = [...lab.done].at(-1) ?? [];
@@ -205,7 +184,10 @@ function pace(lab, frame) {
     lab.notify({ says: t("This run has reached its step limit. Go back and act in the past to continue from there.") });
   }
   if (frame.because === "in_vain") handleActionTimeout(lab);
-  if (frame.because === "violation") notifyViolation(lab);
+  // The headline names a violation, unless that would give away the answer to the step's question.
+  if (frame.because === "violation" && lab.uiState.needs?.awaitsAnswer && !isInventing(lab.uiState)) {
+    lab.notify({ says: t("The simulation has paused. Continue with the step.") });
+  }
 }
 
 /**
@@ -308,6 +290,7 @@ function legalWords(legal) {
  */
 function error(lab, frame) {
   lab.pendingActions.delete(frame.request ?? -1);
+  if (frame.request === lab.uiState.otherRun?.request) lab.uiState.otherRun = null;
   // The final error of a room that has ended or does not exist.
   if (frame.request === null && FATAL_ERRORS.has(frame.code)) {
     lab.uiState.ending = { says: frame.says, script: frame.script ?? null };
@@ -364,18 +347,26 @@ export function createReceive(lab) {
       reportFailure(lab, frame.request, { ...notice, about: REFUSAL });
     },
     error: (frame) => error(lab, frame),
-    why: (frame) => void (uiState.why = frame),
-    alternative: ({ original, says }) => {
-      lab.notify({ says, stays: true });
+    why: (frame) => {
+      Object.assign(uiState, { why: frame, answeredSubject: lab.askedSubjects.get(frame.request) });
+      lab.askedSubjects.delete(frame.request);
+      followOtherRun(lab);
+    },
+    other_run: (frame) => {
+      translateViolations(frame.end.state.violations);
+      receiveOtherRun(lab, frame);
+    },
+    alternative: ({ original }) => {
       // The new branch arrives after this reply.
-      lab.deferred.push({ type: "live" }, { type: "compare", branch: original });
+      lab.deferred.push({ type: "live" });
+      if (uiState.comparesOtherRun) lab.deferred.push({ type: "compare", branch: original });
       sync(lab);
     },
     diagnosis: (frame) => void (uiState.diagnosis = { ...frame, drawn: frame.attempts.length - 1 }),
     goals: (frame) => {
-      const { opening, skipped, latest } = frame;
+      const { opening, skipped, latest, shown_outcomes: shownOutcomes, unasked } = frame;
       if (opening && uiState.judged && opening.number !== uiState.opening?.number) forgetActsFrom(lab, opening.step);
-      Object.assign(uiState, { opening, skipped, latest });
+      Object.assign(uiState, { opening, skipped, latest, shownOutcomes, unasked });
       uiState.goals = frame.goals;
       uiState.judged = frame.branch;
       uiState.began = frame.began ?? [];

@@ -52,12 +52,18 @@ function visibleLog(log) {
 }
 
 /**
+ * Return a keyframe's state as the views need it.
  * @param {State} state
+ * @param {Committed|null} [committed]
+ * @param {import("../types/state.js").Lamps} [lamps]
  * @returns {State}
  */
-function visibleState(state) {
+export function stateOfKeyframe(state, committed, lamps) {
   const servers = Object.entries(state.servers).map(([id, server]) => [id, { ...server, log: visibleLog(server.log) }]);
-  return { ...state, servers: Object.fromEntries(servers) };
+  const visible = { ...state, servers: Object.fromEntries(servers) };
+  if (committed) setCommitted(visible, committed);
+  setLamps(visible, lamps);
+  return visible;
 }
 
 /**
@@ -137,6 +143,7 @@ function applyStep(state, step) {
  * @property {Step[]|null} inOrder all steps in order, including those of ancestors; null until built
  * @property {Map<number, State>} checkpoints keyframes and every 256th state
  * @property {Map<number, State>} recent
+ * @property {[first: number, last: number][]} outlined the ranges of which only some steps have been requested
  * @property {number} lastPosition highest position received
  * @property {number} time_us simulated time reached
  * @property {number} reported_us the latest time that the server has reported, which `time_us` may be ahead of
@@ -154,6 +161,7 @@ function emptyHistory(branch) {
     inOrder: null,
     checkpoints: new Map(),
     recent: new Map(),
+    outlined: [],
     lastPosition: branch.parent ? branch.fork_position : 0,
     time_us: 0,
     reported_us: 0,
@@ -271,10 +279,7 @@ export class Store {
    */
   addKeyframe(branch, state, time_us, committed, lamps) {
     const holder = this.#holder(branch, state.position);
-    const visible = visibleState(state);
-    if (committed) setCommitted(visible, committed);
-    setLamps(visible, lamps);
-    holder.checkpoints.set(state.position, visible);
+    holder.checkpoints.set(state.position, stateOfKeyframe(state, committed, lamps));
     const history = this.#history(branch);
     history.lastPosition = Math.max(history.lastPosition, state.position);
     history.time_us = Math.max(history.time_us, time_us);
@@ -308,6 +313,58 @@ export class Store {
     history.reported_us = Math.max(history.reported_us, time_us);
     history.quiet_us = quiet_us ?? 0;
     return fresh;
+  }
+
+  /**
+   * Add the notable steps of a part of a branch whose other steps come only on request.
+   * @param {string} branch
+   * @param {import("../types/frames.js").Outline} outline
+   * @param {number} last
+   */
+  addOutline(branch, { first, steps }, last) {
+    this.addSteps(branch, steps, 0);
+    this.#history(branch).outlined.push([first, last]);
+  }
+
+  /**
+   * Return whether some steps in a range have to be requested.
+   * @param {string} branch
+   * @param {number} from
+   * @param {number} [to]
+   */
+  isOutlined(branch, from, to = from) {
+    return this.#outlinedIn(branch, from, to).length > 0;
+  }
+
+  /**
+   * Return the outlined parts of a range, which the caller must request. They no longer count as outlined.
+   * @param {string} branch
+   * @param {number} from
+   * @param {number} to
+   * @returns {[first: number, last: number][]}
+   */
+  takeOutlined(branch, from, to) {
+    return this.#outlinedIn(branch, from, to).map(({ history, range, first, last }) => {
+      /** @type {History["outlined"]} */
+      const rest = [[range[0], first - 1], [last + 1, range[1]]];
+      history.outlined = history.outlined.filter((each) => each !== range).concat(rest.filter(([a, b]) => a <= b));
+      return [first, last];
+    });
+  }
+
+  /**
+   * @param {string} branch
+   * @param {number} from
+   * @param {number} to
+   * @returns {{history: History, range: History["outlined"][0], first: number, last: number}[]}
+   */
+  #outlinedIn(branch, from, to) {
+    const history = this.#history(branch);
+    const { parent, fork_position } = history.branch;
+    const own = history.outlined
+      .map((range) => ({ history, range, first: Math.max(range[0], from), last: Math.min(range[1], to) }))
+      .filter(({ first, last }) => first <= last);
+    return parent ? [...this.#outlinedIn(parent, from, Math.min(to, fork_position)), ...own] : own;
   }
 
   /**

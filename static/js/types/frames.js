@@ -152,7 +152,16 @@
  */
 
 /**
+ * The notable steps from the position `first` on: interventions, and those that are interesting or have metrics.
+ * @typedef {object} Outline
+ * @property {number} first
+ * @property {Step[]} steps
+ */
+
+/**
  * The full state at a position: on joining, on request, and for a viewer that fell behind.
+ *
+ * With an `outline`, it replaces the long run to a lesson step that was opened. `resume` requests the other steps.
  * @typedef {object} Keyframe
  * @property {string} branch
  * @property {number} position
@@ -161,6 +170,7 @@
  * @property {Committed|null} committed
  * @property {Status} [status]
  * @property {Lamps} [lamps]
+ * @property {Outline} [outline]
  */
 
 /**
@@ -186,13 +196,14 @@
  * Whether simulated time runs, how fast, and why it stopped by itself.
  *
  * `rests` is true when an action of the lesson paused it at a chosen moment. With `auto`, each step may ask for a
- * slower pace.
+ * slower pace. `opens_step` is the index of the lesson step that the room is opening. Nothing else arrives meanwhile.
  * @typedef {object} Pace
  * @property {boolean} playing
  * @property {number} speed
  * @property {boolean} auto
  * @property {"question"|"violation"|"limit"|"in_vain"|null} because
  * @property {boolean} rests
+ * @property {number|null} [opens_step]
  */
 
 /**
@@ -312,7 +323,8 @@
  * One of the moments that led to something. `targets` are what it is about, as in a figure.
  *
  * An action has its line of script as `directive`. An "event" follows from the moments before it. If it `has_why`,
- * `explain` at its position, for its first target, goes further back.
+ * `explain` at its position, for its first target, goes further back. The decision of a changed rule says what Raft
+ * would have done `instead`. An action `is_subject` if it made the very request that the question is about.
  * @typedef {object} CauseMoment
  * @property {number} position
  * @property {number} time_us
@@ -321,21 +333,40 @@
  * @property {string} directive
  * @property {string[]} targets
  * @property {boolean} has_why
+ * @property {string} [instead]
+ * @property {boolean} [is_subject]
+ */
+
+/**
+ * The step whose rules settled a question. Its fields are as in `why`.
+ * @typedef {object} DecidingStep
+ * @property {number} position
+ * @property {string|null} server
+ * @property {string} headline
+ * @property {string} text
+ * @property {string|null} source
+ * @property {Verdict[]} verdicts
  */
 
 /**
  * A question about the run, its answer in one sentence, and the moments that led there.
+ *
+ * If it `names_decision`, that sentence is about the changed rule. An offline page cannot play another run, so it
+ * says how that would end `with_raft`.
  * @typedef {object} CauseAnswer
  * @property {string} question
  * @property {string} says
  * @property {CauseMoment[]} moments
+ * @property {DecidingStep|null} decided
+ * @property {boolean} [names_decision]
+ * @property {string} [with_raft]
  */
 
 /**
  * The explanation of a step, or of why a server did nothing. `played` is set if a student's program decided.
  *
  * If the request named a server, `arrivals` has the requests that are on their way to it. `answers` has up to three
- * questions about the request's subject, unless they could give away an open question or a hidden fault.
+ * questions about the request's subject. That `is_withheld` if it could give away an open question or a hidden fault.
  * @typedef {object} Why
  * @property {number} request
  * @property {string} branch
@@ -350,7 +381,16 @@
  * @property {Played|null} [played]
  * @property {Arrival[]|null} arrivals
  * @property {CauseAnswer[]|null} answers
+ * @property {boolean} [is_withheld]
  * @property {boolean} [bare] the verdicts are omitted, as for most events of a long recording
+ */
+
+/**
+ * The reply to `preview`: what happens instead, and the state at the `end` of that run.
+ * @typedef {object} OtherRun
+ * @property {number} request
+ * @property {string} says
+ * @property {Keyframe} end
  */
 
 /**
@@ -422,7 +462,9 @@
  * `points` are for met goals and right answers, out of `possible_points`. `began` lists the position at which each
  * step of the lesson has begun on the branch. `unexpected` has the latest interventions on the branch that the lesson
  * did not ask for. `figures` has those that the branch has reached, or the learner's own on other branches. `skipped`
- * has the IDs of the steps that are left to play. `latest` is set while another branch is the active one.
+ * has the IDs of the steps that are left to play. `latest` is set while another branch is the active one. An answer to
+ * one of the questions in `shown_outcomes` would be late, and earn no points. The `unasked` questions have not
+ * come up since a step was opened. If one was answered before, its text describes a moment that is yet to come.
  * @typedef {object} Goals
  * @property {string} branch
  * @property {Goal[]} goals
@@ -435,6 +477,8 @@
  * @property {string[]} [skipped]
  * @property {StepOpening} [opening]
  * @property {LatestBranch} [latest]
+ * @property {string[]} [shown_outcomes]
+ * @property {string[]} [unasked]
  */
 
 /**
@@ -571,7 +615,8 @@
  * `branch` is the branch of a design, or the one on which an open question waits while the run continues elsewhere.
  * The run decided the question at `position` on the branch `decided_on`. It is `disturbed` if the learner has changed
  * what it assumes. The lab then asks them to restart the step, because the active branch may give no verdict.
- * If it `is_skipped`, the active branch has continued without the learner's answer.
+ * If it `is_skipped`, the active branch has continued without the learner's answer. If it `is_late`, the answer came
+ * after the outcome had been shown, and earns no points.
  *
  * A verdict describes the run at `position`. If a line of an action decided it, the action's other lines follow at the
  * same instant, up to `stopped_at`. `because` is the end of `feedback` that does not depend on the answer. It is
@@ -603,6 +648,7 @@
  * @property {string} [because]
  * @property {boolean} disturbed
  * @property {boolean} [is_skipped]
+ * @property {boolean} [is_late]
  * @property {RepairStatus} [repair]
  * @property {{[key: string]: unknown}} [details]
  * @property {boolean} [missed] the class continued before this member answered
@@ -659,6 +705,7 @@
  *   ({type: "refused"} & Refused) |
  *   ({type: "error"} & Error) |
  *   ({type: "why"} & Why) |
+ *   ({type: "other_run"} & OtherRun) |
  *   ({type: "alternative"} & Alternative) |
  *   ({type: "diagnosis"} & Diagnosis) |
  *   ({type: "goals"} & Goals) |
@@ -670,13 +717,13 @@
  */
 
 /** The types of the frames that the server sends. */
-export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "alternative", "diagnosis", "goals", "question", "viewers", "heartbeat", "search"]);
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "other_run", "alternative", "diagnosis", "goals", "question", "viewers", "heartbeat", "search"]);
 
 /**
  * A frame from the browser, before the socket adds `request`.
  * @typedef {(
  *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null} |
- *   {type: "act", text: string, speed: number, branch: string, position: number|null, auto: boolean, pauses: boolean, began?: number} |
+ *   {type: "act", text: string, speed: number, branch: string, position: number|null, auto: boolean, pauses: boolean, began?: number, only_first?: boolean} |
  *   {type: "restart_step", step: number} |
  *   {type: "open_step", step: string} |
  *   {type: "skip_question", question: string} |
@@ -689,9 +736,10 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "fork", branch: string, position: number} |
  *   {type: "rename_branch", branch: string, name: string} |
  *   {type: "seek", branch: string, position: number} |
- *   {type: "resume", branch: string, position: number} |
+ *   {type: "resume", branch: string, position: number, until?: number} |
  *   {type: "explain", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string} |
- *   {type: "what_if", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number} |
+ *   {branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number, with_raft: boolean, type: "preview"} |
+ *   {branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number, with_raft: boolean, type: "what_if", as_previewed: boolean} |
  *   {type: "diagnose", branch: string, position: number} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |
@@ -701,7 +749,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  */
 
 /** The types of the frames that need a `request` number, which the reply repeats. */
-export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "what_if", "diagnose", "answer", "find_break", "sync"]);
+export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "preview", "what_if", "diagnose", "answer", "find_break", "sync"]);
 
 /** The verbs of Raft script that disturb no lesson and need no undo. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);

@@ -156,6 +156,9 @@
  * @property {string[]} [evidence] the views that its picture is about
  * @property {string[]} [skipped] the IDs of the lesson steps that were skipped
  * @property {import("./frames.js").StepOpening} [opening]
+ * @property {string[]} [unasked] the questions that have not come up since a step was opened
+ * @property {number|null} [opensStep] the index of the lesson step that the room is opening
+ * @property {string[]} [shownOutcomes] the questions to which an answer would earn no points
  * @property {import("./frames.js").LatestBranch} [latest] set while an earlier figure is shown on another branch
  * @property {readonly string[]} [targets] the things that the lesson points at
  * @property {Subject[]} [subjects] the subjects of the lesson step
@@ -197,6 +200,8 @@
  * @property {WhySubject} [followedSubject] what the presenter of the class asks about
  * @property {WhySubject} [whySubject] what `why` was last requested for
  * @property {import("./frames.js").CauseAnswer|null} [answer] the one of its answers that the Why tab shows
+ * @property {import("../state/other_run.js").OtherRun|null} [otherRun] the other run that was tried for that answer
+ * @property {boolean} [isLoading] whether steps that the branch had already taken are still on their way
  * @property {boolean} [isDiagnosing] the Why tab shows why there is no progress
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {Goal[]} goals
@@ -244,6 +249,10 @@
  * @property {Record<string, string>} [rules] the accepted rules in a homework's record, by `scenario/question`
  * @property {boolean} [gradesChallenge] the assignment has its own, graded copy of the scenario's challenge
  * @property {(step: string, opened: number) => void} [onHint] called with the number of a step's open hints
+ * @property {(lab: import("../room/lab.js").Lab, step: string, open: (step: string) => void) => void} [confirmJump]
+ *   ask before opening a step, because the user's own answers are graded
+ * @property {(question: string) => number} [worth] the points of a prediction in a homework, out of `total`
+ * @property {number} [total]
  * @property {string} [goOnSays] the label for `goOn` when it does not lead to another scenario
  * @property {ReadonlyMap<string, Answered>} splits the class's answers by question, once the presenter reveals them
  */
@@ -266,7 +275,7 @@
  *   {type: "shows", parts: string[]|null, needs: Needs} | {type: "unfold", panel: string, open: boolean} |
  *   {type: "full", on: boolean} | {type: "pin", subject: Subject, on: boolean} |
  *   {type: "directive", text: string, at?: Anchor, accepted?: (step: {branch: string, position: number}) => void,
- *   refused?: () => void} | {type: "act", text: string, step: string, id: string} | {type: "show_end", step: string} |
+ *   refused?: () => void} | {type: "act", text: string, step: string, id: string, isOnce?: boolean} | {type: "show_end", step: string} |
  *   {type: "open_step", step: string} | {type: "skip_question", question: string} | {type: "finish"} | {type: "latest"} |
  *   {type: "show_example", text: string} |
  *   {type: "act_by_hand", rest: string, id: string, from: number} |
@@ -295,7 +304,8 @@
  *   {type: "client", client: string, key: string} | {type: "request", request: Request, at?: Anchor} |
  *   {type: "panel", panel: Panel} | {type: "rail", side: "lesson"|"inspector"} |
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
- *   {type: "show_cause", figure: import("./frames.js").StepFigure|null} | {type: "what_if", action: number} |
+ *   {type: "show_cause", figure: import("./frames.js").StepFigure|null} | {type: "show_inspector"} |
+ *   {type: "other_run", change: import("../state/other_run.js").Change|null} | {type: "keep_other_run", compares: boolean} |
  *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
  *   {type: "watch_again", from: number, to: number} |
  *   {type: "watch_harm", variant: string} | {type: "play_branch", branch: string, position: number} |

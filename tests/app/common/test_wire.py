@@ -21,6 +21,7 @@ from raft_core.trace.events import step_document
 
 LIMIT = 4_096
 
+CHANGE = {"answer": 0, "action": 1, "with_raft": False}
 SUBJECT = {"server": None, "index": 0, "now": 0, "is_stall": False, "client": ""}
 LEGAL: list[dict[str, Any]] = [
     {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "main", "position": None, "shown_us": None},
@@ -35,6 +36,7 @@ LEGAL: list[dict[str, Any]] = [
         "auto": True,
         "pauses": True,
         "began": 10,
+        "only_first": True,
     },
     {"type": "play", "speed": 1, "starts": True, "auto": True, "pauses": True},
     {"type": "play", "speed": 0.25, "starts": False, "auto": False, "pauses": False},
@@ -49,8 +51,9 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "fork", "request": 8, "branch": "main", "position": 12},
     {"type": "rename_branch", "branch": "A", "name": "PreVote on"},
     {"type": "seek", "request": 4, "branch": "main", "position": 0},
-    {"type": "resume", "branch": "main", "position": 412},
-    {"type": "what_if", "request": 5, "branch": "main", "position": 3, **SUBJECT, "answer": 0, "action": 1},
+    {"type": "resume", "branch": "main", "position": 412, "until": 500},
+    {"type": "preview", "request": 5, "branch": "main", "position": 3, **SUBJECT, **CHANGE},
+    {"type": "what_if", "request": 5, "branch": "main", "position": 3, **SUBJECT, **CHANGE, "as_previewed": False},
     {"type": "diagnose", "request": 5, "branch": "main", "position": 3},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT, "server": "S4", "index": 2},

@@ -24,6 +24,7 @@ loads:
   class      a class follows the presenter while everyone answers a question
   rules      each student builds a different rule, and gets the verdict on it
   jumps      a class follows a presenter who opens each step of a scenario
+  late-step  students open the last step of a long scenario, each in their own room
   both       session and sandboxes at once
   arrival    students open the lab for the first time, all at once
   launches   students follow a link from a learning platform

@@ -1,4 +1,4 @@
-"""A presenter who jumps between the steps of a scenario, while a class follows."""
+"""Jumps between the steps of a scenario: by a presenter whom a class follows, and by students on their own."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from statistics import median
 from time import monotonic
 from typing import Final
+from urllib.request import urlopen
 
 from app.cli.benchmarks.table import Row
 from app.common.data import data_folder
@@ -19,6 +20,9 @@ from tools.bench.server import Server
 SCENARIOS: Final = ("the-raft-algorithm/the-election-restriction", "raft-in-practice/dials-slow-and-stable")
 """A scenario of ordinary length, and one of the longest."""
 TARGET_MS: Final = 300
+TARGET_RATIO: Final = 3
+TARGET_MB: Final = 2
+PROCESSOR: Final = "process_cpu_seconds_total"
 PAUSE_S: Final = 0.5
 
 
@@ -32,6 +36,49 @@ def jump_in_class(server: Server, students: int) -> list[Row]:
         rows.append(Row(f"{scenario}: first jump to the last step", "{:.0f} ms", first))
         rows.append(Row(f"  slowest later jump, {students} followers", "{:.0f} ms", max(later), TARGET_MS, remark))
     return rows
+
+
+def open_late_step(server: Server, students: int) -> list[Row]:
+    """Measure the server's processor time when one student opens a late step, and then when many open it at once."""
+    lesson, _, scenario = SCENARIOS[-1].partition("/")
+    step = load(data_folder("lessons")).lesson(lesson).scenario(scenario).steps[-1].id
+    first_s, _ = _open_step(server, 1, lesson, scenario, step)
+    all_s, most_bytes = _open_step(server, students, lesson, scenario, step)
+    return [
+        Row(f"{scenario}: processor for the first student's jump", "{:.2f} s", first_s),
+        Row(f"  for {students} more, relative to that", "{:.2f} times", all_s / first_s, TARGET_RATIO),
+        Row("  the most that a student receives", "{:.2f} MB", most_bytes / 1e6, TARGET_MB),
+    ]
+
+
+class _Counter(Waiter):
+    received = 0
+
+    def take(self, text: bytes, now: float) -> None:
+        Waiter.take(self, text, now)
+        self.received += len(text)
+
+
+def _open_step(server: Server, students: int, lesson: str, scenario: str, step: str) -> tuple[float, int]:
+    """Return the server's processor time for the rooms, their jumps and the traces that browsers keep of them.
+
+    The second value is the largest number of bytes that one student got.
+    """
+    crowd, browser, before_s = Crowd(), Browser(server.port), server.figures()[PROCESSOR]
+    seats = [browser.ask("/api/rooms", {"lesson": lesson, "scenario": scenario}) for _ in range(students)]
+    viewers = [
+        _Counter(browser.open_line(room_path(each["room"], each["control"])), wanted=b'"request":2') for each in seats
+    ]
+    for viewer in viewers:
+        crowd.add(viewer)
+        viewer.line.send(type="open_step", request=1, step=step)
+        viewer.line.send(type="sync", request=2)
+    _last_arrival(crowd, viewers)
+    for seat, viewer in zip(seats, viewers, strict=True):
+        with urlopen(f"{server.url}/api/rooms/{seat['room']}/trace?key={seat['control']}&branch=A") as trace:
+            viewer.received += len(trace.read())
+    crowd.close()
+    return server.figures()[PROCESSOR] - before_s, max(viewer.received for viewer in viewers)
 
 
 def _jump(server: Server, students: int, lesson: str, scenario: Scenario) -> Iterator[float]:

@@ -15,7 +15,7 @@ from typing import Final, TypeAlias
 from app.cli.benchmarks.table import Row
 from tools.bench.load.arrival import arrive
 from tools.bench.load.crowd import Crowd, Viewer
-from tools.bench.load.jumps import jump_in_class
+from tools.bench.load.jumps import jump_in_class, open_late_step
 from tools.bench.load.launches import launch_all
 from tools.bench.load.lecture import Lecture
 from tools.bench.load.line import Line, room_path
@@ -305,6 +305,7 @@ MEASURES: Final[Mapping[str, Callable[[Server, Options], list[Row]]]] = {
     "class": lambda server, options: measure(server, options, Following),
     "rules": lambda server, options: vote_on_rules(server, options.viewers),
     "jumps": lambda server, options: jump_in_class(server, options.viewers),
+    "late-step": lambda server, options: open_late_step(server, options.students),
     "both": lambda server, options: measure(server, options, Session, Sandboxes),
     "arrival": lambda server, options: arrive(server, options.students),
     "launches": lambda server, options: launch_all(server, options.viewers),

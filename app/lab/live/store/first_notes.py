@@ -110,7 +110,8 @@ def _answers(room: Room, branch: Branch) -> list[Note]:
         at = [position, step.time_us if step is not None else 0]
         said = {
             "question": answer.question,
-            "choice": answer.choice or None,
+            "choice": answer.choice or answer.late_choice or None,
+            **({"is_late": True} if answer.late_choice else {}),
             "answered_s": answer.answered_s,
             "told": True,
         }

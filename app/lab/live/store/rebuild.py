@@ -11,7 +11,7 @@ from typing import Final
 
 from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
-from app.lab.live.branching import activate, fork, replace
+from app.lab.live.branching import activate, fork, fork_for_step, reopen, replace
 from app.lab.live.lesson_actions import read_plan
 from app.lab.live.questions import answered
 from app.lab.live.room import Room
@@ -109,18 +109,28 @@ class Rebuilding:
             case kinds.SKIPPED if room.guide is not None:
                 end_skipping(room, data.get("step"))
             case kinds.FORKED:
-                at = data["position"]
-                new_branch = replace(room, branch, at) if data.get("replaces") else fork(room, branch, at, says=None)
-                if new_branch.id != data["id"]:
-                    raise ReplayDiverged(branch.last_position, f"branch {data['id']} is now {new_branch.id}")
+                self._fork(branch, note)
             case kinds.BRANCH_SELECTED:
                 activate(room, branch)
+            case kinds.REOPENED:
+                reopen(room, branch)
             case kinds.NAMED:
                 branch.name = data["name"]
             case kinds.DESIGNS if room.guide is not None:
                 room.guide.resume_planned_actions(branch)
             case _:
                 pass
+
+    def _fork(self, branch: Branch, note: Note) -> None:
+        room, data = self._room, note.data
+        if data.get("replaces"):
+            new_branch = replace(room, branch, data["position"])
+        elif data.get("opens_step"):
+            new_branch = fork_for_step(room, branch, data["position"])
+        else:
+            new_branch = fork(room, branch, data["position"], says=None)
+        if new_branch.id != data["id"]:
+            raise ReplayDiverged(branch.last_position, f"branch {data['id']} is now {new_branch.id}")
 
     async def _reach(self, branch: Branch, edge: Edge) -> None:
         """Advance a branch to a recorded position and time. Raises ReplayDiverged if the steps differ."""
@@ -174,7 +184,9 @@ class Rebuilding:
         if room.guide is None:
             return
         try:
-            question = room.guide.answer(branch, data["question"], data["choice"], data.get("answered_s"))
+            # The note says whether an answer was late, so that those of earlier versions keep their points.
+            time_s, is_late = data.get("answered_s"), data.get("is_late", False)
+            question = room.guide.answer(branch, data["question"], data["choice"], time_s, is_late=is_late)
         except RequestError:
             self._unasked.append(note)
             return

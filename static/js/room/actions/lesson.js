@@ -2,7 +2,7 @@
 
 /** @import { Lab } from "../lab.js" */
 
-import { ask, VIOLATION, WAIT } from "../lab.js";
+import { ask, WAIT } from "../lab.js";
 import { openQuestion, pausedAct } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { countDone, doneBefore, withAct } from "../acted.js";
@@ -15,9 +15,9 @@ import { switchBranch, sync } from "./requests.js";
 /**
  * Run a lesson action at the latest moment, or where the action before it has rewound to.
  * @param {Lab} lab
- * @param {{text: string, step: string, id: string}} act
+ * @param {{text: string, step: string, id: string, isOnce?: boolean}} act
  */
-export function act(lab, { text, step: id, id: done }) {
+export function act(lab, { text, step: id, id: done, isOnce }) {
   if (!mayAct(lab)) return;
   const { uiState, playhead } = lab;
   if (resumePaused(lab, done) || showAgain(lab, done)) return;
@@ -26,10 +26,7 @@ export function act(lab, { text, step: id, id: done }) {
   backToNewest(lab);
   // Ignore the second click of a double click.
   if (done && [...lab.pendingActions.values()].some(({ id }) => id === done)) return;
-  if (text === "rewind") {
-    lab.dismiss(VIOLATION);
-    return done ? rewind(lab, id, done) : restartStep(lab, id);
-  }
+  if (text === "rewind") return done ? rewind(lab, id, done) : restartStep(lab, id);
   const position = takeRewound(lab);
   const atEdge = position === null || text.startsWith("play");
   // An open question does not block actions in the past, which fork a new branch.
@@ -44,6 +41,7 @@ export function act(lab, { text, step: id, id: done }) {
     ...speedFields(lab),
     branch: playhead.branch,
     position: atEdge ? null : position,
+    ...isOnce && { only_first: true },
   });
   if (request === null) return notifyUnavailable(lab);
   const lines = interventionLines(text).length;
@@ -128,12 +126,12 @@ function takeRewound(lab) {
 }
 
 /**
- * Switch beginners to the newest branch. They can view older branches, but not act on them.
+ * Switch beginners to the branch on which the lesson continues. They can view older branches, but not act on them.
  * @param {Lab} lab
  */
 function backToNewest(lab) {
-  const { playhead, store } = lab;
-  const newest = store.branches.at(-1)?.id ?? playhead.branch;
+  const { playhead, uiState } = lab;
+  const newest = uiState.latest?.branch ?? playhead.branch;
   if (!isBeginner(lab) || newest === playhead.branch) return;
   switchBranch(lab, newest);
   playhead.switchTo(newest);
@@ -237,10 +235,16 @@ function restartStep(lab, step) {
  * @param {string} step
  */
 export function openStep(lab, step) {
+  const open = (/** @type {string} */ step) => {
+    lab.dismiss();
+    if (ask(lab, { type: "open_step", step })) sync(lab);
+    else notifyUnavailable(lab);
+    lab.changed();
+  };
   if (!mayAct(lab)) return;
-  lab.dismiss();
-  if (ask(lab, { type: "open_step", step })) sync(lab);
-  else notifyUnavailable(lab);
+  const { confirmJump } = lab.uiState.inClass ?? {};
+  if (confirmJump) confirmJump(lab, step, open);
+  else open(step);
 }
 
 /**

@@ -30,7 +30,10 @@ export function seek(lab, position, glide = false) {
   lab.requestedTime_us = null;
   if (position < playhead.edge.position) leaveEdge(lab);
   // A viewer who just joined can seek back before the rest of the run has arrived.
-  if (playhead.seek(position, { glide: glide && !lab.uiState.calm, past: position < lab.joined })) return;
+  const how = { glide: glide && !lab.uiState.calm, past: position < lab.joined };
+  // An outline has some steps without their states.
+  const isOutlined = lab.store.stepAt(playhead.branch, position) && !lab.store.stateAt(playhead.branch, position);
+  if (!isOutlined && playhead.seek(position, how)) return;
   lab.requestedPosition = position;
   sendOrNotify(lab, { type: "seek", branch: playhead.branch, position });
 }
@@ -60,6 +63,8 @@ export function seekTime(lab, time_us) {
   lab.requestedTime_us = null;
   if (playhead.seekTime(time_us)) return;
   const { branch } = playhead;
+  const before = lab.store.positionAt(branch, time_us);
+  if (lab.store.isOutlined(branch, before + 1)) return seek(lab, before);
   if (
     !fetching && !(ask(lab, { type: "seek", branch, position: 0 }) && ask(lab, { type: "resume", branch, position: 0 }))
   ) return notifyUnavailable(lab);

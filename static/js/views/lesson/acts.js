@@ -30,7 +30,7 @@ export class LessonActs {
    * @type {"wanted"|"started"|null}
    */
   #automatic = null;
-  /** In a lecture, no action starts by itself, because each of the presenter's windows would start it. */
+  /** In a lecture, the presenter starts every action, except for one that only fills the charts. */
   #isPresented = false;
   /**
    * The IDs of the pressed actions, whether or not the room has confirmed them.
@@ -129,11 +129,13 @@ export class LessonActs {
    * @param {ViewModel} vm
    */
   #pressAutomatically(act, { edge, state }) {
-    if (this.#automatic === "wanted" && state && edge.position === 0) this.#automatic = "started";
-    if (this.#automatic !== "started" || !act || this.#pressed.has(act.id)) return;
+    // Each of the presenter's windows sends the first action, and the room does it once.
+    const isOnce = this.#isPresented;
+    if (this.#automatic === "wanted" && state && (isOnce || edge.position === 0)) this.#automatic = "started";
+    if (this.#automatic !== "started" || !act || this.#pressed.has(act.id) || (isOnce && act !== this.#acts[0])) return;
     this.#markSent(act);
     // Actions must not be sent in the middle of drawing.
-    queueMicrotask(() => this.send({ type: "act", text: act.does, step: act.id.split("/")[0], id: act.id }));
+    queueMicrotask(() => this.send({ type: "act", text: act.does, step: act.id.split("/")[0], id: act.id, isOnce }));
   }
 
   /**
@@ -329,7 +331,7 @@ export class LessonActs {
     const next = resumes >= 0 ? resumes : this.#acts.findIndex(({ id }, at) => at >= from && !this.#isDone(id));
     this.#nextButton = mayAct ? this.#acts[next]?.button ?? null : null;
     const isReady = mayAct && !waits && !pending && resumes < 0;
-    if (isReady && open && !this.#isPresented) this.#pressAutomatically(this.#acts[next], vm);
+    if (isReady && open) this.#pressAutomatically(this.#acts[next], vm);
     const gesture = this.#awaitGestures(this.#acts[next], vm, isReady);
     const before = this.#ready;
     this.#ready = null;

@@ -62,6 +62,9 @@ export class Bookmark {
   /** The number of the room's last opening of a step, or null until the goals have arrived. */
   #openings = /** @type {number|null} */ (null);
 
+  /** The step that a follower still shows after an opening, until the presenter's view arrives. Otherwise -1. */
+  #outdated = -1;
+
   /** @param {Send} send */
   constructor(send) {
     this.#send = send;
@@ -82,7 +85,7 @@ export class Bookmark {
     const hasJumped = this.at !== before;
     if (!this.#hasBegun && vm.goals.length > 0) this.#resume(scenario, vm);
     this.#followPresenter(scenario, hasJumped ? null : vm.reading ?? null);
-    this.farthest = Math.max(this.farthest, this.at, (vm.latest?.step ?? 0) - 1);
+    this.farthest = Math.max(this.farthest, this.at === this.#outdated ? 0 : this.at, (vm.latest?.step ?? 0) - 1);
     this.#recordCompletion(scenario.steps[this.at], vm);
   }
 
@@ -121,6 +124,7 @@ export class Bookmark {
    */
   #turnTo(scenario, at) {
     this.at = at;
+    this.#outdated = -1;
     this.lateResult = null;
     this.#hasBegun = true;
     history.replaceState({ ...history.state, step: { scenario: scenario.id, at } }, "");
@@ -140,7 +144,8 @@ export class Bookmark {
     if (known === null) return;
     for (const { id } of scenario.steps.slice(step)) this.#doneOn.delete(id);
     // A follower turns with the presenter's view, which may have come first.
-    if (!(inClass?.follows && reading)) this.go(scenario, step, false);
+    if (inClass?.follows && reading) this.#outdated = this.at;
+    else this.go(scenario, step, false);
   }
 
   /**

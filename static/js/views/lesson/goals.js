@@ -1,4 +1,4 @@
-// The goal list. A goal is open, partly met, met, or lost after being met.
+// The goal list. A goal is open, partly met, met, skipped, or lost after being met.
 
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
@@ -12,10 +12,10 @@ import { showEvent } from "../question/decided.js";
  * @import { StepStatus } from "./status.js"
  */
 
-const STATE_LABELS = { open: t("Open: "), partial: t("Partly met: "), met: t("Met: "), lost: t("Lost: ") };
+const STATE_LABELS = { open: t("Open: "), partial: t("Partly met: "), met: t("Met: "), lost: t("Lost: "), skipped: "" };
 
 /** The CSS class of the marker for each state. */
-const PIPS = { met: "y", partial: "h", open: null, lost: null };
+const PIPS = { met: "y", partial: "h", open: null, lost: null, skipped: null };
 
 /**
  * Return the point just before the last intervention up to `position`. Any later point may be too late, because the
@@ -41,12 +41,12 @@ export function partOf(goal) {
 
 /**
  * @param {Goal} goal
- * @param {boolean} begun whether the learner has acted yet; initial conditions do not count as progress
+ * @param {StepStatus} status initial conditions do not count as progress until the step `hasBegun`
  */
-function stateOf(goal, begun) {
-  if (goal.met) return "met";
+function stateOf(goal, { hasBegun, isSkipped: isStepSkipped }) {
+  if (goal.met) return goal.is_skipped && isStepSkipped ? "skipped" : "met";
   if (goal.lost) return "lost";
-  return begun && goal.partial && partOf(goal) !== 0 ? "partial" : "open";
+  return hasBegun && goal.partial && partOf(goal) !== 0 ? "partial" : "open";
 }
 
 /**
@@ -56,7 +56,7 @@ function stateOf(goal, begun) {
  */
 export function goalList(status, unmet, send) {
   const { goals, hidesGoals } = status;
-  const met = goals.filter((goal) => goal.met).length;
+  const met = goals.filter((goal) => stateOf(goal, status) === "met").length;
   const items = repeat(goals, ({ id }) => id, (goal) => goalItem(goal, status, unmet.has(goal.id), send));
   return html`
     <h2 class="${classes("lh", met === goals.length && "finished")}" ?hidden="${hidesGoals || goals.length === 0}">
@@ -73,12 +73,15 @@ export function goalList(status, unmet, send) {
  * @param {boolean} wasUnmet
  * @param {Send} send
  */
-function goalItem(goal, { vm, hasBegun }, wasUnmet, send) {
-  const state = stateOf(goal, hasBegun);
-  const look = goal.met ? classes("done", goal.met_at_position === vm.position && "new", wasUnmet && "ticks") : state;
+function goalItem(goal, status, wasUnmet, send) {
+  const { vm } = status;
+  const state = stateOf(goal, status);
+  const look = state === "met"
+    ? classes("done", goal.met_at_position === vm.position && "new", wasUnmet && "ticks")
+    : state;
   const box = state === "partial"
     ? html`<span class="box half" .style="--p: ${partOf(goal) ?? .5}"></span>`
-    : html`<span class="box">${goal.met && icon("check")}</span>`;
+    : html`<span class="box">${state === "met" && icon("check")}</span>`;
   return html`
     <li class="${look}" data-goal="${goal.id}" data-state="${state}">
       ${box}
@@ -133,6 +136,7 @@ const describeLost = (met_us) =>
  * @param {ReturnType<typeof stateOf>} state
  */
 function note({ met_at_us, partial, required }, state) {
+  if (state === "skipped") return html`<em>${t("skipped")}</em>`;
   if (state === "lost") return html`<em class="lostnote">${describeLost(met_at_us)}</em>`;
   return html`<em>${state === "partial" ? partial : state === "open" && !required && t("optional")}</em>`;
 }
@@ -141,9 +145,14 @@ function note({ met_at_us, partial, required }, state) {
  * Return the goals as small markers, for layouts without room for the list.
  * @param {StepStatus} status
  */
-export function goalPips({ goals, hasBegun, isLast }) {
-  const label = t("Goals: {met} of {all} met", { met: goals.filter((goal) => goal.met).length, all: goals.length });
-  const pips = goals.map((goal) => html`<i class="${PIPS[stateOf(goal, hasBegun)]}"></i>`);
+export function goalPips(status) {
+  const { goals, isLast } = status;
+  const states = goals.map((goal) => stateOf(goal, status));
+  const label = t("Goals: {met} of {all} met", {
+    met: states.filter((each) => each === "met").length,
+    all: goals.length,
+  });
+  const pips = states.map((state) => html`<i class="${PIPS[state]}"></i>`);
   return html`
     <span class="${classes("pips", isLast && "away")}" role="img" aria-label="${label}" ?hidden="${goals.length === 0}">
       ${pips}

@@ -6,6 +6,8 @@
 import { at } from "../../page/base.js";
 import { button } from "../../page/buttons.js";
 import { html, icon, mount, render } from "../../page/html.js";
+import { findAssigned } from "../../page/assigned.js";
+import { t } from "../../words/translate.js";
 
 const KEY = "orbital-raft.watched";
 const OWN_RAFT = "/own-raft";
@@ -18,6 +20,18 @@ function watched() {
   } catch {
     return new Set();
   }
+}
+
+/**
+ * Point a link to a scenario at the homework's copy, or else say that it leaves the homework.
+ * @param {Element} link
+ * @param {string} href
+ */
+function keepInHomework(link, href) {
+  const query = new URLSearchParams(href);
+  const assigned = findAssigned(query.get("lesson"), query.get("scenario"), query.get("step"));
+  if (assigned) link.setAttribute("href", assigned.href);
+  else link.append(` ${t("(not part of the homework)")}`);
 }
 
 export class LessonLinks {
@@ -44,6 +58,7 @@ export class LessonLinks {
         );
       } else {
         if (href === OWN_RAFT) link.setAttribute("href", at(href));
+        if (href.startsWith("?") && new URLSearchParams(location.search).has("homework")) keepInHomework(link, href);
         link.setAttribute("target", "_blank");
         link.setAttribute("rel", "noopener");
       }

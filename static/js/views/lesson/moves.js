@@ -43,10 +43,12 @@ export const movesAfter = ({ steps, position: shown }, start) =>
  * @param {Goal[]} goals
  */
 export const attackGoals = (goals) =>
-  goals.map(({ title, met, late, lost }) =>
+  goals.map(({ title, met, is_skipped: isSkipped, late, lost }) =>
     html`
-      <p class="${classes("attack-goal", met && "met")}">
-        ${icon(met ? "check" : "flag")}<span class="vh">${met ? t("Met: ") : t("Open: ")}</span>${title}
+      <p class="${classes("attack-goal", met && !isSkipped && "met")}">
+        ${icon(met && !isSkipped ? "check" : "flag")}${isSkipped
+          ? t("Skipped: ")
+          : html`<span class="vh">${met ? t("Met: ") : t("Open: ")}</span>`}${title}
       </p>
       <p class="late" role="status" ?hidden="${!late && !lost}">
         ${late ? t("Too late: {why}.", { why: late }) : t("This was broken.")}${" "}${t("Undo, or start again.")}

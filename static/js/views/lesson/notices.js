@@ -2,6 +2,7 @@
 
 import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
+import { scenarioOf } from "./scenario.js";
 
 /**
  * @import { Send } from "../../types/view.js"
@@ -21,6 +22,19 @@ function notice(content) {
  * @param {(at: number) => void} go
  */
 const aboutStep = (says, at, go) => ({ says, link: t("Go to step {step}", { step: at + 1 }), follow: () => go(at) });
+
+/**
+ * Cover the step's text while the room opens another step.
+ * @param {import("../../types/view.js").ViewModel} vm
+ */
+export function openingNotice({ opensStep, lesson }) {
+  const title = scenarioOf(lesson)?.steps[opensStep ?? -1]?.title;
+  const says = title && t("Opening step {number}, “{title}”. The lab is playing the steps before it.", {
+    number: (opensStep ?? 0) + 1,
+    title,
+  });
+  return html`<p class="step-wait" role="status" ?hidden="${!says}">${says}</p>`;
+}
 
 /**
  * Say that this step was skipped, or that an earlier step is incomplete on this branch.
@@ -61,8 +75,9 @@ export function conclusionNotice(status, send) {
 }
 
 /** @param {StepStatus} status */
-function offersOtherTime({ vm: { recorded, live, shown, began }, at, farthest, interventions, ending }) {
-  if (ending?.figure) return false;
+function offersOtherTime({ vm: { recorded, live, shown, began, inClass }, at, farthest, interventions, ending }) {
+  // A follower's picture is the presenter's.
+  if (ending?.figure || inClass?.follows) return false;
   // A beginner who has not acted since is already seeing the end of that step.
   const isSame = live && shown && !shown.has("tools") && (interventions.at(-1) ?? 0) <= (began?.[at + 1] ?? 0);
   return !recorded && at < farthest && !isSame;

@@ -19,7 +19,7 @@ import { attackGoals, madeMoves, moveButtons } from "./moves.js";
 import { lightServers } from "./names.js";
 import { afterLastStep, lessonNavigation } from "./navigation.js";
 import { needsOf, partsOf } from "./needs.js";
-import { conclusionNotice, lateResultNotice, moveCount, skippedNotice, timeNotice } from "./notices.js";
+import { conclusionNotice, lateResultNotice, moveCount, openingNotice, skippedNotice, timeNotice } from "./notices.js";
 import { QuestionBox } from "./question.js";
 import { bringIntoView, hiddenBelow, keepLinesWhole, scrollTowards, toTop } from "./reading.js";
 import { Recall } from "./recall.js";
@@ -75,6 +75,8 @@ export function createLessonPanel(root, draw, send, region) {
   /** The playback speed and the needs that were last sent. */
   let [pace, sentNeeds] = [1, ""];
   let requested = new URLSearchParams(location.search).get("step") || null;
+  /** Whether the room is opening the requested step, which then begins anew. */
+  let isOpeningRequested = false;
 
   lightServers(body, send);
   showTooltips(body);
@@ -88,6 +90,7 @@ export function createLessonPanel(root, draw, send, region) {
     bookmark.update(scenario, vm);
     if (status && vm.opening?.number !== status.vm.opening?.number) {
       recall.schedule(scenario.steps.slice(0, bookmark.at));
+      if (isOpeningRequested) [shownStep, isOpeningRequested] = ["", false];
     }
     const step = scenario.steps[bookmark.at];
     const path = `${lesson.id}/${scenario.id}`;
@@ -196,7 +199,7 @@ export function createLessonPanel(root, draw, send, region) {
     const hint = Boolean(status.step.moves?.length) && !status.isReached && text.hintButton(status.step, openHint);
     const controls = { showsReason, hasMore, hint, back, forward, resume, readOn, explain };
     const navigation = lessonNavigation(status, acts, controls);
-    draw(html`${lessonHead(status, send, open)}${body}${navigation}`);
+    draw(html`${lessonHead(status, send, open)}${body}${navigation}${openingNotice(status.vm)}`);
     markEnglish(root, status);
   }
 
@@ -268,7 +271,7 @@ export function createLessonPanel(root, draw, send, region) {
   function openRequestedStep() {
     if (requested === null) return;
     const [step, url] = [requested, new URL(location.href)];
-    requested = null;
+    [requested, isOpeningRequested] = [null, true];
     url.searchParams.delete("step");
     history.replaceState(history.state, "", url);
     // Actions must not be sent in the middle of drawing.
@@ -294,9 +297,8 @@ export function createLessonPanel(root, draw, send, region) {
   function lookBack(at) {
     const { vm, scenario } = status;
     const figure = figureOf(scenario.steps[at], vm);
-    // The figure would give away the answer to a question that a student can still earn points for.
-    const isGraded = vm.inClass && !vm.inClass.hasSlide && vm.role === "control";
-    if (isGraded && vm.skipped?.includes(scenario.steps[at].id)) return open(at);
+    // A student can still earn the points of a skipped step's goals.
+    if (vm.inClass?.confirmJump && vm.skipped?.includes(scenario.steps[at].id)) return open(at);
     if (figure && !vm.inClass?.follows) send({ type: "show_moment", branch: figure.branch, position: figure.position });
     go(at);
   }

@@ -1,5 +1,6 @@
 // The question box. It handles the states common to all kinds of question: open, chosen, locked in, then right or wrong.
 
+import { shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon, keyed, mount, render } from "../../page/html.js";
@@ -22,6 +23,8 @@ import { areMet } from "./scenario.js";
  */
 
 const VERDICTS = { right: t("That is what happened."), wrong: t("That is not what happened.") };
+
+const PRACTICE = t("Only for practice: you have been past this question before, so it earns no points.");
 
 const CLOSED_HEADINGS = {
   locked: t("Your prediction is locked"),
@@ -90,6 +93,23 @@ function drawButtons({ question, kind, vm, draft, mayAnswer, lock }, isRetry, le
       ${vote?.controls}
     </div>
   `;
+}
+
+/**
+ * Return whether an answer is too late for points, or else what skipping the question costs in a homework.
+ * @param {Question} question
+ * @param {ViewModel} vm
+ * @returns {{isLate?: boolean, cost?: string}}
+ */
+function stakesOf({ id, state, is_late }, { inClass, shownOutcomes, recorded }) {
+  // Votes have their own rules, and the presenter's answers are not graded.
+  if (recorded || (inClass && !inClass.confirmJump)) return {};
+  if (state !== "open") return { isLate: is_late };
+  if (shownOutcomes?.includes(id)) return { isLate: true };
+  const points = inClass?.worth?.(id);
+  return points
+    ? { cost: t("Points for a right answer: {points}. Skipping earns none.", { points: shownPoints(points) }) }
+    : {};
 }
 
 /**
@@ -306,6 +326,7 @@ export class QuestionBox {
     const left = isRetry || status.ending ? null : ifLeft(verdictMoment(question, asking.vm), asking.vm);
     // A prompt describes the moment at which it was asked, and the picture shows the verdict's.
     const caption = isJudged(question) && !isRetry && !status.step.figure ? t("Asked earlier:") : null;
+    const stakes = stakesOf(question, asking.vm);
     const content = html`
       ${!isVerdict && heading}
       <p id="question" data-caption="${caption}">${question.prompt}</p>
@@ -314,7 +335,9 @@ export class QuestionBox {
       ${isVerdict && heading}
       ${status.ending && isJudged(question) && !isRetry && drawBriefly(question)}
       ${left && drawWayBack(left, this.#send)}
+      ${stakes.isLate && html`<p class="stakes">${PRACTICE}</p>`}
       ${foot}
+      ${stakes.cost && html`<p class="stakes">${stakes.cost}</p>`}
     `;
     this.#render(content, classes("predict", stage, kind.isPerBranch && "design", left && "left"), focus);
   }

@@ -13,6 +13,7 @@
  * @property {string} html rendered by the server from the lesson's Markdown, with raw HTML disabled
  * @property {string[]} goals
  * @property {string|null} question
+ * @property {boolean} [is_prediction] whether the question has one answer for all branches, unlike a design
  * @property {number} [pace] the playback speed for this step
  * @property {string[]} [shows] the parts of the lab that this step introduces
  * @property {string[]} views the views that this step needs, the most important one first

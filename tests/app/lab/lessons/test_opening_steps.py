@@ -1,4 +1,4 @@
-"""Any step can be opened. Skipped steps earn nothing until they are played, and earlier figures stay."""
+"""Any step can be opened. Skipped goals earn nothing until they are played, and earlier figures stay."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -94,10 +94,11 @@ async def test_skipped_steps_can_be_played_later_and_one_trace_then_has_all_poin
     await player.follow(2)
     assert player.frame_of("is-longest-best").state == "right"
     await player.do("run 60s")
-    assert points_of(graded(player)) == worth(steps[:3])
+    late = steps[2].question.points
+    assert points_of(graded(player)) == worth(steps[:3]) - late, "the jump has shown the outcome"
     await player.open_step(5)
     assert goals(player).skipped == ["comeback"]
-    assert player.progress.points == points_of(graded(player)) == worth([*steps[:3], steps[4]])
+    assert player.progress.points == points_of(graded(player)) == worth([*steps[:3], steps[4]]) - late
 
 
 @story
@@ -148,7 +149,7 @@ async def test_a_skipped_question_lets_the_run_continue_and_can_be_answered_late
 
     await player.restart(2)
     await player.follow(2)
-    assert player.frame_of("is-longest-best").state == "right"
+    assert (player.frame_of("is-longest-best").state, player.frame_of("is-longest-best").is_late) == ("right", True)
 
 
 @story

@@ -108,6 +108,8 @@ def test_a_class_sees_each_question_with_its_own_picture_in_any_order_of_jumps(n
         hall.advance_to("leave")
         expect(projector.locator(".fbar", has_text="S4 paused")).to_be_in_viewport()
         assert projector.locator("#stage").bounding_box()["width"] == 1280
+        # A jump adds the buttons for branches to the timeline's line.
+        expect(Lab(lab).time.get_by_role("button", name="Timeline")).to_be_in_viewport(ratio=1)
 
         for step in (2, 4):
             jump(lab, step)

@@ -30,6 +30,7 @@ from raft_core.causes.moments import action_at, moment_at, victory_of
 from raft_core.causes.snapshots import explain_snapshot
 from raft_core.causes.texts import Answers, Moments, Questions
 from raft_core.configuration import Configuration
+from raft_core.diagnosis.reach import count, reach_of
 from raft_core.event import CommitAdvanced
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import NOOP, Log
@@ -79,14 +80,15 @@ def explain_commit(history: History, leader: ServerId, log: Log, index: int) -> 
     """Explain why a leader has committed a log's entry in the last step."""
     position, entry, term = history.position, name_entry(log, index), log.term_at(index)
     node, moments = history.node(leader, position), trace_append(history, index, term)
+    appended = moments[-1].position
     if holders := list_holders(history.world(position), index, term, entry):
         stored = Moments.stored(entry=entry, servers=server_names(holders))
         moments.append(moment_at(history, position, stored, *holders, index=index))
-    counted, since = list_known_copies(history, leader, index), moments[0].position
-    moments += [each for server in counted if server != leader for each in find_return(history, server, leader, since)]
     # The commit of a joint configuration appends the next one in the same step.
-    before = history.node(leader, position - 1)
-    share = describe_share(history.world(position), before if before.configuration.is_joint else node, counted)
+    before, counted = history.node(leader, position - 1), list_known_copies(history, leader, index)
+    counting = before if before.configuration.is_joint else node
+    moments += _find_needed_returns(history, counting, counted, appended)
+    share = describe_share(history.world(position), counting, counted)
     says = Answers.enough_copies(leader=node.name, share=share)
     if LEADER not in (before.role.kind, node.role.kind):
         says = Moments.committed(leader=node.name, entry=entry)
@@ -95,6 +97,14 @@ def explain_commit(history: History, leader: ServerId, log: Log, index: int) -> 
     elif term < node.current_term:
         says = Answers.committed_by_counting(leader=node.name, term=node.current_term, earlier=term)
     return Answer(Questions.committed(entry), says, moments, command_at(log, index), position)
+
+
+def _find_needed_returns(history: History, leader: Node, counted: list[ServerId], first: int) -> list[Moment]:
+    """Return the actions after a position that brought counted servers back, unless the others were a quorum."""
+    world = history.world(history.position)
+    returns = {server: find_return(history, server, leader.id, first) for server in counted if server != leader.id}
+    others = [server for server in reach_of(world, leader.id) if not returns.get(server)]
+    return [] if count(world, leader, others).is_reached else [each for found in returns.values() for each in found]
 
 
 def explain_late_commit(history: History, event: CommitAdvanced) -> Answer | None:

@@ -32,11 +32,13 @@ def describe_quorum(world: World, node: Node) -> str:
 
 
 def list_known_copies(history: History, leader: ServerId, index: int) -> list[ServerId]:
-    """Return the servers that a leader counts for an index in the last step, even if it steps down there."""
+    """Return the servers that a leader counts for an index in the last step, even if it stops tracking them there."""
     world, node = history.world(history.position), history.node(leader, history.position)
     own = [leader] if world.rules.own_match_index.pick(node, None) >= index else []
-    role = node.role if isinstance(node.role, Leader) else history.node(leader, history.position - 1).role
-    matches = {server: each.match_index for server, each in role.progress.items()} if isinstance(role, Leader) else {}
+    roles = (each.role for each in (history.node(leader, max(0, history.position - 1)), node))
+    matches = {
+        server: each.match_index for role in roles if isinstance(role, Leader) for server, each in role.progress.items()
+    }
     for event in history.step(history.position).events if history.position else ():
         if isinstance(event, MatchAdvanced) and event.server == leader:
             matches[event.follower] = event.match_index

@@ -31,6 +31,12 @@ def lines_of(answer):
     return [answer.question, answer.says, *(moment.says for moment in answer.moments)]
 
 
+def test_a_commit_names_the_restart_that_it_waited_for():
+    session = play(f"{LED}; crash S2; crash S3; client c1 put x 1; run 50ms; restart S2; run 200ms")
+    answer = ask_why(session, session.main, Subject(session.main.last_position, 1, 2))[0]
+    assert [moment.directive for moment in answer.moments if moment.directive] == ["client c1 put x 1", "restart S2"]
+
+
 def test_an_election_is_traced_to_the_crash_of_the_leader():
     session = play((CASES / "leader-crash.raft").read_text())
     assert lines_of(ask(session, last_position_of(session, ElectionStarted))) == [

@@ -131,7 +131,7 @@ def _list_facts(
     if command is None:
         yield _describe_leader(other.run)
         if harm is not None:
-            yield Outcomes.committed_until(other.run.checks.committed_index)
+            yield _describe_progress(other, harm)
         else:
             yield from _describe_server(other.run, getattr(about, "server", server))
     elif isinstance(about, Operation) or (harm is not None and not harm.index):
@@ -160,6 +160,16 @@ def _describe_leader(run: Run) -> Phrase:
     node = leaders[0].node
     is_same = leads(run.world(run.branch.fork_position), node.id, node.current_term)
     return (Outcomes.still_leads if is_same else Outcomes.leads)(server=node.name, term=node.current_term)
+
+
+def _describe_progress(other: OtherRun, harm: Harm) -> Phrase:
+    """Say what becomes of a request that a stall has held up, or else how far the log is committed."""
+    clients = other.original.world(harm.position).clients.values() if harm.is_stall else ()
+    waiting = (client.pending.command for client in clients if client.pending)
+    if command := next((each for each in waiting if other.find_request(each)), None):
+        return _describe_request(other, command)
+    index = other.run.checks.committed_index
+    return Outcomes.committed_until(index) if index else Outcomes.nothing_committed()
 
 
 def _describe_server(run: Run, server: ServerId) -> Iterator[Phrase]:

@@ -9,8 +9,8 @@ from raft_core.ids import server_name
 from raft_core.machine import in_short
 from raft_core.messages import Message
 from raft_core.node import Node
-from raft_core.phrase import Phrase, Phrases, Text, Texts, Value
-from raft_core.rules.append_entries import Merge
+from raft_core.phrase import Phrase, Text, Texts, Value
+from raft_core.role import LEADER
 from raft_core.rules.pre_vote import Approach
 from raft_core.rules.reads import Acknowledgement
 from raft_core.snapshot import Snapshot
@@ -80,7 +80,11 @@ class Decided(Texts):
     used_lease = Text("relied on its lease for a read")
     asked_others = Text("asked the other servers first")
 
-    kept_state = Text("kept term {term}, votedFor {vote} and the log up to index {index} through the crash")
+    kept_state = Text("had term {term}, {vote} and {log} left after the crash")
+    no_vote = Text("no vote")
+    vote_for = Text("a vote for {server}")
+    empty_log = Text("an empty log")
+    log_until = Text("a log up to index {index}")
     set_vote = Text("continued with votedFor = {value}")
     merged_log = Text("kept the log up to index {index} and appended {entries:entry|entries} from {sender}")
     set_commit_index = Text("set commitIndex to {value}")
@@ -92,7 +96,7 @@ class Decided(Texts):
     entered_term = Text("entered the new term with votedFor = {value}")
     picked_timeout = Text("picked an election timeout between {shortest} and {longest}")
     stood_with = Text("stood for election with votedFor = {value}")
-    required = Text("treated {value} of {voters:voter|voters} as a quorum")
+    required = Text("required {value} of {voters:voter|voters} for a quorum")
     led_with_log = Text("started to lead with the log up to index {value}")
     led_with_match = Text("started to lead with a matchIndex of {value} for {follower}")
     sent_heartbeat = Text("sent {follower} a heartbeat with prevLogIndex {value}")
@@ -100,7 +104,8 @@ class Decided(Texts):
     set_match = Text("set {sender}'s matchIndex to {value}")
     set_next = Text("set {sender}'s nextIndex to {value}")
     counted_own_log = Text("counted the leader's own copy up to index {value}")
-    told_client = Text("told the client {value}")
+    reported_failure = Text("told the client that {command} had failed")
+    left_open = Text("left the outcome of {command} open")
     used_configuration = Text("used the configuration {value}")
     kept_members = Text("used the configuration {value} after deleting entries")
     required_majority = Text("required a majority of {value}")
@@ -119,7 +124,7 @@ class Decided(Texts):
 class Purposes(Texts):
     """The reason for each choice, under its name. A judgement gives its own, with the values that it compared."""
 
-    survives_restart = Text("The term, the vote and the log are on disk, so a crash takes back no promise.")
+    survives_restart = Text("The term, the vote and the log are on disk, so that a server keeps its promises.")
     vote_under_leader = Text("A vote holds for the whole term, even after a leader is known.")
     merged_log = Text(
         "A follower deletes entries exactly from the first conflict on, and appends only those that it lacks."
@@ -178,7 +183,7 @@ class Instead(Texts):
         "The entry is from an earlier term, so another leader can still replace it, even on a majority. It commits "
         "only with an entry of the leader's own term."
     )
-    not_on_disk = Text("A crash could still undo what it relies on, because that is not on its disk yet.")
+    not_on_disk = Text("Until the term, vote or entries that the message confirms are on disk, a crash erases them.")
     unconfirmed = Text("No majority has confirmed that it still leads, so a newer leader may have changed the value.")
     dissertation = Text("dissertation {section}")
 
@@ -241,7 +246,7 @@ CHOICES: Final[Mapping[str, Text]] = {
     "next_index_after_success": Decided.set_next,
     "next_index_after_conflict": Decided.set_next,
     "own_match_index": Decided.counted_own_log,
-    "outcome_without_office": Decided.told_client,
+    "outcome_without_office": Decided.reported_failure,
     "effective_configuration": Decided.used_configuration,
     "configurations_after_truncation": Decided.kept_members,
     "majorities": Decided.required_majority,
@@ -272,8 +277,9 @@ FIELDS: Final[Mapping[str, Callable[[Any, Any], Value]]] = {
     "number": lambda tally, _: tally.subject,
     "voters": lambda voters, _: len(voters),
     "term": lambda _, state: state.current_term,
-    "vote": lambda _, state: server_name(state.voted_for) if state.voted_for else Phrases.none(),
-    "index": lambda _, result: result.keep if isinstance(result, Merge) else result.log.last_index,
+    "vote": lambda _, state: Decided.vote_for(server_name(state.voted_for)) if state.voted_for else Decided.no_vote(),
+    "log": lambda _, state: Decided.log_until(state.log.last_index) if state.log.last_index else Decided.empty_log(),
+    "index": lambda _, merge: merge.keep,
     "members": lambda _, snapshot: snapshot.configuration.words,
     "shortest": lambda _, bounds: format_time(bounds[0]),
     "longest": lambda _, bounds: format_time(bounds[1]),
@@ -294,6 +300,8 @@ def describe_decision(rule: Rule, node: Node, subject: object) -> Phrase:
         return Decided.asked_leader()
     if text is Decided.appended_configuration and result.is_joint:
         return Decided.appended_joint()
+    if text is Decided.reported_failure and result == "lost":
+        text = Decided.left_open
     value = in_words(result if rule.words is None else rule.words(result))
     return text(**{name: value if name == "value" else FIELDS[name](subject, result) for name in text.fields})
 
@@ -302,7 +310,8 @@ def describe_raft(changed: Rule, raft: Rule, node: Node, subject: object) -> Phr
     """Say what Raft's rule does where a changed one differs, with the clause that decides and its values."""
     did = describe_decision(raft, node, subject)
     if isinstance(raft, Choice):
-        return Instead.because(did=did, section=_cite(raft.citation), reason=getattr(Purposes, raft.name)())
+        section = _cite(_find_section(raft, node, did))
+        return Instead.because(did=did, section=section, reason=getattr(Purposes, raft.name)())
     if (verdict := raft.explain(node, subject)).holds and isinstance(changed, Judgement):
         failed = changed.explain(node, subject).clauses[-1]
         clause = next((each for each in verdict.clauses if each.question == failed.question), failed)
@@ -318,6 +327,13 @@ def describe_raft(changed: Rule, raft: Rule, node: Node, subject: object) -> Phr
 def translatable(text: str) -> Phrase:
     """Return a text without a key, such as a variant's title, as a phrase that is translated by its English."""
     return text if isinstance(text, Phrase) else Phrase(text, english=text)
+
+
+def _find_section(rule: Choice[Node, Any, Any], node: Node, did: Phrase) -> str:
+    """Return the section of a choice. Two choices also serve a purpose that another section describes."""
+    if did.key == Decided.appended_joint.key:
+        return "6"
+    return "5.3" if did.key == Decided.required.key and node.role.kind == LEADER else rule.citation
 
 
 def _cite(section: str) -> str:

@@ -196,10 +196,11 @@ def _trace_missed(
 
 def find_author(history: History, index: int, term: int) -> LeaderPeriod | None:
     """Return the period in which an entry was appended. Under a changed rule, a term can have a second leader."""
-    if (period := history.period_of(term)) is None:
-        return None
-    log = history.node(period.leader, history.position if period.ended is None else period.ended - 1).log
-    return period if index <= log.base_index or log.term_at(index) == term else None
+    for period in history.list_periods(term):
+        log = history.node(period.leader, history.position if period.ended is None else period.ended - 1).log
+        if index <= log.base_index or log.term_at(index) == term:
+            return period
+    return None
 
 
 def _without_author(history: History, index: int, term: int, position: int) -> Moment:

@@ -12,7 +12,7 @@ class HarmQuestions(Texts):
     leader_completeness = Text("Why is a committed entry missing?")
     state_machine_safety = Text("Why do the state machines disagree?")
     leader_term = Text("Why does a server lead a term that it did not win?")
-    one_vote_per_term = Text("Why did a vote not hold for its term?")
+    one_vote_per_term = Text("Why did a server forget or change its vote within a term?")
     durability = Text("Why did a server rely on something that was not on its disk?")
     commit_backing = Text("Why did commitIndex differ from what a majority had?")
     own_term_commit = Text("Why was that commit unsafe?")
@@ -56,7 +56,7 @@ class Harmed(Texts):
     denied = Text("{client} was told that {entry} had failed, and it is committed at index {index}.")
     read = Text("{client} read {key} = {value} from {server}.")
     stalled = Text("The log is committed up to index {index}.")
-    committed = Text("When {leader} committed {entry}, it was on {servers}.")
+    committed = Text("{entry} was on {servers} when {leader} committed it.")
     rival = Text(
         "{server} had an entry of the later term {term} at index {index}, so it could still win and replace {entry}."
     )
@@ -79,6 +79,7 @@ class Outcomes(Texts):
     state = Text("{server} is {role} in term {term} with a log up to index {index}")
     is_down = Text("{server} is down")
     is_paused = Text("{server} is paused")
+    nothing_committed = Text("nothing is committed")
     committed_until = Text("the log is committed up to index {index}")
     committed = Text("{entry} is committed and is on {servers}")
     lost = Text("{entry} is lost although it was committed (it is on {servers})")
@@ -93,8 +94,8 @@ class Outcomes(Texts):
     returns = Text("{request} returns {value}")
 
     happens = Text("Without that action, it happens anyway, at {time}: {event}")
-    safe = Text("No property is broken by {time}.")
+    safe = Text("All properties still hold at {time}.")
     unsafe = Text("Safety is still broken: {finding}")
     too_late = Text("The rule is restored only from this decision on, and safety is still broken: {finding}")
-    was_unsafe = Text("Nothing new breaks, but this had already happened: {finding}")
+    was_unsafe = Text("Nothing new breaks. This violation had happened before: {finding}")
     impossible = Text("These later actions are no longer possible: {actions}.")

@@ -150,8 +150,16 @@ class History:
     def period_of(self, term: int) -> LeaderPeriod | None:
         """Return the period of a term's leader, if it has had one."""
         if term not in self._periods:
-            self._periods[term] = self._find_period(term)
+            self._periods[term] = self._find_period(term, self._leaders.get(term, NOBODY))
         return self._periods[term]
+
+    def list_periods(self, term: int) -> Iterator[LeaderPeriod]:
+        """Yield the period of a term's leader, and those of any further leaders that a changed rule has given it."""
+        if period := self.period_of(term):
+            yield period
+            rivalries = (each for each in self.run.checks.findings if each.property == "election_safety")
+            rivals = {server for each in rivalries for server in each.servers} - {period.leader}
+            yield from filter(None, (self._find_period(term, rival) for rival in sorted(rivals)))
 
     def newest_period(self, position: int) -> LeaderPeriod | None:
         """Return the period of the latest leader that was elected by a position."""
@@ -182,8 +190,7 @@ class History:
         if next(self._lookups) > MAX_LOOKUPS:
             raise SearchLimitError
 
-    def _find_period(self, term: int) -> LeaderPeriod | None:
-        leader = self._leaders.get(term, NOBODY)
+    def _find_period(self, term: int, leader: ServerId) -> LeaderPeriod | None:
         if leader == NOBODY:
             return None
         # A server's term only grows, until it loses its disk.

@@ -19,6 +19,7 @@ from raft_core.event import ClientInvoked, LinkChanged, LinkCut, LinkHealed
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase, listed
 from raft_core.sim.intervention import (
+    ChangeDisk,
     ChangeElectionTimeout,
     ChangeMembership,
     ExpireElectionTimer,
@@ -29,6 +30,7 @@ from raft_core.sim.intervention import (
     TransferLeadership,
 )
 from raft_core.sim.step import Step
+from raft_core.units import format_range
 from raft_core.variant import find
 
 CHANGES: Final = {
@@ -92,6 +94,8 @@ def _describe_action(step: Step, variants: tuple[str, ...]) -> Phrase:
             return Moments.separated(some=server_names(small), others=server_names(large))
         case SetSetting(pairs=(("variant", _),)) if variants:
             return Moments.rule_changed(name_variants(variants))
+        case ChangeDisk():
+            return Moments.disk_speed(server=server_name(action.server), time=format_range(action.fsync))
         case HealEverything():
             return Moments.healed()
         case ExpireElectionTimer():

@@ -225,6 +225,7 @@ class Moments(Texts):
 
     by_hand = Text("This was done by hand.")
     heartbeat_by_hand = Text("{server} was made to send a heartbeat.")
+    disk_speed = Text("From now on, each write to {server}'s disk takes {time}.")
     rule_changed = Text("A rule was changed: {variant}.")
     separated = Text("A partition separated {some} from {others}.")
     healed = Text("The network was healed.")

@@ -9,7 +9,7 @@ from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.phrase import Phrase
-from raft_core.role import FOLLOWER, LEADER
+from raft_core.role import FOLLOWER, LEADER, Follower
 from raft_core.rules.candidates import BY_HAND
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
@@ -43,14 +43,17 @@ def find_chance(world: World, server: Server, *, recovers: bool) -> Chance:
     if says := describe_fault(server) or _why_not_stand(world, node):
         return Chance(node.id, voters, (), False, says)
     now = tuple(voter for voter in voters if voter in reach)
-    if count(world, node, now).is_reached:
+    # A changed rule may give a leader another quorum than the one that elects it.
+    candidate = node.copy()
+    candidate.role = Follower()
+    if count(world, candidate, now).is_reached:
         return Chance(node.id, voters, now, True, _why_not_yet(world, node, now, recovers=recovers))
     asked = [voter for voter in reach if voter in node.configuration.electors and voter not in voters]
     refusing = {voter: why for voter in asked if (why := _objection(world, node, voter))}
-    if refusing and count(world, node, reach).is_reached:
+    if refusing and count(world, candidate, reach).is_reached:
         says = Stalls.is_refused(server=node.name, servers=server_names(list(refusing)), reason=refusing[min(refusing)])
     elif others := [other for other in reach if other != node.id and node.configuration.is_voter(other)]:
-        votes = describe_count(count(world, node, now))
+        votes = describe_count(count(world, candidate, now))
         says = Stalls.reaches_too_few(server=node.name, servers=server_names(others), count=votes)
     elif others := [other for other in reach if other != node.id]:
         says = Stalls.reaches_no_voter(server=node.name, servers=server_names(others))

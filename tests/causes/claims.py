@@ -12,6 +12,7 @@ from raft_core.log import COMMAND
 from raft_core.machine import in_short
 from raft_core.messages import AppendEntries
 from raft_core.role import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE
+from raft_core.units import format_range
 from raft_core.variant import find
 
 CHANGES = {
@@ -133,8 +134,8 @@ def check_server(claim):
         case "events.disk_full" | "events.disk_hangs":
             assert server.disk
             assert (server.disk == "full") == (claim.key == "events.disk_full")
-        case "events.disk_changed":
-            assert server.fsync != claim.earlier(server).fsync
+        case "moments.disk_speed":
+            assert format_range(server.fsync) == claim.values["time"]
         case "events.clock_changed":
             assert server.clock_percent == claim.values["percent"] != claim.earlier(server).clock_percent
         case "moments.own_timeout":

@@ -198,8 +198,8 @@ def check_cluster(other, fact):
             assert (server.node.current_term, server.node.log.last_index) == (values["term"], values["index"])
         case "is_down" | "is_paused":
             assert not server.runs
-        case "committed_until":
-            assert other.checks.committed_index == values["index"]
+        case "committed_until" | "nothing_committed":
+            assert other.checks.committed_index == values.get("index", 0)
         case "safe":
             assert not findings
         case "unsafe" | "was_unsafe" | "too_late":

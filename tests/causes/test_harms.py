@@ -73,7 +73,7 @@ def test_the_write_that_is_lost_without_the_election_restriction():
         "Why was x = 1 lost?",
         "S2 voted for S3, under the changed rule “Votes without comparing logs”.",
         "S3 was cut off from all other servers.",
-        "When S1 committed x = 1, it was on S1 and S2.",
+        "x = 1 was on S1 and S2 when S1 committed it.",
         "S1 crashed.",
         "S3 was timed out by hand.",
         "S2 voted for S3.",
@@ -107,7 +107,9 @@ def test_only_the_harmful_one_of_two_changed_rules_is_named(variants):
 def test_a_stall_under_a_changed_rule_has_the_same_form():
     run = run_of(f"{LED}; set variant=waits_for_all; crash S3; client c1 put x 1; run 300ms")
     answer = ask(run, is_stall=True)
-    assert answer.says.startswith("S1 treated 3 of 3 voters as a quorum")
+    assert answer.says.startswith("S1 required 3 of 3 voters for a quorum")
+    assert "2 of 3 voters for a quorum (§5.3)" in " ".join(lines_of(answer))
+    assert "and x = 1 is confirmed by S1." in describe_with_raft(run, answer)
     assert "crash S3" in [moment.directive for moment in answer.moments]
 
 
@@ -153,6 +155,26 @@ def test_the_earlier_violation_of_a_second_changed_rule_is_offered_too():
     first, second, *_ = finish(find_answers(run, Subject(run.checks.findings[-1].position)))
     assert VARIANTS["commits_alone"].title in first.says
     assert VARIANTS["votes_twice"].title in second.says
+
+
+@pytest.mark.parametrize(
+    ("variant", "did", "instead"),
+    [
+        ("forgets_vote", "had term 1, no vote and an empty log left", "had term 1, a vote for S1 and an empty log"),
+        ("calls_unknown_refused", "told the client that x = 1 had failed", "left the outcome of x = 1 open"),
+        ("changes_many_at_once", "appended the configuration S1, S2, S3, S4 and S5", "the new voters first (§6)"),
+    ],
+)
+def test_a_decision_and_rafts_differ_in_plain_words(variant, did, instead):
+    answer = ask(run_of(SCRIPTS[variant]))
+    assert did in answer.says
+    assert instead in " ".join(lines_of(answer))
+
+
+def test_an_entry_of_a_terms_second_leader_leads_back_to_its_request():
+    run = run_of(CASES / "second-leader.raft")
+    (answer,) = finish(find_answers(run, Subject(run.branch.last_position, server=3, index=2), limit=1))
+    assert answer.moments[0].directive == "client c1 put x 1 to=S3"
 
 
 def test_a_search_that_gives_up_says_that_it_cannot_tell(monkeypatch):

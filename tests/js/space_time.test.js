@@ -368,6 +368,16 @@ Deno.test("branches share the steps before their fork, and the first difference 
   assert.deepEqual(firstDifference(one.steps, one.steps.slice(0, -1), shared.length), []);
 });
 
+Deno.test("an action that both branches have is their first difference if it has another effect", () => {
+  const read = (kind) => ({
+    time_us: 5,
+    cause: { kind: "intervention", directive: "client c1 get x" },
+    events: [{ kind }],
+  });
+  const [one, two] = [read("ClientCompleted"), read("ReadRegistered")];
+  assert.deepEqual(firstDifference([one], [two], 0), [one, two]);
+});
+
 Deno.test("shared history is drawn once, and each branch has its own panel on a common axis", () => {
   const { one, two } = twoBranches();
   const histories = [historyOf(one), historyOf(two)];

@@ -11,7 +11,10 @@ const PROPERTY_TEXTS = {
   state_machine_safety: [t("State Machine Safety"), t("No two servers apply different entries at an index")],
   linearizability: [t("Linearizability"), t("Client history fits one order, not counting local reads")],
   one_vote_per_term: [t("One vote per term"), t("One vote per server and term, even after a crash")],
-  commit_backing: [t("Commit backing"), t("An entry is on a majority of disks when it is committed")],
+  commit_backing: [
+    t("Commit backing"),
+    t("An entry is committed as soon as it is on a majority of disks, and not before"),
+  ],
   durability: [t("Durability"), t("What a server promised is on its disk")],
   leader_term: [t("Leaders of their term"), t("A leader was elected in its term, and steps down in a newer one")],
   own_term_commit: [t("Commits of the own term"), t("A leader commits entries of its own term by counting")],

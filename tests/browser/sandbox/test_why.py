@@ -186,3 +186,19 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     why.get_by_role("button", name="Compare").click()
     expect(lab.inspector.get_by_role("tabpanel", name="Compare").get_by_role("table")).to_be_visible()
     assert violations(page) == []
+
+
+def test_a_violation_can_still_be_asked_about_after_the_first_line_has_moved_on(page, server):
+    lab = Lab(page).enter(server.url, (CASES / "second-leader.raft").read_text())
+    expect(lab.headline).to_contain_text("S3 committed")
+    page.get_by_role("button", name="Why is safety broken?").click()
+    expect(lab.inspector.locator(".why-t")).to_have_text("Why did one term get two leaders?")
+    expect(lab.inspector.get_by_role("button", name="Try it with Raft’s rule")).to_be_visible()
+
+
+def test_why_beside_a_count_that_is_stuck_names_the_changed_rule(page, server):
+    start = "cluster S1 S2 S3 seed=1 timing=classroom variant=waits_for_all; timeout S1; run 5s"
+    lab = Lab(page).enter(server.url, f"{start}; crash S3; client c1 put x 1; run 20s")
+    page.get_by_role("button", name="Why?", exact=True).click()
+    expect(lab.inspector).to_contain_text("S1 required 3 of 3 voters for a quorum")
+    expect(lab.inspector).not_to_contain_text("would get only")

@@ -6,13 +6,14 @@
 /** @import { Situation } from "./situation.js" */
 
 import { html, render } from "../../page/html.js";
+import { statusOf } from "../../raft/status.js";
 import { findLaggard, looksStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { nameChange, shownEnd } from "../../state/other_run.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts, isFreePlay } from "../../state/view_model.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { describeAlarm, harmNews } from "./alarm.js";
+import { describeAlarm, findEarlierViolation, harmNews } from "./alarm.js";
 import { createNewsFinder } from "./news.js";
 import { describeSituation } from "./situation.js";
 
@@ -31,8 +32,19 @@ const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted
 
 /**
  * @typedef {Required<Situation> & {says: string, alarming: boolean, hasWhy: boolean, isOtherRun: boolean,
- *   viewpoint: string|null}} Lines
+ *   viewpoint: string|null, brokenAt: number}} Lines `brokenAt` is the position of a violation that the first line is
+ *   no longer about, or 0
  */
+
+/**
+ * Open the Why tab for an event, or for a client's request there.
+ * @param {{position: number, client?: string}} subject
+ * @param {Send} send
+ */
+function askWhy(subject, send) {
+  send({ type: "select", selection: { kind: "event", id: String(subject.position), ...subject } });
+  send({ type: "panel", panel: "why" });
+}
 
 /**
  * @param {Lines} lines
@@ -40,18 +52,22 @@ const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted
  * @param {Send} send
  * @param {() => void} explain
  */
-function headline({ says, hasWhy, isOtherRun, viewpoint, verdict, question }, second, send, explain) {
+function headline({ says, hasWhy, isOtherRun, viewpoint, verdict, question, brokenAt }, second, send, explain) {
   const showAll = () => send({ type: "viewpoint", server: null });
   const goBack = () => send({ type: "other_run", change: null });
   const diagnose = () => send({ type: "show_diagnosis", on: true });
+  const link = (/** @type {string} */ label, /** @type {() => void} */ act) =>
+    html`${" "}<button type="button" @click="${act}">${label}</button>`;
+  const followUp = question !== ""
+    ? link(question, diagnose)
+    : brokenAt > 0 && link(t("Why is safety broken?"), () => askWhy({ position: brokenAt }, send));
   return html`
     <p>${says}</p>
     <button type="button" ?hidden="${!hasWhy}" @click="${explain}">${t("Why?")}</button>
     <button type="button" ?hidden="${!viewpoint}" @click="${showAll}">${t("Show everything")}</button>
     ${isOtherRun && html`<button type="button" @click="${goBack}">${t("Back")}</button>`}
     <div class="situation" data-verdict="${verdict}" ?hidden="${second === null}">
-      ${second}${question !== "" &&
-        html`${" "}<button type="button" @click="${diagnose}">${question}</button>`}
+      ${second}${followUp}
     </div>
   `;
 }
@@ -92,13 +108,15 @@ export function createHeadline(root, send, announce) {
   let drawn = null;
   /** The position on the screen once an attack has beaten the learner's rule, or else 0. */
   let attackEnd = 0;
+  /** Whether the first line is a count that cannot reach its quorum, which the diagnosis explains. */
+  let isCountStuck = false;
 
   function explain() {
     if (!shown) return;
-    const subject = shown.request ?? { position: attackEnd && !shown.alarming ? attackEnd : shown.position };
+    // The last event of a count would explain only one reply.
+    if (isCountStuck) return send({ type: "show_diagnosis", on: true });
     if (attackEnd) send({ type: "show_inspector" });
-    send({ type: "select", selection: { kind: "event", id: String(subject.position), ...subject } });
-    send({ type: "panel", panel: "why" });
+    askWhy(shown.request ?? { position: attackEnd && !shown.alarming ? attackEnd : shown.position }, send);
   }
 
   /** Draw the longest second line that fits. No line is cut off, so the second gives way to a very long first one. */
@@ -190,6 +208,7 @@ export function createHeadline(root, send, announce) {
       shown = nextNews(vm);
       situation = nextSituation(vm, vm.state);
       attackEnd = vm.question?.repair && vm.question.state === "wrong" && !vm.recorded ? vm.position : 0;
+      isCountStuck = Boolean(shown.isCount && situation.question) && !statusOf(vm.state).availability?.has_quorum;
       const alarm = describeAlarm(vm, vm.state, shown);
       // An alarm takes the second line, but a sandbox in trouble still offers the diagnosis.
       const question = (isFreePlay(vm) && isTrouble(situation) && situation.question) || "";
@@ -204,6 +223,7 @@ export function createHeadline(root, send, announce) {
         hasWhy: shown.position > 0 && !vm.isLoading && (attackEnd > 0 || (vm.shown?.has("inspector") ?? true)),
         isOtherRun: Boolean(shownEnd(vm)),
         viewpoint: vm.viewpoint ?? null,
+        brokenAt: findEarlierViolation(vm, shown),
       };
       // Drawing measures the page, which is too slow for every frame.
       if (JSON.stringify(lines) === JSON.stringify(drawn)) return;

@@ -34,17 +34,25 @@ export function sharedSteps(one, two) {
 const serialize = (events) => JSON.stringify(events, (key, value) => (ID_FIELDS.has(key) ? undefined : value));
 
 /**
- * Return the earliest step that differs between two branches. Interventions are skipped, because they cause the
- * difference.
+ * Return the earliest step that differs between two branches. An intervention that only one of them has is skipped,
+ * because it causes the difference.
  * @param {Step[]} one
  * @param {Step[]} two
  * @param {number} shared
  * @returns {Step[]} one step per branch, or a single step if only one branch has it
  */
 export function firstDifference(one, two, shared) {
-  /** @param {Step[]} steps */
-  const own = (steps) => steps.slice(shared).filter(({ cause }) => cause.kind !== "intervention");
-  const [left, right] = [own(one), own(two)];
+  const keyOf = (/** @type {Step} */ { time_us, cause }) => `${time_us} ${cause.directive}`;
+  const isAction = (/** @type {Step} */ { cause }) => cause.kind === "intervention";
+  /**
+   * @param {Step[]} steps
+   * @param {Step[]} others
+   */
+  function comparable(steps, others) {
+    const repeated = new Set(others.slice(shared).filter(isAction).map(keyOf));
+    return steps.slice(shared).filter((step) => !isAction(step) || repeated.has(keyOf(step)));
+  }
+  const [left, right] = [comparable(one, two), comparable(two, one)];
   for (let i = 0; i < Math.min(left.length, right.length); i++) {
     if (left[i].time_us !== right[i].time_us) return [left[i].time_us < right[i].time_us ? left[i] : right[i]];
     if (serialize(left[i].events) !== serialize(right[i].events)) return [left[i], right[i]];

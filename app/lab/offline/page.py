@@ -24,12 +24,20 @@ from raft_core import ENGINE_VERSION
 ENTRY: Final = "offline/main.js"
 LINKED: Final = "offline/linked.{tag}.js"
 """The script as the static site provides it, because the linker does not run in a browser."""
-LIVE_ONLY: Final = frozenset({"views/side/rules.js", "views/side/setup.js", "views/side/diagnosis.js"})
+LIVE_ONLY: Final = frozenset({"views/side/rules.js", "views/side/setup.js", "views/inspector/diagnosis.js"})
 """Panels that are imported on demand and never open in a recording, because they need a room."""
 LESSON_ONLY: Final = re.compile(r"views/pictures/(?!pictures\.js)")
 """The pictures, which `pictures.js` imports when a lesson step shows one."""
 WITHOUT_LESSON: Final = {"views/lesson/panel.js": "export const createLessonPanel = null;"}
 """Replacements for the modules that are always imported, but only called for a lesson."""
+WITHOUT_ROOM: Final = {
+    "views/suggestions/suggestions.js": """
+        export const createSuggestions = () => ({ update() {} });
+        export const areSuggestionsHidden = () => true;
+        export const hideSuggestions = () => {};
+    """
+}
+"""Replacements for the modules that are always imported, but show something only in a sandbox."""
 POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'nonce-{nonce}'; img-src data: blob:; "
     "base-uri 'none'; form-action 'none'"
@@ -154,11 +162,11 @@ def offline_script(folder: Path, words: Words, *, has_lesson: bool = True) -> st
     """Link the modules in `folder` into the page's script, with the translations of `words`."""
     if (linked := folder / LINKED.format(tag=words.tag)).is_file():
         return _text(linked)
-    generated = words.browser_modules()
+    generated, replacements = words.browser_modules(), WITHOUT_ROOM | ({} if has_lesson else WITHOUT_LESSON)
 
     def read(path: str) -> str:
-        if not has_lesson and path in WITHOUT_LESSON:
-            return WITHOUT_LESSON[path]
+        if path in replacements:
+            return replacements[path]
         is_unused = path in LIVE_ONLY or (not has_lesson and LESSON_ONLY.match(path))
         return "" if is_unused else generated.get(path) or _text(folder / path)
 

@@ -11,7 +11,7 @@ from html.parser import HTMLParser
 import pytest
 
 from app.common.data import data_folder
-from app.lab.offline.page import Origin, SavedFile, offline_page
+from app.lab.offline.page import LIVE_ONLY, WITHOUT_LESSON, WITHOUT_ROOM, Origin, SavedFile, offline_page
 from app.lab.offline.recording import recording_of_trace
 from app.lab.offline.render import tell
 from raft_core.script import parse
@@ -156,6 +156,11 @@ def test_only_the_page_of_a_lesson_has_the_lesson_pictures(page):
     assert "function createWaterfall" not in smaller
     for pattern in (FETCHES, ADDRESS):
         assert pattern.findall(larger) == pattern.findall(smaller)
+
+
+def test_the_modules_that_a_page_leaves_out_exist() -> None:
+    scripts = data_folder("static") / "js"
+    assert [path for path in (*LIVE_ONLY, *WITHOUT_LESSON, *WITHOUT_ROOM) if not (scripts / path).is_file()] == []
 
 
 @pytest.mark.slow

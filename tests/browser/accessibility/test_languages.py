@@ -215,5 +215,7 @@ def test_an_offline_page_keeps_the_language_of_its_export(
     alone.keyboard.press("4")
     alone.keyboard.press("y")
     inspector = alone.get_by_role("complementary", name="检查器")
+    expect(inspector.get_by_role("heading", name="S4 为什么发起选举")).to_be_visible()
+    inspector.get_by_text("作出决定的规则").click()
     expect(inspector.get_by_role("heading", name="S4 在任期 1 请求投票")).to_be_visible()
     expect(inspector).to_contain_text("S4 可以参选吗")

@@ -192,6 +192,7 @@ def test_a_long_recording_reports_omitted_explanations(
     expect(alone.why()).not_to_be_empty()
     for key in ("Home", "Shift+ArrowRight", "Escape", "y"):
         alone.page.keyboard.press(key)
+    lab.inspector.get_by_text("The rules that decided").click()
     expect(lab.inspector.get_by_role("heading", name=re.compile("^How S"))).to_be_visible()
     expect(missing).to_have_count(0)
 
@@ -319,7 +320,7 @@ def test_a_page_exported_from_the_lab_includes_its_branches(
     expect(alone.lab.picker).to_have_text("main")
     expect(alone.lab.server("S3")).not_to_have_accessible_name(re.compile("down"))
     alone.page.keyboard.press("m")
-    expect(alone.lab.stage.get_by_text("first difference", exact=False).first).to_be_attached()
+    expect(alone.lab.inspector.get_by_text("The branches split at")).to_be_visible()
     alone.page.get_by_role("button", name="Save or share").click()
     with alone.page.expect_download() as again:
         alone.page.get_by_role("menuitem", name=re.compile("^Trace")).click()

@@ -60,8 +60,7 @@ def play_alternative(
     """
     run = replace(run, session=run.session.copy())
     other = yield from (OtherRun.with_raft if change.with_raft else OtherRun.without)(run, change.position)
-    last = min(max(subject.position, subject.now), answer.moments[-1].position + MAX_LATER_STEPS)
-    last = run.branch.last_position if is_whole else last
+    last = run.branch.last_position if is_whole else find_last_repeated(run, subject, answer, looks_ahead=looks_ahead)
     steps = other.repeat(last, run.branch.now_us if is_whole else run.world(last).time_us)
     command, again = _find_command(run, answer), None
     for step in chain(steps, other.play_on(command) if looks_ahead else ()):
@@ -79,6 +78,13 @@ def play_alternative(
         more = ["…"] * (len(other.impossible) > MAX_NAMED_ACTIONS)
         sentences.append(Outcomes.impossible("; ".join(other.impossible[:MAX_NAMED_ACTIONS] + more)))
     return other.run, reduce(lambda first, second: Outcomes.then(first=first, second=second), sentences)
+
+
+def find_last_repeated(run: Run, subject: Subject, answer: Answer, *, looks_ahead: bool) -> int:
+    """Return the position up to which the other run repeats the original. For a harm, that includes later actions."""
+    follows_harm = looks_ahead and isinstance(answer.about, Harm) and not answer.about.is_stall
+    end = run.branch.last_position if follows_harm else max(subject.position, subject.now)
+    return min(end, answer.moments[-1].position + MAX_LATER_STEPS)
 
 
 def describe_with_raft(run: Run, answer: Answer) -> Phrase | None:

@@ -31,6 +31,8 @@ from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer
 
 MAX_ACTIONS: Final = 4
+MAX_EVENTS: Final = 3
+MAX_CONSEQUENCES: Final = 2
 MAX_CHAIN_LENGTH: Final = 12
 ASSUMPTIONS: Final = {Wipe: Causes.lost_disk, ForceNewCluster: Causes.forced, ChangeClock: Causes.clock}
 
@@ -62,6 +64,7 @@ def explain_harm(run: Run, harm: Harm) -> Work[Answer | None]:
         for moment in _trace_setup(history, harm, cause, last):
             earlier.append(moment)
             yield
+        earlier += _list_consequences(history, cause, earlier)
         if cause.instead and all(moment.kind == "event" for moment in earlier):
             earlier += trace_variant(history, cause.position)
     answer = Answer(question, says, _select(earlier, cause, last), harm, cause.position)
@@ -83,7 +86,8 @@ def _describe_harm(history: History, harm: Harm) -> tuple[Phrase, Moment]:
             history, position, Moments.still_waits(command.client_id)
         )
     committed = history.status.committed_index_at(position)
-    return Questions.stall(), moment_at(history, position, Harmed.stalled(committed))
+    says = Harmed.stalled(committed) if committed else Harmed.stalled_at_start()
+    return Questions.stall(), moment_at(history, position, says)
 
 
 def _describe_wrong_answer(history: History, wrong: WrongAnswer) -> tuple[Phrase, Moment]:
@@ -116,6 +120,8 @@ def _trace_setup(history: History, harm: Harm, cause: Moment, last: Moment) -> I
     elif harm.wrong and harm.wrong.kind == "twice":
         for index in harm.wrong.indices:
             yield from trace_append(history, index, history.committed_log.term_at(index))
+    elif harm.wrong and harm.wrong.kind == "denied":
+        yield find_origin(history, find_operation(history.world(history.position), harm.wrong))
     yield from _trace_trigger(history, cause.position)
     for server in cause.servers:
         if (crashed := history.find_last_crash(server)) > cause.position:
@@ -128,6 +134,17 @@ def _trace_setup(history: History, harm: Harm, cause: Moment, last: Moment) -> I
     for server in (*cause.servers, *last.servers):
         if (term := history.node(server, history.position).current_term) > 1:
             yield from _only_actions(trace_term(history, server, term - 1, history.position))
+
+
+def _list_consequences(history: History, cause: Moment, known: list[Moment]) -> list[Moment]:
+    """Return the first violations between a cause and its harm, in steps that have no moment yet."""
+    told, moments = {moment.position for moment in known}, list[Moment]()
+    events = sum(moment.kind == "event" for moment in known)
+    for finding in history.run.checks.findings:
+        if cause.position < finding.position < history.position and finding.position not in told:
+            told.add(finding.position)
+            moments.append(moment_at(history, finding.position, translatable(finding.says), *finding.servers))
+    return moments[: min(MAX_CONSEQUENCES, max(0, MAX_EVENTS - events))]
 
 
 def _trace_entry(history: History, index: int, servers: tuple[ServerId, ...]) -> Iterator[Moment]:

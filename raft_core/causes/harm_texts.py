@@ -56,7 +56,8 @@ class Harmed(Texts):
     denied = Text("{client} was told that {entry} had failed, and it is committed at index {index}.")
     read = Text("{client} read {key} = {value} from {server}.")
     stalled = Text("The log is committed up to index {index}.")
-    committed = Text("{entry} was on {servers} when {leader} committed it.")
+    stalled_at_start = Text("No entry has been committed.")
+    committed = Text("When {leader} committed {entry}, that entry was on {servers}.")
     rival = Text(
         "{server} had an entry of the later term {term} at index {index}, so it could still win and replace {entry}."
     )

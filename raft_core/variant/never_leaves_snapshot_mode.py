@@ -22,7 +22,7 @@ def _change(rules: Rules) -> Rules:
             Clause(
                 "installed",
                 "7",
-                "Does the follower hold everything?",
+                "Does the follower have the whole log?",
                 _has_all,
                 "it holds everything up to {reply.last_included_index}",
                 "it holds everything up to {reply.last_included_index}, and the log ends at {node.log.last_index}",

@@ -331,8 +331,8 @@ def check_harm(claim):
         case "harmed.read":
             reads = [(each.command.key, each.result or "none", each.server) for each in recent]
             assert (values["key"], values["value"], claim.server.id) in reads
-        case "harmed.stalled":
-            assert claim.session.checks_at(claim.session.main, position).committed_index == values["index"]
+        case "harmed.stalled" | "harmed.stalled_at_start":
+            assert claim.session.checks_at(claim.session.main, position).committed_index == values.get("index", 0)
         case _:
             return NotImplemented
     return None

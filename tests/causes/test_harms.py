@@ -73,7 +73,7 @@ def test_the_write_that_is_lost_without_the_election_restriction():
         "Why was x = 1 lost?",
         "S2 voted for S3, under the changed rule “Votes without comparing logs”.",
         "S3 was cut off from all other servers.",
-        "x = 1 was on S1 and S2 when S1 committed it.",
+        "When S1 committed x = 1, that entry was on S1 and S2.",
         "S1 crashed.",
         "S3 was timed out by hand.",
         "S2 voted for S3.",
@@ -175,6 +175,19 @@ def test_an_entry_of_a_terms_second_leader_leads_back_to_its_request():
     run = run_of(CASES / "second-leader.raft")
     (answer,) = finish(find_answers(run, Subject(run.branch.last_position, server=3, index=2), limit=1))
     assert answer.moments[0].directive == "client c1 put x 1 to=S3"
+
+
+def test_the_run_with_rafts_rule_repeats_the_actions_after_the_harm():
+    run = run_of(CASES / "figure-8.raft")
+    subject = Subject(run.checks.findings[0].position)
+    answer = ask(run, subject.position)
+    other = check_alternative(run, subject, answer, Change(answer.decided_at, with_raft=True))
+    assert other.session.timeline.recorded(other.branch)[-1].directive == "client c3 get x read=index to=S5"
+
+
+def test_the_violations_between_a_decision_and_its_harm_are_listed():
+    lines = lines_of(ask(run_of(SCRIPTS["saves_vote_separately"])))
+    assert {"S3 voted for S1 and for S5 in term 2.", "S1 and S5 both lead term 2."} <= set(lines)
 
 
 def test_a_search_that_gives_up_says_that_it_cannot_tell(monkeypatch):

@@ -17,7 +17,7 @@ from app.lab.live.commits import Commits
 from app.lab.live.directives import run_directive
 from app.lab.live.room import Room
 from app.learning.explain.causes import awaits_answer, subject_of
-from raft_core.causes.alternative import Change, play_alternative
+from raft_core.causes.alternative import Change, find_last_repeated, play_alternative
 from raft_core.causes.run import Run
 from raft_core.phrase import Phrase
 from raft_core.script import Settle
@@ -69,10 +69,11 @@ async def _play(
     answers = (await list_answers(room, branch, subject))[frame.answer :]
     if not answers or not change.fits(answers[0]):
         raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")
-    key = branch.id, subject, frame.answer, change, looks_ahead, is_whole and (branch.last_position, branch.now_us)
-    work = play_alternative(
-        run_of(room, branch), subject, answers[0], change, looks_ahead=looks_ahead, is_whole=is_whole
-    )
+    run = run_of(room, branch)
+    last = find_last_repeated(run, subject, answers[0], looks_ahead=looks_ahead)
+    end = (branch.last_position, branch.now_us) if is_whole else last
+    key = branch.id, subject, frame.answer, change, looks_ahead, end
+    work = play_alternative(run, subject, answers[0], change, looks_ahead=looks_ahead, is_whole=is_whole)
     return key, *await room.answers.get(key, work)
 
 

@@ -17,11 +17,11 @@
  * @param {string} branch
  */
 export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab, selection, lesson, isDiagnosing }, branch) {
-  // A step that opens the tab by itself is about the rules.
-  if (lesson && !selection && !isDiagnosing) return null;
   // Only the rules say why a message was sent.
   if (selection?.kind === "event" && selection.isSending) return null;
   const answers = (tab === "why" && why?.branch === branch && why.answers) || [];
+  // A step that opens the tab by itself is about the rules, unless a changed rule has just done harm.
+  if (lesson && !selection && !isDiagnosing && !answers[0]?.names_decision) return null;
   if (followedAnswer) return answers[followedAnswer.answer] ?? null;
   return answers.find(({ question }) => question === chosenQuestion) ?? answers[0] ?? null;
 }

@@ -9,6 +9,7 @@ from tests.browser.axe import violations
 from tests.browser.lab import Lab
 from tests.browser.lecture_hall import LectureHall
 from tests.browser.legibility import illegible_at_rest
+from tests.browser.reader import read_on
 from tests.catalogue import built_in_lessons
 
 CASES = Path(__file__).parents[2] / "cases" / "why"
@@ -202,3 +203,9 @@ def test_why_beside_a_count_that_is_stuck_names_the_changed_rule(page, server):
     page.get_by_role("button", name="Why?", exact=True).click()
     expect(lab.inspector).to_contain_text("S1 required 3 of 3 voters for a quorum")
     expect(lab.inspector).not_to_contain_text("would get only")
+
+
+def test_a_lessons_why_tab_names_the_changed_rule_at_the_end_of_its_step(page, server):
+    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction")
+    read_on(lab, steps=1)
+    expect(lab.inspect("Why").locator(".why-answer")).to_contain_text("voted for S4, under the changed rule")

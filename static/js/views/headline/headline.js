@@ -58,16 +58,17 @@ function headline({ says, hasWhy, isOtherRun, viewpoint, verdict, question, brok
   const diagnose = () => send({ type: "show_diagnosis", on: true });
   const link = (/** @type {string} */ label, /** @type {() => void} */ act) =>
     html`${" "}<button type="button" @click="${act}">${label}</button>`;
-  const followUp = question !== ""
-    ? link(question, diagnose)
-    : brokenAt > 0 && link(t("Why is safety broken?"), () => askWhy({ position: brokenAt }, send));
+  const followUps = [
+    question !== "" && link(question, diagnose),
+    brokenAt > 0 && link(t("Why is safety broken?"), () => askWhy({ position: brokenAt }, send)),
+  ];
   return html`
     <p>${says}</p>
     <button type="button" ?hidden="${!hasWhy}" @click="${explain}">${t("Why?")}</button>
     <button type="button" ?hidden="${!viewpoint}" @click="${showAll}">${t("Show everything")}</button>
     ${isOtherRun && html`<button type="button" @click="${goBack}">${t("Back")}</button>`}
     <div class="situation" data-verdict="${verdict}" ?hidden="${second === null}">
-      ${second}${followUp}
+      ${second}${followUps}
     </div>
   `;
 }

@@ -97,8 +97,10 @@ export function drawDecision(answer, vm, send) {
   const ending = vm.recorded
     ? html`<p>${unbroken(answer.with_raft ?? "")}</p>`
     : drawOtherRun({ action: decision.position, with_raft: true }, vm, send);
-  // The sentence about a harm names the decision itself. The diagnosis has its own sentence in that place.
-  const lead = !answer.names_decision ? [decision.says] : vm.isDiagnosing ? [answer.says] : [];
+  // The sentence about a harm names the decision itself. In its place, the diagnosis lists all the changed rules.
+  const hasOneRule = vm.state?.settings.variant.length === 1;
+  const inDiagnosis = hasOneRule ? decision.says : answer.says;
+  const lead = !answer.names_decision ? [decision.says] : vm.isDiagnosing ? [inDiagnosis] : [];
   const says = [...lead, decision.instead].join(" ");
   return html`<div class="instead"><p>${unbroken(says)}</p>${ending}</div>`;
 }

@@ -176,8 +176,8 @@ export function createSuggestions(stage, send, actions) {
       const isSandbox = state !== null && !vm.lesson && !vm.recorded && !vm.failedTest && !vm.inClass &&
         vm.role === "control";
       // The suggestions rely on timers that run, and speak of what a single server cannot see.
-      const isStudying = Boolean(vm.viewpoint) || vm.isDiagnosing;
-      root.toggleAttribute("hidden", !isSandbox || state.settings.timers === "manual" || isStudying);
+      const isStudying = Boolean(vm.viewpoint) || vm.isDiagnosing || vm.answer?.names_decision;
+      root.toggleAttribute("hidden", !isSandbox || state.settings.timers === "manual" || Boolean(isStudying));
       if (!isSandbox) return;
       last = { vm, ...findTried(vm) };
       const now = [

@@ -369,6 +369,7 @@ Deno.test("branches share the steps before their fork, and the first difference 
 });
 
 Deno.test("an action that both branches have is their first difference if it has another effect", () => {
+  /** @type {(kind: string) => any} */
   const read = (kind) => ({
     time_us: 5,
     cause: { kind: "intervention", directive: "client c1 get x" },

@@ -6,6 +6,7 @@ Each student's login is the name of somebody who is not on the roster. Set TERM_
 import os
 from dataclasses import dataclass, field
 from random import Random
+from unittest.mock import Mock
 
 import pytest
 
@@ -118,6 +119,15 @@ class GeneratedCourse:
         self.served.stop()
         self.served = serve()
         self.term = self.term.again(self.served)
+
+
+def test_a_merge_rebuilds_the_journals_file(serve, monkeypatch):
+    """SQLite leaves copies of the rows that it has moved. Whether the erased ones have any depends on timing."""
+    course = GeneratedCourse(serve(), "single lecture 0")
+    course.give_single_lecture()
+    monkeypatch.setattr("app.storage.store.Store.vacuum", vacuum := Mock())
+    course.merge()
+    vacuum.assert_called_once()
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -84,6 +84,7 @@ class Merge:
             await erasure.erase_mentions(session, duplicate)
         async with course.lock:
             await course.log.erase(duplicate.id)
+        await courses.compact_journal()
         for session in courses.sessions(course):
             ownership_of(session.state).share_class_list()
         for plan in plans:

@@ -92,11 +92,11 @@ def loop(cluster, interval_s, rng, *, is_earlier=False, has_whole_seconds=False)
     return files
 
 
-def prometheus(cluster, interval_s, rng, *, is_resampled=False):
+def prometheus(cluster, interval_s, rng, *, is_resampled=False, offsets_s=None):
     """Scrape each member at an offset of its own, and query the raw samples or a range."""
     result, step_s = [], max(1, round(interval_s * rng.choice([0.25, 0.5, 0.75, 1, 1.25, 2])))
     for member in MEMBERS:
-        offset_s = rng.uniform(0, interval_s)
+        offset_s = offsets_s[member] if offsets_s else rng.uniform(0, interval_s)
         times = [round(offset_s + interval_s * number, 3) for number in range(ROUNDS)]
         scrapes = [(time_s, cluster.scrape(member, time_s + rng.uniform(0, 0.2))) for time_s in times]
         if is_resampled:
@@ -138,3 +138,10 @@ def test_offsets_jitter_and_rounding_do_not_change_the_conclusions(seed):
             assert found == expected - unknowable, "\n".join([fault, collector, *recording.lines()])
             if fault != "stuck follower":
                 assert not any(values_of(recording.samples, "lag")), (fault, collector)
+
+
+@pytest.mark.parametrize("offsets_s", [(0.25, 0.25, 0.7), (0, 0.25, 0.7)], ids=["the same moment", "a whole second"])
+def test_raw_samples_keep_their_lag_if_prometheus_happens_to_scrape_at_a_special_moment(offsets_s):
+    rng = random.Random(0)  # noqa: S311
+    files = prometheus(Cluster("none", ROUNDS, rng), 1, rng, offsets_s=dict(zip(MEMBERS, offsets_s, strict=True)))
+    assert values_of(read_recording(files).samples, "lag")

@@ -113,9 +113,18 @@ def _has_noticed(source: Source, since_s: float) -> bool:
 
 
 def _is_resampled(own: _Attempts, everyone: Sequence[_Attempts]) -> bool:
-    """Return whether the times are those of `query_range`. Prometheus scrapes each target at a moment of its own."""
-    shared = (set(own.times).intersection(other.times) for other in everyone if other is not own)
-    return own.source.is_query and (own.rounding_s > 0 or any(2 * len(each) > len(own.times) for each in shared))
+    """Return whether the times are those of `query_range`, which are the same for all members.
+
+    Prometheus scrapes each target at a moment of its own. By chance, that can be another's, or a whole second.
+    """
+    pairs = [(_list_times_during(own, other), _list_times_during(other, own)) for other in everyone if other is not own]
+    agree = [2 * len(mine & theirs) > min(len(mine), len(theirs)) for mine, theirs in pairs if mine and theirs]
+    return own.source.is_query and (all(agree) if agree else own.rounding_s > 0)
+
+
+def _list_times_during(own: _Attempts, other: _Attempts) -> set[float]:
+    """Return a member's times from another member's first time to its last."""
+    return {time_s for time_s in own.times if other.times and other.times[0] <= time_s <= other.times[-1]}
 
 
 def _estimate_interval(scrapes: Sequence[Scrape], step_s: float) -> float:

@@ -65,6 +65,8 @@ def test_a_server_joins_as_a_learner_is_promoted_and_removed(lab: Lab) -> None:
     says(lab, "S6", "learner")
     expect(lab.logs.get_by_role("row", name=re.compile("^S6, "))).to_be_attached()
     says(lab, "S6", r"applied [1-9]")
+    # The leader refuses the promotion until S6's acknowledgement has arrived.
+    lab.expect_time_to_pass(2)
 
     press_on(lab, "S6", "v")
     says(lab, "S6", "follower")

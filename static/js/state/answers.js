@@ -16,12 +16,16 @@
  * @param {UiState} uiState
  * @param {string} branch
  */
-export function chosenAnswer({ why, chosenQuestion, followedAnswer, tab, selection, lesson, isDiagnosing }, branch) {
+export function chosenAnswer(
+  { why, chosenQuestion, followedAnswer, tab, selection, lesson, isDiagnosing, needs },
+  branch,
+) {
   // Only the rules say why a message was sent.
   if (selection?.kind === "event" && selection.isSending) return null;
   const answers = (tab === "why" && why?.branch === branch && why.answers) || [];
-  // A step that opens the tab by itself is about the rules, unless a changed rule has just done harm.
-  if (lesson && !selection && !isDiagnosing && !answers[0]?.names_decision) return null;
+  // In a lesson, the tab is about the rules. A harm comes first only if the step has not opened the tab itself.
+  const showsHarm = answers[0]?.names_decision && !needs?.views.includes("why");
+  if (lesson && !selection && !isDiagnosing && !showsHarm) return null;
   if (followedAnswer) return answers[followedAnswer.answer] ?? null;
   return answers.find(({ question }) => question === chosenQuestion) ?? answers[0] ?? null;
 }

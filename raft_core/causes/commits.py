@@ -53,13 +53,14 @@ def explain_entry(history: History, server: ServerId, index: int) -> Iterator[An
     if log.entry(index).kind == NOOP and (author := find_author(history, index, term)):
         question = Questions.no_op(leader=server_name(author.leader), index=index)
         yield Answer(question, Answers.no_op(), trace_append(history, index, term), decided_at=author.elected)
-    is_committed = history.is_committed(log, index)
+    is_committed, holders = history.is_committed(log, index), list_holders(world, index, term)
     if is_committed and (commit := find_commit(history, index, term)):
         leader, committed = commit
         yield explain_commit(history.until(committed), leader, log, index)
         if node.commit_index < index:
             yield explain_unknown_commit(history, node, index)
-    elif not is_committed and node.commit_index < index:
+    # After a violation, a server may have committed this entry although another one was committed there first.
+    elif not is_committed and all(world.server(each).node.commit_index < index for each in holders):
         yield explain_uncommitted(history, log, index)
     yield _explain_joint_change(history, log, index)
     for other in world.members():
@@ -84,9 +85,10 @@ def explain_commit(history: History, leader: ServerId, log: Log, index: int) -> 
     if holders := list_holders(history.world(position), index, term, entry):
         stored = Moments.stored(entry=entry, servers=server_names(holders))
         moments.append(moment_at(history, position, stored, *holders, index=index))
-    # The commit of a joint configuration appends the next one in the same step.
+    # The commit of a joint configuration appends the next one in the same step, which may commit further entries.
     before, counted = history.node(leader, position - 1), list_known_copies(history, leader, index)
-    counting = before if before.configuration.is_joint else node
+    is_joint = before.configuration.is_joint and count(history.world(position), before, counted).is_reached
+    counting = before if is_joint else node
     moments += _find_needed_returns(history, counting, counted, appended)
     share = describe_share(history.world(position), counting, counted)
     says = Answers.enough_copies(leader=node.name, share=share)
@@ -134,6 +136,12 @@ def explain_uncommitted(history: History, log: Log, index: int) -> Answer:
         if index <= leader.log.last_index:
             says = Answers.leader_has_other(term=term, leader=leader.name, index=index)
         moments = trace_overtaking(history, term, index, entry)
+    elif index > max(log.base_index, leader.log.base_index) and name_entry(leader.log, index) != entry:
+        # Two leaders of one term have written different entries here.
+        says, moments = (
+            Answers.leader_lacks(leader.name),
+            [*trace_victory(history, newest), victory_of(history, newest)],
+        )
     else:
         says, moments = _trace_waiting(history, newest, index, term)
         if holders := list_holders(history.world(position), index, term, entry):

@@ -45,6 +45,9 @@ def explain_former_leader(history: History, node: Node) -> Answer | None:
     if event := find_event(history.step(period.ended), SteppedDown, node.id):
         answer = explain_step_down(history.until(period.ended), node.id)
         return answer and replace(answer, about=event, decided_at=period.ended)
+    # Under a changed rule, a period also ends when a leader enters a newer term.
+    if history.world(period.ended).server(node.id).up:
+        return None
     restarts = (each.position for each in history.records if each.intervention == Restart(node.id))
     if not (restarted := next((at for at in restarts if at > period.ended), 0)):
         return None

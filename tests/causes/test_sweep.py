@@ -111,6 +111,20 @@ def test_answers_are_true_under_changed_rules(first):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("write_script", "seed"),
+    [
+        pytest.param(random_script, 788, id="an entry commits in the step that ends joint consensus"),
+        pytest.param(broken_script, 106, id="a leader enters a newer term without stepping down"),
+        pytest.param(broken_script, 146, id="a second entry is committed at one index"),
+        pytest.param(broken_script, 163, id="two leaders write different entries in one term"),
+    ],
+)
+def test_answers_are_true_in_rare_runs(write_script, seed):
+    assert check_run(seed, write_script)["answers"] > 0
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["crash S1", "pause S1", "isolate S1", "partition S1 S2 | S3 S4 S5", "remove S1"])
 def test_no_harmless_action_is_blamed(fault):
     harmless = (

@@ -109,7 +109,7 @@ export function createHeadline(root, send, announce) {
   let drawn = null;
   /** The position on the screen once an attack has beaten the learner's rule, or else 0. */
   let attackEnd = 0;
-  /** Whether the first line is a count that cannot reach its quorum, which the diagnosis explains. */
+  /** Whether the first line is a count that cannot reach a changed rule's quorum, which the diagnosis explains. */
   let isCountStuck = false;
 
   function explain() {
@@ -209,7 +209,10 @@ export function createHeadline(root, send, announce) {
       shown = nextNews(vm);
       situation = nextSituation(vm, vm.state);
       attackEnd = vm.question?.repair && vm.question.state === "wrong" && !vm.recorded ? vm.position : 0;
-      isCountStuck = Boolean(shown.isCount && situation.question) && !statusOf(vm.state).availability?.has_quorum;
+      const { availability } = statusOf(vm.state);
+      const isBlocked = vm.state.settings.variant.length > 0 && availability?.verdict !== "elects" &&
+        !availability?.has_quorum;
+      isCountStuck = Boolean(shown.isCount && situation.question) && isBlocked;
       const alarm = describeAlarm(vm, vm.state, shown);
       // An alarm takes the second line, but a sandbox in trouble still offers the diagnosis.
       const question = (isFreePlay(vm) && isTrouble(situation) && situation.question) || "";

@@ -236,7 +236,13 @@ def is_handed_the_control(dashboard: Dashboard, presenter: Person, amara: Person
     expect_role(presenter, "S4", "candidate")
     presenter.page.get_by_role("button", name="Take it back").click()
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
-    amara.page.keyboard.press("c")
+    # The presenter's view arrives a little later, and clears the selection.
+    for _ in range(300):
+        amara.page.keyboard.press("4")
+        amara.page.keyboard.press("c")
+        amara.lab.next_frame()
+        if amara.lab.notices.get_by_text("Your controls are paused").count():
+            break
     expect(amara.lab.notices).to_contain_text("Your controls are paused while you follow")
     expect_role(presenter, "S4", "candidate")
 

@@ -19,6 +19,7 @@ RELEASES = (
     "1a60e709",
     "2b54c065",
     "ecfc47e2",
+    "080a7934",
 )
 FOREVER = {"keep_days": 36_500, "grade_days": 36_500}
 

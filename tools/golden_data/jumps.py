@@ -24,11 +24,19 @@ def skip_questions(recorder: Recorder, seat: Json) -> None:
     recorder.play_step(seat, 1, skips=True)
 
 
+def reopen_step(recorder: Recorder, seat: Json) -> None:
+    """Open the first step twice, which reuses its branch, and play it."""
+    for _ in range(2):
+        recorder.send(seat, "open_step", step="timeout")
+    recorder.play_step(seat, 0)
+
+
 def jump_in_rooms(recorder: Recorder) -> dict[str, Json]:
     """Jump and skip in rooms that belong to no homework, and return their seats by name."""
-    seats = {name: recorder.open_room(ELECTION_LESSON, ELECTION) for name in ("jumped", "skipped")}
-    jump_ahead(recorder, seats["jumped"])
-    skip_questions(recorder, seats["skipped"])
+    plays = {"jumped": jump_ahead, "skipped": skip_questions, "reopened": reopen_step}
+    seats = {name: recorder.open_room(ELECTION_LESSON, ELECTION) for name in plays}
+    for name, play in plays.items():
+        play(recorder, seats[name])
     return seats
 
 

@@ -41,7 +41,6 @@ IN_NO_FOLDER = {
     "homework scored": BEFORE_COURSES,
     "homework told": BEFORE_COURSES,
     "homework graded": "It was a cache, and is not read.",
-    "room reopened": "It is new in 0.9.0. tests/app/lab/lessons/test_shared_runs.py restores a room that has one.",
 }
 """The reason for each kind that no folder has. List a new kind here until the folder of its first release has it."""
 

@@ -15,6 +15,7 @@ from app.cli.progress import ProgressBar
 
 if TYPE_CHECKING:
     from app.learning.judging.assignment import GradedLesson
+    from app.learning.judging.compile import NamedRevisions
     from app.learning.judging.results import Result
     from app.learning.lessons import Catalogue, Lesson
     from app.learning.lessons.history import LessonHistory
@@ -94,7 +95,7 @@ def _grade(chosen: argparse.Namespace) -> int:
     from app.teaching.grading.owners import owners_of
     from app.teaching.grading.sheet import book_of
     from app.teaching.grading.sources import take_inventory
-    from app.teaching.grading.work import grade_all
+    from app.teaching.grading.work import grade_all, named_revisions
 
     _check_options(chosen)
     key = key_of(chosen)
@@ -102,7 +103,10 @@ def _grade(chosen: argparse.Namespace) -> int:
     gradebook = people_in(_text(chosen.gradebook)) if chosen.gradebook is not None else []
     inventory = take_inventory(chosen.traces)
     lecture = _lecture_in(inventory, chosen, key)
-    assignments = lecture.assignments if lecture else stages_for(chosen) if chosen.tests else assignments_for(chosen)
+    if lecture is not None:
+        assignments = lecture.assignments
+    else:
+        assignments = stages_for(chosen) if chosen.tests else assignments_for(chosen, named_revisions(inventory.traces))
     for name in inventory.passed_over:
         print_error(f"{name} is not a trace, so it is not graded")
     if not inventory.traces:
@@ -210,21 +214,22 @@ def add_lesson_options(parser: argparse.ArgumentParser) -> None:
     )
 
 
-def assignments_for(chosen: argparse.Namespace) -> Mapping[str, GradedLesson]:
-    """Return the assignments selected by the options, by lesson. Raises FileError and RubricError."""
-    from app.common.data import data_folder
+def assignments_for(chosen: argparse.Namespace, named: NamedRevisions | None = None) -> Mapping[str, GradedLesson]:
+    """Return the assignments selected by the options, by lesson. Raises FileError and RubricError.
+
+    With `named`, they have only the lessons and revisions that those traces need.
+    """
     from app.learning.judging.compile import assignment_of, assignments_of, rubric_in
-    from app.learning.lessons import load
     from app.storage import JournalError
 
     try:
         rubric = rubric_in(chosen.rubric) if chosen.rubric is not None else None
-        catalogue = load(chosen.lessons_dir or data_folder("lessons"))
+        catalogue = _catalogue_for(chosen, named or {})
         if rubric is not None and chosen.lesson is None and len(catalogue.working) > 1:
             raise FileError("a rubric is for one lesson; say with --lesson for which")
         history = history_in(chosen.data_dir, catalogue)
         if chosen.revision is None:
-            return assignments_of(catalogue, chosen.lesson, rubric, history)
+            return assignments_of(catalogue, chosen.lesson, rubric, history, named)
         if chosen.lesson is None:
             raise FileError("a revision belongs to one lesson; name it with --lesson")
         return {chosen.lesson: assignment_of(_revision(history, chosen.lesson, chosen.revision), rubric)}
@@ -232,6 +237,18 @@ def assignments_for(chosen: argparse.Namespace) -> Mapping[str, GradedLesson]:
         raise FileError(f"--lesson: {error.args[0]}") from None
     except (OSError, JournalError) as error:
         raise FileError(str(error)) from None
+
+
+def _catalogue_for(chosen: argparse.Namespace, named: NamedRevisions) -> Catalogue:
+    """Load the lessons that are graded. If one is missing, load all, because the error message lists them."""
+    from app.common.data import data_folder
+    from app.learning.lessons import load
+
+    folder = chosen.lessons_dir or data_folder("lessons")
+    # A rubric without --lesson is allowed only if the folder has a single lesson.
+    wanted = {chosen.lesson} if chosen.lesson is not None else set() if chosen.rubric else set(named)
+    catalogue = load(folder, only=wanted)
+    return catalogue if wanted and wanted == {each.id for each in catalogue.working} else load(folder)
 
 
 def history_in(data_dir: Path | None, catalogue: Catalogue) -> LessonHistory:

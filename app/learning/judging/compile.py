@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 
 import yaml
@@ -15,6 +15,9 @@ from app.learning.lessons.history import LessonHistory
 from raft_core.text import TextError, text_of
 
 MAX_BYTES = 256 * 1024
+
+NamedRevisions = Mapping[str, Collection[str]]
+"""The IDs of the revisions that some traces name, by lesson. The traces of early versions have an empty ID."""
 
 
 def assignment_of(lesson: Lesson, rubric: Rubric | None = None, revisions: Iterable[Lesson] = ()) -> GradedLesson:
@@ -35,23 +38,33 @@ def assignment_of(lesson: Lesson, rubric: Rubric | None = None, revisions: Itera
 
 
 def assignments_of(
-    catalogue: Catalogue, only: str | None = None, rubric: Rubric | None = None, history: LessonHistory | None = None
+    catalogue: Catalogue,
+    only: str | None = None,
+    rubric: Rubric | None = None,
+    history: LessonHistory | None = None,
+    named: NamedRevisions | None = None,
 ) -> Mapping[str, GradedLesson]:
     """Return the assignments of all lessons, or of `only` one, with every revision in the history.
 
-    Without a history, only the revisions in the package are known. Raises KeyError for an unknown lesson, and
-    RubricError.
+    With `named`, they have only the lessons and revisions that those traces need. Without a history, only the revisions
+    in the package are known. Raises KeyError for an unknown lesson, and RubricError.
     """
     history = history if history is not None else LessonHistory(lambda: catalogue)
     broken = {lesson.id for lesson in catalogue.broken}
+    lessons = [only] if only is not None else [each for each in history.lesson_ids() if each not in broken]
+    # The grader's message about a trace of an unknown lesson lists all lessons.
+    if named and only is None and set(named) <= set(lessons):
+        lessons = [each for each in lessons if each in named]
     found: dict[str, GradedLesson] = {}
-    for lesson in [only] if only is not None else history.lesson_ids():
-        revisions = history.revisions(lesson)
-        if lesson in broken and only is None:
-            continue
+    for lesson in lessons:
+        revisions = history.revisions(lesson, named.get(lesson, ()) if named is not None else None)
         # `Catalogue.lesson` raises a descriptive error for an unknown or broken lesson.
         first = revisions[0] if revisions and lesson not in broken else catalogue.lesson(lesson)
-        found[lesson] = assignment_of(first, rubric, revisions)
+        try:
+            found[lesson] = assignment_of(first, rubric, revisions)
+        except RubricError:
+            # A rubric may name a goal that only another revision has.
+            found[lesson] = assignment_of(first, rubric, history.revisions(lesson))
     return found
 
 

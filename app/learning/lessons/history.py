@@ -8,7 +8,7 @@ from __future__ import annotations
 import gzip
 import json
 import logging
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
@@ -89,12 +89,17 @@ class LessonHistory:
             cached = self._updated[stream] = current, _with_current_texts(found, current)
         return cached[1]
 
-    def revisions(self, lesson: str) -> list[Lesson]:
-        """Return every known revision of a lesson, the current one first."""
+    def revisions(self, lesson: str, named: Collection[str] | None = None) -> list[Lesson]:
+        """Return every known revision of a lesson, the current one first.
+
+        Parsing a revision is slow. So if all the `named` revisions are known, only those follow the first.
+        """
         current = self.current(lesson)
         streams = self._journal.streams(_stream(lesson, "")) if self._journal is not None else []
         ids = [current.revision.id] if current is not None else []
         ids += [*packaged_files(lesson), *(stream.rpartition(":")[2] for stream in streams)]
+        if named is not None and all(each in ids and self.find(lesson, each) for each in named):
+            ids = [each for each in ids if each == ids[0] or each in named]
         found = [self.find(lesson, revision) for revision in dict.fromkeys(ids)]
         return [replace(each, revision=self._dated(each)) for each in found if each is not None]
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
@@ -59,12 +59,21 @@ CACHED_FILES: Final = 256
 _parse_setup: Final = lru_cache(maxsize=CACHED_FILES)(parse)
 
 
-def load(folder: Path, *more: Path) -> Catalogue:
-    """Load all lessons from one or more folders. Raises FileNotFoundError if a folder does not exist."""
+def load(folder: Path, *more: Path, only: Container[str] | None = None) -> Catalogue:
+    """Load the lessons of one or more folders, or `only` those with the given IDs.
+
+    Raises FileNotFoundError if a folder does not exist.
+    """
     for each in (folder, *more):
         if not each.is_dir():
             raise FileNotFoundError(f"there is no folder {each}")
-    return gathered([[load_lesson(place, each) for place in numbered(each)] for each in (folder, *more)])
+
+    def is_wanted(place: Path) -> bool:
+        return only is None or _number_and_slug(place.name)[1] in only
+
+    return gathered(
+        [[load_lesson(place, each) for place in numbered(each) if is_wanted(place)] for each in (folder, *more)]
+    )
 
 
 def gathered(folders: Sequence[Sequence[Lesson | BrokenLesson]]) -> Catalogue:

@@ -16,6 +16,8 @@ from app.learning.judging.results import Result, Signature
 from app.teaching.grading.judge import Grader
 from app.teaching.grading.sources import Source, SourceError
 from app.teaching.grading.texts import Grades
+from raft_core.text import TextError, text_of
+from raft_core.trace.read import read_header
 
 FEW: Final = 6
 """Up to this many traces are graded in-process, which is faster than starting workers."""
@@ -36,6 +38,19 @@ class _Trace(NamedTuple):
 def processors() -> int:
     """Return the number of CPUs available to this process."""
     return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+
+
+def named_revisions(sources: Sequence[Source]) -> dict[str, set[str]]:
+    """Return the revisions that the traces name in their headers, by lesson, so that no others need to be loaded."""
+    named: dict[str, set[str]] = {}
+    for source in sources:
+        try:
+            header = read_header(text_of(source.read()).lstrip().partition("\n")[0])
+        except (SourceError, TextError):
+            continue
+        if header is not None and header.lesson:
+            named.setdefault(header.lesson.partition("/")[0], set()).add(header.revision)
+    return named
 
 
 def grade_all(

@@ -88,7 +88,8 @@ export function createLessonPanel(root, draw, send, region) {
     const scenario = scenarioOf(lesson);
     if (!lesson || !scenario) return;
     bookmark.update(scenario, vm);
-    if (status && vm.opening?.number !== status.vm.opening?.number) {
+    // After a reload, the first goals name an opening that is long past.
+    if (status?.vm.judged && vm.opening?.number !== status.vm.opening?.number) {
       recall.schedule(scenario.steps.slice(0, bookmark.at));
       if (isOpeningRequested) [shownStep, isOpeningRequested] = ["", false];
     }

@@ -81,24 +81,29 @@ def totals_of(admin, path):
     return totals | {"scores": {each["student"]: [each["score"], each["possible"]] for each in totals["students"]}}
 
 
-def test_answers_after_a_jump_or_a_skip_keep_their_points(expected, admin, tmp_path, capsys):
+def test_answers_after_a_jump_or_a_skip_keep_their_points(release, expected, admin, tmp_path, capsys):
     then, rooms = expected["jumps"], expected["rooms"]
     both = {"what-a-timeout-does": ["stands", True], "two-of-two": ["no", True]}
     first = {"what-a-timeout-does": ["stands", True]}
+    jumped, skipped = 5, 4
+    if release != "ecfc47e2":
+        # From 0.9.0 on, these answers are stored as late ones, which earn nothing.
+        both, first = ({question: [None, None] for question in each} for each in (both, first))
+        jumped, skipped = 3, 3
     # `test_released_data.py` opens these two rooms, and grades their traces.
-    assert pick(rooms["jumped"], "answers", "points") == (both, [5, 15])
-    assert pick(rooms["skipped"], "answers", "points") == (first, [4, 15])
+    assert pick(rooms["jumped"], "answers", "points") == (both, [jumped, 15])
+    assert pick(rooms["skipped"], "answers", "points") == (first, [skipped, 15])
     assert [each["answers"] for each in then["rooms"].values()] == [both, both, first, first]
     check_rooms(then["rooms"], admin)
 
     term = open_course(admin, then)
     # Those who jumped have also met a goal on the branch that they left.
-    assert term.column() == {A: 6, B: "started", C: 4, D: "started"}
+    assert term.column() == {A: jumped + 1, B: "started", C: skipped, D: "started"}
     points = grade(tmp_path / "archives/jumps.zip", capsys, tmp_path / "data")
-    assert {name: each["an-election"] for name, each in points.items()} == {A: 6, B: 0, C: 4, D: 0}
+    assert {name: each["an-election"] for name, each in points.items()} == {A: jumped + 1, B: 0, C: skipped, D: 0}
     for token in then["tokens"].values():
         sign_in(term, token)[0].ask("POST", f"{then['homework']}/hand-in", {})
-    assert term.column() == {A: 6, B: 6, C: 4, D: 4}
+    assert term.column() == {A: jumped + 1, B: jumped + 1, C: skipped, D: skipped}
 
 
 def test_a_restored_and_packed_room_keeps_its_branches(expected, admin):

@@ -1,6 +1,8 @@
 """A grade changes only if somebody meant it: excuses, corrections, postponed homework, late work and rehearsals."""
 
+import io
 import time
+from zipfile import ZipFile
 
 import pytest
 
@@ -173,6 +175,23 @@ def test_looking_at_finished_homework_after_the_due_date_does_not_make_it_late(t
     term.tick()
     grade = term.grade(ada, homework)
     assert (grade["points"], grade["late"], grade["awaits_hand_in"]) == (2, 0, False)
+
+
+@pytest.mark.slow
+def test_points_that_were_handed_in_before_a_due_date_that_is_moved_back_are_not_late(term):
+    homework, ada = term.assign("homework", due=in_days(9), late_per_day=10), term.join("Ada Lovelace")
+    path = f"/api/homework/{homework['target']}"
+    term.do_homework(ada, homework)
+    line = enter(ada, {"homework": homework["target"]})
+    for day, directives in ((1, ()), (2, ("crash S1", "crash S2", "crash S3")), (3, ())):
+        move_clocks(term, day * DAY)
+        assert all(act(line, each)["type"] == "accepted" for each in directives)
+        ada.ask("POST", f"{path}/hand-in", {})
+    assert term.column()["Ada Lovelace"] == 3
+    assert len(ZipFile(io.BytesIO(term.owner.client.get(f"{path}/handed-in").content)).namelist()) == 2
+    for due, points in ((2.5, 3), (1.5, 2.9), (0.5, 2.8)):
+        term.change(homework, due=in_days(due))
+        assert term.column()["Ada Lovelace"] == points
 
 
 @pytest.mark.slow

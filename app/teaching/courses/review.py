@@ -43,8 +43,8 @@ async def find_runs(courses: Courses, assignment: Assignment, student: str, sign
         ]
     if assignment.kind == "homework" and (homework := courses.homework.session(assignment)) is not None:
         titles = {each.id: each.title for lesson in homework.revisions()[:1] for each in lesson.scenarios}
-        members = courses.homework.members(homework, assignment, student)
-        recordings = await asyncio.to_thread(lambda: [each for one in members for each in homework.inbox.read(one)])
+        members = [homework.state.students[each] for each in courses.homework.members(homework, assignment, student)]
+        recordings = await asyncio.to_thread(lambda: [each for one in members for each in homework.submitted(one)])
         return [_submitted_run(each, titles) for each in recordings]
     return []
 

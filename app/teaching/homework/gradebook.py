@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any, Final
 
 from app.common.errors import RequestError
@@ -14,6 +15,7 @@ from app.common.wire.understanding import RoundTries
 from app.common.workers import Workers
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import Result
+from app.learning.judging.rubric import Rubric
 from app.learning.practice.exercises import AttemptOutcome, Exercise
 from app.learning.practice.graded import ProblemSet
 from app.teaching.class_lists.people import Person
@@ -36,7 +38,7 @@ from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.sources import HOMEWORK_GRADING
 from app.teaching.grading.texts import Grades
 from app.teaching.grading.weights import rubric_keys, with_problem_share
-from app.teaching.homework.inbox import SubmittedTrace
+from app.teaching.homework.inbox import SubmittedTrace, counting
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkStudent
 from app.teaching.homework.tries import count_tries, read_earlier_rules
@@ -179,7 +181,7 @@ def _book(job: _GradingJob, detailed: bool) -> Book:
     traces = [
         (job.same[student], _own(grader.grade(f"{each.name}.trace.jsonl", each.text.encode()), each, identity))
         for student, identity in job.identities.items()
-        for each in job.handed_in[student]
+        for each in counting(job.handed_in[student], partial(_days_late, job, student))
     ]
     traces += [
         (job.same[student], Result("", "unreadable", NOT_COLLECTED, lesson=job.lesson, scenario=scenario))
@@ -194,6 +196,13 @@ def _book(job: _GradingJob, detailed: bool) -> Book:
             job.exercises, outcomes.get(sheet.student, {}), sheet.assignment.problem_points, sheet.assignment.rubric
         )
     )
+
+
+def _days_late(job: _GradingJob, student: str, at: int) -> int:
+    """Return how late a time is under the job's due date and extensions, which may be those of a preview."""
+    rubric = job.assigned[job.lesson].rubric if job.assigned else Rubric()
+    due = rubric.due_s and max(rubric.due_s, job.extensions.get(job.same[student]) or 0)
+    return replace(rubric, due_s=due).days_late(at)
 
 
 def _first_outcomes(job: _GradingJob) -> dict[str, dict[str, Sequence[AttemptOutcome]]]:
@@ -214,7 +223,7 @@ async def export_recordings(homework: HomeworkSession, signer: Signer) -> bytes:
     """Return a ZIP archive with a folder of traces for each student, and what `orbital-raft grade` needs besides."""
     students, names = list(homework.state.students.values()), FileNames()
     folders = {names.add(student.identity): student for student in students}
-    inbox = await asyncio.to_thread(lambda: {name: homework.inbox.read(each.id) for name, each in folders.items()})
+    inbox = await asyncio.to_thread(lambda: {name: homework.submitted(each) for name, each in folders.items()})
     files = {f"{folder}/{each.name}.trace.jsonl": each for folder, found in inbox.items() for each in found}
     texts = {path: each.text for path, each in files.items()}
     # The traces stay available if the lesson is gone.

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from itertools import pairwise
 from typing import Final
 
 from app.storage import Journal
 from app.storage.typed_records import Personal, StreamType, TypedRecord
 from app.storage.writing import durably
+from raft_core.trace.read import read_trace
 
 
 class SubmittedTrace(TypedRecord, kind="recording"):
@@ -31,17 +33,17 @@ class Inbox:
         self._homework_id = homework_id
         self._journal = journal
 
-    async def add(
-        self, student: str, recordings: Sequence[SubmittedTrace], days_late: Callable[[int], int] = lambda _: 0
-    ) -> None:
+    async def add(self, student: str, recordings: Sequence[SubmittedTrace]) -> None:
         """Store recordings. Raises RequestError if the journal cannot be written.
 
         A recording replaces an earlier one with the same name, which is a shorter version of the same run. The
-        earlier one is kept if it is fewer `days_late`, which happens after the due date has moved.
+        earlier one is kept as a version if it was the first with its goals and answers, because the due date may
+        later be moved between the two.
         """
         known = {each.name: each for each in self.read(student)}
         for each in recordings:
-            if (earlier := known.get(each.name)) is not None and days_late(earlier.at) < days_late(each.at):
+            earlier, kept = known.get(each.name), _versions_of(each.name, known.values())
+            if earlier is not None and earlier.at < each.at and not (kept and _is_as_far(kept[-1], earlier)):
                 name = f"{earlier.name}-{earlier.at}"
                 known[name] = replace(earlier, name=name)
             known[each.name] = each
@@ -49,7 +51,7 @@ class Inbox:
         await durably(self._journal.replace(stream, *(each.to_record(stream) for each in known.values())))
 
     def read(self, student: str) -> list[SubmittedTrace]:
-        """Return all of a student's submissions."""
+        """Return all of a student's submissions, with their earlier versions. See `counting`."""
         return INBOX_STREAM.read_all(self._journal.read(self._stream(student)))
 
     async def forget(self, student: str) -> None:
@@ -58,3 +60,26 @@ class Inbox:
 
     def _stream(self, student: str) -> str:
         return f"{INBOX_STREAM.prefix}{self._homework_id}:{student}"
+
+
+def counting(recordings: Sequence[SubmittedTrace], days_late: Callable[[int], int]) -> list[SubmittedTrace]:
+    """Return the recordings without the earlier versions that are as many `days_late` as the next one."""
+    outdated = {
+        earlier.name
+        for each in recordings
+        for earlier, later in pairwise([*_versions_of(each.name, recordings), each])
+        if days_late(earlier.at) >= days_late(later.at)
+    }
+    return [each for each in recordings if each.name not in outdated]
+
+
+def _versions_of(name: str, recordings: Iterable[SubmittedTrace]) -> list[SubmittedTrace]:
+    """Return the earlier versions of a recording, oldest first."""
+    return [each for each in recordings if each.name == f"{name}-{each.at}"]
+
+
+def _is_as_far(one: SubmittedTrace, other: SubmittedTrace) -> bool:
+    """Return whether two versions of a run have the same goals and answers, and either both or neither have actions."""
+    first, second = read_trace(one.text), read_trace(other.text)
+    is_equally_active = bool(first.records) == bool(second.records)
+    return is_equally_active and first.answers == second.answers and first.end["goals"] == second.end["goals"]

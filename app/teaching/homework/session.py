@@ -28,7 +28,7 @@ from app.learning.lessons.revision import LAST_UNNAMED_EDITION
 from app.learning.practice.attempt_store import AttemptStore
 from app.storage import Journal, Record
 from app.teaching.class_lists.people import Person
-from app.teaching.homework.inbox import Inbox, SubmittedTrace
+from app.teaching.homework.inbox import Inbox, SubmittedTrace, counting
 from app.teaching.homework.records import (
     HOMEWORK_STREAM,
     CollectedAtDueDate,
@@ -275,12 +275,16 @@ class HomeworkSession:
         async with self.lock_of(student):
             points = {room: self._points[room] for _, room in student.rooms if room in self._points}
             recordings, missing = await self._record(student, at)
-            await self.inbox.add(student.id, recordings, partial(self.state.days_late, student))
+            await self.inbox.add(student.id, recordings)
             await self.log.write(HandedIn(member=student.id, time=at, missing=missing))
             if any(self._points[room] > before for room, before in points.items()):
                 self.log.note(StudentActed(member=student.id))
                 self.log.note(PointsEarned(member=student.id))
                 self.announce(student)
+
+    def submitted(self, student: HomeworkStudent) -> list[SubmittedTrace]:
+        """Return the traces that a student has handed in, without the versions that no longer matter."""
+        return counting(self.inbox.read(student.id), partial(self.state.days_late, student))
 
     async def hand_in_files(self, student: HomeworkStudent, texts: Sequence[str]) -> None:
         """Submit uploaded recordings."""

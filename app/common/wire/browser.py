@@ -15,6 +15,7 @@ from app.common.wire.validation import invalid_field
 MIN_SPEED: Final = 0.1
 MAX_SPEED: Final = 20.0
 MAX_COUNT: Final = 10_000
+MAX_QUESTIONS: Final = 200
 
 Request = Annotated[int, Field(ge=0, le=2**53, description=FieldValues.request())]
 BranchId = Annotated[str, Field(min_length=1, max_length=16, description="main, A, B, ...")]
@@ -83,6 +84,18 @@ class SkipQuestion(BrowserFrame):
     type: Literal["skip_question"]
     request: Request
     question: str = Field(min_length=1, max_length=200)
+
+
+class EarlierAnswers(BrowserFrame):
+    """Tell the room what the learner has done in other runs of its scenario, so that only their first answer counts.
+
+    The fields are those of the frame `goals`. A room of a lecture or homework ignores this frame, as the server knows
+    the student's other runs.
+    """
+
+    type: Literal["earlier_answers"]
+    shown_outcomes: list[str] = Field(max_length=MAX_QUESTIONS)
+    locked_answers: dict[str, str] = Field(max_length=MAX_QUESTIONS)
 
 
 class Finish(BrowserFrame):
@@ -278,6 +291,7 @@ AnyBrowserFrame: TypeAlias = (
     | RestartStep
     | OpenStep
     | SkipQuestion
+    | EarlierAnswers
     | Finish
     | Play
     | Pause

@@ -477,8 +477,10 @@ class Goals(ServerFrame):
     step of the lesson has begun on the branch. `unexpected` has the latest interventions on the branch that the lesson
     did not ask for. `figures` has those that the branch has reached, or the learner's own on other branches. `skipped`
     has the IDs of the steps that are left to play. `latest` is set while another branch is the active one. An answer to
-    one of the questions in `shown_outcomes` would be late, and earn no points. The `unasked` questions have not
-    come up since a step was opened. If one was answered before, its text describes a moment that is yet to come.
+    one of the questions in `shown_outcomes` would be late, and earn no points. `locked_answers` has the choices that
+    the learner has locked in during other runs, by question. They replace any answer in this one. The `unasked`
+    questions have not come up since a step was opened. If one was answered before, its text describes a moment that is
+    yet to come.
     """
 
     type: Literal["goals"] = "goals"
@@ -494,6 +496,7 @@ class Goals(ServerFrame):
     opening: StepOpening = OPTIONAL
     latest: LatestBranch = OPTIONAL
     shown_outcomes: list[str] = OPTIONAL
+    locked_answers: dict[str, str] = OPTIONAL
     unasked: list[str] = OPTIONAL
 
 

@@ -12,6 +12,7 @@ from app.common.wire.browser import (
     AnyBrowserFrame,
     CancelSearch,
     Diagnose,
+    EarlierAnswers,
     Explain,
     FindBreak,
     Finish,
@@ -48,12 +49,11 @@ from app.lab.live.lesson_actions import (
     play_turn,
     schedule_lab_moves,
 )
-from app.lab.live.questions import check_question, submit_answer
+from app.lab.live.questions import add_earlier_answers, check_question, submit_answer
 from app.lab.live.read_only import check_writable
 from app.lab.live.refusal_texts import refused_frame
 from app.lab.live.room import Room
-from app.lab.live.skipping import skip_question
-from app.lab.live.step_opening import Openings, find_step, open_step
+from app.lab.live.step_opening import Openings, find_step, open_step, pass_question
 from app.lab.live.viewer import Viewer
 from app.lab.saving.records import BranchNamed
 from app.learning.explain.causes import subject_of
@@ -123,6 +123,8 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
             await rename_branch(room, frame)
         case Resume():
             resume(room, viewer, frame)
+        case EarlierAnswers() if room.owner is None:
+            add_earlier_answers(room, frame.shown_outcomes, frame.locked_answers)
     return None
 
 
@@ -289,10 +291,11 @@ async def go_to_step(room: Room, viewer: Viewer, frame: RestartStep | OpenStep) 
 async def skip(room: Room, frame: SkipQuestion) -> ServerFrame:
     """Continue the run without an answer to the open question. That is not possible for a design."""
     async with room.writing():
-        held = room.guide.held(room.branch) if room.guide is not None else None
-        if held is None or held.id != frame.question or held.is_per_branch:
+        guide = room.guide
+        held = guide.held(room.branch) if guide is not None else None
+        if guide is None or held is None or held.id != frame.question or held.is_per_branch:
             raise RequestError("bad_answer", Errors.question_not_open(), where="question")
-        await skip_question(room, held)
+        await pass_question(room, guide, held)
         room.clock.go_on()
         return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
 

@@ -210,10 +210,27 @@ class Guide:
 
     def shown_outcomes(self) -> list[str]:
         """Return the predictions to which an answer would now be late. Designs can always be tried again."""
+        shown = self.visited.shown_outcomes()
+        return [question for question in self._answered_once() if question in shown]
+
+    def own_locked_answers(self) -> dict[str, str]:
+        """Return the choices that the learner has made in this room, for the predictions with no outcome yet."""
+        choices = {question: answer.choice for question, answer in self.visited.own_answers().items()}
+        return self._still_open(choices)
+
+    def locked_answers(self) -> dict[str, str]:
+        """Return the choices from other rooms that count in this one, because no run has shown their outcomes."""
+        return self._still_open(self.visited.locked_elsewhere)
+
+    def _still_open(self, choices: Mapping[str, str | None]) -> dict[str, str]:
+        shown = self.visited.shown_outcomes()
+        return {each: choice for each in self._answered_once() if each not in shown and (choice := choices.get(each))}
+
+    def _answered_once(self) -> list[str]:
+        """Return the questions in which only the first answer counts."""
         if self.lesson.rubric.get("answers") == "best":
             return []
-        shown = self.visited.shown_outcomes()
-        return [each.id for each in self.scenario.questions if each.id in shown and not each.is_per_branch]
+        return [each.id for each in self.scenario.questions if not each.is_per_branch]
 
     def answer(
         self, branch: Branch, question: str, choice: str | None, answered_s: int | None = None, *, is_late: bool = False
@@ -320,6 +337,7 @@ class Guide:
             unexpected=[record.directive for record in self.unexpected(branch)[-MAX_UNEXPECTED:]],
             figures=self._figures(branch),
             shown_outcomes=self.shown_outcomes(),
+            **({"locked_answers": locked} if (locked := self.locked_answers()) else {}),
             **self.visited.frame_fields(branch.id),
         )
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from time import time
 
 from app.common.errors import RequestError
@@ -16,16 +17,43 @@ from app.learning.lessons import Question
 async def submit_answer(room: Room, guide: Guide, question: str, choice: str | None) -> None:
     """Save and publish an answer. The caller must hold the write lock. Raises RequestError if the answer is invalid."""
     guide.check_answer(room.branch, question, choice)
+    choice, is_late = _first_choice(room, guide, question, choice)
     if choice is not None and (repair := guide.scenario.repairs.get(question)):
         _rewind_to_attack(room, guide, repair)
         choice = guide.repairs.with_stop(repair, choice, room.branch, room.branch.last_position)
     now_s = int(time())
-    is_late = choice is not None and question in guide.shown_outcomes()
     record = QuestionAnswered(
         branch=room.branch.id, question=question, choice=choice, answered_s=now_s, is_late=is_late
     )
     await room.log.act(room.branch, record)
     answered(room, guide.answer(room.branch, question, choice, now_s, is_late=is_late))
+
+
+def _first_choice(room: Room, guide: Guide, question: str, choice: str | None) -> tuple[str | None, bool]:
+    """Return the choice that counts, which may be one from another room, and whether it is too late for points."""
+    locked = guide.locked_answers().get(question)
+    if locked is None:
+        return choice, choice is not None and question in guide.shown_outcomes()
+    try:
+        guide.check_answer(room.branch, question, locked)
+    except RequestError:
+        # This run offers other servers to pick from.
+        return choice, choice is not None
+    return locked, False
+
+
+def add_earlier_answers(room: Room, shown_outcomes: Iterable[str], locked_answers: Mapping[str, str]) -> None:
+    """Record the outcomes that the learner has seen in other rooms, and the answers locked in there."""
+    guide = room.guide
+    if guide is None:
+        return
+    visited, before = guide.visited, (guide.shown_outcomes(), guide.locked_answers())
+    questions = {each.id for each in guide.scenario.questions}
+    visited.shown_elsewhere |= questions.intersection(shown_outcomes)
+    for question in questions.intersection(locked_answers) - visited.own_answers().keys():
+        visited.locked_elsewhere.setdefault(question, locked_answers[question])
+    if (guide.shown_outcomes(), guide.locked_answers()) != before:
+        room.tell(guide.goals(room.branch), "goals", for_newcomers=True)
 
 
 def _rewind_to_attack(room: Room, guide: Guide, repair: Question) -> None:

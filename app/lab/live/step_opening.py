@@ -54,12 +54,13 @@ class _Interrupted(Exception):  # noqa: N818 - control flow, not an error
 
 
 def find_step(guide: Guide, step: str) -> int:
-    """Return the index of the step with this ID. Raises RequestError if there is none."""
+    """Return the index of the step with this ID or number. Raises RequestError if there is none."""
     ids = [each.id for each in guide.scenario.steps]
-    if step not in ids:
+    indices = {str(at + 1): at for at in range(len(ids))} | {each: at for at, each in enumerate(ids)}
+    if step not in indices:
         says = Openings.unknown_step(scenario=guide.scenario.title, step=step)
         raise RequestError("unknown_step", says, where="step", legal=ids)
-    return ids.index(step)
+    return indices[step]
 
 
 async def open_step(room: Room, guide: Guide, step: int, *, may_skip: bool) -> None:
@@ -102,12 +103,20 @@ async def _leave_question(room: Room, guide: Guide, step: int, *, may_skip: bool
     held = guide.held(room.branch)
     if held is None or held.step == step or (held.step < step and not may_skip):
         return
+    await pass_question(room, guide, held)
+
+
+async def pass_question(room: Room, guide: Guide, question: Question) -> None:
+    """Close an open question, with the answer from an earlier run if there is one. The caller must hold the lock."""
     # Each branch chooses its own design, so skipping one here is not final.
-    await (submit_answer(room, guide, held.id, None) if held.is_per_branch else skip_question(room, held))
+    if question.is_per_branch or question.id in guide.locked_answers():
+        await submit_answer(room, guide, question.id, None)
+    else:
+        await skip_question(room, question)
 
 
 def _plan(room: Room, guide: Guide, step: int, *, may_skip: bool) -> tuple[Skipped, dict[str, str | None]]:
-    """Return what the learner has not done of the way to a step, and the designs to choose on it."""
+    """Return what the learner has not done of the way to a step, and the designs and earlier answers to give on it."""
     visited, owner, answers = guide.visited, room.owner, guide.visited.own_answers()
     branches = room.session.timeline.branches
     given_until = {name: owner.branch_author(room.id, each)[1] for name, each in branches.items()} if owner else {}
@@ -116,7 +125,10 @@ def _plan(room: Room, guide: Guide, step: int, *, may_skip: bool) -> tuple[Skipp
     for question in filter(None, (each.question for each in guide.scenario.steps[:step])):
         answer = answers.get(question.id)
         is_done = answer is not None and (bool(answer.correct) or not question.is_per_branch)
-        if not is_done and (may_skip or question.id in skipped_before):
+        if not is_done and question.id in guide.locked_answers():
+            # The answer from the earlier run replaces this one.
+            designs[question.id] = None
+        elif not is_done and (may_skip or question.id in skipped_before):
             questions.add(question.id)
             designs |= {question.id: _right_design(question)} if question.is_per_branch else {}
         elif answer is not None and question.is_per_branch:

@@ -38,7 +38,7 @@ class VisitedSteps:
     `latest` is the branch that was last forked or advanced. Looking back at a figure activates another one. `skipping`
     is set while the lab plays the lesson, and `starts` caches the places that it has reached. It has created
     `lab_branches` branches, of which those that are still `unused` can be opened again. `shown_elsewhere` has the
-    questions whose outcomes the learner has seen in other rooms.
+    questions whose outcomes the learner has seen in other rooms, and `locked_elsewhere` the first answers given there.
     """
 
     def __init__(self, scenario: Scenario, progress: Mapping[str, Progress], main: str) -> None:
@@ -50,6 +50,7 @@ class VisitedSteps:
         self.lab_branches = 0
         self.unused: set[str] = set()
         self.shown_elsewhere: frozenset[str] = frozenset()
+        self.locked_elsewhere: dict[str, str] = {}
         self._jumped_over = NOTHING_SKIPPED
         self._unasked: set[str] = set()
         self._openings = 0

@@ -15,6 +15,7 @@ from app.learning.explain.causes import withholds_answers
 from app.learning.lessons import AnswerRefused, Answers, Lesson, Progress, Scenario
 from app.learning.lessons.document import asked_questions, figures_document, goals_document, question_document
 from app.learning.lessons.recorded import RecordedAnswers
+from app.learning.lessons.spoilers import Spoilers
 from raft_core.check import Checks
 from raft_core.script import View
 from raft_core.sim.settings import Scenario as Setup
@@ -95,15 +96,20 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
         )
         for branch in room.session.timeline.branches.values()
     ]
-    guide = room.guide
+    notices = {kind: notice.text for kind, notice in room.broadcast.notices.items() if notice.for_newcomers}
+    lesson = None
+    if (guide := room.guide) is not None:
+        spoilers = Spoilers.find(guide.scenario, guide.visited.shown_outcomes(), guide.farthest_step)
+        lesson = guide.lesson, spoilers.remove(guide.scenario, guide.visited.earned_goals({}), words)
+        notices["goals"] = _with_titles(guide.goals(room.branch), lesson[1]).encode()
     return Recording(
         room.session.timeline.scenario,
         strands,
         shown,
         room.title,
         room.id,
-        (guide.lesson, guide.scenario) if guide is not None else None,
-        [notice.text for notice in room.broadcast.notices.values() if notice.for_newcomers],
+        lesson,
+        list(notices.values()),
         words=words,
         answered=[
             each.id
@@ -111,6 +117,13 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
             if not is_withheld(room, each, each.last_position)
         ],
     )
+
+
+def _with_titles(frame: Goals, scenario: Scenario) -> Goals:
+    """Return a frame in which the goals that are not met have the titles of a scenario without spoilers."""
+    titles = {goal.id: goal.title for goal in scenario.goals}
+    goals = [goal if goal.met else goal.model_copy(update={"title": titles[goal.id]}) for goal in frame.goals]
+    return frame.model_copy(update={"goals": goals})
 
 
 def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario] | None) -> Recording:
@@ -140,7 +153,7 @@ def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario]
         MAIN,
         lesson[1].title if lesson is not None else title,
         trace.header.room,
-        lesson,
+        (lesson[0], learner.without_spoilers()) if lesson is not None and learner is not None else None,
         learner.notices() if learner is not None else (),
         difference,
         answered=[] if learner is not None and learner.withholds_answers else [MAIN],
@@ -166,6 +179,13 @@ class _Learner:
                 progress.answer(given.question, given.choice or None)
         self.withholds_answers = withholds_answers(progress, world)
 
+    def without_spoilers(self) -> Scenario:
+        """Return the scenario without the texts that give away the outcomes which the run has not shown."""
+        progress, scenario = self._progress, self._progress.scenario
+        decided = [each.id for each in scenario.questions if progress.is_decided(each.id)]
+        met = [goal.id for goal in scenario.goals if progress.mark(goal.id).met]
+        return Spoilers.find(scenario, decided, progress.step).remove(scenario, met, ENGLISH)
+
     def notices(self) -> list[str]:
         """Return the frames for the final state of the goals and questions."""
         progress = self._progress
@@ -184,4 +204,4 @@ class _Learner:
             began=progress.began,
             figures=[StepFigure.model_validate(each) for each in figures_document(progress, MAIN)],
         )
-        return [frame.encode() for frame in (told, *asked)]
+        return [frame.encode() for frame in (_with_titles(told, self.without_spoilers()), *asked)]

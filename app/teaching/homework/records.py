@@ -164,6 +164,13 @@ class GoalsChanged(AttemptRecord, kind="progress"):
     shown_outcomes: Sequence[str] = ()
 
 
+class AnswerLocked(AttemptRecord, kind="answer_locked"):
+    """A student has locked in their first answer to a prediction. It also counts in their other rooms."""
+
+    question: str
+    choice: str
+
+
 class RuleTried(AttemptRecord, kind="tried"):
     """A student has tested a rule as the answer to a repair."""
 
@@ -207,6 +214,7 @@ HomeworkRecord = (
     | HandedIn
     | RoomBegun
     | GoalsChanged
+    | AnswerLocked
     | RuleTried
     | RulesRead
     | HintsOpened

@@ -18,6 +18,7 @@ from app.common.wire.classroom import Seat
 from app.common.wire.server import Question, ServerFrame
 from app.lab.live.commands import WATCHER_FRAMES
 from app.lab.live.own_work import entries_of_private_room, own_points, tested_rules
+from app.lab.live.questions import add_earlier_answers
 from app.lab.live.recording import sign
 from app.lab.live.room import Admitted, Room
 from app.lab.live.rooms import Rooms
@@ -31,6 +32,7 @@ from app.teaching.class_lists.people import Person
 from app.teaching.homework.inbox import Inbox, SubmittedTrace, counting
 from app.teaching.homework.records import (
     HOMEWORK_STREAM,
+    AnswerLocked,
     CollectedAtDueDate,
     CollectedOnClosing,
     CollectingLateWork,
@@ -53,10 +55,10 @@ from app.teaching.roster.sign_out import SignOutTexts, expel
 from app.teaching.roster.tokens import member_of, seat_key
 from raft_core.sim.timeline import Branch
 
-"""The prefix of the journal streams of homework."""
 MAX_ROOMS: Final = 12
 """The maximum number of runs per student and scenario. All of them are submitted."""
-MAX_FILES: Final = 20
+MAX_FILES: Final = 100
+"""The maximum number of traces that a student uploads. One file may have several for each scenario."""
 LATE_DELAY_S: Final = 60
 """The time after which late work is collected. It limits how often a student's rooms are recorded."""
 LOST: Final = ("unknown_room", "room_damaged")
@@ -234,7 +236,7 @@ class HomeworkSession:
             self.announce(student)
 
     def _share_progress(self, room: Room) -> None:
-        """Record a room's goals and shown outcomes, and tell it the outcomes that the student has seen in others."""
+        """Record a room's goals, answers and shown outcomes, and tell them to the student's other loaded rooms."""
         guide, owner = room.guide, self.state.room_owners.get(room.id)
         if guide is None or owner is None or guide.visited.skipping is not None:
             return
@@ -255,9 +257,11 @@ class HomeworkSession:
                     shown_outcomes=sorted(shown),
                 )
             )
-        if attempt.shown_outcomes - shown:
-            visited.shown_elsewhere = attempt.shown_outcomes
-            room.tell(guide.goals(room.branch), "goals", for_newcomers=True)
+        for question, choice in guide.own_locked_answers().items():
+            if question not in attempt.locked_answers:
+                self.log.note(AnswerLocked(member=student.id, scenario=scenario, question=question, choice=choice))
+        for name in filter(self._rooms.is_awake, attempt.rooms):
+            add_earlier_answers(self._rooms.find(name), attempt.shown_outcomes, attempt.locked_answers)
 
     def branch_author(self, room: str, branch: Branch) -> tuple[str, int | None]:
         """Return the identity of the room's student. No part of the run is a presenter's work."""

@@ -12,6 +12,7 @@ from app.storage.typed_records import ABSENT
 from app.teaching.class_lists.people import Person
 from app.teaching.homework.records import (
     HOMEWORK_STREAM,
+    AnswerLocked,
     AttemptRecord,
     CollectedAtDueDate,
     CollectedOnClosing,
@@ -62,6 +63,8 @@ class ScenarioWork:
     """The goals that the student has jumped over, and has not met in any room."""
     shown_outcomes: frozenset[str] = frozenset()
     """The questions whose outcomes the student has seen in any room."""
+    locked_answers: dict[str, str] = field(default_factory=dict)
+    """The student's first choice in any room, by question."""
     rules: dict[str, list[str]] = field(default_factory=dict)
     """For each repair, the different rules that the student has tested, in order."""
     hints: dict[str, int] = field(default_factory=dict)
@@ -276,6 +279,8 @@ class HomeworkState(RosterState):
                 self._add_room(record)
             case GoalsChanged():
                 self._change_goals(record)
+            case AnswerLocked():
+                self._attempt(record).locked_answers.setdefault(record.question, record.choice)
             case RuleTried():
                 self._attempt(record).rules.setdefault(record.question, []).append(record.rule)
             case RulesRead():

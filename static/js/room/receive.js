@@ -364,9 +364,9 @@ export function createReceive(lab) {
     },
     diagnosis: (frame) => void (uiState.diagnosis = { ...frame, drawn: frame.attempts.length - 1 }),
     goals: (frame) => {
-      const { opening, skipped, latest, shown_outcomes: shownOutcomes, unasked } = frame;
+      const { opening, skipped, latest, shown_outcomes: shownOutcomes, locked_answers: lockedAnswers, unasked } = frame;
       if (opening && uiState.judged && opening.number !== uiState.opening?.number) forgetActsFrom(lab, opening.step);
-      Object.assign(uiState, { opening, skipped, latest, shownOutcomes, unasked });
+      Object.assign(uiState, { opening, skipped, latest, shownOutcomes, lockedAnswers, unasked });
       uiState.goals = frame.goals;
       uiState.judged = frame.branch;
       uiState.began = frame.began ?? [];

@@ -72,6 +72,7 @@ import { speedAfter } from "./pacing.js";
  * @property {ViewModel["opening"]} [opening]
  * @property {ViewModel["opensStep"]} [opensStep]
  * @property {ViewModel["shownOutcomes"]} [shownOutcomes]
+ * @property {ViewModel["lockedAnswers"]} [lockedAnswers]
  * @property {ViewModel["unasked"]} [unasked]
  * @property {ViewModel["latest"]} [latest]
  * @property {ReadonlyMap<string, Question>} questions the latest state of each question, by ID
@@ -294,6 +295,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     opening: uiState.opening,
     opensStep: uiState.opensStep,
     shownOutcomes: uiState.shownOutcomes,
+    lockedAnswers: uiState.lockedAnswers,
     unasked: uiState.unasked,
     latest: uiState.latest,
     figure,

@@ -463,8 +463,10 @@
  * step of the lesson has begun on the branch. `unexpected` has the latest interventions on the branch that the lesson
  * did not ask for. `figures` has those that the branch has reached, or the learner's own on other branches. `skipped`
  * has the IDs of the steps that are left to play. `latest` is set while another branch is the active one. An answer to
- * one of the questions in `shown_outcomes` would be late, and earn no points. The `unasked` questions have not
- * come up since a step was opened. If one was answered before, its text describes a moment that is yet to come.
+ * one of the questions in `shown_outcomes` would be late, and earn no points. `locked_answers` has the choices that
+ * the learner has locked in during other runs, by question. They replace any answer in this one. The `unasked`
+ * questions have not come up since a step was opened. If one was answered before, its text describes a moment that is
+ * yet to come.
  * @typedef {object} Goals
  * @property {string} branch
  * @property {Goal[]} goals
@@ -478,6 +480,7 @@
  * @property {StepOpening} [opening]
  * @property {LatestBranch} [latest]
  * @property {string[]} [shown_outcomes]
+ * @property {{[key: string]: string}} [locked_answers]
  * @property {string[]} [unasked]
  */
 
@@ -727,6 +730,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "restart_step", step: number} |
  *   {type: "open_step", step: string} |
  *   {type: "skip_question", question: string} |
+ *   {type: "earlier_answers", shown_outcomes: string[], locked_answers: {[key: string]: string}} |
  *   {type: "finish"} |
  *   {type: "play", speed: number, starts: boolean, auto: boolean, pauses: boolean} |
  *   {type: "pause"} |

@@ -159,6 +159,7 @@
  * @property {string[]} [unasked] the questions that have not come up since a step was opened
  * @property {number|null} [opensStep] the index of the lesson step that the room is opening
  * @property {string[]} [shownOutcomes] the questions to which an answer would earn no points
+ * @property {Record<string, string>} [lockedAnswers] the answers from earlier runs that count in this one, by question
  * @property {import("./frames.js").LatestBranch} [latest] set while an earlier figure is shown on another branch
  * @property {readonly string[]} [targets] the things that the lesson points at
  * @property {Subject[]} [subjects] the subjects of the lesson step

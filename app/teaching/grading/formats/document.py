@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from app.learning.judging.results import AnswerResult, GoalResult, ProblemResult, Result, UntestedGoal
 from app.learning.lessons.model import Scenario
-from app.teaching.grading.formats.telling import answer_says, goal_says, number, result_says
+from app.teaching.grading.formats.telling import answer_says, goal_says, number, result_says, without_spoilers
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book, Sheet
 
@@ -121,6 +121,7 @@ def _tests(sheet: Sheet, scenario: Scenario, result: Result | None) -> list[dict
         says = result_says(result) if result is not None else "No trace of this scenario was handed in."
         worth = sheet.assignment.possible(scenario) * sheet.scale
         return [_test(scenario.title, 0, worth, says)]
+    result = without_spoilers(scenario, result)
     goals = [_goal(scenario, goal, result, sheet.scale) for goal in result.goals]
     return goals + [_answer(scenario, answer, result, sheet.scale) for answer in result.answers]
 

@@ -16,7 +16,7 @@ from app.common.languages import ENGLISH, Languages, Words
 from app.common.templates import Templates
 from app.learning.judging.results import ClusterAction, Result
 from app.learning.lessons.model import Scenario
-from app.teaching.grading.formats.telling import number, seconds
+from app.teaching.grading.formats.telling import number, seconds, without_spoilers
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Sheet
 
@@ -95,7 +95,7 @@ def combined_report_page(sheets: Sequence[Sheet], title: str, naming: Naming) ->
 
 def _section(sheet: Sheet, replays: Mapping[str, str]) -> LessonSection:
     parts = [
-        _part(sheet, scenario, result, replays.get(scenario.id, ""))
+        _part(sheet, scenario, without_spoilers(scenario, result), replays.get(scenario.id, ""))
         for scenario, result in sheet.scenarios
         if result is not None
     ]

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Final
 
 from app.learning.judging.results import AnswerResult, GoalResult, Result
+from app.learning.lessons.model import Scenario
+from app.learning.lessons.spoilers import Spoilers, Withheld
 from app.teaching.grading.sheet import Book
 from app.teaching.grading.texts import Grades
 
@@ -33,6 +36,32 @@ def number(value: float) -> int | float:
 def seconds(time_us: int | None) -> str:
     """Format a simulation time, such as `37.610 s`."""
     return f"{time_us / 1_000_000:,.3f} s" if time_us is not None else ""
+
+
+def without_spoilers(scenario: Scenario, result: Result) -> Result:
+    """Return a result for its student, in which no goal or prompt gives away the outcome of an open question."""
+    goal_steps = {goal.id: goal.step for goal in scenario.goals}
+    question_steps = {question.id: question.step for question in scenario.questions}
+    passed = {goal.id for goal in result.goals if goal.met or goal.skipped}
+    asked = {answer.id for answer in result.answers if answer.state != "not_asked"}
+    # A question that the lab has played for the student was never asked, and a late answer knew the outcome.
+    jumped = {each.id for each in result.answers if each.state == "skipped" and each.asked_position is None}
+    decided = jumped | {each.id for each in result.answers if each.came_true or each.late}
+    begun = [*(goal_steps.get(each, 0) for each in passed), *(question_steps.get(each, 0) for each in asked)]
+    spoilers = Spoilers.find(scenario, decided, max(begun, default=0))
+    goals = (
+        replace(goal, title=Withheld.goal(goal_steps[goal.id] + 1))
+        if goal_steps.get(goal.id) in spoilers.withheld and goal.id not in passed
+        else goal
+        for goal in result.goals
+    )
+    answers = (
+        replace(answer, prompt=Withheld.question(question_steps[answer.id] + 1))
+        if question_steps.get(answer.id) in spoilers.unreached
+        else answer
+        for answer in result.answers
+    )
+    return replace(result, goals=tuple(goals), answers=tuple(answers))
 
 
 def goal_says(goal: GoalResult) -> str:

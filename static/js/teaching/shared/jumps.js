@@ -14,11 +14,12 @@ import { t } from "../../words/translate.js";
  * @param {Lab} lab
  * @param {string} target the ID of a step
  */
-function openPredictions({ uiState: { lesson, questions, shownOutcomes, inClass } }, target) {
+function openPredictions({ uiState: { lesson, questions, shownOutcomes, lockedAnswers, inClass } }, target) {
   const steps = scenarioOf(lesson)?.steps ?? [];
   return steps.slice(0, Math.max(0, steps.findIndex(({ id }) => id === target))).flatMap((step, at) => {
     const question = step.question ?? "";
-    const isOpen = (questions.get(question)?.state ?? "open") === "open" && !shownOutcomes?.includes(question);
+    const isSettled = shownOutcomes?.includes(question) || lockedAnswers?.[question];
+    const isOpen = (questions.get(question)?.state ?? "open") === "open" && !isSettled;
     const points = inClass?.worth ? inClass.worth(question) : null;
     return step.is_prediction && isOpen && points !== 0 ? [{ ...step, at, points }] : [];
   });

@@ -55,11 +55,14 @@ function stateOf(goal, { hasBegun, isSkipped: isStepSkipped }) {
  * @param {Send} send
  */
 export function goalList(status, unmet, send) {
-  const { goals, hidesGoals } = status;
+  const { goals, hidesOpenGoals } = status;
+  // A goal that can no longer be met has the link that leads back.
+  const shown = hidesOpenGoals ? goals.filter((goal) => goal.met || goal.lost || goal.late) : goals;
+  const hidesGoals = status.hidesGoals || shown.length === 0;
   const met = goals.filter((goal) => stateOf(goal, status) === "met").length;
-  const items = repeat(goals, ({ id }) => id, (goal) => goalItem(goal, status, unmet.has(goal.id), send));
+  const items = repeat(shown, ({ id }) => id, (goal) => goalItem(goal, status, unmet.has(goal.id), send));
   return html`
-    <h2 class="${classes("lh", met === goals.length && "finished")}" ?hidden="${hidesGoals || goals.length === 0}">
+    <h2 class="${classes("lh", met === goals.length && "finished")}" ?hidden="${hidesGoals}">
       ${t("Goals")}${" "}
       <span class="num faint">${t("{met} of {all}", { met, all: goals.length })}</span>
     </h2>

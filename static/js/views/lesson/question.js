@@ -96,6 +96,27 @@ function drawButtons({ question, kind, vm, draft, mayAnswer, lock }, isRetry, le
 }
 
 /**
+ * Return the answer that the learner has locked in during an earlier run, if it counts for an open question.
+ * @param {Question} question
+ * @param {ViewModel} vm
+ */
+const earlierAnswer = ({ id, state }, { lockedAnswers, recorded }) =>
+  state === "open" && !recorded ? lockedAnswers?.[id] : undefined;
+
+/**
+ * Draw an answer from an earlier run in place of the options.
+ * @param {QuestionContext} asking
+ * @param {string} choice
+ */
+const drawEarlierAnswer = ({ question, mayAnswer, lock }, choice) =>
+  html`
+    <p class="feedback">${t("You said: “{option}”. ", { option: describeAnswer(question, choice) })}${t(
+      "That was in an earlier run, and your first answer counts.",
+    )}</p>
+    <div class="predict-f">${button(t("Go on with this answer"), lock, { look: "primary", disabled: !mayAnswer })}</div>
+  `;
+
+/**
  * Return whether an answer is too late for points, or else what skipping the question costs in a homework.
  * @param {Question} question
  * @param {ViewModel} vm
@@ -282,7 +303,8 @@ export class QuestionBox {
     const { question, vm } = this.#shown;
     const picked = vm.picking?.question === question.id ? vm.picking.chosen : null;
     const kind = kindOf(question);
-    const draft = question.picks ? picked : this.#drafts.get(question.id) ?? kind.firstDraft(question);
+    const draft = earlierAnswer(question, vm) ??
+      (question.picks ? picked : this.#drafts.get(question.id) ?? kind.firstDraft(question));
     const hasVoice = vm.role === "control" || vm.inClass?.votes === true;
     return {
       question,
@@ -311,6 +333,15 @@ export class QuestionBox {
     const stage = isRetry ? "open" : stageOf(question);
     const box = kind.drawBox(asking, () => this.#retry(question, true));
     if (box) return this.#render(box, classes("predict tested", stage), focus);
+    const earlier = earlierAnswer(question, asking.vm);
+    if (earlier) {
+      const content = html`
+        <div class="predict-h">${icon("lock")}<span>${CLOSED_HEADINGS.locked}</span></div>
+        <p id="question">${question.prompt}</p>
+        ${drawEarlierAnswer(asking, earlier)}
+      `;
+      return this.#render(content, "predict open", focus);
+    }
     const vote = isJudged(question) ? null : voteOn(question, asking.vm);
     const named = vote?.isClosed ? "closed" : stage === "chosen" && vote ? "voted" : stage;
     const title = named === "open" ? (isRetry && kind.retry || kind).heading : CLOSED_HEADINGS[named];

@@ -47,6 +47,8 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
   const hasConclusion = hasFigure
     ? ending !== null && Boolean(step.reveal) && wentAsExpected(question)
     : isComplete && isReached && (isTimeless || concluded !== null);
+  // Without actions to guide the learner, the goals are the task.
+  const isGuided = acts.some && !step.solution;
   const leftConclusion = hasConclusion ? ifLeft(concluded, vm) : null;
   return {
     ...{ vm, lesson, scenario, step, at, farthest, goals, question, lateResult, interventions, isSkipped },
@@ -72,7 +74,9 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
      * opens.
      */
     hidesGoals: !vm.recorded &&
-      (question ? question.state === "open" || isVoting : Boolean(step.question && acts.some && !step.solution)),
+      (question ? question.state === "open" || isVoting : Boolean(step.question && isGuided)),
+    /** Whether the goals that are not met yet would name the outcome of an answer that is locked in. */
+    hidesOpenGoals: !vm.recorded && isGuided && asked?.state === "locked" && !isPerBranch(asked),
     showsConclusion: hasConclusion && !leftConclusion,
     /** The moment of the conclusion, if the picture has moved on from it. */
     leftConclusion,
@@ -129,7 +133,7 @@ export function isTextPast({ vm, lesson, hasTurns, step, question, goals, showsC
  * @param {LessonActs} acts
  */
 export function blockingReason(status, acts) {
-  const { vm, step, at, farthest, goals, question, isReached, hidesGoals, waiting, ending } = status;
+  const { vm, step, at, farthest, goals, question, isReached, hidesGoals, hidesOpenGoals, waiting, ending } = status;
   if (vm.recorded) return "";
   if (question?.repair && question.state !== "right") return t("First find a repair that holds.");
   if (question?.disturbed && (question.state === "open" || step.goals.length === 0)) {
@@ -138,7 +142,9 @@ export function blockingReason(status, acts) {
   if (waiting === at) return t("Answer the question first, or skip it.");
   const missing = !isReached && goals.find((goal) => goal.required && !goal.met);
   if (missing) {
-    return hidesGoals ? t("First do what the text says.") : t("Still to reach: {goal}", { goal: missing.title });
+    return hidesGoals || hidesOpenGoals
+      ? t("First do what the text says.")
+      : t("Still to reach: {goal}", { goal: missing.title });
   }
   // The conclusion and the next step assume that the last action has finished playing.
   // The playhead follows the room with a delay, so the figure comes a little after that.

@@ -1,155 +1,38 @@
 """In homework, a prediction counts only if it is given before its outcome is shown, however the student gets around."""
 
+import gzip
 import io
 import json
 import re
-from contextlib import suppress
+from base64 import b64decode
 from dataclasses import replace
 from itertools import count
-from random import Random
 from zipfile import ZipFile
 
 import pytest
 
-from app.common.errors import RequestError
+from app.lab.offline.export import page_of_trace
 from app.teaching.autograders.package import grade_package
+from app.teaching.grading.pages import RECORDING, traces_in
+from raft_core.trace.read import read_trace
 from tests.app.classmates import LESSON, SCENARIO, instructor
 from tests.app.homework import begin, hand_in, scores, set_homework
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
-from tests.app.round_player import Player
-from tests.app.teaching.test_grades_agree import wrong
-from tests.app.watching import ask
+from tests.app.students import Wanderer
 from tests.grading.archives import grade
 from tests.grading.gradescope import Autograder
 from tests.grading.sessions import assignment
 
 
-class Tab(Player):
-    """A browser tab, which tells its student what it sends and receives."""
-
-    def __init__(self, room, student):
-        super().__init__(room, student.choose)
-        self.student = student
-        self.viewer.member = student.member
-
-    def look(self):
-        for frame in map(json.loads, self.viewer.take_frames()):
-            self.student.see(self.room.id, frame)
-
-    async def answer(self, question, choice):
-        self.look()
-        await super().answer(question, choice)
-        self.student.note_answer(self.room.id, question)
-
-
-class Student:
-    """A student who keeps their own account of what they have seen and earned, from the frames alone."""
+class Student(Wanderer):
+    """A student who works on homework."""
 
     def __init__(self, served, homework, name, scenario=SCENARIO, seed=0):
-        self.served, self.path, self.dice = served, f"/api/homework/{homework['homework']}", Random(seed)  # noqa: S311
-        self.person, self.homework = begin(served, homework, name), homework
-        self.scenario = next(each for each in assignment(LESSON).scenarios if each.id == scenario)
-        self.shown, self.in_time, self.verdicts, self.goals = set(), [], {}, set()
-        self.late_and_right, self.mistakes = set(), 0.3
-        self.tabs = []
-        self.open_tab()
+        self.homework, self.path = homework, f"/api/homework/{homework['homework']}"
+        super().__init__(begin(served, homework, name), scenario, seed)
 
-    def open_tab(self, **options):
-        seat = self.person.ask("POST", f"{self.path}/room", {"scenario": self.scenario.id, **options})["seat"]
-        self.person.ask("GET", f"/api/rooms/{seat['room']}?key={seat['key']}")
-        room = self.served.room(seat["room"])
-        self.member = room.owner.admit(room.id, seat["key"]).member
-
-        async def enter():
-            return Tab(room, self)
-
-        self.tabs.append(self.served.run(enter()))
-
-    def reload(self):
-        """Close the tab for so long that the server unloads the room, and return."""
-        room = self.tabs.pop().room
-
-        async def unload():
-            self.served.context.rooms.close(room, "idle", "Idle.")
-
-        self.served.run(unload())
-        self.open_tab()
-
-    def choose(self, question):
-        if question.is_per_branch or self.dice.random() >= self.mistakes:
-            return question.right_choice
-        candidates = next(filter(None, (tab.progress.asked(question.id) for tab in reversed(self.tabs)))).candidates
-        return wrong(question, candidates)
-
-    def note_answer(self, room, question):
-        if question not in self.shown:
-            self.in_time.append((room, question))
-
-    def see(self, room, frame):
-        if frame["type"] == "goals":
-            self.goals |= {goal["id"] for goal in frame["goals"] if goal["met"] and not goal["is_skipped"]}
-        if frame["type"] == "question" and frame["came_true"] is not None:
-            self.shown.add(frame["id"])
-            self.verdicts[room, frame["id"]] = frame["state"] == "right"
-            if frame["state"] == "right" and (room, frame["id"]) not in self.in_time:
-                assert frame["is_late"], "the student is told that the answer earns nothing"
-                self.late_and_right.add(frame["id"])
-
-    @property
-    def points(self):
-        judged = [each for each in self.in_time if each in self.verdicts]
-        first = {question: self.verdicts[room, question] for room, question in reversed(judged)}
-        goals = sum(goal.points for goal in self.scenario.goals if goal.id in self.goals)
-        return goals + sum(each.points for each in self.scenario.questions if first.get(each.id))
-
-    def do(self, action, *arguments, tab=-1):
-        tab = self.tabs[tab]
-        with suppress(RequestError):
-            self.served.run(action(tab, *arguments))
-        tab.look()
-
-    async def jump(self, tab, step):
-        await tab.open_step(step)
-        self.shown |= {each.id for each in self.scenario.questions if each.step < step}
-
-    async def play(self, tab):
-        if not tab.progress.is_complete:
-            await tab.follow(tab.progress.step)
-
-    async def answer(self, tab):
-        await tab.answer_if_asked()
-
-    async def skip(self, tab):
-        if tab.progress.held is not None:
-            await ask(tab.room, tab.viewer, type="skip_question", request=1, question=tab.progress.held.id)
-
-    async def go_back(self, tab):
-        figures = tab.guide.goals(tab.room.branch).figures
-        if figures and self.dice.random() < 0.5:
-            await ask(tab.room, tab.viewer, type="select_branch", branch=self.dice.choice(figures).branch)
-        else:
-            await tab.restart(max(0, tab.progress.step - 1))
-
-    def wander(self, moves):
-        for _ in range(moves):
-            # Most jumps are short, or the first would leave nothing to predict.
-            near = self.tabs[-1].progress.step + self.dice.choice([-3, -2, -1, -1, 0, 1, 1, 2])
-            match self.dice.choice(["play"] * 6 + ["jump"] * 4 + ["answer", "skip", "back", "back", "other"]):
-                case "jump":
-                    self.do(self.jump, min(max(near, 0), len(self.scenario.steps) - 1))
-                case "back":
-                    self.do(self.go_back)
-                case "other":
-                    self.dice.choice([self.reload, self.hand_in, self.start_over, self.use_old_tab])()
-                case name:
-                    self.do(getattr(self, name))
-        self.reload()
-
-    def start_over(self):
-        self.open_tab(anew=True)
-
-    def use_old_tab(self):
-        self.do(self.play, tab=0)
+    def take_seat(self, **options):
+        return self.person.ask("POST", f"{self.path}/room", {"scenario": self.scenario.id, **options})["seat"]
 
     def hand_in(self):
         return hand_in(self.person, self.homework)
@@ -181,7 +64,7 @@ def test_only_predictions_earn_points_and_all_ways_of_grading_agree(served, scen
         student.wander(24)
     expected = {name: student.points for name, student in students.items()}
     assert any(student.late_and_right for student in students.values()), "some answer must come too late"
-    assert any(any(map(student.verdicts.get, student.in_time)) for student in students.values()), "some must count"
+    assert any(any(student.verdicts.values()) for student in students.values()), "some must count"
 
     assert {name: student.score() for name, student in students.items()} == expected
     assert scores(teacher, homework) == expected
@@ -215,6 +98,53 @@ def test_a_late_answer_gets_its_verdict_but_no_points_even_after_starting_over(s
     goals = sum(goal.points for goal in student.scenario.goals if goal.id in student.goals)
     assert student.score() == first.points + goals
     assert "after its outcome had been shown" in student.person.client.get(f"{student.path}/report").text
+
+
+@pytest.mark.parametrize("mistakes", [0, 1])
+@pytest.mark.parametrize("move", ["play", "skip", "jump"])
+def test_a_locked_answer_counts_after_starting_over_before_its_outcome(served, mistakes, move):
+    student = Student(served, homework_of(instructor(served)), "Ada")
+    student.mistakes, first = mistakes, student.scenario.questions[0]
+    student.do(student.answer)
+    [homework] = served.context.homework.sessions
+    stored = served.context.journal.read(f"homework:{homework.state.id}")
+    locked = [each.data["choice"] for each in stored if each.kind == "answer_locked"]
+    assert locked == [student.first_choices[first.id]]
+
+    student.start_over()
+    student.mistakes, (old, new) = 1 - mistakes, student.tabs
+    student.do(*((student.jump, 1) if move == "jump" else (getattr(student, move),)))
+    if move == "skip":
+        student.do(student.play)
+    assert student.verdicts == {first.id: not mistakes}
+    assert student.score() == student.points
+    assert new.guide.answers(new.room.branch)[first.id] == (*locked, not mistakes)
+    assert old.guide.goals(old.room.branch).shown_outcomes == [first.id], "the first tab is told too"
+
+
+@pytest.mark.slow
+def test_nothing_that_a_student_can_read_names_the_outcome_of_an_open_question(served, tmp_path):
+    student = Student(served, homework_of(instructor(served)), "Ada")
+    student.do(student.play)
+    student.hand_in()
+    seat, steps = student.take_seat(), student.scenario.steps
+    page = student.person.client.get(f"/api/rooms/{seat['room']}/offline?key={seat['key']}").content
+    [trace] = traces_in(page).values()
+    autograder = Autograder(tmp_path, grade_package(assignment(LESSON)))
+    (autograder.submission / "run.trace.jsonl").write_bytes(trace)
+    texts = {
+        "report": student.person.client.get(f"{student.path}/report").text,
+        "autograder": json.dumps(autograder.run()),
+        "page of the room": gzip.decompress(b64decode(RECORDING.search(page)[1])).decode(),
+    }
+    page, _ = page_of_trace(read_trace(trace.decode()), trace.decode(), "run")
+    texts["page of the trace"] = gzip.decompress(b64decode(RECORDING.search(page.encode())[1])).decode()
+    secrets = [goal.title for step in steps[1:] for goal in step.goals]
+    secrets += ["Any two majorities have a server in common", "Three servers are up", "has not heard of term"]
+    for name, text in texts.items():
+        assert steps[0].goals[0].title in text, name
+        assert "A goal of step 6" in text, name
+        assert [each for each in secrets if each in text] == [], name
 
 
 def test_skipped_goals_are_counted_as_skipped_until_they_are_played(served):

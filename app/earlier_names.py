@@ -55,6 +55,7 @@ MOVED: Final[Mapping[str, str]] = {
     "grading": "teaching.grading",
     "grading.assignment": "learning.judging.assignment",
     "grading.autograder": "teaching.autograders.autograder",
+    "grading.combine": "learning.judging.combine",
     "grading.compile": "learning.judging.compile",
     "grading.container": "teaching.autograders.container",
     "grading.copies": "learning.judging.copies",

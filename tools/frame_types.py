@@ -39,6 +39,7 @@ from app.common.wire import (
     material,
     metrics,
     problems,
+    saved_work,
     server,
     state,
     step,
@@ -55,6 +56,7 @@ FOLDER: Final = ROOT / "static" / "js"
 SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "types/state.js": (state, metrics, step, status),
     "types/frames.js": (diagnosis, server),
+    "types/saved_work.js": (saved_work,),
     "teaching/class/frames.js": (classroom,),
     "teaching/homework/documents.js": (homework,),
     "teaching/shared/documents.js": (courses, understanding),

@@ -142,6 +142,10 @@ class Pages(Texts):
     log_summary = Text("Summary")
     log_all_lines = Text("All lines")
     log_part = Text("{count:line|lines}, from {place}")
+    saved_work = Text("Saved work")
+    saved_points = Text("{points} of {possible} points")
+    saved_work_use = Text("Hand in this file as it is. To watch or continue the work, drop the file on the lab.")
+    saved_work_is_replayed = Text("A grader replays the runs in this file, and does not read the points above.")
     log_is_quoted = Text(
         "Each explanation rests on its own line. The order across servers is only as exact as their times."
     )
@@ -443,6 +447,8 @@ class Errors(Texts):
     no_such_lesson = Text("There is no such lesson.")
     no_such_scenario = Text("There is no such scenario.")
     unknown_browser = Text("This browser does not know who you are. Open the link of the homework.")
+    no_work_of_lesson = Text("These traces have no work on “{title}” that this server can replay.")
+    no_work_yet = Text("There is nothing to save yet.")
     not_a_recording = Text("This is not a trace from the lab.")
     page_cut_off = Text("This page was cut off. Save it again, and send the new file.")
     recording_unreadable = Text(
@@ -633,7 +639,7 @@ class Legal(Texts):
     control_key = Text("the key to control the room")
     most_characters = Text("at most {most} characters")
     most_tabs = Text("at most {most} tabs")
-    recording = Text("a file that ends in .trace.jsonl, or an offline page")
+    recording = Text("a file from “Save my work”, a trace or an offline page")
     most_logs_a_minute = Text("at most {most} logs a minute")
     most_connections = Text("at most {most} connections")
     at_most = Text("at most {most}")

@@ -41,6 +41,7 @@ from app.lab.routes.public_turns import PublicTurns
 from app.lab.routes.recordings import recordings_router
 from app.lab.routes.reference import reference_router
 from app.lab.routes.room_socket import socket_router
+from app.lab.routes.saved_work import saved_work_router
 from app.lab.routes.scenario_pages import scenario_pages_router
 from app.lab.routes.starting_states import starting_states_router
 from app.learning.lessons import Library
@@ -243,6 +244,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield security_contact_router(context.settings.security_contact)
     yield reading_router(context)
     yield downloads_router(context)
+    yield saved_work_router(context)
     yield imports_router(context)
     yield recordings_router(context)
     yield practice_router(context)

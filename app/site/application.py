@@ -21,6 +21,7 @@ from app.lab.routes.handbook import handbook_figures_router, handbook_router
 from app.lab.routes.pages import add_error_handlers
 from app.lab.routes.practice import practice_router
 from app.lab.routes.room_socket import socket_router
+from app.lab.routes.saved_work import saved_work_router
 from app.lab.routes.starting_states import starting_states_router
 from app.learning.lessons import Catalogue, Library
 from app.site.openings import RoomsWithOpenings
@@ -40,6 +41,7 @@ CreateRouter = Callable[[LabContext], APIRouter]
 ROUTERS: Final[tuple[CreateRouter, ...]] = (
     api_router,
     downloads_router,
+    saved_work_router,
     socket_router,
     practice_router,
     starting_states_router,

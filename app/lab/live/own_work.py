@@ -57,6 +57,22 @@ def entries_of_private_room(room: Room, fork: Fork | None) -> list[OwnTrace]:
     return entries
 
 
+def entries_to_hand_in(room: Room) -> list[OwnTrace]:
+    """Return the branches that earn something, and those that show another answer. A room without work has none."""
+    guide = room.guide
+    if guide is None or not (guide.visited.earned_goals({}) or guide.visited.own_answers()):
+        return []
+    entries = entries_of_private_room(room, None)
+    for answer in guide.visited.own_answers().values():
+        branches = [*(each.branch for each in entries), *room.session.timeline.branches.values()]
+        deciding = (each for each in branches if guide.has_outcome(each, answer.question))
+        asking = (each for each in branches if guide.progress(each).asked(answer.question.id))
+        branch = next(deciding, None) or next(asking, None)
+        if branch is not None and all(each.branch is not branch for each in entries):
+            entries.append(OwnTrace(branch, guide.extras(branch)))
+    return entries
+
+
 def own_points(guide: Guide, branch: Branch, fork: Fork | None) -> int:
     """Return the points for a branch's correct answers, and for the goals that the student met."""
     met = own_goals(guide, branch, fork)

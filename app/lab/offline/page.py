@@ -190,14 +190,20 @@ def recording_lines(session: EmbeddedSession, origin: PageOrigin, files: Sequenc
     }
     if origin.imported is not None:
         about["imported"] = asdict(origin.imported)
-    saved = [
-        {"type": "file", "branch": file.branch, "format": file.format, "name": file.name, "text": file.text}
-        for file in files
-    ]
     yield orjson.dumps(about)
     yield from map(str.encode, session.frames)
     yield from session.reasons.lines()
-    yield from map(orjson.dumps, saved)
+    yield from map(_file_line, files)
+
+
+def packed_files(files: Iterable[SavedFile]) -> str:
+    """Return a recording that has only files, ready to embed in a page."""
+    return _packed(map(_file_line, files))
+
+
+def _file_line(file: SavedFile) -> bytes:
+    # Graders find these lines by their first key.
+    return orjson.dumps({"type": "file", **asdict(file)})
 
 
 def _packed(lines: Iterable[bytes]) -> str:

@@ -7,23 +7,22 @@ import contextlib
 from collections.abc import AsyncIterator, Awaitable, Callable
 
 from fastapi import APIRouter, Depends, Request, Response
-from pydantic import ValidationError
 from starlette.responses import JSONResponse, PlainTextResponse
 
 from app.common.errors import RequestError
-from app.common.http.own_pages import check_origin, check_type
+from app.common.http.own_pages import check_origin
 from app.common.http.rate_limits import JobLimit, TokenBucket, address_of, too_many
-from app.common.http.request_body import check_json_size, read_body
 from app.common.texts import Errors, Legal
-from app.common.wire.validation import invalid_field
 from app.common.workers import Workers
 from app.lab.context import LabContext
 from app.lab.live.exporting import exported, kind_of
-from app.lab.live.opening import MAX_TRACE, OpenRoomRequest, open_room
+from app.lab.live.opening import OpenRoomRequest, open_room
+from app.lab.live.own_work import entries_to_hand_in
 from app.lab.live.recording import script_in_slices, sign
 from app.lab.live.room import Room
 from app.lab.live.turns import wait_for_turn
 from app.lab.offline.rooms import RoomPages
+from app.lab.routes.bodies import parse_body
 from app.learning.explain.rulebook import rulebook
 from app.learning.explain.sheet import demonstration_document, sheet_document
 from app.learning.lesson_tools.record import scenario_archive
@@ -32,14 +31,14 @@ from raft_core import ENGINE_VERSION
 from raft_core.explore.demonstration import list_scripts
 from raft_core.export.forms import FORMS
 from raft_core.programs.transcript import log_of
-from raft_core.script.words import MAX_BYTES
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Extras
 
 RECORDED = "recorded-run"
 """The placeholder name of a scenario exported from a run. Authors rename the folder."""
-MAX_BODY_BYTES = max(6 * MAX_BYTES, 2 * MAX_TRACE)
-"""The request size limit. JSON escaping can make a script six times as long, and a trace twice as long."""
+ROOM_BODIES = Legal.room_bodies(
+    empty="{}", lesson='{"lesson": "..", "scenario": ".."}', script='{"script": ".."}', trace='{"trace": ".."}'
+)
 
 
 def api_router(context: LabContext) -> APIRouter:
@@ -53,7 +52,7 @@ def api_router(context: LabContext) -> APIRouter:
         """Create a room and return its keys."""
         check_origin(request, context.settings, Errors.origin_cannot_open)
         _check_rate(openings, request)
-        body = await _parse_body(request)
+        body = await parse_body(request, OpenRoomRequest, ROOM_BODIES)
         words = context.words(request)
         # Authors want to see their latest change, so their traces do not open with a stored revision.
         history = None if context.settings.authoring else context.library.history
@@ -171,6 +170,14 @@ def downloads_router(context: LabContext) -> APIRouter:
         text = sign(await _trace_of(room, found, extras), context.signer)
         return _download(text, f"{_stem(room, found)}.trace.jsonl", "application/x-ndjson")
 
+    @router.get("/api/rooms/{room_id}/work")
+    async def work(room_id: str, key: str = "") -> JSONResponse:
+        """Return the signed traces that together have all goals and answers of a room, whichever branch is active."""
+        room, _ = context.rooms.admit(room_id, key)
+        entries = entries_to_hand_in(room)
+        traces = [sign(await _trace_of(room, each.branch, each.extras), context.signer) for each in entries]
+        return JSONResponse({"traces": traces}, headers={"Cache-Control": "no-store"})
+
     @router.get("/api/rooms/{room_id}/script")
     async def script(room_id: str, key: str = "", branch: str | None = None) -> Response:
         """Download a branch as a Raft script."""
@@ -244,25 +251,6 @@ def _check_rate(openings: TokenBucket, request: Request) -> None:
     if wait_s:
         says = Errors.too_many_openings(wait_s)
         raise too_many("openings_limit", says, Legal.most_rooms_a_minute(openings.most), wait_s)
-
-
-async def _parse_body(request: Request) -> OpenRoomRequest:
-    """Read and validate the body of a request to create a room."""
-    check_type(request)
-    body = check_json_size(await read_body(request, MAX_BODY_BYTES))
-    try:
-        return OpenRoomRequest.model_validate_json(body)
-    except ValidationError as error:
-        found = error.errors(include_url=False)[0]
-        where = ".".join(["body", *map(str, found["loc"])])
-        if found["type"] == "string_too_long":
-            most = f"{found['ctx']['max_length']:,}"
-            says, legal = Errors.too_large(most), Legal.most_characters(most)
-            raise RequestError("too_large", says, where=where, legal=legal, status=413) from None
-        bodies = Legal.room_bodies(
-            empty="{}", lesson='{"lesson": "..", "scenario": ".."}', script='{"script": ".."}', trace='{"trace": ".."}'
-        )
-        raise RequestError("bad_body", invalid_field(where, found), where=where, legal=bodies, status=422) from None
 
 
 def _branch(context: LabContext, room_id: str, key: str, branch: str | None) -> tuple[Room, Branch]:

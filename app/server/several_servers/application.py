@@ -21,7 +21,7 @@ from app.common.errors import RequestError
 from app.common.http.request_body import MAX_UPLOAD_BYTES, check_json_size, read_body
 from app.common.monitoring.logging_json import LOGGER
 from app.common.texts import Errors
-from app.lab.routes.api import MAX_BODY_BYTES
+from app.lab.routes.bodies import MAX_BODY_BYTES
 from app.server.several_servers import routing
 from app.server.several_servers.balancing import balance_forever
 from app.server.several_servers.forwarding import MISDIRECTED, NoResponseError, NotHandledError, OtherServers, relay

@@ -1,10 +1,10 @@
 """Grades traces by replaying them to determine which goals were met and which answers were correct.
 
 Results claimed in a trace are never trusted, and its author is trusted only if the server's signature is valid. The
-core modules (`judge`, `combine`, `sheet`, `sources`) depend only on the standard library, `raft_core` and
+core modules (`judge`, `sheet`, `sources`) depend only on the standard library, `raft_core` and
 `app.learning.judging`, so the same code runs on Gradescope (`app.teaching.autograders`).
 
-A trace passes from `sources` through `judge`, `owners` and `combine` into a `sheet`, which `formats` write. `weights`
+A trace passes from `sources` through `judge` and `owners` into a `sheet`, which `formats` write. `weights`
 and `exercises` add the generated problems.
 
 Read `judge` first.

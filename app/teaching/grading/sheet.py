@@ -8,10 +8,10 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from app.learning.judging.assignment import GradedLesson
+from app.learning.judging.combine import Combined, combine
 from app.learning.judging.copies import MIN_TIMED_ACTIONS
 from app.learning.judging.results import ProblemResult, Result
 from app.learning.lessons.model import Scenario
-from app.teaching.grading.combine import Combined, combine
 from app.teaching.grading.texts import Grades
 
 if TYPE_CHECKING:

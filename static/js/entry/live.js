@@ -6,6 +6,7 @@
 import { listenToDrops, pickFile } from "../input/files.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { createProgressSaver } from "../lab/save_progress.js";
+import { createWorkSaver } from "../lab/save_work.js";
 import { landmark, openLab } from "../lab/main.js";
 import { findAssigned } from "../page/assigned.js";
 import {
@@ -39,6 +40,8 @@ async function watchLesson(lesson) {
   const { createAuthoring } = await import("../views/lesson/authoring.js");
   createAuthoring(landmark("lesson")).watch(lesson);
 }
+
+const loadWorkDialogs = () => import("../room/work_dialogs.js");
 
 /** The step that the address has asked for. The lesson removes it from there. */
 const requestedStep = new URLSearchParams(location.search).get("step");
@@ -92,13 +95,23 @@ async function watchRun(title, { says, run, story }, failed) {
 }
 
 /**
+ * Return the function that saves a learner's progress and work from each frame.
+ * @param {Lab} lab
+ * @param {Seat} seat
+ */
+function savers(lab, seat) {
+  const all = [createProgressSaver(lab, seat), createWorkSaver(lab, seat)];
+  return (/** @type {import("../types/frames.js").ServerFrame} */ frame) => all.forEach((save) => save(frame));
+}
+
+/**
  * @param {Seat} seat
  * @param {Attending|null} attending
  * @returns {(lab: Lab, listeners: Listeners) => Source}
  */
 const roomOf = (seat, attending) => (lab, listeners) => {
   // In a class, the server saves progress. A preview in the editor has none to save.
-  const keep = attending || document.body.dataset.inEditor ? () => {} : createProgressSaver(lab, seat);
+  const keep = attending || document.body.dataset.inEditor ? () => {} : savers(lab, seat);
   if (attending) listeners = attending.between(listeners);
   const frame = (/** @type {import("../types/frames.js").ServerFrame} */ frame) => {
     listeners.frame(frame);
@@ -123,6 +136,8 @@ const roomOf = (seat, attending) => (lab, listeners) => {
       pickFile,
       open,
       openLog,
+      saveWork: attending?.saveWork ?? (async (lab) => await (await loadWorkDialogs()).showSaveDialog(lab, seat)),
+      openWork: async (file, failed) => await (await loadWorkDialogs()).showWorkFile(file, failed),
       playHarm: async (lab, variant) => await (await import("../practice/show_me.js")).showHarm(lab, variant),
       beginAnew: attending?.beginAnew ?? beginAnew,
     },

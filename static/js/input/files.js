@@ -1,4 +1,4 @@
-// Opens local scripts, traces, logs from other implementations and etcd's metrics, by drag and drop or with a file picker.
+// Opens local scripts, traces, saved work, other implementations' logs and etcd's metrics, by drag and drop or a picker.
 
 /** @import { Send } from "../types/view.js" */
 
@@ -8,11 +8,13 @@ import { html, mount } from "../page/html.js";
 import { formatSize, MIB, textExceeds } from "./file_size.js";
 import { DamagedGzip, decompress, isGzip } from "./gzip.js";
 import { textOf } from "./text_of_file.js";
+import { isPage, readWorkFile } from "./work_file.js";
 
 /** Maximum file sizes that the server accepts. */
 const MAX_BYTES = { script: MIB, trace: 3 * MIB, log: 8 * MIB };
 /** The limits of the commands that take larger files. */
 const MAX_COMMAND_BYTES = { trace: 100 * MIB, log: 64 * MIB };
+const MAX_PAGE_BYTES = 32 * MIB;
 /** The number of bytes read to detect a file's type. */
 const HEAD = 64 * 1024;
 const ETCD_METRIC = /^etcd_\w+[ {]|^up 0 \d{13}$/m;
@@ -70,6 +72,7 @@ export async function openFile(file, send) {
       says: t("{name} cannot be read. If it is a folder, drop a file from it.", { name: file.name }),
     });
   }
+  if (isPage(head)) return openPage(file, send);
   if (ETCD_METRIC.test(head)) return openTogether([file], send);
   const kind = kindOf(head, file.name);
   if (kind === "log" && staticSite()) return refuseOnStaticSite(send);
@@ -86,6 +89,18 @@ export async function openFile(file, send) {
   if (text === null) return failed(t("The file is not UTF-8. Save it as UTF-8 and open it again."));
   send({ type: "toast", says: t("Opening {name}", { name: file.name }) });
   send({ type: "open", wanted: { [kind]: text }, failed });
+}
+
+/**
+ * Open a student's saved work, or the traces in an offline page.
+ * @param {File} file
+ * @param {Send} send
+ */
+async function openPage(file, send) {
+  const failed = (/** @type {string} */ says) => send({ type: "toast", says: `${file.name}: ${says}` });
+  const work = await readWorkFile(file.size > MAX_PAGE_BYTES ? "" : await textOf(file));
+  if (work.traces.length === 0) return failed(t("This page has no saved work, or it is damaged."));
+  send({ type: "open_work", file: work, failed });
 }
 
 /**
@@ -149,7 +164,7 @@ async function openTogether(files, send) {
 /** @param {Send} send */
 export function pickFile(send) {
   const input = /** @type {HTMLInputElement} */ (mount(
-    html`<input type="file" accept=".raft,.jsonl,.ndjson,.json,.log,.txt,.prom,.csv,.gz" multiple hidden>`,
+    html`<input type="file" accept=".raft,.html,.jsonl,.ndjson,.json,.log,.txt,.prom,.csv,.gz" multiple hidden>`,
   ));
   input.addEventListener("change", () => {
     openFiles([...input.files ?? []], send);

@@ -178,6 +178,8 @@ export function createSend(lab) {
     retry: () => lab.source.retry(),
     copy_link: () => void lab.source.pageActions?.copyLink(lab),
     embed: () => void lab.source.pageActions?.embed(lab),
+    save_work: () => void lab.source.pageActions?.saveWork(lab),
+    open_work: ({ file, failed }) => void lab.source.pageActions?.openWork(file, failed),
     begin_anew: () => lab.source.pageActions?.beginAnew(),
     pick_file: () => lab.source.pageActions?.pickFile(lab.send),
     open: ({ wanted, failed }) => void lab.source.pageActions?.open(wanted, failed),

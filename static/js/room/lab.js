@@ -39,6 +39,8 @@
  * @property {(wanted: Record<string, string>, failed: (says: string) => void) => Promise<void>} open
  * @property {(file: File, failed: (says: string) => void) => Promise<void>} openLog open a log from another Raft
  *   implementation
+ * @property {(lab: Lab) => Promise<void>} saveWork
+ * @property {(file: {name: string, traces: string[]}, failed: (says: string) => void) => Promise<void>} openWork
  * @property {(lab: Lab, variant: string) => Promise<void>} playHarm
  * @property {() => void} beginAnew restart the lesson
  */

@@ -4,6 +4,8 @@
 
 const KEY = "orbital-raft.progress";
 const TRACE_KEY = "orbital-raft.run.";
+/** The prefix of the keys of saved_work.js. */
+export const WORK_KEY = "orbital-raft.work.";
 const VERSION = 1;
 /** Maximum length of a saved trace. A longer run can only be resumed while its room exists. */
 const MAX_TRACE_LENGTH = 400_000;
@@ -245,7 +247,7 @@ export function saveRun(scenario, trace) {
 export function clearProgress() {
   try {
     for (const key of Object.keys(localStorage)) {
-      if (key === KEY || key.startsWith(TRACE_KEY)) localStorage.removeItem(key);
+      if (key === KEY || key.startsWith(TRACE_KEY) || key.startsWith(WORK_KEY)) localStorage.removeItem(key);
     }
   } catch {
     // Storage is disabled, so there is nothing to delete.

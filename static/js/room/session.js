@@ -130,10 +130,12 @@ export async function takeSeat() {
 /**
  * Navigate to another room. Back returns to the current one.
  * @param {Seat} seat
+ * @param {{lesson: string, scenario: string}} [scenario] the scenario that the learner can start over from there
  */
-export function enter(seat) {
+export function enter(seat, scenario) {
+  const lab = at(scenario ? `/lab?${new URLSearchParams(scenario)}` : "/lab");
   // Only the lab's page for the editor may be shown in its frame.
-  history.pushState(null, "", (document.body.dataset.inEditor ? location.pathname : at("/lab")) + fragmentFor(seat));
+  history.pushState(null, "", (document.body.dataset.inEditor ? location.pathname : lab) + fragmentFor(seat));
   location.reload();
 }
 

@@ -13,6 +13,7 @@ const HEARTBEAT_MS = 4000;
 const ABNORMAL = 1006;
 /** The read-only requests. A recording continues while they wait for Python. */
 const READING = new Set(["explain", "preview", "diagnose", "seek", "resume"]);
+const EARLIER = "earlier_answers";
 
 export class WorkerSocket {
   static OPEN = 1;
@@ -80,7 +81,9 @@ export class WorkerSocket {
   /** @param {Frame} frame */
   #answer(frame) {
     if (!this.#recorded) return this.send(JSON.stringify(frame));
-    const isBlocked = this.#id !== "" || this.#held.some(({ type }) => !READING.has(type));
+    const isBlocked = this.#id !== "" || this.#held.some(({ type }) => !READING.has(type) && type !== EARLIER);
+    // This frame has no reply, and matters only for answers, which no recording has.
+    if (frame.type === EARLIER) return void this.#held.push(frame);
     if (!isBlocked && this.#recorded.answer(frame)) return;
     if (READING.has(frame.type)) this.#python.wait();
     else if (!isBlocked) this.#waitForPython();

@@ -190,6 +190,14 @@ export const isInventing = ({ lesson, shown }) => Boolean(lesson?.sheet?.length 
 export const isFreePlay = ({ role, lesson, verbs, standing }) => role === "control" && !lesson && !verbs && !standing;
 
 /**
+ * Return whether the run is the user's own work on a lesson, which they can save as a file.
+ * @param {Partial<ViewModel>} vm
+ */
+export const maySaveWork = ({ lesson, role, recorded, replay, inClass }) =>
+  Boolean(lesson && role === "control" && !recorded && !replay && (!inClass || inClass.savesWork)) &&
+  !globalThis.document?.body.dataset.inEditor;
+
+/**
  * Return the question that blocks playback. A design question only blocks its own branch.
  * @param {Pick<UiState, "questions">} uiState
  * @param {string} branch

@@ -249,6 +249,7 @@
  * @property {{title: string, href: string}[]} [parents] the pages of the course and the assignment, which replace links
  *   to the catalogue
  * @property {Record<string, string>} [rules] the accepted rules in a homework's record, by `scenario/question`
+ * @property {boolean} [savesWork] the user's own work can be saved as a file
  * @property {boolean} [gradesChallenge] the assignment has its own, graded copy of the scenario's challenge
  * @property {(step: string, opened: number) => void} [onHint] called with the number of a step's open hints
  * @property {(lab: import("../room/lab.js").Lab, step: string, open: (step: string) => void) => void} [confirmJump]
@@ -298,7 +299,8 @@
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "menu", target: MenuTarget, at: Anchor, isFull?: boolean} | {type: "export", format: FileFormat} |
  *   {type: "copy_link"} | {type: "embed"} |
- *   {type: "pick_file"} | {type: "begin_anew"} |
+ *   {type: "pick_file"} | {type: "begin_anew"} | {type: "save_work"} |
+ *   {type: "open_work", file: {name: string, traces: string[]}, failed: (says: string) => void} |
  *   {type: "open", wanted: Record<string, string>, failed: (says: string) => void} |
  *   {type: "open_log", file: File, failed: (says: string) => void} | {type: "theme"} | {type: "help"} |
  *   {type: "palette"} | {type: "describe"} | {type: "projector"} | {type: "keys", on: boolean} |

@@ -4,6 +4,7 @@
 
 import { html, icon } from "../page/html.js";
 import { createPopup } from "../page/popup.js";
+import { maySaveWork } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { EXTENSIONS, OFFLINE_FORMATS, PROGRAM_FORMATS, RUN_FORMATS, TOOL_FORMATS } from "./formats.js";
 
@@ -38,7 +39,11 @@ export function createShareMenu(button, send, current) {
     popup.item(html`${icon(symbol)}<span>${says}</span><span class="faint mono">${ending}</span>`, () => send(action));
 
   /** @param {FileFormat} format */
-  const download = (format) => item("download", FORMAT_NAMES[format], { type: "export", format }, EXTENSIONS[format]);
+  function download(format) {
+    // In a lesson, a trace may lack points that the learner has earned on other branches.
+    const says = format === "trace" && current()?.lesson ? t("This branch as a trace") : FORMAT_NAMES[format];
+    return item("download", says, { type: "export", format }, EXTENSIONS[format]);
+  }
 
   function unfold() {
     fill(true);
@@ -62,6 +67,7 @@ export function createShareMenu(button, send, current) {
         <span class="faint">${t("{n:step|steps}", { n: edge?.position ?? 0 })}</span>
       </p>
       <ul role="none">
+        ${maySaveWork(current() ?? {}) && item("download", t("Save my work…"), { type: "save_work" }, ".html")}
         ${(played ? PROGRAM_FORMATS : recorded ? OFFLINE_FORMATS : RUN_FORMATS).map(download)}
         ${!recorded && item("link", t("Copy a link to this moment"), { type: "copy_link" })}
         ${isSimulated && item("cast", t("Embed in a page or slides…"), { type: "embed" })}

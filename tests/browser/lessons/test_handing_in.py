@@ -27,7 +27,7 @@ def play_the_game(page):
     expect(page.locator(".figure-note").last).to_contain_text("so 2 lamps are still lit")
 
 
-def test_the_trace_of_the_game_on_flp_earns_the_points_of_the_lab(new_context, server, tmp_path, capsys):
+def test_the_saved_work_of_the_game_on_flp_earns_the_points_of_the_lab(new_context, server, tmp_path, capsys):
     page = new_context(1280, 720, reduced_motion="reduce").new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson={LESSON}&scenario={FLP}")
     share = page.get_by_role("button", name="Save or share")
@@ -45,12 +45,69 @@ def test_the_trace_of_the_game_on_flp_earns_the_points_of_the_lab(new_context, s
 
     (tmp_path / "gradescope").mkdir()
     autograder = Autograder(tmp_path / "gradescope", grade_package(assignment(LESSON)))
+    expect(page.get_by_role("button", name="Save my work")).to_be_visible()
+    # The branch of the first step has hardly any of the points.
+    page.get_by_role("link", name=re.compile("^Step 1:")).click()
+    expect(page.get_by_role("group", name=re.compile("^Step 1 of"))).to_be_visible()
     share.click()
-    with page.expect_download() as download:
-        page.get_by_role("menuitem", name=re.compile("^Trace")).click()
-    trace = lab.save(download.value, autograder.submission)
-    [points] = grade(trace, capsys, server.data, "--lesson", LESSON).values()
+    expect(page.get_by_role("menuitem", name="This branch as a trace")).to_be_visible()
+    page.get_by_role("menuitem", name="Save my work").click()
+    file = save_as(lab, "Ada Lovelace", "13 of 13 points", autograder.submission)
+    assert file.name == f"Ada Lovelace - {the_scenario(LESSON, FLP).title}.html".replace(":", "")
+    [points] = grade(file, capsys, server.data, "--lesson", LESSON).values()
     assert points[FLP] == autograder.run()["score"] == 13
+
+
+def save_as(lab, name, points, folder):
+    dialog = lab.page.get_by_role("dialog", name="Save my work")
+    expect(dialog).to_contain_text(points)
+    dialog.get_by_label("Your name").fill(name)
+    with lab.page.expect_download() as download:
+        dialog.get_by_role("button", name="Save the file").click()
+    return lab.save(download.value, folder)
+
+
+def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_browser(new_context, server, tmp_path):
+    def freeze_the_leader():
+        expect(page.get_by_role("heading", name="Heartbeats and terms")).to_be_visible()
+        assert reader.next_input() == "action"
+        reader.press("action")
+        assert reader.next_input() == "answer"
+
+    page = new_context(1280, 720, reduced_motion="reduce").new_page()
+    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election&step=6")
+    reader = Reader(page, speed_keys="0==")
+    freeze_the_leader()
+    reader.answer()
+    page.reload()
+    expect(page.get_by_role("button", name="Done: Freeze the leader")).to_be_visible()
+    expect(lab.lesson).to_contain_text("Two servers believe that they are the leader")
+    expect(lab.lesson).not_to_contain_text("The older leader steps down")
+
+    page.get_by_role("button", name="Start over").click()
+    expect(page.get_by_text("Only for practice")).to_be_visible()
+    page.get_by_role("link", name=re.compile("^Step 6:")).click()
+    freeze_the_leader()
+    expect(lab.lesson).to_contain_text("You said: “S5 steps down, because S4 was elected first”")
+    page.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="Save my work").click()
+    file = save_as(lab, "Ada", "1 of 15 points", tmp_path)
+
+    page = new_context(390, 844, reduced_motion="reduce").new_page()
+    lab, reader = Lab(page).open(f"{server.url}/lab"), Reader(page, speed_keys="0==")
+    page.get_by_role("button", name="Save or share").click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("menuitem", name="Open a file").click()
+    chooser.value.set_files(file)
+    dialog = page.get_by_role("dialog", name="Ada: The Raft algorithm")
+    expect(dialog).to_contain_text("1 of 15 points")
+    dialog.get_by_role("button", name="Continue: Leader election").click()
+    expect(lab.lesson.locator(".act.next")).to_have_text("Resume the frozen server")
+    while (wanted := reader.next_input()) != "end":
+        reader.press(wanted)
+    expect(lab.lesson).to_contain_text("It went differently")
+    page.get_by_role("button", name="Save my work").click()
+    expect(page.get_by_role("dialog")).to_contain_text("3 of 15 points")
 
 
 def test_the_title_of_a_homeworks_problem_takes_one_line(page, server):

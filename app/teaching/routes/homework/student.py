@@ -15,6 +15,7 @@ from app.common.texts import Errors, Legal, Parts
 from app.common.wire.homework import Own
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.room import Room
+from app.lab.offline.saved_work import save_work
 from app.teaching.class_lists.people import plain
 from app.teaching.context import Context
 from app.teaching.courses.ownership import ownership_of
@@ -24,7 +25,7 @@ from app.teaching.grading.naming import PSEUDONYM
 from app.teaching.grading.pages import is_page, traces_in
 from app.teaching.grading.signature import check_signature
 from app.teaching.homework.documents import homework_document, student_document
-from app.teaching.homework.gradebook import recordings_zip, report
+from app.teaching.homework.gradebook import assignment_of, recordings_zip, report
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkStudent
 from app.teaching.roster.entries import offered_names
@@ -43,6 +44,7 @@ from app.teaching.routes.homework.requests import (
 from app.teaching.routes.requests import NO_STORE, CodeRequest, EmptyRequest
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_header, read_trace
+from raft_core.trace.record import Header
 
 
 def enrolment_router(context: Context) -> APIRouter:
@@ -194,7 +196,7 @@ def work_router(context: Context) -> APIRouter:
 
     @router.post("/files")
     async def hand_in_file(request: Request, identity: str) -> JSONResponse:
-        """Submit a trace or offline page that was recorded elsewhere."""
+        """Submit a trace, an offline page or a file of saved work that was recorded elsewhere."""
         body = await auth.body(request, UploadRequest, MAX_FILE_BYTES)
         homework, student = auth.student(request, identity)
         _check_open(homework, student)
@@ -202,6 +204,8 @@ def work_router(context: Context) -> APIRouter:
         traces = [trace.decode() for trace in traces_in(content).values()] if is_page(content) else [body.text]
         if not traces and b"</html>" not in content.lower():
             raise _unreadable(Errors.page_cut_off())
+        # A file from "Save my work" may also have scenarios that are not assigned.
+        traces = [trace for trace in traces if _is_assigned(trace, homework)] or traces
         for trace in traces or [""]:
             _check_trace(trace, homework, student, context.signer.key)
             await asyncio.to_thread(_check_complete, trace)
@@ -209,9 +213,28 @@ def work_router(context: Context) -> APIRouter:
         context.courses.member_worked(homework.state, student.id)
         return JSONResponse(_own_document(context, homework, student), headers=NO_STORE)
 
+    return router
+
+
+def downloads_router(context: Context) -> APIRouter:
+    """Create the routes with which students save their work, to hand it in elsewhere."""
+    router = APIRouter(prefix="/api/homework/{identity}")
+    auth = HomeworkAuth(context)
+
+    @router.get("/saved-work")
+    async def saved_work(request: Request, identity: str) -> JSONResponse:
+        """Return the file with all of the student's work, and the points of its goals and questions."""
+        homework, student = auth.student(request, identity)
+        texts, words = [each.text for each in await homework.recordings(student)], context.words(request)
+        if not texts:
+            raise RequestError("no_work", Errors.no_work_yet(), status=409)
+        assignment, lesson = assignment_of(homework), homework.catalogue.spoken(words.tag).working[0]
+        arguments = assignment, lesson, texts, student.identity, context.signer, words
+        return JSONResponse(await context.workers.submit(save_work, *arguments), headers=NO_STORE)
+
     @router.get("/traces")
     async def traces(request: Request, identity: str) -> Response:
-        """Download the student's work as signed traces, for submission elsewhere."""
+        """Download the student's work as a ZIP archive of signed traces."""
         homework, student = auth.student(request, identity)
         recordings = [(each.name, each.text) for each in await homework.recordings(student)]
         headers = {"Content-Disposition": f'attachment; filename="homework-{homework.state.code}.zip"', **NO_STORE}
@@ -265,15 +288,24 @@ def _check_open(homework: HomeworkSession, student: HomeworkStudent) -> None:
         raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
 
 
+def _header_of(text: str) -> Header | None:
+    return read_header(text.partition("\n")[0].removeprefix("\ufeff"))
+
+
+def _is_assigned(text: str, homework: HomeworkSession) -> bool:
+    """Return whether a trace belongs to one of the homework's scenarios."""
+    header, state = _header_of(text), homework.state
+    return header is not None and header.lesson in (f"{state.lesson}/{each}" for each in state.scenarios)
+
+
 def _check_trace(text: str, homework: HomeworkSession, student: HomeworkStudent, key: bytes) -> None:
     """Raise RequestError unless the text is a trace of this assignment that no other student recorded."""
-    header = read_header(text.partition("\n")[0].removeprefix("\ufeff"))
+    header = _header_of(text)
     if header is None:
         says = Errors.not_a_recording()
         legal = Legal.recording()
         raise RequestError("bad_file", says, where="text", legal=legal, status=422)
-    lesson, _, scenario = header.lesson.partition("/")
-    if lesson != homework.state.lesson or scenario not in homework.state.scenarios:
+    if not _is_assigned(text, homework):
         says = Errors.recording_of_another(header.lesson or Parts.the_sandbox())
         raise RequestError("bad_file", says, where="text", legal=list(homework.state.scenarios), status=422)
     names_another = header.participant and plain(header.participant) != plain(student.identity)
@@ -295,4 +327,4 @@ def _unreadable(says: str) -> RequestError:
     return RequestError("unreadable_file", says, where="text", legal=Legal.recording(), status=422)
 
 
-ROUTERS: Final = (enrolment_router, work_router, identity_router)
+ROUTERS: Final = (enrolment_router, work_router, downloads_router, identity_router)

@@ -67,6 +67,7 @@ export class Working {
         ask("POST", `/${this.own.homework}/hints`, { scenario: this.scenario, step, opened }).catch(() => {}),
       rules: this.own.rules,
       confirmJump,
+      savesWork: true,
       worth: (question) => this.own.worth[`${this.scenario}/${question}`] ?? 0,
       total: this.own.shares?.total,
       gradesChallenge: this.own.exercises.length > 0,
@@ -83,6 +84,17 @@ export class Working {
     await withErrorNotice(this.#lab, async () => {
       await ask("POST", `/${this.own.homework}/room`, { scenario: this.scenario, anew: true });
       location.reload();
+    });
+  };
+
+  /**
+   * Save the work on all scenarios as a file, for an instructor who collects it elsewhere.
+   * @param {Lab} lab
+   */
+  saveWork = async (lab) => {
+    await withErrorNotice(lab, async () => {
+      const { downloadWork } = await import("../../room/work_dialogs.js");
+      downloadWork(lab, await ask("GET", `/${this.own.homework}/saved-work`), this.own.you);
     });
   };
 

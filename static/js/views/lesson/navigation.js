@@ -3,6 +3,7 @@
 import { button } from "../../page/buttons.js";
 import { at } from "../../page/base.js";
 import { classes, html, icon } from "../../page/html.js";
+import { maySaveWork } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { goalPips } from "./goals.js";
 import { awaitsPlay, blockingReason } from "./status.js";
@@ -21,6 +22,7 @@ import { awaitsPlay, blockingReason } from "./status.js";
  * @property {() => void} forward
  * @property {() => void} resume
  * @property {() => void} readOn
+ * @property {() => void} saveWork
  * @property {(showsReason: boolean) => void} explain
  */
 
@@ -63,6 +65,10 @@ function optionalChallenge(status) {
   `;
 }
 
+/** @param {() => void} save */
+const saveLink = (save) =>
+  html`<p class="save-work"><button class="evlink" type="button" @click="${save}">${t("Save my work…")}</button></p>`;
+
 /**
  * @param {number} step
  * @param {boolean} isNext
@@ -75,7 +81,11 @@ const describeWaitingQuestion = (step, isNext) =>
  * @param {LessonActs} acts
  * @param {Controls} controls
  */
-export function lessonNavigation(status, acts, { showsReason, hasMore, hint, back, forward, resume, readOn, explain }) {
+export function lessonNavigation(
+  status,
+  acts,
+  { showsReason, hasMore, hint, back, forward, resume, readOn, explain, saveWork },
+) {
   const { vm, isLast, waiting } = status;
   const reason = blockingReason(status, acts);
   const onward = isLast ? afterLastStep(status) : { label: t("Next"), follow: forward };
@@ -90,6 +100,7 @@ export function lessonNavigation(status, acts, { showsReason, hasMore, hint, bac
   return html`
     <div class="${classes("lesson-nav", hasMore && "has-more")}">
       ${!reason && optionalChallenge(status)}
+      ${!reason && isLast && !vm.inClass && maySaveWork(vm) && saveLink(saveWork)}
       ${button(tc("lesson back", "Back"), back, { look: "ghost", icon: "chevl", disabled: status.at === 0 })}
       ${hint || goalPips(status)}
       ${button([t("Read on"), icon("chevd")], readOn, { look: "ghost more", hidden: !hasMore })}

@@ -198,7 +198,8 @@ export function createLessonPanel(root, draw, send, region) {
     const resume = () => acts.paused ? acts.paused.click() : send({ type: "play" });
     // Below the growing list of moves, this button would be out of view.
     const hint = Boolean(status.step.moves?.length) && !status.isReached && text.hintButton(status.step, openHint);
-    const controls = { showsReason, hasMore, hint, back, forward, resume, readOn, explain };
+    const saveWork = () => send({ type: "save_work" });
+    const controls = { showsReason, hasMore, hint, back, forward, resume, readOn, explain, saveWork };
     const navigation = lessonNavigation(status, acts, controls);
     draw(html`${lessonHead(status, send, open)}${body}${navigation}${openingNotice(status.vm)}`);
     markEnglish(root, status);

@@ -201,6 +201,8 @@ export class Attending {
    * @type {(() => void)|undefined}
    */
   beginAnew = undefined;
+  /** The server collects the work of a lecture. */
+  saveWork = undefined;
 
   /**
    * Load the panel of the demonstration that the class is watching, if there is one. Call this before the lab opens.

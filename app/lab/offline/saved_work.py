@@ -1,0 +1,111 @@
+"""The file in which a student hands in their work.
+
+It is a small page that says what it contains. Its traces are embedded as those of an offline page are, so that the
+graders and autograders of earlier releases read them too. The name is outside the signed traces. It is only what the
+student has typed, and must not pass for the identity that a lecture or homework signs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from app.common.errors import RequestError
+from app.common.languages import Words
+from app.common.security import Signer
+from app.common.texts import Errors, Legal
+from app.common.wire.saved_work import SavedScenario, SavedWork
+from app.lab.live.recording import is_signed
+from app.lab.live.replay import read
+from app.lab.offline.page import SavedFile, packed_files, standalone_page
+from app.learning.judging.assignment import GradedLesson
+from app.learning.judging.combine import combine
+from app.learning.judging.lesson_replay import TooLongError
+from app.learning.judging.matching import best_replay, possible_versions
+from app.learning.judging.results import Result
+from app.learning.judging.verdicts import answers_of, goals_of
+from app.learning.lessons import Lesson, Scenario
+from raft_core.trace.read import Trace
+
+MAX_STEPS: Final = 1_000_000
+"""The maximum number of simulation steps in all traces of a file."""
+
+
+@dataclass(slots=True, frozen=True)
+class _Replayed:
+    """A trace's result under the version of its scenario that it fits, and its index in the file."""
+
+    index: int
+    scenario: Scenario
+    result: Result
+
+
+def save_work(
+    assignment: GradedLesson, lesson: Lesson, texts: Sequence[str], name: str, signer: Signer, words: Words
+) -> SavedWork:
+    """Replay some traces, and return their file. Raises RequestError. This is slow, so run it in a worker.
+
+    `lesson` has the titles in the student's language.
+    """
+    traces = [read(text) for text in texts]
+    if (steps := sum(trace.end["position"] for trace in traces)) > MAX_STEPS:
+        says = Errors.trace_too_long(steps=f"{steps:,}", most=f"{MAX_STEPS:,}")
+        raise RequestError("too_large", says, where="traces", legal=Legal.most_steps(f"{MAX_STEPS:,}"), status=413)
+    replayed = [found for index, trace in enumerate(traces) if (found := _replay(assignment, index, trace))]
+    titles = {each.id: each.title for each in lesson.scenarios}
+    scenarios = []
+    for identity in dict.fromkeys([*titles, *(each.scenario.id for each in replayed)]):
+        if own := [each for each in replayed if each.scenario.id == identity]:
+            is_ours = not signer.signs_traces or all(is_signed(texts[each.index], signer) for each in own)
+            scenarios.append(_summarize(assignment, own, titles.get(identity, own[0].scenario.title), is_ours))
+    if not scenarios:
+        raise RequestError("no_work", Errors.no_work_of_lesson(lesson.title), where="traces", status=422)
+    recording = packed_files(
+        SavedFile(f"run-{number}", "trace", f"run-{number}.trace.jsonl", text) for number, text in enumerate(texts, 1)
+    )
+    values = {"name": name, "title": lesson.title, "scenarios": scenarios, "recording": recording}
+    page = standalone_page("saved_work.html", words, recording, **values)
+    return SavedWork(lesson=lesson.id, title=lesson.title, scenarios=scenarios, page=page)
+
+
+def _replay(assignment: GradedLesson, index: int, trace: Trace) -> _Replayed | None:
+    """Judge a trace as the grader does. Return None if it belongs to no scenario of the assignment."""
+    header = trace.header
+    lesson, _, scenario = header.lesson.partition("/")
+    revisions = [each for each in assignment.revisions if each.revision.id == header.revision] or assignment.revisions
+    versions = possible_versions(trace, filter(None, (each.scenario(scenario) for each in revisions)))
+    if lesson != assignment.lesson or not versions:
+        return None
+    try:
+        replay, verification = best_replay(trace, versions)
+    except TooLongError:
+        return None
+    version = replay.progress.scenario
+    result = Result(
+        str(index),
+        "verified" if verification.identical else "not_verified",
+        scenario=scenario,
+        created=header.created,
+        acts=len(trace.records),
+        goals=goals_of(assignment, version, replay, header.given_until),
+        answers=answers_of(assignment, version, replay, header),
+        fingerprint=version.fingerprint,
+    )
+    return _Replayed(index, version, result)
+
+
+def _summarize(assignment: GradedLesson, own: Sequence[_Replayed], title: str, is_ours: bool) -> SavedScenario:
+    """Add up the traces of one scenario. If they belong to several versions of it, the best version counts."""
+    results = [each.result for each in own]
+    versions = {each.scenario.fingerprint: each.scenario for each in own}.values()
+    combined = [(version, found) for version in versions if (found := combine(version, results, assignment.rubric))]
+    version, best = max(combined, key=lambda each: each[1].points)
+    return SavedScenario(
+        id=version.id,
+        title=title,
+        points=round(best.points * assignment.scale, 2),
+        possible=round(assignment.possible(version) * assignment.scale, 2),
+        trace=next(each.index for each in own if each.result is best.main),
+        is_signed=is_ours,
+    )

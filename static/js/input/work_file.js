@@ -1,0 +1,40 @@
+// The file with a student's work, which app/lab/offline/saved_work.py writes. An offline page embeds its traces alike.
+
+import { MIB } from "./file_size.js";
+import { decompress } from "./gzip.js";
+
+const RECORDING = /<script type="text\/plain" id="recording">([A-Za-z0-9+/=\s]+)<\/script>/;
+const MAX_UNPACKED_BYTES = 128 * MIB;
+
+/** @param {string} head the beginning of a file */
+export const isPage = (head) => /^\s*<!doctype html/i.test(head);
+
+/**
+ * Return the name on a page and its traces. A page that is damaged, or not from the lab, has none.
+ * @param {string} page
+ */
+export async function readWorkFile(page) {
+  const author = new DOMParser().parseFromString(/<meta name="author"[^>]*>/.exec(page)?.[0] ?? "", "text/html");
+  const name = author.querySelector("meta")?.content ?? "";
+  try {
+    const packed = Uint8Array.from(atob(RECORDING.exec(page)?.[1] ?? ""), (letter) => letter.charCodeAt(0));
+    const lines = (await (await decompress(new Blob([packed]), MAX_UNPACKED_BYTES)).text()).split("\n");
+    const files = lines.filter((line) => line.startsWith('{"type":"file"')).map((line) => JSON.parse(line));
+    return { name, traces: files.flatMap(({ format, text }) => format === "trace" ? String(text) : []) };
+  } catch {
+    return { name, traces: [] };
+  }
+}
+
+/**
+ * Return a file name that says whose work it is and of what, without the characters that Windows forbids.
+ * @param {string} name
+ * @param {string} lesson the lesson's title
+ * @param {{title: string}[]} scenarios
+ */
+export function workFileName(name, lesson, scenarios) {
+  const parts = [name, scenarios.length === 1 ? scenarios[0].title : lesson];
+  // Graders ignore a file whose name begins with a dot.
+  const cleaned = parts.map((part) => part.replaceAll(/[\\/:*?"<>|\s]+/g, " ").replace(/^[ .]+/, "").trim());
+  return `${cleaned.filter(Boolean).join(" - ")}.html`;
+}

@@ -1,0 +1,166 @@
+// The runs that a learner has played alone, saved in localStorage. Together they are the work to hand in.
+//
+// A run keeps its traces, because its room expires. It also keeps its answers, so that later runs know the first ones.
+
+/** @import { Seat } from "./session.js" */
+
+import { ApiError, ask } from "../api/client.js";
+import { readProgress, WORK_KEY } from "./progress.js";
+
+const VERSION = 1;
+const NAME_KEY = `${WORK_KEY}name`;
+
+/**
+ * One room of a scenario.
+ * @typedef {object} Run
+ * @property {string[]} traces of the branches that earn something
+ * @property {string} [key] the room's key, while it has work that `traces` lacks
+ * @property {string[]} shown the questions whose outcomes the learner has seen
+ * @property {Record<string, string>} locked the answers that were locked in, by question
+ */
+
+/** @type {Run} */
+const EMPTY = { traces: [], shown: [], locked: {} };
+
+/**
+ * Return a scenario's runs by room, oldest first.
+ * @param {string} scenario `lesson/scenario`
+ * @returns {Record<string, Run>}
+ */
+export function readRuns(scenario) {
+  try {
+    const { version, runs } = JSON.parse(localStorage.getItem(WORK_KEY + scenario) ?? "{}");
+    return version === VERSION ? { ...runs } : {};
+  } catch {
+    return {};
+  }
+}
+
+/**
+ * Change some fields of a run, or add it.
+ * @param {string} scenario
+ * @param {string} room
+ * @param {Partial<Run>} changes
+ */
+export function updateRun(scenario, room, changes) {
+  const runs = readRuns(scenario);
+  runs[room] = { ...EMPTY, ...runs[room], ...changes };
+  try {
+    localStorage.setItem(WORK_KEY + scenario, JSON.stringify({ version: VERSION, runs }));
+  } catch {
+    // Storage is full or disabled. The run keeps its key, and so is still fetched from its room.
+  }
+}
+
+/**
+ * Return the frame that tells a room about the scenario's other runs, or null if they have no answers.
+ * @param {string} scenario
+ * @param {string} room
+ */
+export function earlierAnswers(scenario, room) {
+  const others = Object.entries(readRuns(scenario)).flatMap(([id, run]) => id === room ? [] : run);
+  const shown = [...new Set(others.flatMap((run) => run.shown))];
+  /** @type {Record<string, string>} */
+  const locked = Object.assign({}, ...others.map((run) => run.locked).reverse());
+  if (shown.length === 0 && Object.keys(locked).length === 0) return null;
+  return /** @type {const} */ ({ type: "earlier_answers", shown_outcomes: shown, locked_answers: locked });
+}
+
+/**
+ * Call `changed` when another tab changes a scenario's runs.
+ * @param {() => string} scenario
+ * @param {() => void} changed
+ */
+export function listenToRuns(scenario, changed) {
+  addEventListener("storage", ({ key }) => key === WORK_KEY + scenario() && changed());
+}
+
+/**
+ * Return the traces that a room has for handing in, or null if the room no longer exists.
+ * @param {Seat} seat
+ * @returns {Promise<string[]|null>}
+ * @throws {ApiError}
+ */
+export async function fetchTraces({ room, key }) {
+  try {
+    return (await ask("GET", `/rooms/${encodeURIComponent(room)}/work?${new URLSearchParams({ key })}`)).traces;
+  } catch (error) {
+    if (error instanceof ApiError && (error.status === 404 || error.code === "room_damaged")) return null;
+    throw error;
+  }
+}
+
+/**
+ * Return the traces of all runs of a lesson, by the ID of their scenario.
+ * @param {string} lesson
+ * @param {{scenario: string, seat: Seat}} current the run on the screen, which storage may lack
+ * @throws {ApiError}
+ */
+export async function collectTraces(lesson, current) {
+  const taken = readProgress().scenarios;
+  /** @type {Map<string, string[]>} */
+  const found = new Map();
+  for (const scenario of new Set([...savedScenarios(), ...Object.keys(taken), current.scenario])) {
+    if (!scenario.startsWith(`${lesson}/`)) continue;
+    const runs = readRuns(scenario);
+    // Version 0.9.0 kept only the seat of an unfinished run.
+    const { seat } = taken[scenario] ?? {};
+    if (seat) runs[seat.room] ??= { ...EMPTY, key: seat.key };
+    if (scenario === current.scenario) runs[current.seat.room] = { ...EMPTY, key: current.seat.key };
+    const traces = [];
+    for (const [room, { key, traces: saved }] of Object.entries(runs)) {
+      traces.push(...(key ? await fetchTraces({ room, key }) : null) ?? saved);
+    }
+    if (traces.length > 0) found.set(scenario.slice(lesson.length + 1), traces);
+  }
+  return found;
+}
+
+function savedScenarios() {
+  try {
+    return Object.keys(localStorage).flatMap((key) => key.startsWith(WORK_KEY) ? key.slice(WORK_KEY.length) : []);
+  } catch {
+    return [];
+  }
+}
+
+/**
+ * Add the traces of a file to this browser's work. A run that the browser knows already stays as it is.
+ * @param {string[]} traces
+ */
+export function adoptTraces(traces) {
+  /** @type {Map<string, {scenario: string, run: Run}>} */
+  const added = new Map();
+  for (const text of traces) {
+    const lines = text.trim().split("\n").map((line) => JSON.parse(line));
+    const { lesson: scenario, room } = lines[0];
+    if (readRuns(scenario)[room]) continue;
+    const { run } = added.get(room) ?? { run: structuredClone(EMPTY) };
+    added.set(room, { scenario, run });
+    run.traces.push(text);
+    run.shown.push(...lines.find(({ type }) => type === "end")?.skipped?.questions ?? []);
+    for (const { question, choice, correct } of lines.filter(({ type }) => type === "answer")) {
+      if (choice && correct === null) run.locked[question] = choice;
+      else run.shown.push(question);
+    }
+  }
+  for (const [room, { scenario, run }] of added) updateRun(scenario, room, run);
+}
+
+/** Return the name that the learner has last put on a file. */
+export function readName() {
+  try {
+    return localStorage.getItem(NAME_KEY) ?? "";
+  } catch {
+    return "";
+  }
+}
+
+/** @param {string} name */
+export function saveName(name) {
+  try {
+    localStorage.setItem(NAME_KEY, name);
+  } catch {
+    // Storage is full or disabled.
+  }
+}

@@ -1,0 +1,203 @@
+// The dialogs that save a learner's work as one file, and that open such a file again.
+
+/** @import { SavedScenario, SavedWork } from "../types/saved_work.js" */
+/** @import { Lab } from "./lab.js" */
+/** @import { Seat } from "./session.js" */
+
+import { ask, onRejection } from "../api/client.js";
+import { workFileName } from "../input/work_file.js";
+import { button, iconButton } from "../page/buttons.js";
+import { showDialog } from "../page/dialog.js";
+import { saveFile } from "../page/download.js";
+import { html, render } from "../page/html.js";
+import { fetchSheet } from "../page/load_stylesheet.js";
+import { shownPoints } from "../words/numbers.js";
+import { t, tc } from "../words/translate.js";
+import { adoptTraces, collectTraces, readName, saveName } from "./saved_work.js";
+import { enter, NoRoom, openRoom } from "./session.js";
+
+/**
+ * Let the server replay some traces, and pack them into a file.
+ * @param {string[]} traces
+ * @returns {Promise<SavedWork>}
+ */
+const packWork = (traces, name = "") => ask("POST", "/saved-work", { traces, name });
+
+/**
+ * Download a file with a student's work, and say what it contains.
+ * @param {Pick<Lab, "notify">} lab
+ * @param {SavedWork} work
+ * @param {string} name
+ */
+export function downloadWork(lab, { title, scenarios, page }, name) {
+  const file = workFileName(name, title, scenarios);
+  saveFile(file, new Blob([page], { type: "text/html" }));
+  const total = (/** @type {"points"|"possible"} */ field) =>
+    shownPoints(scenarios.reduce((sum, each) => sum + each[field], 0));
+  const values = { file, n: scenarios.length, points: total("points"), possible: total("possible") };
+  lab.notify({
+    says: t("“{file}” is saved. It has {n:scenario|scenarios}, with {points} of {possible} points.", values),
+  });
+}
+
+/**
+ * @param {string} title
+ * @param {() => void} close
+ */
+const heading = (title, close) =>
+  html`<header><h2>${title}</h2>${iconButton("cross", tc("embed", "Close"), close)}</header>`;
+
+/**
+ * Draw a scenario's row: its title, its points, and a warning if a grader may refuse them.
+ * @param {SavedScenario} scenario
+ * @param {unknown} title
+ * @param {unknown} [controls]
+ */
+function scenarioRow({ points, possible, is_signed }, title, controls) {
+  const values = { points: shownPoints(points), possible: shownPoints(possible) };
+  const warning = t("This server has not signed all of this work, so your instructor may not count it.");
+  return html`
+    <li>
+      ${title}
+      <span class="num">${t("{points} of {possible} points", values)}</span>
+      ${controls}
+      ${!is_signed && html`<p class="muted">${warning}</p>`}
+    </li>
+  `;
+}
+
+/**
+ * Show what this browser has earned in a lesson, and offer it as one file.
+ * @param {Lab} lab
+ * @param {Seat} seat
+ */
+export async function showSaveDialog(lab, seat) {
+  const lesson = /** @type {{id: string, scenario: {id: string}}} */ (/** @type {unknown} */ (lab.uiState.lesson));
+  /** @type {Map<string, string[]>} */
+  let traces = new Map();
+  /** @type {SavedWork|null} */
+  let work = null;
+  /** The IDs of the scenarios that the learner has left out. */
+  const omitted = new Set();
+  let [name, problem, isBusy] = [readName(), "", true];
+
+  const chosen = () => work?.scenarios.filter(({ id }) => !omitted.has(id)) ?? [];
+  const draw = () => render(content(), dialog);
+
+  /** @param {() => Promise<void>} action */
+  async function run(action) {
+    [problem, isBusy] = ["", true];
+    draw();
+    await onRejection(action, (error) => problem = error.fullMessage);
+    isBusy = false;
+    draw();
+  }
+
+  /** @param {SubmitEvent} event */
+  function save(event) {
+    event.preventDefault();
+    if (isBusy) return;
+    void run(async () => {
+      const packed = await packWork(chosen().flatMap(({ id }) => traces.get(id) ?? []), name);
+      saveName(name.trim());
+      dialog.close();
+      downloadWork(lab, packed, name);
+    });
+  }
+
+  /** @param {SavedScenario} scenario */
+  function choice(scenario) {
+    const toggle = () => {
+      if (!omitted.delete(scenario.id)) omitted.add(scenario.id);
+      draw();
+    };
+    const box = html`<input type="checkbox" .checked="${!omitted.has(scenario.id)}" @change="${toggle}">`;
+    return scenarioRow(scenario, html`<label>${box}${scenario.title}</label>`);
+  }
+
+  /** @param {InputEvent & {currentTarget: HTMLInputElement}} event */
+  function rename({ currentTarget }) {
+    name = currentTarget.value;
+    draw();
+  }
+
+  function openAnother() {
+    dialog.close();
+    lab.send({ type: "pick_file" });
+  }
+
+  function content() {
+    const file = work && chosen().length > 0 && workFileName(name, work.title, chosen());
+    const status = work ? "" : isBusy ? t("Adding up your points…") : problem ? "" : t("There is nothing to save yet.");
+    return html`
+      <form @submit="${save}">
+        ${heading(t("Save my work"), () => dialog.close())}
+        <p>${t("The file has everything that you have earned in this browser, whichever step is on the screen.")}</p>
+        <p class="muted" role="status" ?hidden="${!status}">${status}</p>
+        ${work && html`<ul aria-label="${t("Scenarios in the file")}">${work.scenarios.map(choice)}</ul>`}
+        <label class="named">
+          ${t("Your name (optional)")}
+          <input class="input" autofocus autocomplete="name" maxlength="80" .value="${name}" @input="${rename}">
+        </label>
+        <p class="muted file-name" ?hidden="${!file}">${file && t("Hand in “{file}” as it is.", { file })}</p>
+        <p role="alert" ?hidden="${!problem}">${problem}</p>
+        <footer>
+          ${button(t("Save the file"), null, { type: "submit", look: "primary", icon: "download", disabled: !file })}
+          ${button(t("Open a file…"), openAnother, { look: "ghost" })}
+        </footer>
+      </form>
+    `;
+  }
+
+  await fetchSheet("saved_work");
+  const dialog = showDialog("saved-work", content());
+  await run(async () => {
+    traces = await collectTraces(lesson.id, { scenario: `${lesson.id}/${lesson.scenario.id}`, seat });
+    if (traces.size > 0) work = await packWork([...traces.values()].flat());
+  });
+}
+
+/**
+ * Show what a file contains, and offer to watch or to continue each of its scenarios.
+ * @param {{name: string, traces: string[]}} file
+ * @param {(says: string) => void} failed
+ */
+export async function showWorkFile({ name, traces }, failed) {
+  await onRejection(async () => {
+    const [work] = await Promise.all([packWork(traces), fetchSheet("saved_work")]);
+
+    /**
+     * @param {SavedScenario} scenario
+     * @param {boolean} resume
+     */
+    async function open({ id, trace }, resume) {
+      try {
+        const seat = await openRoom({ trace: traces[trace], resume });
+        if (resume) adoptTraces(traces);
+        enter(seat, resume ? { lesson: work.lesson, scenario: id } : undefined);
+      } catch (error) {
+        if (!(error instanceof NoRoom)) throw error;
+        render(content(error.message), dialog);
+      }
+    }
+
+    /** @param {SavedScenario} scenario */
+    function row(scenario) {
+      const options = { look: "sm", subject: scenario.title };
+      const buttons = [
+        button(tc("saved work", "Watch"), () => open(scenario, false), options),
+        button(tc("saved work", "Continue"), () => open(scenario, true), options),
+      ];
+      return scenarioRow(scenario, html`<span>${scenario.title}</span>`, html`<span class="ways">${buttons}</span>`);
+    }
+
+    const content = (problem = "") =>
+      html`
+        ${heading(name ? `${name}: ${work.title}` : work.title, () => dialog.close())}
+        <ul>${work.scenarios.map(row)}</ul>
+        <p class="muted">${t("If you continue, all of this file becomes part of your work in this browser.")}</p>
+        <p role="alert" ?hidden="${!problem}">${problem}</p>
+      `;
+    const dialog = showDialog("saved-work", content());
+  }, (error) => failed(error.fullMessage));
+}

@@ -1,0 +1,26 @@
+// Generated from app/common/wire/saved_work.py by `make frame-types`. Do not edit.
+
+/**
+ * A scenario in the file, with the points that a grader gives it.
+ *
+ * `trace` is the index of its best trace. Unless it `is_signed`, another computer has made or changed some of its
+ * traces, so a grader with this server's key refuses those.
+ * @typedef {object} SavedScenario
+ * @property {string} id
+ * @property {string} title
+ * @property {number} points
+ * @property {number} possible
+ * @property {number} trace
+ * @property {boolean} is_signed
+ */
+
+/**
+ * A student's work on the `lesson` with this `title`. `page` is the content of the file.
+ * @typedef {object} SavedWork
+ * @property {string} lesson
+ * @property {string} title
+ * @property {SavedScenario[]} scenarios
+ * @property {string} page
+ */
+
+export {};

@@ -1,0 +1,133 @@
+"""The file that a student saves after working alone has all their points, for every grader."""
+
+from itertools import count
+
+import pytest
+
+from tests.app.classmates import LESSON, SCENARIO, instructor, person
+from tests.app.homework import begin, enter, scores, set_homework, work
+from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
+from tests.app.students import Wanderer
+from tests.app.watching import ask
+from tests.grading.archives import grade
+
+pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="plays in the server's rooms")]
+
+SCENARIOS = (SCENARIO, "the-path-of-one-write", "only-your-own-term")
+"""The last two have steps that are undone afterwards."""
+
+
+class LoneStudent(Wanderer):
+    """A student without homework, whose browser keeps their runs as static/js/room/saved_work.js does."""
+
+    def __init__(self, served, scenario=SCENARIO, seed=0):
+        self.keys, self.runs, self.saved_points = {}, {}, []
+        super().__init__(person(served), scenario, seed)
+
+    def take_seat(self, anew=False):
+        if anew or not self.keys:
+            opened = self.person.ask("POST", "/api/rooms", {"lesson": LESSON, "scenario": self.scenario.id}, 201)
+            self.keys[opened["room"]] = opened["control"]
+        room = next(reversed(self.keys))
+        return {"room": room, "key": self.keys[room]}
+
+    def see(self, room, frame):
+        super().see(room, frame)
+        shown, locked = self.runs.setdefault(room, (set(), {}))
+        if frame["type"] == "goals":
+            shown.update(frame["shown_outcomes"])
+        if frame["type"] == "question" and frame["chosen"] is not None and not frame["is_skipped"]:
+            locked.setdefault(frame["id"], frame["chosen"])
+
+    def do(self, action, *arguments, tab=-1):
+        super().do(self.tell_earlier_answers, tab=tab)
+        super().do(action, *arguments, tab=tab)
+
+    async def tell_earlier_answers(self, tab):
+        others = [run for room, run in self.runs.items() if room != tab.room.id]
+        shown = sorted({question for run, _ in others for question in run})
+        locked = {question: choice for _, run in reversed(others) for question, choice in run.items()}
+        await ask(tab.room, tab.viewer, type="earlier_answers", shown_outcomes=shown, locked_answers=locked)
+
+    @property
+    def traces(self):
+        rooms = (self.person.ask("GET", f"/api/rooms/{room}/work?key={key}") for room, key in self.keys.items())
+        return [trace for each in rooms for trace in each["traces"]]
+
+    def hand_in(self):
+        if traces := self.traces:
+            [saved] = save(self.person, traces)["scenarios"]
+            assert (saved["points"], saved["is_signed"]) == (self.points, True)
+            self.saved_points.append(saved["points"])
+
+
+def save(who, traces, name=""):
+    return who.ask("POST", "/api/saved-work", {"traces": traces, "name": name})
+
+
+@pytest.fixture
+def served(serve, monkeypatch):
+    # Graders order answers by their seconds, and a person needs more than one to start over.
+    monkeypatch.setattr("app.lab.live.questions.time", count(1_700_000_000).__next__)
+    return serve(max_rate=10_000)
+
+
+@pytest.mark.usefixtures("replay_cache")
+@pytest.mark.ci_sample("0")
+@pytest.mark.parametrize("seed", range(12))
+def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, tmp_path, capsys):
+    expected, folder = {}, tmp_path / "handed-in"
+    folder.mkdir()
+    for number, name in enumerate(("Ada Lovelace", "王伟")):
+        runs = [LoneStudent(served, scenario, 2 * seed + number) for scenario in SCENARIOS]
+        for run in runs:
+            for _ in range(4):
+                run.wander(run.dice.randrange(2, 9))
+                run.dice.choice([run.start_over, run.reload, run.use_old_tab])()
+                run.hand_in()
+            assert run.saved_points == sorted(run.saved_points)
+        expected[name] = {run.scenario.id: run.points for run in runs}
+        saved = save(runs[0].person, [trace for run in runs for trace in run.traces], name)
+        assert {each["id"]: each["points"] for each in saved["scenarios"]} == expected[name]
+        (folder / f"{name} - {saved['title']}.html").write_text(saved["page"], encoding="utf-8")
+
+    by_command = grade(folder, capsys, tmp_path / "data")
+    assert [{each: points[each] for each in SCENARIOS} for points in by_command.values()] == list(expected.values())
+
+
+def test_the_file_says_what_it_contains_and_never_signs_a_name_or_an_edit(served):
+    student = LoneStudent(served)
+    assert student.traces == [], "a room without work has nothing to hand in"
+    student.mistakes = 1
+    student.do(student.play)
+    [trace] = student.traces
+    saved = save(student.person, [trace], ' <b>Ada</b>  "L" ')
+    assert "<h1>&lt;b&gt;Ada&lt;/b&gt; &#34;L&#34;</h1>" in saved["page"]
+    assert "<span>Leader election</span>" in saved["page"]
+    assert "1 of 15 points" in saved["page"]
+
+    choice = student.first_choices["what-a-timeout-does"]
+    [edited] = save(student.person, [trace.replace(f'"choice":"{choice}"', '"choice":"stands"')])["scenarios"]
+    assert not edited["is_signed"]
+    for traces, code in (([], "bad_body"), (["{}"], "no_work"), ([trace[:-150]], "bad_trace")):
+        assert student.person.refused("POST", "/api/saved-work", {"traces": traces}) == (422, code)
+
+
+def test_homework_takes_the_assigned_scenarios_of_a_file_and_offers_its_own(served):
+    runs = [LoneStudent(served, scenario) for scenario in SCENARIOS[:2]]
+    for run in runs:
+        run.mistakes = 0
+        run.do(run.play)
+    page = save(runs[0].person, [trace for run in runs for trace in run.traces], "Ada")["page"]
+    teacher = instructor(served)
+    homework = set_homework(teacher, weights={"problems": 0}, unsigned=50)
+    ada, path = begin(served, homework, "Ada"), f"/api/homework/{homework['homework']}"
+    ada.ask("POST", f"{path}/files", {"text": page})
+    assert scores(teacher, homework) == {"Ada": 1}, "a typed name does not make it her signed homework"
+
+    assert ada.refused("GET", f"{path}/saved-work") == (409, "no_work")
+    work(enter(ada, homework))
+    saved = ada.ask("GET", f"{path}/saved-work")
+    assert [(each["title"], each["points"], each["possible"]) for each in saved["scenarios"]] == [
+        ("Leader election", 2, 15)
+    ]

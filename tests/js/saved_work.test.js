@@ -1,0 +1,67 @@
+// The runs that a browser keeps for handing in, and the name of their file.
+
+import assert from "node:assert/strict";
+import { workFileName } from "../../static/js/input/work_file.js";
+import { adoptTraces, collectTraces, earlierAnswers, updateRun } from "../../static/js/room/saved_work.js";
+
+/**
+ * Run a test with an empty storage, and a server whose rooms have the given traces.
+ * @param {Record<string, string[]>} rooms
+ * @param {() => unknown} test
+ */
+async function inBrowser(rooms, test) {
+  /** @type {Record<string, string>} */
+  const items = Object.create({
+    getItem: (/** @type {string} */ key) => items[key] ?? null,
+    setItem: (/** @type {string} */ key, /** @type {string} */ value) => items[key] = value,
+  });
+  const [storage, { fetch }] = [Object.getOwnPropertyDescriptor(globalThis, "localStorage"), globalThis];
+  Object.defineProperty(globalThis, "localStorage", { value: items, configurable: true });
+  globalThis.fetch = (url) => {
+    const traces = rooms[String(url).split("/")[3]];
+    return Promise.resolve(Response.json({ traces }, { status: traces ? 200 : 404 }));
+  };
+  try {
+    await test();
+  } finally {
+    Object.defineProperty(globalThis, "localStorage", storage ?? {});
+    globalThis.fetch = fetch;
+  }
+}
+
+Deno.test("a lesson's work has every run: from its room if that has more, and else from storage", () =>
+  inBrowser({ newer: ["newer, fetched"], shown: ["on the screen"] }, async () => {
+    updateRun("raft/election", "stored", { traces: ["stored"] });
+    updateRun("raft/election", "newer", { traces: ["newer, outdated"], key: "k" });
+    updateRun("raft/repair", "expired", { traces: ["expired"], key: "k" });
+    updateRun("other/election", "elsewhere", { traces: ["of another lesson"] });
+    const found = await collectTraces("raft", { scenario: "raft/repair", seat: { room: "shown", key: "k" } });
+    assert.deepEqual([...found], [["election", ["stored", "newer, fetched"]], ["repair", [
+      "expired",
+      "on the screen",
+    ]]]);
+  }));
+
+Deno.test("a room learns the first answers of the other runs, also of those from a file", () =>
+  inBrowser({}, () => {
+    updateRun("raft/election", "first", { locked: { who: "S1" } });
+    assert.equal(earlierAnswers("raft/election", "first"), null);
+    const lines = [
+      { type: "header", lesson: "raft/election", room: "second" },
+      { type: "answer", question: "who", choice: "S2", correct: null },
+      { type: "answer", question: "when", choice: "now", correct: false },
+      { type: "end", skipped: { questions: ["why"] } },
+    ];
+    adoptTraces([lines.map((line) => JSON.stringify(line)).join("\n")]);
+    assert.deepEqual(earlierAnswers("raft/election", "third"), {
+      type: "earlier_answers",
+      shown_outcomes: ["why", "when"],
+      locked_answers: { who: "S1" },
+    });
+  }));
+
+Deno.test("a file is named after its student, and its scenario or lesson", () => {
+  const [one, two] = [{ title: "FLP: you are the network" }, { title: "Two generals" }];
+  assert.equal(workFileName(" Ada/L ", "Consensus", [one]), "Ada L - FLP you are the network.html");
+  assert.equal(workFileName("..", "Consensus", [one, two]), "Consensus.html");
+});

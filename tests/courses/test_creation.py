@@ -6,6 +6,7 @@ import pytest
 
 from app.common.data import data_folder
 from app.teaching.courses.plans import expected_hours, read_plans
+from app.teaching.courses.records import TimeZoneSet
 from app.teaching.grading.exercises import exercises_for
 from tests.app.classmates import instructor, person
 from tests.app.graded import Solver, right, spy_on_keys
@@ -199,6 +200,22 @@ def view(term, who, assignment):
     document = who.ask("GET", f"{preview.path}/me")
     assert document["course"]["preview_of"] == term.id
     return preview, document["grades"][0]["assignment"]
+
+
+@pytest.mark.slow
+def test_the_time_zone_is_kept_by_an_erasure_a_restart_a_copy_and_the_student_view(term, serve):
+    assert term.course.time_zone == ""
+    term.served.run(term.course.log.write(TimeZoneSet(time_zone="Asia/Tokyo", by="Dr. Okafor")))
+    (change, *_) = term.history()
+    assert (change["action"], change["after"]) == ("course_changed", {"time_zone": "Asia/Tokyo"})
+    term.owner.ask("DELETE", f"{term.path}/students/{term.join('Ada Lovelace').id}")
+    term.served.stop()
+
+    term = term.again(serve())
+    made = term.admin.ask("POST", f"{term.path}/copy", {"title": "Next year", "owner": "N", "ends": in_days(400)}, 201)
+    copy = Term(term.served, made["id"], term.admin, term.admin)
+    preview, _ = view(term, term.admin, term.assign("project"))
+    assert [each.course.time_zone for each in (term, copy, preview)] == ["Asia/Tokyo"] * 3
 
 
 @pytest.mark.slow

@@ -52,6 +52,7 @@ from app.teaching.courses.records import (
     StudentRecord,
     StudentReleased,
     StudentsMerged,
+    TimeZoneSet,
     WorkDeleted,
 )
 from app.teaching.courses.storage import CourseLog
@@ -143,6 +144,8 @@ class Course(EventSourced):
         self.ends = 0
         self.asks: Asks = "name"
         self.self_enrol = False
+        self.time_zone = ""
+        """The IANA name of the zone in which the course's dates are shown, or "" if none was set."""
         self.platform = ""
         self.is_implicit = False
         self.implicit_session: RosterState | None = None
@@ -176,7 +179,7 @@ class Course(EventSourced):
     @property
     def version(self) -> str:
         """A text that changes with the settings."""
-        return digest_of([self.title, self.ends, self.asks, self.self_enrol])
+        return digest_of([self.title, self.ends, self.asks, self.self_enrol, self.time_zone])
 
     @property
     def material_course(self) -> str:
@@ -276,6 +279,9 @@ class Course(EventSourced):
                 if "ends" in record.changes:
                     self._ends_set_at = record.at
                 self._remember(record, "course_changed", _update(self, record.changes), record.changes)
+            case TimeZoneSet():
+                changes = {"time_zone": record.time_zone}
+                self._remember(record, "course_changed", _update(self, changes), changes)
             case StaffInvited():
                 self._invite(record)
             case StaffJoined():

@@ -13,6 +13,7 @@ from app.teaching.courses import enrolment, staff
 from app.teaching.courses.assignment import SETTINGS, Assignment
 from app.teaching.courses.assignments import add_assignment
 from app.teaching.courses.course import Course, Staff, Student
+from app.teaching.courses.records import TimeZoneSet
 from app.teaching.courses.registry import PREVIEW_S, Courses
 from app.teaching.roster.class_list import checked_students, parse_class_list
 from app.teaching.roster.names import read_name
@@ -31,6 +32,8 @@ async def create_course(
     async with _deleted_on_failure(courses, course):
         owner = await staff.invite(course, name, "owner", by=name, login=login, joined=True)
         await enrolment.update_roster(course, people, by=name)
+        if source is not None:
+            await _copy_time_zone(source, course, by=name)
         lessons = await courses.material.copy_all(source, course) if source is not None else {}
         for each in wanted.assignments:
             settings = each.model_dump(exclude={"kind", "title"})
@@ -54,10 +57,16 @@ async def create_preview(
     settings |= {name: date + delay for name, date in dates.items()} | {"opens": None, "accept_late": True}
     preview = await courses.create(course.title, now, by=by, preview_of=course.id, previewer=member.id)
     async with _deleted_on_failure(courses, preview):
+        await _copy_time_zone(course, preview, by=by)
         student = await enrolment.add_student(preview, PREVIEW_STUDENT, by=by)
         await enrolment.mark_joined(preview, student)
         copy = await add_assignment(courses, preview, assignment.kind, assignment.title, settings, by=by)
     return preview, copy, student
+
+
+async def _copy_time_zone(source: Course, copy: Course, *, by: str) -> None:
+    if source.time_zone:
+        await copy.log.write(TimeZoneSet(time_zone=source.time_zone, by=by))
 
 
 def _rename_lessons(options: dict[str, Any], lessons: Mapping[str, str]) -> None:

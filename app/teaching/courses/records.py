@@ -64,6 +64,12 @@ class CourseChanged(ChangeRecord, kind="changed"):
     changes: Fields
 
 
+class TimeZoneSet(ChangeRecord, kind="time_zone_set"):
+    """The course has got a time zone, by its IANA name, such as "Europe/Berlin". With "", it was removed."""
+
+    time_zone: str
+
+
 class StaffInvited(ChangeRecord, kind="invited"):
     """A staff member was added."""
 
@@ -250,6 +256,7 @@ Adjustment = ExtensionGiven | ScoreCorrected | StudentExcused | ExcuseRemoved
 CourseRecord = (
     CourseCreated
     | CourseChanged
+    | TimeZoneSet
     | StaffInvited
     | StaffJoined
     | StaffChanged

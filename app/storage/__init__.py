@@ -2,7 +2,7 @@
 
 Read `record` first: it has the journal's interface. `journal` implements it with SQLite (`store`, `batching`), and
 `memory` without a disk. `copy` makes backups, and `repair` recovers a damaged file. `typed_records` is the base
-of the modules that declare each stream's kinds of records.
+of the modules that declare each stream's kinds of records, and `unknown_names` keeps what later versions add to them.
 """
 
 from app.storage.journal import SqliteJournal

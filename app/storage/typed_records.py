@@ -1,7 +1,7 @@
 """Declared types for the journal's records. Each stream has a module with one class for each kind of record.
 
 The kinds and the names of the fields are stored, so they never change. A field that an earlier release did not write
-needs a default.
+needs a default. A mapping inside a field declares its names too, as `unknown_names` describes.
 """
 
 from __future__ import annotations
@@ -10,9 +10,24 @@ import logging
 from collections.abc import Iterable, Mapping
 from dataclasses import MISSING, dataclass, field, fields, replace
 from enum import Enum, auto
-from typing import Annotated, Any, ClassVar, Final, Generic, Literal, Self, TypeVar, cast, dataclass_transform, get_args
+from functools import cache
+from typing import (
+    Annotated,
+    Any,
+    ClassVar,
+    Final,
+    Generic,
+    Literal,
+    Self,
+    TypeVar,
+    cast,
+    dataclass_transform,
+    get_args,
+    get_type_hints,
+)
 
 from app.storage.record import Record
+from app.storage.unknown_names import Reader, as_stored, mapping_reader, reader_for
 
 T = TypeVar("T")
 
@@ -68,11 +83,12 @@ class TypedRecord:
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Self:
-        """Build a record from stored data, without the fields of later versions. Raises TypeError if one is missing."""
+        """Build a record from stored data, without the names of later versions. Raises TypeError if incomplete."""
         try:
-            return cls(**data)
+            # Most records have neither a mapping nor an unknown field, and loading spends much of its time here.
+            return cls(**(cls._reader()(data) if cls._nested_fields() else data))
         except TypeError:
-            return cls(**{name: value for name, value in data.items() if name in cls._omitted})
+            return cls(**cls._reader()(data))
 
     @classmethod
     def match(cls, record: Record) -> Self | None:
@@ -81,9 +97,10 @@ class TypedRecord:
 
     @property
     def data(self) -> dict[str, Any]:
-        """The fields as they are stored."""
+        """The fields as they are stored, with the names that later versions have stored inside them."""
         values = vars(self)
-        return {name: values[name] for name, omitted in self._omitted.items() if values[name] is not omitted}
+        data = {name: values[name] for name, omitted in self._omitted.items() if values[name] is not omitted}
+        return data | {name: as_stored(data[name]) for name in self._nested_fields() if name in data}
 
     def to_record(self, stream: str) -> Record:
         """Return the record to store in a stream."""
@@ -92,6 +109,22 @@ class TypedRecord:
     def in_place_of(self, stored: Record) -> Record:
         """Return a stored record with these fields. It keeps the fields of later versions."""
         return replace(stored, data={**stored.data, **self.data})
+
+    @classmethod
+    def field_types(cls) -> dict[str, object]:
+        """Return the declared type of each field."""
+        hints = get_type_hints(cls, include_extras=True)
+        return {name: hints[name] for name in cls._omitted}
+
+    @classmethod
+    @cache
+    def _reader(cls) -> Reader:
+        return mapping_reader(cls.field_types())
+
+    @classmethod
+    @cache
+    def _nested_fields(cls) -> list[str]:
+        return [name for name, hint in cls.field_types().items() if reader_for(hint) is not None]
 
 
 class TimedRecord(TypedRecord):

@@ -7,11 +7,9 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Final
 from weakref import WeakKeyDictionary
 
-from pydantic import Field
-
 from app.common.errors import RequestError
 from app.common.texts import Errors
-from app.common.wire.courses import AssignmentState, Comment, CourseRequest, Line, Time
+from app.common.wire.courses import AssignmentState
 from app.lab.live.room import Room
 from app.teaching.class_lists.people import Person
 from app.teaching.classroom import gradebook
@@ -25,6 +23,7 @@ from app.teaching.courses.kind import Marks, Services
 from app.teaching.courses.kinds.replayed import marks_by_student
 from app.teaching.courses.kinds.session_kind import SessionKind
 from app.teaching.courses.kinds.settings import check_unchanged, check_weights, find_lesson, read_options
+from app.teaching.courses.options import LectureOptions
 from app.teaching.courses.ownership import STAFF_ACCOUNT, staff_account
 from app.teaching.courses.records import LecturePresented
 from app.teaching.courses.texts import CourseErrors
@@ -36,22 +35,6 @@ IDLE_S: Final = 600
 """The time without activity after which a lecture is graded, even if its presenter has neither ended nor left it."""
 REHEARSAL_S: Final = 3 * 3_600
 """The age from which a class with closed votes, no students and no presenter counts as a rehearsal."""
-
-
-class LectureOptions(CourseRequest):
-    """The lecture's first scenario. Without a lesson, it starts in the sandbox.
-
-    `starts` only announces a time: the lecture begins when it is presented. Students never get the `notes`.
-    `next_scenarios` are proposed to the presenter in their order, each as "lesson/scenario". With `total_per_lesson`,
-    each lesson is scaled to the weight `total`, as in the classes that earlier versions graded without a course.
-    """
-
-    lesson: str | None = None
-    scenario: str | None = None
-    starts: Time | None = None
-    notes: Comment = ""
-    next_scenarios: list[Line] = Field(default_factory=list, max_length=50)
-    total_per_lesson: bool = False
 
 
 class LectureKind(SessionKind[ClassSession]):

@@ -10,12 +10,12 @@ import asyncio
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Final, Literal
+from typing import Final
 
 from app.checking.own_raft.report import FORMAT, VERSION
 from app.checking.own_raft.stage import STAGES
 from app.common.errors import RequestError
-from app.common.wire.courses import CourseRequest, ImportedScores, PreviewedChange, Reason, UntestableHandIn
+from app.common.wire.courses import ImportedScores, PreviewedChange, Reason, UntestableHandIn
 from app.learning.judging.assignment import GradedLesson as Stages
 from app.learning.judging.rubric import Rubric
 from app.storage.writing import copy_stream, durably
@@ -49,6 +49,7 @@ from app.teaching.courses.kinds.project_uploads import (
 )
 from app.teaching.courses.kinds.replayed import combine_marks
 from app.teaching.courses.kinds.settings import check_unchanged, check_weights, read_options
+from app.teaching.courses.options import ProjectOptions
 from app.teaching.courses.records import ScoresImported
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.marks import sheet_marks
@@ -62,17 +63,6 @@ MAX_NOTES_LENGTH: Final = 2_000
 CHECKED: Final = "Tested by the staff"
 OTHER_HAND_IN: Final = "This is the best tested score. Another hand-in can raise it once the staff have tested it."
 NOT_TESTED: Final = "A hand-in could not be tested."
-
-
-class ProjectOptions(CourseRequest):
-    """The stages that count, by default all, and where the points come from.
-
-    Reports are trusted unless `trust_reports` is false, as it is by default in the pages and in plans.
-    """
-
-    stages: list[str] = []  # noqa: RUF012 - pydantic copies it
-    source: Literal["report", "gradescope"] = "report"
-    trust_reports: bool | None = None
 
 
 class ProjectKind(Kind):

@@ -5,16 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from pydantic import Field
-
 from app.common.errors import RequestError
-from app.common.wire.courses import CourseRequest, Percent
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.kind import Marks
 from app.teaching.courses.kinds.replayed import marks_by_student
 from app.teaching.courses.kinds.session_kind import SessionKind
 from app.teaching.courses.kinds.settings import check_unchanged, check_weights, find_lesson, read_options
+from app.teaching.courses.options import HomeworkOptions
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.dashboard import MARKS, REPORT, Graded, GradeRequest
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
@@ -29,14 +27,6 @@ WEIGHTS: Final = ("problems", "goals", "questions", "participation", "total")
 DEFAULT_TOTAL: Final = 100
 MARKS_VERSION: Final = 3
 """Increase this when the marks gain a field, so that stored grades are computed again."""
-
-
-class HomeworkOptions(CourseRequest):
-    """The lesson, its scenarios (by default all), and the percentage that an unsigned recording earns."""
-
-    lesson: str
-    scenarios: list[str] = Field(default_factory=list)
-    unsigned: Percent = 0
 
 
 class HomeworkKind(SessionKind[HomeworkSession]):

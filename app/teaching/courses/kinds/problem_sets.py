@@ -6,10 +6,8 @@ from abc import abstractmethod
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from pydantic import Field
-
 from app.common.errors import RequestError
-from app.common.wire.courses import Answered, CourseRequest
+from app.common.wire.courses import Answered
 from app.learning.practice.attempt_store import AttemptStore
 from app.learning.practice.exercises import MAX_TRIES, Exercise
 from app.learning.practice.graded import ProblemSet
@@ -19,25 +17,11 @@ from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.kind import AttemptResult, Kind, Marks, Services
 from app.teaching.courses.kinds.settings import check_weights, read_options
+from app.teaching.courses.options import MAX_EXERCISES, ProblemChoice, ProblemSetOptions
 from app.teaching.grading.exercises import score_exercises
 from raft_core.practice import ProblemKey
 
 DEFAULT_TOTAL: Final = 100
-MAX_EXERCISES: Final = 50
-
-
-class _Choice(CourseRequest):
-    """A type and level. A quiz has `count` of its problems; a practice set may override the rule for mastery."""
-
-    type: str
-    level: int
-    count: int = Field(1, ge=1, le=MAX_EXERCISES)
-    needed: int | None = Field(None, ge=1, le=MAX_TRIES)
-    window: int | None = Field(None, ge=1, le=MAX_TRIES)
-
-
-class _Options(CourseRequest):
-    exercises: list[_Choice] = Field(min_length=1, max_length=MAX_EXERCISES)
 
 
 class ProblemSetKind(Kind):
@@ -201,8 +185,8 @@ class QuizKind(ProblemSetKind):
         return assignment.state_for(student, now) != "closed"
 
 
-def _parse_choices(assignment: Assignment) -> list[_Choice]:
-    choices = read_options(assignment, _Options).exercises
+def _parse_choices(assignment: Assignment) -> list[ProblemChoice]:
+    choices = read_options(assignment, ProblemSetOptions).exercises
     for choice in choices:
         check_key(ProblemKey(choice.type, choice.level, 0))
     return choices

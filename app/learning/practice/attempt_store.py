@@ -11,11 +11,18 @@ import secrets
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
-from typing import Final, assert_never
+from typing import Any, Final, assert_never, cast
 
 from app.learning.practice.attempts import Attempt
 from app.learning.practice.exercises import AttemptOutcome
-from app.learning.practice.records import ATTEMPT_STREAM, OUTCOME_STREAM, AttemptStored, OutcomeStored, ProblemsBegun
+from app.learning.practice.records import (
+    ATTEMPT_STREAM,
+    OUTCOME_STREAM,
+    AttemptStored,
+    OutcomeFields,
+    OutcomeStored,
+    ProblemsBegun,
+)
 from app.storage import Journal, JournalError, JournalUnreachableError, Record
 from app.storage.writing import copy_stream, durably
 from raft_core.practice import ProblemKey
@@ -48,7 +55,8 @@ class _Work:
             case ProblemsBegun():
                 self.salt, self.version = typed.salt, typed.version
             case OutcomeStored():
-                outcome = AttemptOutcome(**{**typed.outcome, "key": ProblemKey.from_json(typed.outcome["key"])})
+                fields: dict[str, Any] = {**typed.outcome, "key": ProblemKey.from_json(typed.outcome["key"])}
+                outcome = AttemptOutcome(**fields)
                 self.outcomes.setdefault(typed.exercise, [])[typed.number - 1 :] = [outcome]
             case None:
                 pass
@@ -144,11 +152,12 @@ class AttemptStore:
         outcome = AttemptOutcome(
             attempt.key, attempt.finished, attempt.correct, attempt.at_s, attempt.misconception, len(attempt.parts)
         )
+        stored = OutcomeStored(exercise=exercise, number=number, outcome=cast("OutcomeFields", asdict(outcome)))
         attempted = AttemptStored(exercise=exercise, number=number, attempt=attempt.to_json())
         await self._write(
             self._save_answer,
             student,
-            OutcomeStored(exercise=exercise, number=number, outcome=asdict(outcome)).to_record(self._prefix + student),
+            stored.to_record(self._prefix + student),
             attempted.to_record(self._attempts_prefix + student),
         )
 

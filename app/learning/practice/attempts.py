@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
-from typing import Any, Final
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import Final, cast
 
-from app.learning.practice.documents import Document, translate
+from app.learning.practice.documents import translate
 from app.learning.practice.jobs import JudgedPart
+from app.learning.practice.records import AttemptFields, KeyFields, PartFields
 from raft_core.practice import ProblemKey
 
 VERSION: Final = 1
@@ -38,7 +39,7 @@ class Attempt:
         return cls(key, parts, judged[-1].verdict["next_part"] is None, at_s)
 
     @classmethod
-    def from_json(cls, data: Mapping[str, Any]) -> Attempt:
+    def from_json(cls, data: AttemptFields) -> Attempt:
         """Read a stored attempt, even of a type that no longer exists. Raises ValueError for another format."""
         if data.get("version") != VERSION:
             raise ValueError(f"cannot read an attempt of version {data.get('version')!r}; this program reads {VERSION}")
@@ -48,11 +49,11 @@ class Attempt:
         except (KeyError, TypeError) as error:
             raise ValueError(f"the attempt is damaged: {error}") from None
 
-    def to_json(self) -> Document:
+    def to_json(self) -> AttemptFields:
         """Return the record as plain JSON values, for the `data` of a journal record."""
-        parts = [translate(vars(each), str) for each in self.parts]
-        stored = {"key": asdict(self.key), "parts": parts, "finished": self.finished, "at_s": self.at_s}
-        return {"version": VERSION} | stored
+        parts = [cast("PartFields", translate(vars(each), str)) for each in self.parts]
+        key = key_fields(self.key)
+        return {"version": VERSION, "key": key, "parts": parts, "finished": self.finished, "at_s": self.at_s}
 
     @property
     def correct(self) -> bool:
@@ -64,3 +65,8 @@ class Attempt:
         """The name of the wrong rule that explains the last response, if one was recognised."""
         found = self.parts[-1].verdict["misconception"]
         return None if found is None else str(found["name"])
+
+
+def key_fields(key: ProblemKey) -> KeyFields:
+    """Return a problem's key as it is stored."""
+    return {"type": key.type, "level": key.level, "seed": key.seed, "version": key.version}

@@ -2,10 +2,49 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Final
+from collections.abc import Mapping, Sequence
+from typing import Any, Final, NotRequired, TypedDict
 
+from app.learning.practice.documents import Document
 from app.storage.typed_records import StreamType, TypedRecord
+
+
+class KeyFields(TypedDict):
+    """A stored `ProblemKey`."""
+
+    type: str
+    level: int
+    seed: int
+    version: NotRequired[int]
+
+
+class OutcomeFields(TypedDict):
+    """A stored `AttemptOutcome`."""
+
+    key: KeyFields
+    finished: bool
+    correct: bool
+    at_s: int
+    misconception: str | None
+    parts: int
+
+
+class PartFields(TypedDict):
+    """A stored `JudgedPart`. Its values are documents for the browser, which are stored and sent as they are."""
+
+    part: Document
+    response: Mapping[str, Any]
+    verdict: Document
+
+
+class AttemptFields(TypedDict):
+    """A stored `Attempt`, with the version of its format."""
+
+    version: int
+    key: KeyFields
+    parts: Sequence[PartFields]
+    finished: bool
+    at_s: int
 
 
 class ProblemsBegun(TypedRecord, kind="began"):
@@ -23,15 +62,15 @@ class ProblemRecord(TypedRecord):
 
 
 class OutcomeStored(ProblemRecord, kind="outcome"):
-    """The `AttemptOutcome` of a problem. Each part of a problem adds a record that supersedes the previous one."""
+    """The outcome of a problem. Each part of a problem adds a record that supersedes the previous one."""
 
-    outcome: Mapping[str, Any]
+    outcome: OutcomeFields
 
 
 class AttemptStored(ProblemRecord, kind="attempt"):
     """The problem as it was posed and answered so far."""
 
-    attempt: Mapping[str, Any]
+    attempt: AttemptFields
 
 
 OutcomeRecord = ProblemsBegun | OutcomeStored

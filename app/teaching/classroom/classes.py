@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Callable
-from dataclasses import asdict, dataclass, replace
+from dataclasses import dataclass, replace
 from time import time
 from typing import Final
 
@@ -32,7 +32,7 @@ from app.teaching.roster.names import (
     read_name,
     read_title,
 )
-from app.teaching.roster.records import MemberIdentified
+from app.teaching.roster.records import MemberIdentified, person_fields
 from app.teaching.roster.registry import Registry
 from app.teaching.roster.tokens import Capability, seal, unseal
 
@@ -252,6 +252,6 @@ class Classes(Registry[ClassSession]):
         pseudonym = new_pseudonym({member.pseudonym for member in state.members.values()})
         joined = MemberJoined(member=identity, name=unique, pseudonym=pseudonym, role=role)
         await session.log.write(
-            replace(joined, account=account.id, person=asdict(account.person)) if account else joined
+            replace(joined, account=account.id, person=person_fields(account.person)) if account else joined
         )
         return Joined(session, state.members[identity], renamed=unique != name)

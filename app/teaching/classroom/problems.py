@@ -9,13 +9,13 @@ import asyncio
 import json
 import secrets
 from collections import Counter, defaultdict
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from typing import Final
 
 from app.common.errors import RequestError
 from app.common.security import Signer
 from app.common.texts import Errors
-from app.learning.practice.attempts import Attempt
+from app.learning.practice.attempts import Attempt, key_fields
 from app.learning.practice.documents import Document, without_runs
 from app.learning.practice.jobs import JudgedPart
 from app.learning.practice.seeds import secret_key
@@ -93,7 +93,7 @@ async def pose_key(
     async with session.lock:
         voting.close_own_polls(session)
         await session.log.write(
-            ProblemPosed(question=question, key=asdict(judge.key), digest=part["digest"], graded=graded)
+            ProblemPosed(question=question, key=key_fields(judge.key), digest=part["digest"], graded=graded)
         )
         session.judge = judge
     await demonstrations.stop(session)

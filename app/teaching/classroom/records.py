@@ -3,21 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
-from app.common.wire.classroom import Role
+from app.common.wire.classroom import Cell, Given, Role
+from app.learning.practice.records import AttemptFields, KeyFields
 from app.storage.typed_records import Personal, StreamType, Subject, TimedRecord, optional
-from app.teaching.roster.records import MemberRecord, PersonFields, RosterRecord, SettingsRecord
+from app.storage.unknown_names import NamesOf
+from app.teaching.roster.records import MemberRecord, PersonFields, PlaceFields, RosterRecord, SettingsRecord
 
 # The class
 
 
 class ClassOpened(SettingsRecord, kind="opened"):
-    """The class was created. `place` has the fields of a `ResourceLink`, if an early release made it for a platform."""
+    """The class was created. It has a `place` if an early release made it for a link on a platform."""
 
     code: str
     course: str = optional("")
-    place: Mapping[str, str] | None = optional(None)
+    place: PlaceFields | None = optional(None)
 
 
 class RoundStarted(TimedRecord, kind="moved"):
@@ -91,8 +93,8 @@ class StandingChanged(MemberRecord, kind="progress"):
 
     room: str | None = optional(None)
     step: int
-    goals: Sequence[Mapping[str, Any]]
-    answers: Mapping[str, Mapping[str, Any]]
+    goals: Sequence[Annotated[Mapping[str, Any], NamesOf(Cell)]]
+    answers: Mapping[str, Annotated[Mapping[str, Any], NamesOf(Given)]]
     goal_points: int
     forks: int
     forks_at_one: int
@@ -173,9 +175,9 @@ class PollRevealed(PollRecord, kind="revealed"):
 
 
 class ProblemPosed(PollRecord, kind="posed"):
-    """The presenter has posed a problem. `key` has the fields of a `ProblemKey`."""
+    """The presenter has posed a problem."""
 
-    key: Mapping[str, Any]
+    key: KeyFields
     digest: str
     graded: bool = True
 
@@ -183,7 +185,7 @@ class ProblemPosed(PollRecord, kind="posed"):
 class ProblemAttempted(PollRecord, MemberRecord, kind="attempted"):
     """A member has answered a problem."""
 
-    attempt: Mapping[str, Any]
+    attempt: AttemptFields
 
 
 class ProblemDismissed(TimedRecord, kind="dismissed"):

@@ -9,15 +9,17 @@ from __future__ import annotations
 import secrets
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from app.common.errors import RequestError
 from app.common.wire.courses import Effect, KindName, PreviewedChange
+from app.storage.unknown_names import keep_unknown
 from app.teaching.courses import enrolment
 from app.teaching.courses.assignment import SETTINGS, Assignment, Excuse, Extension
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.effects import check_accepted
 from app.teaching.courses.kind import Kind
+from app.teaching.courses.record_fields import AssignmentFields, AssignmentSettings
 from app.teaching.courses.records import (
     AssignmentAdded,
     AssignmentChanged,
@@ -67,7 +69,9 @@ async def add_assignment(
         fields = {
             name: getattr(assignment, name) for name in ("kind", *SETTINGS, "revision", "target", "voids_late_work")
         }
-        await course.log.write(AssignmentAdded(assignment=assignment.id, fields=fields, by=by))
+        await course.log.write(
+            AssignmentAdded(assignment=assignment.id, fields=cast("AssignmentFields", fields), by=by)
+        )
         courses.kinds[kind].load(course)
         assignment = course.assignments[assignment.id]
     await courses.apply_change(course, assignment)
@@ -101,12 +105,12 @@ async def change_assignment(
         updated = await _with_changes(courses, course, assignment, changes, version)
         names = [name for name in (*SETTINGS, "revision") if getattr(updated, name) != getattr(assignment, name)]
         if names:
-            values = {name: getattr(updated, name) for name in names}
+            values = {name: keep_unknown(getattr(updated, name), getattr(assignment, name)) for name in names}
             possible = courses.gradebook(course).possible(assignment)
             await course.log.write(
                 AssignmentChanged(
                     assignment=identity,
-                    changes=values,
+                    changes=cast("AssignmentSettings", values),
                     possible=possible,
                     voids_late_work=updated.voids_late_work,
                     effects=effects,

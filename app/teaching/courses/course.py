@@ -12,8 +12,11 @@ from app.common.settings import DAY_S
 from app.common.texts import Errors
 from app.common.wire.courses import Action, Asks, Effect, RequestKind, StaffRole
 from app.storage import Journal, Record
+from app.storage.unknown_names import read_known
 from app.teaching.class_lists.people import Person, plain
 from app.teaching.courses.assignment import Assignment, Correction, Excuse, Extension
+from app.teaching.courses.options import OPTIONS
+from app.teaching.courses.record_fields import StudentFields
 from app.teaching.courses.records import (
     COURSE_STREAM,
     AssignmentAdded,
@@ -107,6 +110,8 @@ class Student(RosterEntry):
     generation: int = 0
     deletions: list[int] = field(default_factory=list)
     request: PendingRequest | None = None
+    stored: StudentFields | None = field(default=None, compare=False, repr=False)
+    """The entry as it was last stored, from which an edit takes the names of later versions."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -433,24 +438,25 @@ class Course(EventSourced):
         self._remember(record, "roster_updated", after=record.counts)
 
     def _add_student(self, record: StudentAdded) -> None:
-        student = self._put({"id": record.student, **record.fields})
+        student = self._put(record.fields)
         if student.listed and not student.account:
             self._remember(record, "student_added")
 
     def _edit_student(self, record: StudentEdited) -> None:
         before = _details(self.students[record.student])
-        after = _details(self._put({"id": record.student, **record.fields}))
+        after = _details(self._put(record.fields))
         if names := [name for name in before if before[name] != after[name]]:
             self._remember(
                 record, "student_changed", *({name: each[name] for name in names} for each in (before, after))
             )
 
-    def _put(self, fields: Mapping[str, Any]) -> Student:
-        """Add a student, or update the given fields of an existing one."""
-        values = {**fields, "person": Person(**fields["person"])}
-        student = self.students.setdefault(values["id"], Student(values["id"], values["person"]))
+    def _put(self, fields: StudentFields) -> Student:
+        """Add a student, or update an existing one."""
+        person = Person(**fields["person"])
+        student = self.students.setdefault(fields["id"], Student(fields["id"], person))
         was_dropped = student.dropped
-        _update(student, values)
+        student.person, student.account, student.stored = person, fields.get("account", student.account), fields
+        student.listed, student.dropped = fields.get("listed", student.listed), fields.get("dropped", was_dropped)
         self.known_as.setdefault(student.id, set()).add(student.person)
         if student.dropped and not was_dropped:
             self.on_sign_out(student)
@@ -508,6 +514,7 @@ class Course(EventSourced):
         if self.assignments:
             self._make_ordinary(record.at)
         assignment = self.assignments[record.assignment] = Assignment(record.assignment, **record.fields)
+        assignment.options = read_known(OPTIONS[assignment.kind], assignment.options)
         self._remember(record, "assignment_added", after={"kind": assignment.kind, "due": assignment.due})
 
     def _change_assignment(self, record: AssignmentChanged) -> None:
@@ -516,6 +523,7 @@ class Course(EventSourced):
         assignment.corrections = assignment.corrections_out_of(record.possible)
         assignment.voids_late_work = record.voids_late_work
         before = _update(assignment, record.changes)
+        assignment.options = read_known(OPTIONS[assignment.kind], assignment.options)
         if self.is_implicit:
             self.title = assignment.title
         self._remember(record, "assignment_changed", before, record.changes)
@@ -523,7 +531,7 @@ class Course(EventSourced):
     def _link_members(self, record: MembersLinked) -> None:
         members = self.assignments[record.assignment].members
         for fields in record.students:
-            student = self._put({name: value for name, value in fields.items() if name != "members"})
+            student = self._put(fields)
             members.pop(student.id, None)
             if fields["members"]:
                 members[student.id] = fields["members"]

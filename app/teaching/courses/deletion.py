@@ -7,7 +7,6 @@ in, so every deletion of work that has begun needs an owner's approval.
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
 
 from app.common.errors import RequestError
 from app.common.wire.courses import NameMatch, RequestKind
@@ -16,6 +15,7 @@ from app.teaching.courses import enrolment, erasure
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.ownership import ownership_of
+from app.teaching.courses.record_fields import DeletedScore
 from app.teaching.courses.records import RequestDeclined, RequestMade, RequestWithdrawn, StudentDeleted, WorkDeleted
 from app.teaching.courses.registry import Courses, Deletion
 from app.teaching.grading.formats.telling import number
@@ -160,7 +160,7 @@ async def _delete_and_release(courses: Courses, course: Course, student: Student
 
 async def _scores(
     courses: Courses, course: Course, student: Student, assignments: list[Assignment]
-) -> list[dict[str, Any]]:
+) -> list[DeletedScore]:
     """Return a student's computed scores, after waiting for those that are being graded. Unscored work has None."""
     gradebook = courses.gradebook(course)
     for assignment in assignments:

@@ -4,18 +4,21 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import asdict, replace
+from dataclasses import replace
 from typing import Any
 
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
 from app.common.wire.courses import Asks, RosterUpdate
+from app.storage.unknown_names import keep_unknown
 from app.teaching.class_lists.people import Person, match, match_strictly, merged, plain
 from app.teaching.courses.course import Course, Student
+from app.teaching.courses.record_fields import LinkedStudentFields, StudentFields
 from app.teaching.courses.records import RosterUpdated, StudentAdded, StudentEdited, StudentJoined, StudentReleased
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.roster.class_list import MAX_ENTRIES
 from app.teaching.roster.names import read_identity
+from app.teaching.roster.records import person_fields
 
 
 def find_entries(course: Course, people: Sequence[Person], accounts: Sequence[str] = ()) -> dict[int, Student]:
@@ -186,10 +189,23 @@ def new_student_id() -> str:
     return secrets.token_hex(6)
 
 
-def entry_fields(student: Student) -> dict[str, Any]:
+def entry_fields(student: Student) -> StudentFields:
     """Return a roster entry as it is stored in a record."""
-    names = ("id", "listed", "dropped", "account")
-    return {"person": asdict(student.person), **{name: getattr(student, name) for name in names}}
+    fields: StudentFields = {
+        "person": person_fields(student.person),
+        "id": student.id,
+        "listed": student.listed,
+        "dropped": student.dropped,
+        "account": student.account,
+    }
+    return keep_unknown(fields, student.stored)
+
+
+def linked_fields(student: Student, members: list[str]) -> LinkedStudentFields:
+    """Return a roster entry with its members, as it is stored in a record."""
+    fields = entry_fields(student)
+    linked: LinkedStudentFields = {**fields, "members": members}
+    return keep_unknown(linked, fields)
 
 
 def roster_change(course: Course, students: Sequence[Student], *, by: str) -> RosterUpdated:

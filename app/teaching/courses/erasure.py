@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import asdict, astuple, replace
+from dataclasses import astuple, replace
 from itertools import chain
 
 from app.storage import Record
@@ -18,7 +18,14 @@ from app.teaching.courses.ownership import members_of, ownership_of
 from app.teaching.courses.records import StaffChanged, StaffInvited, StaffLoginErased
 from app.teaching.homework.records import StudentCame, StudentRenamed
 from app.teaching.roster.entries import RosterEntry, key_of
-from app.teaching.roster.records import MemberIdentified, PersonReplaced, RosterStored, StoredRosterRemoved
+from app.teaching.roster.records import (
+    MemberIdentified,
+    PersonFields,
+    PersonReplaced,
+    RosterStored,
+    StoredRosterRemoved,
+    person_fields,
+)
 from app.teaching.roster.registry import RosterSession
 
 
@@ -49,7 +56,7 @@ async def _replace_stored_list(session: RosterSession, kept: Sequence[RosterEntr
     if kept is not None:
         # The list itself has the IDs, also those of namesakes who share a key.
         ids = {name: each.id for name, each in entries.items()}
-        people = [[each.id, asdict(each.person)] for each in kept]
+        people = [(each.id, person_fields(each.person)) for each in kept]
     replaced = (RosterStored.kind, StoredRosterRemoved.kind)
     await session.log.rewrite(
         lambda records: (each for each in _without_old_links(records) if each.kind not in replaced),
@@ -82,18 +89,18 @@ async def erase_members(session: RosterSession, student: Student) -> None:
             await forget_member(session, session.state.members[member])
 
 
-async def replace_person(session: RosterSession, members: Collection[str], person: Person) -> None:
+async def replace_person(session: RosterSession, members: Collection[str], person: PersonFields) -> None:
     """Replace the copy of a roster entry that members got when they were admitted."""
 
     def edit(record: Record) -> Record:
         found = MemberJoined.match(record) or StudentCame.match(record) or PersonReplaced.match(record)
         if found is None or found.member not in members or found.person is None:
             return record
-        return replace(found, person=asdict(person)).in_place_of(record)
+        return replace(found, person=person).in_place_of(record)
 
     async with session.lock:
         admitted = (each for each in session.state.roster.members.values() if each.id in members and each.account)
-        notes = [session.log.record(PersonReplaced(member=each.id, person=asdict(person))) for each in admitted]
+        notes = [session.log.record(PersonReplaced(member=each.id, person=person)) for each in admitted]
         await session.log.rewrite(lambda records: map(edit, records), *notes)
 
 
@@ -132,10 +139,10 @@ async def erase_former_logins(course: Course) -> None:
 
     def edit(record: Record) -> Record:
         if (invited := StaffInvited.match(record)) is not None and invited.staff["id"] in removed:
-            return replace(invited, staff={**invited.staff, "login": "", "account": ""}).in_place_of(record)
+            return replace(record, data={**record.data, "staff": record.data["staff"] | {"login": "", "account": ""}})
         if (changed := StaffChanged.match(record)) is not None and changed.staff in removed:
-            changes = {name: value for name, value in changed.changes.items() if name != "login"}
-            return replace(changed, changes=changes).in_place_of(record)
+            changes = {name: value for name, value in record.data["changes"].items() if name != "login"}
+            return replace(record, data={**record.data, "changes": changes})
         return record
 
     if removed := course.stored_logins - course.staff.keys():

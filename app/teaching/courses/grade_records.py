@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import Final
 
 from app.common.wire.courses import Reason
 from app.storage.typed_records import Personal, StreamType, Subject, TypedRecord
@@ -23,7 +23,7 @@ class GradeStored(TypedRecord, kind="graded"):
     problem_points: float = 0
     right: int = 0
     answered: int = 0
-    attempts: Sequence[Sequence[Any]]
+    attempts: Sequence[tuple[str, int, bool, str | None, int]]
     timed_runs: Sequence[str] = ()
 
 

@@ -104,7 +104,12 @@ class GradeStore:
 
     async def _rewrite(self, assignment: str, grades: dict[str, StoredGrade]) -> None:
         stream = self._points_stream(assignment)
-        await durably(self._journal.replace(stream, *(_record(*each).to_record(stream) for each in grades.items())))
+        # The stored records are kept, with what later versions have added to them.
+        students = {None, *grades}
+        records = [each for each in self._journal.read(stream) if each.data.get("student") in students]
+        latest = {each.data["student"]: each for each in records if each.kind == GradeStored.kind}
+        later_kinds = (each for each in records if each.kind != GradeStored.kind)
+        await durably(self._journal.replace(stream, *latest.values(), *later_kinds))
         self._grades[assignment], self._records[assignment] = grades, len(grades)
 
     def _points_stream(self, assignment: str) -> str:

@@ -9,12 +9,14 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from app.common.wire.courses import Asks
 from app.teaching.class_lists.people import Person
 from app.teaching.classroom.session import ClassSession
 from app.teaching.classroom.state import ClassState
 from app.teaching.courses.course import Course, PendingRequest, Student
-from app.teaching.courses.enrolment import entry_fields
+from app.teaching.courses.enrolment import linked_fields
 from app.teaching.courses.kinds import homework, lecture
+from app.teaching.courses.record_fields import AssignmentFields, CourseSettings, LinkedStudentFields
 from app.teaching.courses.records import AssignmentAdded, CourseCreated, MembersLinked
 from app.teaching.courses.registry import Courses
 from app.teaching.homework.session import HomeworkSession
@@ -46,14 +48,14 @@ def _add_course(courses: Courses, session: ClassSession | HomeworkSession) -> Co
         # Students know the session's ID, but must not be able to compute the address of its roster.
         return services.signer.sign(f"orbital implicit course\n{state.id} {name}".encode())[:length]
 
+    asks: Asks
     if isinstance(state, ClassState):
         created, asks, fields = state.opened, "name", _lecture_fields(state)
     else:
         created, asks, fields = state.set, state.asks, _homework_fields(state)
     course, title = Course(derive_id("course", 16), services.journal, courses.now), state.settings.title
-    settings = {"title": title, "ends": created, "asks": asks, "is_implicit": True}
+    settings: CourseSettings = {"title": title, "ends": created, "asks": asks, "is_implicit": True}
     assignment = derive_id("assignment", 8)
-    fields = {"title": title, "target": state.id, **fields}
     students = _students(state.roster, derive_id)
     course.log.stage(
         course.log.record(CourseCreated(at=created, settings=settings, platform="", by="")),
@@ -73,12 +75,14 @@ def _add_course(courses: Courses, session: ClassSession | HomeworkSession) -> Co
     return course
 
 
-def _lecture_fields(state: ClassState) -> dict[str, Any]:
+def _lecture_fields(state: ClassState) -> AssignmentFields:
     first, weights = state.rounds[0], state.settings.weights
     options: dict[str, Any] = {"lesson": first.lesson, "scenario": first.scenario}
     if "total" in weights and len(state.lessons) > 1:
         options["total_per_lesson"] = True
     return {
+        "title": state.settings.title,
+        "target": state.id,
         "kind": "lecture",
         "weights": {name: value for name, value in weights.items() if name in lecture.WEIGHTS},
         "options": options,
@@ -86,9 +90,11 @@ def _lecture_fields(state: ClassState) -> dict[str, Any]:
     }
 
 
-def _homework_fields(state: HomeworkState) -> dict[str, Any]:
+def _homework_fields(state: HomeworkState) -> AssignmentFields:
     settings = state.settings
     return {
+        "title": settings.title,
+        "target": state.id,
         "kind": "homework",
         "due": settings.due,
         "closes": settings.closed_at,
@@ -99,7 +105,7 @@ def _homework_fields(state: HomeworkState) -> dict[str, Any]:
     }
 
 
-def _students(roster: Roster, derive_id: Callable[[str], str]) -> list[dict[str, Any]]:
+def _students(roster: Roster, derive_id: Callable[[str], str]) -> list[LinkedStudentFields]:
     """Return the class list and the other participants. Members who were graded as one student stay one student."""
     matching = roster.matching
     students = {each.id: Student(derive_id(each.id), each.person) for each in roster.listed}
@@ -109,4 +115,4 @@ def _students(roster: Roster, derive_id: Callable[[str], str]) -> list[dict[str,
         if key not in students:
             students[key] = Student(derive_id(key), matching.people[first], listed=False)
         members.setdefault(key, []).append(member)
-    return [{**entry_fields(student), "members": members.get(key, [])} for key, student in students.items()]
+    return [linked_fields(student, members.get(key, [])) for key, student in students.items()]

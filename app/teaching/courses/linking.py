@@ -47,7 +47,7 @@ async def link_members(
         links = _find_links(owner, {*rematch, *_newly_listed(owner)})
         students, merged = course.students | {each.id: each for each in links.values()}, _merged_students(owner, links)
         if changed := [
-            {**enrolment.entry_fields(students[student]), "members": members}
+            enrolment.linked_fields(students[student], members)
             for student, members in _members_by_student(owner, links).items()
             if members != assignment.members.get(student) or students[student] != course.students.get(student)
         ]:

@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from math import ceil
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
 from app.common.errors import RequestError
 from app.common.wire.material import Draft, LessonFolder, MaterialSummary, OfferedLesson, OfferedPoints
@@ -27,6 +27,7 @@ from app.learning.lessons.load import LESSON_FILE
 from app.learning.lessons.model import private_prefix
 from app.storage import Journal
 from app.storage.typed_records import OfStaff, StreamType, TypedRecord
+from app.storage.unknown_names import NamesOf, keep_unknown
 from app.storage.writing import durably
 from app.teaching.courses.course import Course
 from app.teaching.courses.storage import unknown_course
@@ -46,7 +47,7 @@ class Material(TypedRecord, kind="saved"):
     id: str
     course: str
     version: str
-    stored: Mapping[str, Any]
+    stored: Annotated[Mapping[str, Any], NamesOf(Draft | LessonFolder)]
     updated: int
     by: OfStaff[str]
     published: str = ""
@@ -137,8 +138,8 @@ class MaterialStore:
         async with course.lock:
             current = self.find(course, old.id)
             check_version(current, old.version)
-            changed = replace(current, version=version, stored=content.model_dump(), updated=int(now), by=by)
-            return await self._write(changed)
+            stored = keep_unknown(content.model_dump(), current.stored)
+            return await self._write(replace(current, version=version, stored=stored, updated=int(now), by=by))
 
     async def publish(self, course: Course, material: Material, revision: Mapping[str, Any]) -> Material:
         """Store the revision that was built from material, and offer it for new assignments."""
@@ -157,7 +158,7 @@ class MaterialStore:
                 lesson = read_revision(await asyncio.to_thread(jobs.build, folder, copy.lesson_id, False))
                 await durably(self._journal.write(*self._library.history.records(lesson)))
                 copy = replace(copy, revision=lesson.revision.id)
-            lessons[material.lesson_id] = (await self._write(copy)).lesson_id
+            lessons[material.lesson_id] = (await self._write(copy, source)).lesson_id
         return lessons
 
     async def delete_previews(self, material: Material) -> None:
@@ -183,9 +184,13 @@ class MaterialStore:
     def _streams(self, course: str) -> list[str]:
         return self._journal.streams(_stream(course, ""))
 
-    async def _write(self, material: Material) -> Material:
+    async def _write(self, material: Material, source: Course | None = None) -> Material:
+        """Store material in place of its record, or as a copy of that in `source`. What later versions added stays."""
         stream = _stream(material.course, material.id)
-        await durably(self._journal.replace(stream, material.to_record(stream)))
+        earlier = self._journal.read(_stream(source.id, material.id) if source is not None else stream)
+        records = [material.in_place_of(each) if each.kind == material.kind else each for each in earlier]
+        moved = [replace(each, stream=stream) for each in records] or [material.to_record(stream)]
+        await durably(self._journal.replace(stream, *moved))
         return material
 
 

@@ -13,17 +13,19 @@ from typing import TypeVar
 from app.common.errors import RequestError
 from app.common.wire.courses import Effect, MergedEntry, MergePreview, StudentMerge
 from app.storage import Record
+from app.storage.unknown_names import keep_unknown
 from app.teaching.class_lists.people import Person, changed_identifiers, identifiers_of, merged
 from app.teaching.courses import erasure
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.deletion import note_deletion
 from app.teaching.courses.effects import ROUNDING, Scores, check_accepted, name_effects
-from app.teaching.courses.enrolment import entry_fields, mark_joined
+from app.teaching.courses.enrolment import entry_fields, linked_fields, mark_joined
 from app.teaching.courses.kind import Marks
 from app.teaching.courses.kinds.session_kind import SessionKind
 from app.teaching.courses.ownership import members_of, ownership_of
 from app.teaching.courses.records import (
+    Adjustment,
     ExtensionGiven,
     MembersLinked,
     MembersUnlinked,
@@ -90,7 +92,7 @@ class StudentMerger:
         # A session's lock is never taken while the course's is held.
         for session in courses.sessions(course):
             if members := members_of(session.state, duplicate.id):
-                await erasure.replace_person(session, members, self.kept.person)
+                await erasure.replace_person(session, members, entry_fields(self.kept)["person"])
             await erasure.erase_mentions(session, duplicate)
         async with course.lock:
             await course.log.erase(duplicate.id)
@@ -217,26 +219,34 @@ class StudentMerger:
         """Yield the records that give the kept entry the duplicate's identifiers, members and adjustments."""
         old, new, record = self.duplicate, self.kept, self.course.log.record
         person, account = merged(old.person, new.person), new.account or old.account
-        fields = entry_fields(replace(new, person=person, account=account, listed=new.listed or old.listed))
+        stored = keep_unknown(new.stored, old.stored)
+        student = replace(new, person=person, account=account, listed=new.listed or old.listed, stored=stored)
+        records = [each for each in self.course.log.read() if each.data.get("student") == old.id]
+        latest = {(each.kind, each.data.get("assignment")): each for each in records}
+
+        def copy(adjustment: Adjustment) -> Record:
+            return adjustment.in_place_of(latest[adjustment.kind, adjustment.assignment])
+
         for plan in plans:
             assignment = plan.assignment
             if members := plan.updated.members.get(new.id):
-                yield record(MembersLinked(assignment=assignment.id, students=[{**fields, "members": members}]))
+                yield record(MembersLinked(assignment=assignment.id, students=[linked_fields(student, members)]))
             if former := self._former_members(plan):
                 yield record(MembersUnlinked(assignment=assignment.id, student=new.id, members=former))
             if new.id not in assignment.extensions and (extension := assignment.extensions.get(old.id)):
-                yield record(ExtensionGiven(assignment=assignment.id, student=new.id, **asdict(extension)))
+                yield copy(ExtensionGiven(assignment=assignment.id, student=new.id, **asdict(extension)))
             if new.id not in assignment.corrections and (correction := assignment.corrections.get(old.id)):
-                yield record(
+                yield copy(
                     ScoreCorrected(assignment=assignment.id, student=new.id, previous=None, **asdict(correction))
                 )
             if new.id not in assignment.excuses and (excuse := assignment.excuses.get(old.id)):
-                yield record(StudentExcused(assignment=assignment.id, student=new.id, **asdict(excuse)))
-        for stored in self.course.log.read():
-            if (past := WorkDeleted.match(stored)) is not None and past.student == old.id:
+                yield copy(StudentExcused(assignment=assignment.id, student=new.id, **asdict(excuse)))
+        for each in records:
+            if (past := WorkDeleted.match(each)) is not None:
                 # The label of a namesake contains an identifier.
                 author = old.person.name if past.by == self.course.label(old) else past.by
-                yield replace(past, student=new.id, by=author).in_place_of(stored)
+                yield replace(past, student=new.id, by=author).in_place_of(each)
+        fields = entry_fields(student)
         yield record(StudentsMerged(student=new.id, fields=fields, name=old.person.name, effects=effects, by=by))
 
 

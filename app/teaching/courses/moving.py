@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from typing import Literal
+from typing import Any, Literal
 
 from app.common.errors import RequestError
 from app.common.wire.courses import Movable
@@ -21,13 +21,12 @@ from app.teaching.courses.records import (
     AssignmentAdded,
     AssignmentChanged,
     AssignmentDeleted,
-    CourseRecord,
     MembersLinked,
     MembersUnlinked,
-    ScoresChange,
     WorkDeleted,
 )
 from app.teaching.courses.registry import Courses
+from app.teaching.courses.storage import STUDENT_LISTS
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.roster.records import Adopted
 from app.teaching.roster.state import RosterState
@@ -95,10 +94,10 @@ def _records(state: RosterState, course: Course, by: str) -> Iterator[Record]:
     if changed := [each for each in students.values() if each != course.students.get(each.id)]:
         enrolment.check_space(course, sum(each.id not in course.students for each in changed))
         yield record(enrolment.roster_change(course, changed, by=by))
-    for past in COURSE_STREAM.read_all(source.course.log.read()):
+    for past in source.course.log.read():
         if (moved := _move_change(past, assignment, students, by)) is not None:
-            yield record(moved)
-    links = [{**enrolment.entry_fields(students[student]), "members": own} for student, own in members.items()]
+            yield Record(COURSE_STREAM.prefix + course.id, past.kind, moved)
+    links = [enrolment.linked_fields(students[student], own) for student, own in members.items()]
     yield record(MembersLinked(assignment=assignment, students=links))
     yield from _unlinked_records(state, course, students, {each for own in members.values() for each in own})
     for old, new in students.items():
@@ -107,21 +106,25 @@ def _records(state: RosterState, course: Course, by: str) -> Iterator[Record]:
             yield course.request_record(new.id, own, by=new.person.name)
 
 
-def _move_change(past: CourseRecord, assignment: str, students: Mapping[str, Student], by: str) -> CourseRecord | None:
-    """Return a past change of the assignment with the new IDs of its students, or None if it does not move."""
-    if isinstance(past, AssignmentAdded):
-        return replace(past, by=by)
-    if isinstance(past, WorkDeleted | Adjustment):
-        if past.student not in students:
-            return None
-        past = replace(past, assignment=assignment, student=students[past.student].id)
-    elif not isinstance(past, AssignmentChanged):
+def _move_change(past: Record, assignment: str, students: Mapping[str, Student], by: str) -> dict[str, Any] | None:
+    """Return a past change of the assignment with the new IDs of its students, or None if it does not move.
+
+    This edits the stored data, as erasure does, so that the names and kinds of later versions move too.
+    """
+    typed, data = COURSE_STREAM.read(past.kind, past.data), past.data
+    if isinstance(typed, AssignmentAdded):
+        return data | {"by": by}
+    is_later_kind = typed is None and data.get("assignment") == assignment
+    if not (is_later_kind or isinstance(typed, AssignmentChanged | WorkDeleted | Adjustment)):
         return None
-    if not isinstance(past, ScoresChange):
-        return past
-    return replace(
-        past, effects=[each | {"id": students[each["id"]].id} for each in past.all_effects if each["id"] in students]
-    )
+    if "student" in data:
+        if data["student"] not in students:
+            return None
+        data = data | {"assignment": assignment, "student": students[data["student"]].id}
+    return data | {
+        name: [each | {"id": students[each["id"]].id} for each in data[name] if each["id"] in students]
+        for name in data.keys() & STUDENT_LISTS
+    }
 
 
 def _unlinked_records(
@@ -159,5 +162,5 @@ def _match_students(source: Ownership, members: Mapping[str, list[str]], course:
     for at, (old, account) in enumerate(zip(moved, accounts, strict=True)):
         new = Student(enrolment.new_student_id(), old.person, dropped=old.dropped, listed=old.listed or bool(account))
         student = found.get(at, new)
-        students[old.id] = replace(student, account=account or student.account)
+        students[old.id] = replace(student, account=account or student.account, stored=student.stored or old.stored)
     return students

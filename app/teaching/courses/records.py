@@ -3,13 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import Final
 
 from app.common.wire.courses import Effect, RequestKind
 from app.storage.typed_records import OfStaff, Personal, PerStudent, StreamType, Subject, TimedRecord, optional
-
-Fields = Mapping[str, Any]
-"""Attributes of a `Course`, `Staff`, `Student` or `Assignment`, by name."""
+from app.teaching.courses.record_fields import (
+    AssignmentFields,
+    AssignmentSettings,
+    CourseSettings,
+    DeletedScore,
+    LinkedStudentFields,
+    StaffFields,
+    StaffSettings,
+    StudentFields,
+)
 
 
 class ChangeRecord(TimedRecord):
@@ -54,14 +61,14 @@ class ScoresChange(ChangeRecord):
 class CourseCreated(ChangeRecord, kind="created"):
     """The course was created, for a learning platform if `platform` names one."""
 
-    settings: Fields
+    settings: CourseSettings
     platform: str
 
 
 class CourseChanged(ChangeRecord, kind="changed"):
     """Settings of the course have changed."""
 
-    changes: Fields
+    changes: CourseSettings
 
 
 class TimeZoneSet(ChangeRecord, kind="time_zone_set"):
@@ -73,7 +80,7 @@ class TimeZoneSet(ChangeRecord, kind="time_zone_set"):
 class StaffInvited(ChangeRecord, kind="invited"):
     """A staff member was added."""
 
-    staff: OfStaff[Fields]
+    staff: OfStaff[StaffFields]
 
 
 class StaffJoined(TimedRecord, kind="staff_joined"):
@@ -86,7 +93,7 @@ class StaffChanged(ChangeRecord, kind="staff_changed"):
     """A staff member's name, role or login has changed."""
 
     staff: str
-    changes: OfStaff[Fields]
+    changes: OfStaff[StaffSettings]
 
 
 class StaffReinvited(ChangeRecord, kind="reinvited"):
@@ -113,7 +120,7 @@ class StaffLoginErased(TimedRecord, kind="login_erased"):
 class RosterUpdated(ChangeRecord, kind="listed"):
     """Students were added or changed. `order` has the IDs of a whole roster that was replaced."""
 
-    students: PerStudent[Sequence[Fields]]
+    students: PerStudent[Sequence[StudentFields]]
     counts: Mapping[str, int]
     order: Sequence[str] | None = optional(None)
 
@@ -121,13 +128,13 @@ class RosterUpdated(ChangeRecord, kind="listed"):
 class StudentAdded(ChangeOfStudent, kind="added"):
     """A student was added, or has enrolled."""
 
-    fields: Personal[Fields]
+    fields: Personal[StudentFields]
 
 
 class StudentEdited(ChangeOfStudent, kind="edited"):
     """A student's entry has changed."""
 
-    fields: Personal[Fields]
+    fields: Personal[StudentFields]
 
 
 class StudentJoined(StudentRecord, kind="joined"):
@@ -146,7 +153,7 @@ class WorkDeleted(ChangeOfStudent, AssignmentRecord, kind="work_deleted"):
     """A student's work was deleted. `scores` are those that they had."""
 
     assignment: str = ""
-    scores: Sequence[Mapping[str, Any]] | None = optional(None)
+    scores: Sequence[DeletedScore] | None = optional(None)
 
 
 class RequestMade(ChangeOfStudent, AssignmentRecord, kind="requested"):
@@ -167,7 +174,7 @@ class RequestWithdrawn(ChangeOfStudent, kind="request_withdrawn"):
 class StudentsMerged(ChangeOfStudent, ScoresChange, kind="merged"):
     """The entry called `name` was merged into this student's."""
 
-    fields: Personal[Fields]
+    fields: Personal[StudentFields]
     name: Personal[str]
 
 
@@ -185,22 +192,22 @@ class StudentDeleted(ChangeRecord, kind="student_deleted"):
 class AssignmentAdded(ChangeRecord, AssignmentRecord, kind="assigned"):
     """An assignment was added."""
 
-    fields: Fields
+    fields: AssignmentFields
 
 
 class AssignmentChanged(ScoresChange, AssignmentRecord, kind="assignment_changed"):
     """Settings of an assignment have changed. `possible` is its maximum before the change."""
 
-    changes: Fields
+    changes: AssignmentSettings
     possible: float = 0
     voids_late_work: bool = False
 
 
 class MembersLinked(ScoresChange, AssignmentRecord, kind="linked"):
-    """Members who joined by name were linked to students. Each item of `students` has an entry with its `members`."""
+    """Members who joined by name were linked to students."""
 
     by: OfStaff[str] = optional("")
-    students: PerStudent[Sequence[Fields]]
+    students: PerStudent[Sequence[LinkedStudentFields]]
 
 
 class MembersUnlinked(StudentRecord, AssignmentRecord, kind="unlinked"):

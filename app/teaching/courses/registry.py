@@ -34,6 +34,7 @@ from app.teaching.courses.kinds.homework import HomeworkKind
 from app.teaching.courses.kinds.lecture import LectureKind
 from app.teaching.courses.kinds.project import ProjectKind
 from app.teaching.courses.ownership import ownership_of
+from app.teaching.courses.record_fields import CourseSettings
 from app.teaching.courses.records import COURSE_STREAM, CourseChanged, CourseCreated
 from app.teaching.courses.storage import unknown_course
 from app.teaching.homework.registry import HomeworkRegistry
@@ -171,7 +172,7 @@ class Courses:
     ) -> Course:
         """Create a course without staff or students. Raises RequestError."""
         course = Course(secrets.token_hex(8), self._journal, self.now)
-        settings = {"title": read_title(title), "ends": ends, "asks": asks, "self_enrol": self_enrol}
+        settings: CourseSettings = {"title": read_title(title), "ends": ends, "asks": asks, "self_enrol": self_enrol}
         if preview_of:
             settings |= {"preview_of": preview_of, "previewer": previewer}
         await course.log.write(CourseCreated(settings=settings, platform=platform, by=by))
@@ -185,7 +186,7 @@ class Courses:
         if "asks" in values:
             check_identifiable((each.person for each in course.enrolled if not each.joined), changes["asks"])
         if values:
-            await course.log.write(CourseChanged(changes=values, by=by))
+            await course.log.write(CourseChanged(changes=cast("CourseSettings", values), by=by))
 
     async def delete(self, course: Course, *, expired: bool = False) -> None:
         """Delete a course and all its data. Its own stream goes last, so that a failed attempt can be repeated."""

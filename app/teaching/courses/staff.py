@@ -5,11 +5,12 @@ from __future__ import annotations
 import secrets
 from collections.abc import Mapping
 from dataclasses import asdict
-from typing import Any
+from typing import Any, cast
 
 from app.common.errors import RequestError
 from app.common.wire.courses import StaffRole
 from app.teaching.courses.course import Course, Staff
+from app.teaching.courses.record_fields import StaffFields, StaffSettings
 from app.teaching.courses.records import StaffChanged, StaffInvited, StaffJoined, StaffReinvited, StaffRevoked
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.roster.names import read_name
@@ -24,7 +25,7 @@ async def invite(
         if (known := course.staff_by_account(account)) is not None:
             return known
         _check_login(course, staff, staff.login)
-        await course.log.write(StaffInvited(staff=asdict(staff), by=by))
+        await course.log.write(StaffInvited(staff=cast("StaffFields", asdict(staff)), by=by))
     return course.staff[staff.id]
 
 
@@ -44,7 +45,7 @@ async def change(course: Course, identity: str, changes: Mapping[str, Any], *, b
             _check_other_owner(course, staff)
         _check_login(course, staff, values.get("login", ""))
         if values:
-            await course.log.write(StaffChanged(staff=staff.id, changes=values, by=by))
+            await course.log.write(StaffChanged(staff=staff.id, changes=cast("StaffSettings", values), by=by))
 
 
 async def reinvite(course: Course, identity: str, *, by: str) -> Staff:

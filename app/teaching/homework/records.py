@@ -3,28 +3,42 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final, Literal
+from typing import Final, Literal, TypedDict
 
 from app.storage.typed_records import ABSENT, Absent, Personal, StreamType, TimedRecord, optional
-from app.teaching.roster.records import MemberRecord, PersonFields, RosterRecord, SettingsRecord
+from app.teaching.roster.records import MemberRecord, PersonFields, PlaceFields, RosterRecord, SettingsRecord
 
 IdentityKind = Literal["name", "id", "email"]
 """The ways in which students can identify themselves."""
+
+
+class ExerciseFields(TypedDict):
+    """A stored `Exercise`."""
+
+    id: str
+    type: str
+    level: int
+    needed: int
+    tries: int
+    window: int
+    topic: str
+    scenario: str
+
 
 # The assignment
 
 
 class HomeworkSet(SettingsRecord, kind="set"):
-    """The homework was created. `exercises` and `place` have the fields of `Exercise` and `ResourceLink`."""
+    """The homework was created. It has a `place` if an early release made it for a link on a platform."""
 
     code: str
     lesson: str
     revision: str = ""
     scenarios: Sequence[str]
     asks: IdentityKind
-    exercises: Sequence[Mapping[str, Any]] = ()
+    exercises: Sequence[ExerciseFields] = ()
     course: str = optional("")
-    place: Mapping[str, str] | None = optional(None)
+    place: PlaceFields | None = optional(None)
 
 
 class HomeworkChanged(SettingsRecord, kind="changed"):

@@ -6,7 +6,7 @@ import secrets
 from collections.abc import Callable
 from dataclasses import asdict, replace
 from time import time
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from app.common.errors import RequestError
 from app.common.security import Signer
@@ -20,7 +20,7 @@ from app.storage.writing import durably
 from app.teaching.class_lists.people import Person
 from app.teaching.grading.exercises import exercises_for
 from app.teaching.homework.deleted_links import DeletedLinks, LinkDeletion
-from app.teaching.homework.records import HomeworkSet, StudentRenamed
+from app.teaching.homework.records import ExerciseFields, HomeworkSet, StudentRenamed
 from app.teaching.homework.session import HomeworkSession, Listener
 from app.teaching.homework.state import HomeworkState, HomeworkStudent
 from app.teaching.roster.names import MAX_IDENTITY_LENGTH, printable, read_identity, read_title
@@ -70,13 +70,14 @@ class HomeworkRegistry(Registry[HomeworkSession]):
         title = read_title(settings["title"])
         await durably(self._journal.write(*self._history.records(lesson)))
         scenarios = [each for each in lesson.scenarios if each.id in settings["scenarios"] or not settings["scenarios"]]
+        exercises = exercises_for(scenarios, self._history.catalogue)
         await homework.log.write(
             replace(
                 HomeworkSet(code=self._free_code(), **{**settings, "lesson": lesson.id}),
                 title=title,
                 revision=lesson.revision.id,
                 scenarios=[each.id for each in scenarios],
-                exercises=[asdict(each) for each in exercises_for(scenarios, self._history.catalogue)],
+                exercises=[cast("ExerciseFields", asdict(each)) for each in exercises],
             )
         )
         self._sessions[homework.state.id] = homework

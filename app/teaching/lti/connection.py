@@ -7,21 +7,29 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, field
-from typing import Any, assert_never
+from typing import Any, TypeVar, Unpack, assert_never, cast
 
 from app.common.wire.lti import LinkWarning
 from app.storage import Journal
+from app.storage.unknown_names import keep_unknown
 from app.teaching.lti.records import (
     CONNECTION_STREAM,
     ConnectionChanged,
+    ConnectionFields,
+    DeliveryFields,
     DueDateReported,
+    LinkFields,
+    LinkSettings,
     PlatformLinkChanged,
     ScoreDelivered,
+    Selection,
 )
 from app.teaching.roster.event_log import EventLog
 from app.teaching.roster.event_sourced import EventSourced
 from app.teaching.roster.records import MemberForgotten, Tidied
 from app.teaching.roster.resource_link import ResourceLink
+
+Fields = TypeVar("Fields", ConnectionFields, LinkFields)
 
 
 @dataclass(slots=True, frozen=True)
@@ -58,9 +66,9 @@ class PlatformLink:
 
     id: str
     assignment: str = ""
-    selection: dict[str, Any] = field(default_factory=dict)
+    selection: Selection | None = None
     edited: dict[str, str] | None = None
-    settings: dict[str, Any] | None = None
+    settings: LinkSettings | None = None
     follows_platform: bool = False
     platform_due: int | None = None
     warnings: list[LinkWarning] = field(default_factory=list)
@@ -99,14 +107,15 @@ class Connection(EventSourced):
         """Return the link that opens an assignment."""
         return next((link for link in self.links.values() if link.assignment == assignment_id), None)
 
-    async def update(self, **values: Any) -> None:  # noqa: ANN401 - the attributes' types
+    async def update(self, **values: Unpack[ConnectionFields]) -> None:
         """Store the attributes that have changed."""
         if changes := _changes(self, values):
             await self.log.write(ConnectionChanged(changes=changes))
 
-    async def update_link(self, link_id: str, **values: Any) -> PlatformLink:  # noqa: ANN401 - the attributes' types
+    async def update_link(self, link_id: str, **values: Unpack[LinkFields]) -> PlatformLink:
         """Store the attributes of a link that have changed, adding the link if it is new."""
-        if changes := _changes(self.links.get(link_id) or PlatformLink(link_id), values):
+        link = self.links.get(link_id) or PlatformLink(link_id)
+        if changes := keep_unknown(_changes(link, values), {"settings": link.settings}):
             await self.log.write(PlatformLinkChanged(link=link_id, changes=changes))
         return self.links[link_id]
 
@@ -115,8 +124,9 @@ class Connection(EventSourced):
         if delivery != link.deliveries.get(student):
             fields = asdict(delivery)
             since = fields.pop("unauthorized_since")
+            stored = cast("DeliveryFields", fields)
             await self.log.write(
-                ScoreDelivered(link=link.id, member=student, delivery=fields, unauthorized_since=since)
+                ScoreDelivered(link=link.id, member=student, delivery=stored, unauthorized_since=since)
             )
 
     async def record_due(self, link: PlatformLink, student: str, due: int) -> None:
@@ -155,5 +165,5 @@ class Connection(EventSourced):
             setattr(link, name, value)
 
 
-def _changes(target: object, values: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: value for name, value in values.items() if getattr(target, name) != value}
+def _changes(target: object, values: Fields) -> Fields:
+    return cast("Fields", {name: value for name, value in values.items() if getattr(target, name) != value})

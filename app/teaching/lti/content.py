@@ -12,6 +12,7 @@ from urllib.parse import parse_qsl, urlsplit
 from app.common.wire.courses import LATEST, KindName
 from app.learning.lessons import Catalogue
 from app.teaching.lti.launch import Launch
+from app.teaching.lti.records import Selection
 from raft_core.practice import TYPES
 
 KINDS: Final[Mapping[str, KindName]] = {"": "homework", "class": "lecture", "practice": "practice", "quiz": "quiz"}
@@ -37,7 +38,7 @@ class Content:
     has_invalid_due: bool = False
 
     @property
-    def selection(self) -> dict[str, Any]:
+    def selection(self) -> Selection:
         """The part that cannot change once students have started."""
         return {"kind": self.kind, "options": self.options}
 

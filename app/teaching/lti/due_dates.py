@@ -7,7 +7,7 @@ date, and later ones become extensions. Canvas sends "" for no date; an unexpand
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, Final
+from typing import Final
 
 from app.teaching.courses.assignments import extend
 from app.teaching.courses.course import Course
@@ -15,6 +15,7 @@ from app.teaching.courses.registry import Courses
 from app.teaching.lti.connection import Connection, PlatformLink
 from app.teaching.lti.content import parse_time
 from app.teaching.lti.launch import Launch
+from app.teaching.lti.records import LinkFields
 
 PARAMETER: Final = "platform_due"
 
@@ -24,7 +25,7 @@ def reported_due(launch: Launch) -> int | None:
     return parse_time(launch.custom.get(PARAMETER, ""))
 
 
-def general_due(link: PlatformLink, launch: Launch) -> dict[str, Any]:
+def general_due(link: PlatformLink, launch: Launch) -> LinkFields:
     """Return the attributes of a link that change because of the date in a launch."""
     due = reported_due(launch)
     if due is None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from http import HTTPStatus
-from typing import Any, Final
+from typing import Final
 
 from app.common.errors import RequestError
 from app.common.wire.lti import LinkWarning
@@ -16,6 +16,7 @@ from app.teaching.lti.connection import Connection, PlatformLink
 from app.teaching.lti.content import Content
 from app.teaching.lti.due_dates import general_due, grant_extensions
 from app.teaching.lti.launch import Launch
+from app.teaching.lti.records import LinkFields, LinkSettings
 from app.teaching.roster.names import MAX_TITLE_LENGTH
 
 REPLACED: Final = " (old)"
@@ -88,11 +89,12 @@ class LinkedAssignments:
 
     async def _store_services(self, launch: Launch) -> PlatformLink:
         # A column that the lab added may be missing from later launches, so a known URL is kept.
-        urls = {"column_url": launch.column_url, "columns_url": launch.columns_url}
-        known = {name: url for name, url in urls.items() if url}
-        return await self._connection.update_link(
-            launch.resource_link.link, may_read_results=launch.may_read_results, **known
-        )
+        services: LinkFields = {"may_read_results": launch.may_read_results}
+        if launch.column_url:
+            services["column_url"] = launch.column_url
+        if launch.columns_url:
+            services["columns_url"] = launch.columns_url
+        return await self._connection.update_link(launch.resource_link.link, **services)
 
     def _is_repeated_lecture(self, link: PlatformLink, assignment: Assignment) -> bool:
         """Return whether the link's lecture has ended and may be given again, because it has no grades to replace."""
@@ -120,7 +122,7 @@ class LinkedAssignments:
         await self.create(link, content, title)
         await delete_assignment(self._courses, self._course, previous.id, by=self._course.platform)
 
-    def _settings(self, link: PlatformLink, content: Content, title: str) -> dict[str, Any]:
+    def _settings(self, link: PlatformLink, content: Content, title: str) -> LinkSettings:
         due = link.platform_due if link.follows_platform else content.due
         return {
             "title": title or content.default_title(self._catalogue),
@@ -131,7 +133,7 @@ class LinkedAssignments:
     async def _apply_settings(self, link: PlatformLink, assignment: Assignment, content: Content, title: str) -> None:
         settings = self._settings(link, content, title)
         # A link that an earlier version stored has no settings yet, and its homework keeps its own.
-        previous = link.settings or settings
+        previous = dict(link.settings or settings)
         changes = {name: value for name, value in settings.items() if value != previous[name]}
         for name, value in changes.items():
             try:

@@ -18,6 +18,7 @@ from app.teaching.homework.state import HomeworkState, HomeworkStudent
 from app.teaching.lti.connection import Connection, Delivery
 from app.teaching.lti.connections import Connections
 from app.teaching.lti.platforms import Platforms
+from app.teaching.lti.records import Selection
 from app.teaching.roster.resource_link import ResourceLink
 
 INTERVAL_S: Final = 60.0
@@ -66,7 +67,7 @@ class Upgrade:
                 await self._link_homework(connection, link.link, assignment, state)
             elif not state.ended:
                 options = {name: value for name, value in assignment.options.items() if value}
-                selection = {"kind": "lecture", "options": options}
+                selection: Selection = {"kind": "lecture", "options": options}
                 await connection.update_link(link.link, assignment=assignment.id, selection=selection)
         await connection.update(is_upgraded=True)
 

@@ -2,13 +2,50 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+from dataclasses import asdict
+from typing import Annotated, NotRequired, TypedDict, cast
 
 from app.storage.typed_records import ABSENT, Absent, Personal, PerStudent, Subject, TimedRecord, optional
+from app.storage.unknown_names import NamesOf
+from app.teaching.class_lists.people import Person
 
-PersonFields = Mapping[str, str]
-"""The fields of a `Person`."""
+
+class PersonFields(TypedDict):
+    """A stored `Person`."""
+
+    name: str
+    id: NotRequired[str]
+    login: NotRequired[str]
+    email: NotRequired[str]
+    canvas_id: NotRequired[str]
+
+
+def person_fields(person: Person) -> PersonFields:
+    """Return a person as they are stored."""
+    return cast("PersonFields", asdict(person))
+
+
+class PlaceFields(TypedDict):
+    """A stored `ResourceLink`."""
+
+    platform: str
+    deployment: str
+    course: str
+    link: str
+
+
+class _WeightNames(TypedDict, total=False):
+    goals: float
+    questions: float
+    participation: float
+    total: float
+    problems: float
+    asked_only: float
+
+
+WeightFields = Annotated[dict[str, float], NamesOf(_WeightNames)]
+"""The stored weights of a class, a homework or an assignment, which `grading.weights` describes."""
 
 
 class MemberRecord(TimedRecord):
@@ -21,7 +58,7 @@ class SettingsRecord(TimedRecord):
     """A record with some of the `SessionSettings`. Only an implicit course starts from these."""
 
     title: str | None = optional(None)
-    weights: Mapping[str, float] | None = optional(None)
+    weights: WeightFields | None = optional(None)
     due: int | Absent | None = optional(ABSENT)
     late_per_day: float | None = optional(None)
     unsigned: float | None = optional(None)
@@ -41,7 +78,7 @@ class StoredRosterRemoved(TimedRecord, kind="list_removed"):
     """
 
     entries: dict[str, str]
-    kept: PerStudent[Sequence[Sequence[Any]] | None] = None
+    kept: PerStudent[Sequence[tuple[str, PersonFields]] | None] = None
 
 
 class Adopted(TimedRecord, kind="adopted"):

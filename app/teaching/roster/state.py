@@ -128,8 +128,7 @@ class RosterState(EventSourced):
         return sha256(f"{self.id}\n{identifier}".encode()).hexdigest()[:32]
 
     def _change_settings(self, record: SettingsRecord) -> None:
-        changes = SettingsRecord.from_data(record.data).data
-        del changes["at"]
+        changes = {name: getattr(record, name) for name in SettingsRecord.from_data(record.data).data if name != "at"}
         self.initial_settings = replace(self.initial_settings, **changes)
 
     def _apply_shared(self, record: RosterRecord) -> None:

@@ -3,11 +3,30 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import field
-from typing import Any, Final
+from typing import Final, NotRequired, TypedDict
 
 from app.storage.typed_records import Personal, StreamType, TypedRecord, optional
+
+
+class CheckFields(TypedDict):
+    """The check in a report that decides one goal of a stage."""
+
+    name: str
+    state: str
+    says: str
+    counts: NotRequired[bool]
+    own_passed: NotRequired[bool]
+
+
+class StageFields(TypedDict):
+    """A stage in a report. Only an incomplete one has a `state`, and `says` what to do about it."""
+
+    name: str
+    checks: list[CheckFields]
+    state: NotRequired[str]
+    says: NotRequired[str]
 
 
 class VersionRecord(TypedRecord):
@@ -23,7 +42,7 @@ class ProjectSubmitted(VersionRecord, kind="submitted"):
     """
 
     at: int | None
-    stages: Sequence[Mapping[str, Any]] = optional(())
+    stages: Sequence[StageFields] = optional(())
     report: str | None = optional(None)
     source: str | None = optional(None)
     points: float | None = optional(None)

@@ -18,7 +18,7 @@ from app.learning.lessons.model import Scenario
 from app.teaching.autograders.hand_ins import MAX_SOURCE_FILES, MAX_SOURCE_KIB, find_unsafe_path
 from app.teaching.autograders.toolchains import MAIN_FILES, find_toolchain
 from app.teaching.courses.kind import Marks
-from app.teaching.courses.kinds.project_records import ProjectSubmitted
+from app.teaching.courses.kinds.project_records import CheckFields, ProjectSubmitted, StageFields
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.stages import deciding_checks
@@ -136,15 +136,15 @@ def _pack(files: Mapping[str, bytes]) -> bytes:
     return write_archive(files)
 
 
-def _reduce(stage: Mapping[str, Any], scenario: Scenario) -> dict[str, Any]:
+def _reduce(stage: Mapping[str, Any], scenario: Scenario) -> StageFields:
     """Return a stage with only the check that decides each goal, and the remedy if it is incomplete."""
-    deciding, checks = deciding_checks(stage), []
+    deciding, checks = deciding_checks(stage), list[CheckFields]()
     for goal in scenario.goals:
         if (check := deciding.get(goal.title)) is not None:
-            texts = {key: str(check[key])[:MAX_MESSAGE_LENGTH] for key in ("state", "says")}
-            flags = {key: check.get(key) is True for key in ("counts", "own_passed")}
-            checks.append({"name": goal.title, **texts, **flags})
-    reduced = {"name": scenario.id, "checks": checks}
+            state, says = (str(check[key])[:MAX_MESSAGE_LENGTH] for key in ("state", "says"))
+            counts, passed = (check.get(key) is True for key in ("counts", "own_passed"))
+            checks.append({"name": goal.title, "state": state, "says": says, "counts": counts, "own_passed": passed})
+    reduced: StageFields = {"name": scenario.id, "checks": checks}
     if stage.get("state") == "incomplete":
         return reduced | {"state": "incomplete", "says": str(stage["says"])[:MAX_MESSAGE_LENGTH]}
     return reduced

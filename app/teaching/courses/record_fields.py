@@ -1,0 +1,87 @@
+"""The mappings inside the records of a course. Their names are stored, so they never change."""
+
+from __future__ import annotations
+
+from typing import NotRequired, TypedDict
+
+from app.common.wire.courses import Asks, KindName, StaffRole
+from app.teaching.courses.options import OptionFields
+from app.teaching.roster.records import PersonFields, WeightFields
+
+
+class CourseSettings(TypedDict, total=False):
+    """Attributes of a `Course`."""
+
+    title: str
+    ends: int
+    asks: Asks
+    self_enrol: bool
+    is_implicit: bool
+    preview_of: str
+    previewer: str
+
+
+class StaffSettings(TypedDict, total=False):
+    """The attributes of a `Staff` member that owners can change."""
+
+    name: str
+    role: StaffRole
+    login: str
+
+
+class StaffFields(TypedDict):
+    """A new `Staff` member."""
+
+    id: str
+    name: str
+    role: StaffRole
+    login: str
+    account: str
+    joined: bool
+    generation: int
+
+
+class StudentFields(TypedDict):
+    """The roster entry of a `Student`."""
+
+    person: PersonFields
+    id: str
+    listed: NotRequired[bool]
+    dropped: NotRequired[bool]
+    account: NotRequired[str]
+
+
+class LinkedStudentFields(StudentFields):
+    """A roster entry with the IDs of the members whose work counts for it."""
+
+    members: list[str]
+
+
+class AssignmentSettings(TypedDict, total=False):
+    """The attributes of an `Assignment` that can change."""
+
+    title: str
+    opens: int | None
+    due: int | None
+    closes: int | None
+    late_per_day: float
+    weights: WeightFields
+    options: OptionFields
+    revision: str
+
+
+class AssignmentFields(AssignmentSettings):
+    """A new `Assignment`. Only the releases before 0.5.0 stored its `members` here."""
+
+    kind: KindName
+    target: NotRequired[str]
+    voids_late_work: NotRequired[bool]
+    members: NotRequired[dict[str, list[str]]]
+
+
+class DeletedScore(TypedDict):
+    """The score that a student had in an assignment before their work was deleted."""
+
+    title: str
+    points: float | None
+    possible: float

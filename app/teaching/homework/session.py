@@ -6,7 +6,7 @@ import asyncio
 import secrets
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
 from contextlib import asynccontextmanager, suppress
-from dataclasses import asdict, replace
+from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -51,6 +51,7 @@ from app.teaching.homework.records import (
 )
 from app.teaching.homework.state import DAY_S, HomeworkState, HomeworkStudent
 from app.teaching.roster.event_log import EventLog
+from app.teaching.roster.records import person_fields
 from app.teaching.roster.sign_out import SignOutTexts, expel
 from app.teaching.roster.tokens import member_of, seat_key
 from raft_core.sim.timeline import Branch
@@ -138,7 +139,7 @@ class HomeworkSession:
         member = secrets.token_hex(6)
         came = StudentCame(member=member, identity=identity)
         await self.log.write(
-            replace(came, account=account, person=asdict(person)) if person else replace(came, picked=picked)
+            replace(came, account=account, person=person_fields(person)) if person else replace(came, picked=picked)
         )
         return self.state.students[member]
 

@@ -9,8 +9,10 @@ import httpx
 import psycopg
 import pytest
 
+from app.common.settings import DAY_S
 from app.server.several_servers import database as database_module
 from app.server.several_servers.database import Database, DatabaseTimeoutError
+from app.server.several_servers.leases import Leases
 from app.storage import JournalError, Record
 from tests.app.line import NO_CERTIFICATES, PATIENCE_S
 from tests.app.waiting import wait_until
@@ -39,14 +41,22 @@ def server(database, make_settings):
     served.stop()
 
 
-def test_no_write_is_confirmed_after_a_failover_to_a_standby_that_was_behind(postgres, caplog):
+def pretend_old_connection(database):
+    database.query("SELECT set_config('orbital.connected_at', '0', false)")
+
+
+def test_a_failover_ends_only_the_lease_of_a_server_whose_writes_it_has_lost(postgres, caplog):
     with ExitStack() as stack:
         primary = stack.enter_context(Postgres.running())
         standby = stack.enter_context(Postgres.running(primary))
         standby_url = f"postgresql://orbital@127.0.0.1:{standby.port}/postgres"
         # The standby comes first, and libpq would take the first host that responds.
         url = f"postgresql://orbital@127.0.0.1:{standby.port},127.0.0.1:{primary.port}/postgres"
-        journal = stack.enter_context(closing(postgres_journal(url)))
+        journal, unharmed = (stack.enter_context(closing(postgres_journal(url))) for _ in range(2))
+        watcher = stack.enter_context(closing(Database(url)))
+        pretend_old_connection(watcher)
+        # This server is the last to find the new database, so its lease has expired by then.
+        watcher.query("INSERT INTO orbital.server (address, expires) VALUES ('slow', now())")
         asyncio.run(journal.write(note(1)))
         wait_until(lambda: sql(standby_url, "SELECT to_regclass('orbital.record') IS NOT NULL")[0][0])
         wait_until(lambda: sql(standby_url, "SELECT FROM orbital.record"))
@@ -58,6 +68,12 @@ def test_no_write_is_confirmed_after_a_failover_to_a_standby_that_was_behind(pos
         with pytest.raises(JournalError, match="lost its lease"):
             asyncio.run(journal.write(note(3)))
         assert sql(standby_url, "SELECT count(*) FROM orbital.record") == [(1,)]
+
+        leases = Leases(watcher, DAY_S)
+        assert "slow" in [each.address for each in leases.servers()]
+        asyncio.run(unharmed.write(Record("room:other", "did", {})))
+        pretend_old_connection(watcher)
+        assert "slow" not in [each.address for each in leases.servers()]
         primary.start()
     assert "lacks confirmed writes" in next(each.why for each in caplog.records if each.msg == "lease lost")
 

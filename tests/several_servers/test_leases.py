@@ -72,7 +72,7 @@ def test_closing_gives_up_the_leases_at_once(db, journals):
     assert Leases(db, 5).acquire("class:k", server_of(second))[0] == server_of(second)
 
 
-def test_expired_lease_survives_for_a_while_after_the_database_starts(db):
+def test_expired_lease_survives_for_a_while_after_connecting(db):
     db.query("INSERT INTO orbital.server (address, expires) VALUES ('a', now() - interval '1 hour')")
     assert len(Leases(db, 86_400).servers()) == 1
     assert Leases(db, 0).servers() == []

@@ -36,6 +36,8 @@ SET_TIMEOUTS: Final = "SELECT set_config('statement_timeout', %s, %s), set_confi
 COMMIT_DURABLY: Final = (
     "SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off'"
 )
+NOTE_CONNECTION_TIME: Final = "SELECT set_config('orbital.connected_at', extract(epoch FROM now())::text, false)"
+"""Keeps the time of connecting in the session, by the database's clock. `leases` compares it with that clock."""
 
 Connection = psycopg.Connection[tuple[Any, ...]]
 
@@ -181,6 +183,8 @@ class Database:
             with self._watched():
                 connection.execute(SET_TIMEOUTS, limits)
                 connection.execute(COMMIT_DURABLY)
+        with self._watched():
+            connection.execute(NOTE_CONNECTION_TIME)
         return connection
 
     def _translate(self, error: psycopg.Error) -> JournalError:

@@ -30,6 +30,10 @@ WHERE name >= %s AND name < %s AND coalesce(written, 0) < %s
     AND NOT EXISTS (SELECT FROM orbital.resource up WHERE up.name = root.parent)
     AND NOT EXISTS (SELECT FROM orbital.server WHERE fence = root.fence)
 """
+END_EXPIRED: Final = """
+DELETE FROM orbital.server
+WHERE expires < now() AND to_timestamp(current_setting('orbital.connected_at')::float8) + %s < now()
+"""
 LOADS: Final = """
 WITH RECURSIVE part AS (
     SELECT coalesce(parent, name) AS name, count(*) AS load, max(written) AS written FROM orbital.resource
@@ -68,9 +72,9 @@ class Leases:
 
     def servers(self) -> list[LiveServer]:
         """End the leases that have expired, and return the live servers."""
-        # No server could renew its lease while the database was down, so they all get time to do that first.
-        expired = "DELETE FROM orbital.server WHERE expires < now() AND pg_postmaster_start_time() + %s < now()"
-        self._database.query(expired, self._lease)
+        # A new connection may follow a restart or a failover, during which no server could renew its lease. So they all
+        # get time to do that first. Waiting is safe, because a lease passes to another server only once it has ended.
+        self._database.query(END_EXPIRED, self._lease)
         return [
             LiveServer(*row) for row in self._database.query("SELECT fence, address FROM orbital.server ORDER BY 1")
         ]

@@ -7,6 +7,7 @@ import contextlib
 import errno
 import io
 import logging
+import signal
 import socket
 import sys
 import webbrowser
@@ -170,11 +171,17 @@ def serve(
     sys.stdout.flush()
     if open_browser if open_browser is not None else has_screen():
         webbrowser.open(url)
+    # uvicorn raises SIGTERM again after it has shut down. By default, that would end the process before Python has
+    # released the semaphores of its workers.
+    previous_handler = signal.signal(signal.SIGTERM, server.handle_exit)
     try:
         asyncio.run(server.serve_alone(listener))
     except KeyboardInterrupt:
         logging.getLogger(LOGGER).info("stopped by hand")
     finally:
+        # Python would wait for the running jobs, whose results nobody can use any more.
+        server.context.workers.kill()
+        signal.signal(signal.SIGTERM, previous_handler)
         lock.release()
     return 0
 

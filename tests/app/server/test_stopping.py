@@ -122,12 +122,13 @@ def test_sigterm_notifies_viewers_and_exits_despite_a_stalled_one(process, port)
         receive_until(lambda: all(viewer.line.code is not None for viewer in crowd.viewers))
         assert [viewer.line.code for viewer in crowd.viewers] == [SERVICE_RESTART] * 6
         assert all(viewer.missing == 0 and viewer.errors == [] for viewer in followers)
-        assert process.wait(TIMEOUT_S) in (0, -signal.SIGTERM)
+        assert process.wait(TIMEOUT_S) == 0
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("port")
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT], ids=["SIGTERM", "SIGINT"])
 def test_signal_stops_an_idle_server_cleanly(process, number):
+    """A process that the signal itself ends would leak the semaphores of its workers."""
     process.send_signal(number)
-    assert process.wait(TIMEOUT_S) in (0, -number)
+    assert process.wait(TIMEOUT_S) == 0

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 from typing import Final
 
-from app.storage import Journal
+from app.storage import Journal, Record
 from app.storage.typed_records import Personal, StreamType, TypedRecord
 from app.storage.writing import durably
 from raft_core.trace.read import read_trace
@@ -48,7 +48,7 @@ class Inbox:
                 known[name] = replace(earlier, name=name)
             known[each.name] = each
         stream = self._stream(student)
-        await durably(self._journal.replace(stream, *(each.to_record(stream) for each in known.values())))
+        await durably(self._journal.replace(stream, *self._records(stream, known.values())))
 
     def read(self, student: str) -> list[SubmittedTrace]:
         """Return all of a student's submissions, with their earlier versions. See `counting`."""
@@ -57,6 +57,14 @@ class Inbox:
     async def forget(self, student: str) -> None:
         """Delete all of a student's submissions."""
         await durably(self._journal.forget(self._stream(student)))
+
+    def _records(self, stream: str, recordings: Iterable[SubmittedTrace]) -> Iterator[Record]:
+        """Yield a stream's new records, with the fields and kinds that later versions have stored in it."""
+        stored = self._journal.read(stream)
+        earlier = {(each.data["at"], each.data["text"]): each for each in stored if each.kind == SubmittedTrace.kind}
+        for each in recordings:
+            yield each.in_place_of(earlier.get((each.at, each.text), each.to_record(stream)))
+        yield from (each for each in stored if each.kind != SubmittedTrace.kind)
 
     def _stream(self, student: str) -> str:
         return f"{INBOX_STREAM.prefix}{self._homework_id}:{student}"

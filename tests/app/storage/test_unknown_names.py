@@ -17,6 +17,7 @@ from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff
 from app.teaching.courses.grades import GradeStore
 from app.teaching.courses.record_fields import AssignmentSettings, CourseSettings, StaffSettings
+from app.teaching.homework.inbox import Inbox, SubmittedTrace
 from app.teaching.lti.connection import Connection, PlatformLink
 from app.teaching.lti.records import ConnectionFields, LinkFields
 from tests.app.classmates import person
@@ -110,6 +111,15 @@ def test_compacting_grades_and_packing_a_room_keep_the_names_and_kinds_of_a_late
 
     notes = [Note(kind, {LATER: 1}) for kind in ("opened", "did", "whispered")]
     assert list(unpacked(packed("room:1", notes))) == notes
+
+
+def test_a_hand_in_keeps_the_names_and_kinds_of_a_later_version():
+    journal, stream = MemoryJournal(), "handed-in:1:ada"
+    trace = SubmittedTrace(name="first", text="", at=1)
+    later = [Record(stream, trace.kind, trace.data | {LATER: 1}), Record(stream, "praised")]
+    asyncio.run(journal.write(*later))
+    asyncio.run(Inbox("1", journal).add("ada", [new := replace(trace, name="second", at=2)]))
+    assert journal.read(stream) == [later[0], new.to_record(stream), later[1]]
 
 
 @pytest.mark.slow

@@ -1,7 +1,7 @@
 """The kinds and fields of the journal's records are stored names, so none may be renamed or removed.
 
 `tests/project/test_public_api.py` checks that today's declarations accept what each release's list names. These tests
-check that the lists are complete. `test_nested_fields.py` checks the names within a field, and
+check that the lists are complete. `test_unknown_names.py` checks the names within a field, and
 `test_released_records.py` what the records mean.
 """
 
@@ -40,6 +40,7 @@ IN_NO_FOLDER = {
     "homework serviced": BEFORE_COURSES,
     "homework scored": BEFORE_COURSES,
     "homework told": BEFORE_COURSES,
+    "course time_zone_set": "It is new in 0.10.0. test_rollback.py restores a course that has one.",
     "homework graded": "It was a cache, and is not read.",
     "homework answer_locked": "It is new in 0.10.0. tests/app/teaching/homework/test_jumps.py reads it back.",
 }

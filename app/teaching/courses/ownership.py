@@ -40,6 +40,7 @@ class Ownership:
             open=state == "open",
             closed_at=own.closes if state == "closed" else None,
             is_scheduled=state == "scheduled",
+            time_zone=self.course.time_zone,
         )
 
     @property

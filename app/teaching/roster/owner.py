@@ -20,6 +20,8 @@ class SessionSettings:
     closed_at: int | None = None
     is_scheduled: bool = False
     """Whether a course's homework opens later. Nobody can work on it until then, even with an extension."""
+    time_zone: str = ""
+    """The IANA name of the course's time zone, or "" if it has none."""
 
 
 class Owner(Protocol):

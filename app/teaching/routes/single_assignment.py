@@ -133,8 +133,10 @@ def roster_router(
 
     @router.get("/retention")
     async def retention(request: Request, identity: str) -> JSONResponse:
-        """Return when the work and its grades will be deleted."""
-        return JSONResponse({"expires_at": expires_at(managed(request, identity))}, headers=NO_STORE)
+        """Return when the work and its grades will be deleted, and the time zone in which to show that."""
+        session = managed(request, identity)
+        document = {"expires_at": expires_at(session), "time_zone": session.state.settings.time_zone}
+        return JSONResponse(document, headers=NO_STORE)
 
     @router.get("/list")
     async def read_list(request: Request, identity: str) -> JSONResponse:

@@ -71,7 +71,7 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
     class_ends, homework_ends = listed_class["expires_at"], listed_homework["expires_at"]
     assert class_ends > time.time() + 365 * DAY_S
     assert homework_ends == homework["expires_at"] == homework["due"] + 366 * DAY_S
-    assert teacher.ask("GET", f"/api/classes/{identity}/retention") == {"expires_at": class_ends}
+    assert teacher.ask("GET", f"/api/classes/{identity}/retention") == {"expires_at": class_ends, "time_zone": ""}
     assert teacher.ask("POST", f"/api/classes/{identity}/grades", {"form": "totals"})["expires_at"] == class_ends
     (session,) = [each for context in served.contexts for each in context.classes.sessions]
     (assigned,) = [each for context in served.contexts for each in context.homework.all]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timezone, tzinfo
 from math import ceil
 from typing import Any, Final, Literal
@@ -45,7 +45,7 @@ class Rubric:
 
     After the due date and the grace period, each started day costs `late_per_day` percent of the score, up to
     `late_at_most` percent. `unsigned` is the percentage awarded for a run that the server did not sign, such as one
-    from a student's laptop. If it is None, such runs count as unverified.
+    from a student's laptop. If it is None, such runs count as unverified. Reports show dates in `time_zone`.
     """
 
     worth: Mapping[str, float] = field(default_factory=dict)
@@ -61,6 +61,12 @@ class Rubric:
     participation: float = 0
     answers: Literal["first", "best"] = "first"
     unsigned: float | None = None
+    # It changes no points, so `document` leaves it out: an autograder's machine may have no database of zones.
+    time_zone: tzinfo = field(default=UTC, compare=False, repr=False)
+
+    def shown_in(self, time_zone: str) -> Rubric:
+        """Return the rubric with a course's time zone, or unchanged if that is "". Raises RubricError."""
+        return replace(self, time_zone=_time_zone(time_zone)) if time_zone else self
 
     def points(self, scenario: str, item: str, otherwise: float) -> float:
         """Return the points set for a specific goal or question, or `otherwise` if there are none."""
@@ -145,12 +151,13 @@ def read_rubric(document: object) -> Rubric:
     total = document.get("total")
     if total == 0:
         raise RubricError("total: write the total number of points, more than 0")
+    zone = _time_zone(document.get("time_zone"))
     return Rubric(
         {key: _number(value, f"points: {key}", MAX_POINTS) for key, value in worth.items()},
         _number(document.get("kept_when_wrong", 0), "kept_when_wrong", MAX_POINTS),
         tuple(scenarios),
         _number_or_none(total, "total", MAX_POINTS),
-        _due(document.get("due"), _time_zone(document.get("time_zone"))),
+        _due(document.get("due"), zone),
         _number(document.get("grace_minutes", 0), "grace_minutes", 365 * 24 * 60),
         _number(document.get("late_per_day", 0), "late_per_day", 100),
         _number(document.get("late_at_most", 100), "late_at_most", 100),
@@ -159,6 +166,7 @@ def read_rubric(document: object) -> Rubric:
         _number(document.get("participation") or 0, "participation", MAX_POINTS),
         "best" if answers == "best" else "first",
         _number_or_none(document.get("unsigned"), "unsigned", 100),
+        zone,
     )
 
 

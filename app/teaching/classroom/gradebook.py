@@ -147,6 +147,8 @@ async def _assignments(
             base = assigned.get(name) or GradedLesson(name, state.settings.title, (), read_rubric(wanted.points))
             points = len(posed) * (problem_points(base.rubric) + base.rubric.participation)
             assigned[name] = replace(base, problem_points=points)
+    zone = state.settings.time_zone
+    assigned = {name: replace(each, rubric=each.rubric.shown_in(zone)) for name, each in assigned.items()}
     return {name: each for name, each in assigned.items() if wanted.lesson in (None, name)}, problems
 
 

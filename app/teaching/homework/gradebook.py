@@ -152,6 +152,7 @@ def assignment_of(
     saved = {**state.points, **state.settings.weights} if use_saved else {}
     points = {**saved, **(overrides or {})}
     assignment = assignment_for(revisions[0], state.scenarios, GradeRequest(points=rubric_keys(points)), revisions)
+    assignment = assignment.with_rubric(assignment.rubric.shown_in(state.settings.time_zone))
     return with_problem_share(assignment, points.get("problems", 0), len(state.exercises))
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from base64 import b64encode
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
-from functools import cache
+from datetime import datetime, tzinfo
+from functools import cache, partial
 from hashlib import sha256
 from pathlib import Path
 from typing import Final
@@ -126,7 +126,7 @@ def _render(lessons: Sequence[LessonSection], title: str, naming: Naming, words:
         script=_text(static / "js" / "entry" / "report.js"),
         number=number,
         seconds=seconds,
-        moment=_moment,
+        moment=partial(_moment, zone=sheets[0].assignment.rubric.time_zone),
         shown=ACTIONS_SHOWN,
     )
 
@@ -205,7 +205,7 @@ def _share(time_us: int, result: Result) -> float:
     return round(100 * time_us / result.length_us, 2) if result.length_us else 0
 
 
-def _moment(created: int) -> str:
-    """Format a timestamp for display, in UTC because the reader's time zone is unknown."""
-    moment = datetime.fromtimestamp(created, UTC)
-    return f"{moment.day} {moment:%B %Y, %H:%M} UTC"
+def _moment(created: int, zone: tzinfo) -> str:
+    """Format a timestamp with the full name of its zone, because an abbreviation such as CST has several meanings."""
+    moment = datetime.fromtimestamp(created, zone)
+    return f"{moment.day} {moment:%B %Y, %H:%M} {zone}"

@@ -24,6 +24,12 @@ class Column:
     excused: Collection[str] = ()
     feedback: Mapping[str, str] | None = None
     """The explanation of each score, if it was asked for."""
+    withheld: Collection[str] = ()
+    """The students whose score is left out, because it is not final yet."""
+
+    def possible_for(self, student: str | None) -> float:
+        """Return the rounded maximum that counts in a student's total, or with None in the general one."""
+        return 0 if student in self.excused or student in self.withheld else number(self.possible or 0)
 
     def cell(self, student: str, excused: str = EXCUSED) -> float | str:
         """Return a student's rounded points, the text for an `excused` student, or ""."""

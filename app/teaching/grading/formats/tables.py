@@ -205,9 +205,9 @@ def moodle_table(people: Mapping[str, Person], columns: Sequence[Column]) -> str
 def spreadsheet(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
     """Return a CSV with a row of possible points, and a row for each student with their total.
 
-    If anybody is excused, a last column has each student's own maximum.
+    If anybody is excused or has a withheld score, a last column has each student's own maximum.
     """
-    possible = number(sum(column.possible or 0 for column in columns))
+    possible = number(sum(column.possible_for(None) for column in columns))
     rows: list[Sequence[object]] = [
         ("Name", "ID", "Login", "Email", *(column.title for column in columns), "Total", "Out of"),
         ("Points Possible", "", "", "", *(column.possible_cell for column in columns), possible, possible),
@@ -215,9 +215,10 @@ def spreadsheet(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
     for student, person in people.items():
         total = number(sum(number(column.points.get(student, 0)) for column in columns))
         points = (column.cell(student) for column in columns)
-        own_possible = number(sum(column.possible or 0 for column in columns if student not in column.excused))
+        own_possible = number(sum(column.possible_for(student) for column in columns))
         rows.append((person.name, person.id, person.login, person.email, *points, total, own_possible))
-    return csv_text(rows if any(column.excused for column in columns) else (row[:-1] for row in rows))
+    maximums_differ = any(column.excused or column.withheld for column in columns)
+    return csv_text(rows if maximums_differ else (row[:-1] for row in rows))
 
 
 def is_in_moodle(person: Person) -> bool:

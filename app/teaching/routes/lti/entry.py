@@ -166,4 +166,4 @@ def _deleted_error(launch: Launch, message: str, advice_for_staff: str) -> Launc
 
 
 def _format_date(seconds: int) -> str:
-    return datetime.fromtimestamp(seconds, UTC).date().isoformat()
+    return f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d} (UTC)"

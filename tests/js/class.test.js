@@ -350,6 +350,19 @@ Deno.test("the dashboard shows the notes of the presenter's current step", () =>
   assert.deepEqual([dashOf(known, "open", "").reading, dashOf(known, "open", "").notes], [2, ""]);
 });
 
+Deno.test("the dashboard's current question follows the presenter back and forth", () => {
+  const known = course();
+  /** @param {string} step */
+  function currentAt(step) {
+    known.view = /** @type {ClassDocument["view"]} */ ({ step });
+    return dashOf(known, "open", "").current?.id;
+  }
+  known.splits = [split({ question: "q", step: 1, closed: true }), split({ question: "p", step: 0, closed: true })];
+  assert.deepEqual(["one", "two", "three"].map(currentAt), ["p", "q", "q"]);
+  known.splits.push(split({ question: "own", step: 0, own: true, closed: false }));
+  assert.equal(currentAt("two"), "own");
+});
+
 Deno.test("the dashboard stays at a step whose figure is shown, although the next step's vote is open", () => {
   const known = course();
   known.view = /** @type {ClassDocument["view"]} */ ({ step: known.lesson.notes[0].step });

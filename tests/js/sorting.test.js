@@ -34,12 +34,12 @@ const students = [
   student("Ben Adler", { needs: ["idle 6 min"] }),
   student("Cy", { hand: true, answers: { vote: "skipped" } }),
 ];
-const dash = /** @type {Dash} */ (/** @type {unknown} */ ({ students, polls: [{ id: "earlier" }, { id: "vote" }] }));
+const dash = /** @type {Dash} */ (/** @type {unknown} */ ({ students, current: { id: "vote" } }));
 
 /** @param {Partial<Parameters<typeof chosen>[1]>} wanted */
 const names = (wanted) => chosen(dash, { text: "", filter: "all", order: "first", ...wanted }).map(({ name }) => name);
 
-Deno.test("the unanswered filter uses the newest question and includes absent students", () => {
+Deno.test("the unanswered filter uses the current question and includes absent students", () => {
   assert.deepEqual(names({ filter: "unanswered" }), ["Ada Byron (2)", "Ben Adler"]);
   assert.deepEqual(counts(dash), { all: 4, unanswered: 2, help: 1, hands: 1, away: 1 });
 });

@@ -1,25 +1,11 @@
 // The countdown of a vote, corrected for the difference between the server's clock and the browser's.
 
 import { html } from "../../page/html.js";
+import { secondsTo, serverNow } from "../../page/server_clock.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 
 const TICK_MS = 250;
-let ahead_ms = 0;
-
-/** @param {number|undefined} now_ms the server's time, from a document that has just arrived */
-export function setClock(now_ms) {
-  if (now_ms) ahead_ms = now_ms - Date.now();
-}
-
-/** Return the time on the server's clock, in milliseconds. */
-export const serverNow = () => Date.now() + ahead_ms;
-
-/**
- * Return the number of whole seconds until a time.
- * @param {number} until_ms by the server's clock
- */
-export const secondsTo = (until_ms) => Math.max(0, Math.ceil((until_ms - serverNow()) / 1000));
 
 /** @param {number} until_ms */
 const timeLeft = (until_ms) => t("closes in {s} s", { s: count(secondsTo(until_ms)) });

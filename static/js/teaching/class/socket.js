@@ -4,7 +4,7 @@
 
 import { at } from "../../page/base.js";
 import { WatchedSocket } from "../../page/watched_socket.js";
-import { setClock } from "./countdown.js";
+import { setClock } from "../../page/server_clock.js";
 import { KNOWN } from "./frames.js";
 
 const RETRY_S = [1, 2, 4, 8, 15];

@@ -5,13 +5,13 @@
 
 import { at } from "../../../page/base.js";
 import { linkButton } from "../../../page/buttons.js";
-import { html, mount, render } from "../../../page/html.js";
+import { html, icon, mount, render } from "../../../page/html.js";
 import { list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { ApiError, ask, withErrorIn } from "../../../api/client.js";
 import { dashboardOf, labOf, ofClass } from "../../shared/addresses.js";
 import { emptyPage, renderPage } from "../../shared/templates.js";
-import { setClock } from "../countdown.js";
+import { setClock } from "../../../page/server_clock.js";
 import { showCode, showExplainedLink } from "../../shared/link_dialog.js";
 import { dashOf } from "./model.js";
 import { createGrid } from "./grid.js";
@@ -79,7 +79,7 @@ function createCode() {
           <span class="vh">${label}</span>
           <span class="faint">${t(
             "Join",
-          )}</span><span class="code">${code}</span><b class="num">${n}</b>
+          )}</span><span class="code">${code}</span><b class="head-count num">${icon("users")}${n}</b>
         </button>
       `;
       node.hidden = over;

@@ -129,6 +129,19 @@ function pollOf(split, lesson, { closing, voting }) {
 }
 
 /**
+ * Return the question that the class is dealing with: that of the presented step, or of the nearest step before it.
+ * A question that the presenter has just written goes first, unless it is closed and the step's own vote is open.
+ * @param {Poll[]} polls
+ * @param {number|null} presented the index of the step on the presenter's screen
+ */
+function currentPoll(polls, presented) {
+  const newest = polls.at(-1);
+  if (presented === null) return newest;
+  const nearest = polls.filter(({ own, step }) => !own && step <= presented + 1).sort((a, b) => a.step - b.step).at(-1);
+  return newest?.own && (!newest.closed || nearest?.closed) ? newest : nearest ?? newest;
+}
+
+/**
  * @param {ClassDocument} known
  * @param {"open"|"lost"} line
  * @param {string} origin the base URL for the join link
@@ -140,6 +153,7 @@ export function dashOf(known, line, origin) {
   const reading = presented ?? 0;
   const name = new Intl.Collator(undefined, { numeric: true });
   const students = (rows ?? []).map((row) => studentOf(row, lesson, presented));
+  const polls = reachedSplits(known).map((split) => pollOf(split, lesson, head));
   return {
     id: head.id,
     title: lesson.title || head.title,
@@ -164,7 +178,8 @@ export function dashOf(known, line, origin) {
     owner: me.role === "owner",
     line,
     students: students.sort((a, b) => name.compare(a.name, b.name)),
-    polls: reachedSplits(known).map((split) => pollOf(split, lesson, head)),
+    polls,
+    current: currentPoll(polls, presented),
     notes: lesson.notes[reading]?.html ?? "",
     reading: reading + 1,
     hands: head.hands,

@@ -70,12 +70,14 @@ const drawAsking = (ask) => [
  */
 export function createPolls(root, ask) {
   /**
-   * The ID of the selected question, or null for the newest.
+   * The ID of the selected question, or null for the current one. It is reset when the class moves on.
    * @type {string|null}
    */
   let picked = null;
   /** @type {Poll|undefined} */
   let poll;
+  /** @type {Dash|undefined} */
+  let last;
 
   /** @param {Dash} dash */
   function drawPicker(dash) {
@@ -92,8 +94,14 @@ export function createPolls(root, ask) {
 
   /** @param {Dash} dash */
   function update(dash) {
-    const { polls, over, hidden } = dash;
-    poll = polls.find(({ id }) => id === picked) ?? polls.at(-1);
+    const { polls, current, reading, over, hidden } = dash;
+    if (last && last.current?.id !== current?.id) picked = null;
+    else if (last && last.reading !== reading) {
+      // The presenter's own question belongs to no step, so it stays the current one after it has closed.
+      picked = current?.closed && polls.findLast(({ own, step }) => !own && step === reading)?.id || null;
+    }
+    last = dash;
+    poll = polls.find(({ id }) => id === picked) ?? current;
     const toggleNames = () => ask({ type: "hide_names", on: !hidden });
     const content = html`
       ${drawChart(poll)}

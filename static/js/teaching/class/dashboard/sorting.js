@@ -19,13 +19,12 @@ const lastFirst = (name) => {
 const met = ({ goals }) => Object.values(goals).filter(({ state }) => state === "met").length;
 
 /**
- * Return whether a student has not answered the newest question.
+ * Return whether a student has not answered the current question.
  * @param {Student} student
  * @param {Dash} dash
  */
-function hasNotAnswered({ answers }, { polls }) {
-  const newest = polls.at(-1);
-  return newest !== undefined && !GIVEN.has(answers[newest.id] ?? "");
+function hasNotAnswered({ answers }, { current }) {
+  return current !== undefined && !GIVEN.has(answers[current.id] ?? "");
 }
 
 /** @type {Record<Filter, (student: Student, dash: Dash) => boolean>} */

@@ -79,6 +79,7 @@
  * @property {"open"|"lost"} line
  * @property {Student[]} students
  * @property {Poll[]} polls the questions asked so far, oldest first
+ * @property {Poll|undefined} current the one that the class is dealing with
  * @property {string} notes the presenter's notes for the current step, as HTML
  * @property {number} reading the number of that step, from 1
  * @property {number} hands the number of raised hands

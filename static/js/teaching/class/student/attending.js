@@ -22,7 +22,7 @@ import { openMove } from "../move_dialog.js";
 import { ViewSharing } from "./view_sharing.js";
 import { statusOf } from "./status.js";
 import { applyFrame, presents, scenarioTitle } from "../document.js";
-import { setClock } from "../countdown.js";
+import { setClock } from "../../../page/server_clock.js";
 import { createCustomQuestion } from "./custom_question.js";
 import { createClassDemonstration } from "./demonstration.js";
 import { createProblemOverlay } from "./problem_overlay.js";

@@ -8,7 +8,7 @@
 /** @import { Lab } from "../../../room/lab.js" */
 /** @import { ViewModel } from "../../../types/view.js" */
 
-import { serverNow } from "../countdown.js";
+import { serverNow } from "../../../page/server_clock.js";
 import { applyPlace, applyView, currentView } from "./shared_view.js";
 
 /** Minimum interval between view updates sent to the class. */

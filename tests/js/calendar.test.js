@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 
 import { shift } from "../../static/js/teaching/courses/calendar.js";
-import { dateIn, typedDate } from "../../static/js/words/dates.js";
+import { typedWallTime, wallTimeIn } from "../../static/js/words/dates.js";
 
-const at = (/** @type {string} */ day) => Number(dateIn(`2027-${day}T10:00`));
+const at = (/** @type {string} */ day) => Number(wallTimeIn(`2027-${day}T10:00`));
 
 /**
  * Return the days on which homework opens and is due after a move.
@@ -21,7 +21,7 @@ function moved([opens, due], [from, to, earliest]) {
     options: {},
   };
   const result = shift(entry, at(from), at(to), earliest ? at(earliest) : undefined);
-  return [result.opens, result.due].map((date) => typedDate(date).slice(5).replace("T10:00", ""));
+  return [result.opens, result.due].map((date) => typedWallTime(date).slice(5).replace("T10:00", ""));
 }
 
 Deno.test("a course that is copied from a Monday to a Thursday skips weekends", () => {

@@ -124,6 +124,7 @@ class NewCourse(CourseRequest):
 
     `asks` is how students identify themselves. With `self_enrol`, students who are not on the roster may join; by
     default they may if there is no roster. If one of the `assignments` is refused, no course is created.
+    `time_zone` is an IANA name. By default, a copy has that of its original, and a new course has none.
     """
 
     title: Line
@@ -134,12 +135,13 @@ class NewCourse(CourseRequest):
     roster: str = ""
     assignments: list[NewAssignment] = Field(default_factory=list, max_length=200)
     choices: TableChoices | None = None
+    time_zone: Line | None = None
 
 
 class CourseChange(CourseRequest):
     """A request to change a course. Omitted fields are unchanged. Only owners may change `ends`.
 
-    If `version` is given, it must still be the course's.
+    If `version` is given, it must still be the course's. A new `time_zone` moves no date, and "" removes the zone.
     """
 
     version: Line | None = None
@@ -147,6 +149,7 @@ class CourseChange(CourseRequest):
     ends: Time | None = None
     asks: Asks | None = None
     self_enrol: bool | None = None
+    time_zone: Line | None = None
 
 
 class NewStaff(CourseRequest):
@@ -333,7 +336,7 @@ class CourseSummary(TypedDict):
 
     `platform` is the name of the learning platform from which it opens, or "". If it is only a student view of an
     assignment, `preview_of` is the ID of the real course. One that `is_implicit` was made for a single lecture or
-    homework, and is in no list.
+    homework, and is in no list. `time_zone` is the IANA name of the zone of its dates, or "" if it has none.
     """
 
     id: str
@@ -344,6 +347,7 @@ class CourseSummary(TypedDict):
     platform: str
     preview_of: str
     is_implicit: bool
+    time_zone: str
 
 
 class ListedCourse(CourseSummary):
@@ -702,11 +706,25 @@ class Work(TypedDict):
     rounds: list[RoundSummary]
 
 
+class Announcement(TypedDict):
+    """What a student may know of an assignment before it opens. `due` includes their extension.
+
+    `starts` is the date of a lecture.
+    """
+
+    kind: KindName
+    title: str
+    opens: int | None
+    due: int | None
+    starts: int | None
+
+
 class StudentPage(TypedDict):
     """A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
 
     `total` and `possible` cover the assignments that have a score or are missing. `shown_total` and `shown_possible`
-    are those that the student sees, without the scores that are withheld.
+    are those that the student sees, without the scores that are withheld. A student's `grades` lack the assignments
+    that open later, which are `announced` instead.
     """
 
     course: CourseSummary
@@ -717,6 +735,7 @@ class StudentPage(TypedDict):
     shown_total: float
     shown_possible: float
     may_release: bool
+    announced: list[Announcement]
 
 
 class Welcome(TypedDict):

@@ -54,6 +54,7 @@ class Task(TypedDict):
     """The public description of an assignment. `homework` is its ID, and `asks` is how students identify themselves.
 
     `late_per_day` and `unsigned` are percentages. With `in_course`, it opens only from a learning platform.
+    `time_zone` is that of its course, or "".
     """
 
     homework: str
@@ -70,6 +71,7 @@ class Task(TypedDict):
     open: bool
     in_course: bool
     course: str | None
+    time_zone: str
 
 
 class Own(Task):

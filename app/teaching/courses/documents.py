@@ -36,6 +36,7 @@ class Documents:
             "platform": course.platform,
             "preview_of": course.preview_of,
             "is_implicit": course.is_implicit,
+            "time_zone": course.time_zone,
         }
 
     def course(self, you: Staff, *, sign_on: bool) -> wire.Course:
@@ -135,6 +136,11 @@ class Documents:
             "shown_total": shown_total,
             "shown_possible": shown_possible,
             "may_release": may_release,
+            "announced": [
+                _announcement(each, student)
+                for each in self._course.assignments.values()
+                if not each.is_visible(self._now) and student.id not in each.excuses
+            ],
         }
 
     def grade_details(self, assignment: Assignment, student: Student, *, for_staff: bool) -> wire.GradeDetails:
@@ -246,6 +252,16 @@ def sorted_students(course: Course) -> list[Student]:
 def staff_document(staff: Staff) -> wire.Staff:
     """Return a staff member's public fields."""
     return {"id": staff.id, "name": staff.name, "role": staff.role, "login": staff.login, "joined": staff.joined}
+
+
+def _announcement(assignment: Assignment, student: Student) -> wire.Announcement:
+    return {
+        "kind": assignment.kind,
+        "title": assignment.title,
+        "opens": assignment.opens,
+        "due": assignment.due_for(student.id) or assignment.closes_for(student.id),
+        "starts": assignment.options.get("starts"),
+    }
 
 
 def _add_up(grades: Sequence[wire.Grade]) -> tuple[float, float]:

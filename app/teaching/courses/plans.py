@@ -19,7 +19,7 @@ from app.teaching.grading.exercises import estimate_minutes, exercises_for
 logger = logging.getLogger(f"{LOGGER}.courses")
 
 Day = Annotated[int, Field(ge=1, le=500)]
-"""A working day, counted from 1. The browser converts it to a date, because it knows the instructor's time zone."""
+"""A working day, counted from 1. The browser converts it to a date, in the time zone of the new course."""
 
 
 class PlannedAssignment(CourseRequest):

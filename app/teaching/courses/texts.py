@@ -9,6 +9,7 @@ class CourseErrors(Texts):
     no_such_course = Text("There is no such course. It may have been deleted.")
     no_such_staff = Text("There is no such staff member in this course.")
     no_such_assignment = Text("There is no such assignment in this course.")
+    no_such_zone = Text("{name} is not a time zone that this server knows. Choose one such as Europe/Berlin.")
     no_report = Text("There is no report for this assignment yet.")
     not_graded = Text("The work cannot be graded at the moment. Try again later.")
     no_replay = Text("There is no such run, or it is too long to replay in a page.")

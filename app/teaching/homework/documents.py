@@ -40,6 +40,7 @@ def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:
         "open": state.settings.open,
         "in_course": state.resource_link is not None,
         "course": state.public_course,
+        "time_zone": state.settings.time_zone,
     }
 
 

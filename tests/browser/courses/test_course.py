@@ -219,8 +219,10 @@ def test_a_small_course(page: Page, new_context: NewContext, server: Server, tmp
     owner.cells(WEI).last.click()
     page.get_by_role("button", name="Show problem 1").click()
     expect(page.locator(".problem-verdict")).to_be_visible()
+    # A stored score can have a rounding error.
+    page.route("**/history?*", lambda route: route.fulfill(body=route.fetch().text().replace("7.5", "7.50000000001")))
     owner.open("Changes")
-    expect(page.get_by_role("row").filter(has_text="Corrected")).to_contain_text(re.compile("Tariq.*1002.*7.5"))
+    expect(page.get_by_role("row").filter(has_text="Corrected")).to_contain_text(re.compile(r"Tariq.*1002.*7\.5(?!0)"))
     owner.open("Understanding")
     expect(page.get_by_text("From the graded problems of 1 student.")).to_be_visible()
 

@@ -35,7 +35,7 @@ def schedule_of(page):
 
 
 def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_context, server):
-    page = new_context(1440, 900, timezone_id=ZONE).new_page()
+    page = new_context(1440, 900, timezone_id="Asia/Shanghai").new_page()
     staff = StaffPage(page)
     page.goto(server.url)
     expect(page.locator(".mainnav").get_by_role("link", name=re.compile("Teach|Classroom|Courses"))).to_have_count(1)
@@ -44,6 +44,8 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     page.get_by_label("Title of the course").fill("Planned")
     page.get_by_label("Your name").fill("Dr. Okafor")
     paste_list(page.get_by_label("Roster"), "Name,ID\nAmara Diallo,1\nBen Kowalski,2\n")
+    expect(page.get_by_label("Time zone")).to_have_value("Asia/Shanghai")
+    page.get_by_label("Time zone").select_option(ZONE)
     # A Thursday. Daylight saving time begins during the course.
     page.get_by_label("First day").fill("2041-03-21")
     page.get_by_label("Instructor key").fill(server.instructor_key)
@@ -56,9 +58,11 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     assert (len(planned), sum(points for _, points in planned.values())) == (14, 100)
     assert planned["Lecture 2: Elections and replication"] == ("Mon 2041-03-25 10:00", 2)
     assert planned["Final quiz"] == ("Wed 2041-04-10 23:59", 15)
+    expect(staff.item("Final quiz")).to_contain_text(re.compile(r"Due Wed, Apr 10, 11:59\sPM GMT\+2"))
 
     staff.press(f"View as a student: {HOMEWORK}")
     expect(page.get_by_text("You are viewing this as a student.")).to_be_visible()
+    expect(staff.item(HOMEWORK)).to_contain_text(re.compile(r"11:59\sPM GMT\+1 \(\w+ 06:59\sAM your time\)"))
     staff.press(f"Start: {HOMEWORK}")
     expect(page.get_by_role("link", name="Start: FLP")).to_be_visible()
     staff.come_back()

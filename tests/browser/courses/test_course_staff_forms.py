@@ -79,7 +79,7 @@ def test_duplicate_of_past_work_warns_that_everyone_will_be_missing(page, term):
     expect(warning).to_have_count(0)
     page.get_by_role("link", name="Duplicate").click()
     expect(warning).to_be_visible()
-    page.get_by_label("Due", exact=True).fill("2090-01-01T10:00")
+    page.get_by_label("Due (").fill("2090-01-01T10:00")
     expect(warning).to_have_count(0)
 
 

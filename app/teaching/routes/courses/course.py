@@ -17,6 +17,7 @@ from app.teaching.courses.course import Course, Staff
 from app.teaching.courses.creation import create_course
 from app.teaching.courses.documents import staff_document
 from app.teaching.courses.export import export_gradebook
+from app.teaching.courses.time_zones import check_time_zone, set_time_zone
 from app.teaching.courses.versions import check_current
 from app.teaching.grading.formats.canvas import GradebookError
 from app.teaching.grading.formats.exports import ExportError
@@ -53,7 +54,9 @@ def courses_router(context: Context) -> APIRouter:
         body = await auth.body(request, wire.NewCourse, MAX_TABLE_BYTES)
         auth.check_instructor(request)
         source = auth.owner(request, identity)[0] if identity is not None else None
+        check_time_zone(body.time_zone)
         course, owner = await create_course(courses, body, signed_on_user(request) or "", source)
+        await set_time_zone(course, body.time_zone, by=owner.name)
         response = _course(context, course, owner, 201)
         auth.courses.remember(request, response, course, owner)
         return response
@@ -91,9 +94,12 @@ def course_router(context: Context) -> APIRouter:
         course, member = auth.staff(request, identity)
         if body.ends not in (None, course.ends):
             auth.owner(request, identity)
+        check_time_zone(body.time_zone)
+        changes = body.model_dump(exclude_none=True, exclude={"version", "time_zone"})
         async with course.lock:
             check_current(body.version, course.version)
-            await courses.change(course, body.model_dump(exclude_none=True, exclude={"version"}), by=member.name)
+            await courses.change(course, changes, by=member.name)
+            await set_time_zone(course, body.time_zone, by=member.name)
         return _course(context, course, member)
 
     @router.delete("")

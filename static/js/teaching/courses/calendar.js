@@ -1,8 +1,8 @@
-// The dates of assignments, and how they move in the calendar. Pure functions, in the browser's time zone.
+// The dates of assignments, and how they move in the calendar. Pure functions of wall times, in no time zone.
 
 /** @import { AssignmentDocument } from "../shared/documents.js" */
 
-import { addDays, dateIn, daysBetween, lectureDate } from "../../words/dates.js";
+import { DAY_S, lectureDate, startOfDay, wallTimeIn } from "../../words/dates.js";
 
 /** @typedef {Pick<AssignmentDocument, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Entry */
 /**
@@ -12,8 +12,30 @@ import { addDays, dateIn, daysBetween, lectureDate } from "../../words/dates.js"
 
 const [SUNDAY, SATURDAY] = [0, 6];
 
-export const weekday = (/** @type {number} */ seconds) => new Date(seconds * 1000).getDay();
+export const weekday = (/** @type {number} */ seconds) => new Date(seconds * 1000).getUTCDay();
 export const isWeekend = (/** @type {number} */ seconds) => [SATURDAY, SUNDAY].includes(weekday(seconds));
+export const addDays = (/** @type {number} */ seconds, /** @type {number} */ days) => seconds + days * DAY_S;
+
+/**
+ * Return the number of calendar days from one date to another.
+ * @param {number} from
+ * @param {number} to
+ */
+export const daysBetween = (from, to) => (startOfDay(to) - startOfDay(from)) / DAY_S;
+
+/**
+ * Return an assignment with each of its dates converted.
+ * @template {Entry} E
+ * @param {E} entry
+ * @param {(date: number) => number} convert
+ * @returns {E}
+ */
+export function mapDates(entry, convert) {
+  const [opens, due, closes, starts] = [entry.opens, entry.due, entry.closes, lectureDate(entry.options)]
+    .map((date) => date === null ? null : convert(date));
+  const options = entry.kind === "lecture" ? { ...entry.options, starts } : entry.options;
+  return { ...entry, opens, due, closes, options };
+}
 
 /**
  * Return the dates that an assignment has.
@@ -71,7 +93,7 @@ export function datePlanned({ kind, title, day, opens, points, late_per_day, opt
    * @param {number} number
    * @param {string} time
    */
-  const date = (number, time) => addWorkdays(Number(dateIn(`${firstDay}T${time}`)), number - 1);
+  const date = (number, time) => addWorkdays(Number(wallTimeIn(`${firstDay}T${time}`)), number - 1);
   const due = kind === "lecture" ? null : date(day, "23:59");
   return {
     kind,
@@ -97,22 +119,13 @@ export function datePlanned({ kind, title, day, opens, points, late_per_day, opt
 export function shift(entry, from, to, earliest = -Infinity) {
   const { kind, title, opens, due, closes, late_per_day, weights, options } = entry;
   const usesWeekend = [from, to, ...datesOf(entry)].some(isWeekend);
-  /** @param {number|null} date */
+  /** @param {number} date */
   function move(date) {
-    if (date === null || date < earliest) return date;
+    if (date < earliest) return date;
     if (usesWeekend) return addDays(date, daysBetween(from, to));
     const days = workdaysBetween(from, to);
     return addWorkdays(addDays(date, 7 * Math.trunc(days / 5)), days % 5);
   }
-  const moved = kind === "lecture" ? { ...options, starts: move(lectureDate(options)) } : options;
-  return {
-    kind,
-    title,
-    opens: move(opens),
-    due: move(due),
-    closes: move(closes),
-    late_per_day,
-    weights,
-    options: kind === "project" ? { trust_reports: false, ...moved } : moved,
-  };
+  const filled = kind === "project" ? { trust_reports: false, ...options } : options;
+  return mapDates({ kind, title, opens, due, closes, late_per_day, weights, options: filled }, move);
 }

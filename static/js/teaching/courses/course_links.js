@@ -9,14 +9,14 @@ import { STAFF_ROLES } from "./labels.js";
 import { t } from "../../words/translate.js";
 
 /** @param {ListedCourse} course */
-function courseLink({ id, title, role, students, assignments, expires_at, expires_soon }) {
+function courseLink({ id, title, role, students, assignments, expires_at, expires_soon, time_zone }) {
   const isStudent = role === "student";
   const facts = isStudent ? t("Your assignments and scores") : [
     STAFF_ROLES[role],
     t("{n:student|students}", { n: students }),
     t("{n:assignment|assignments}", { n: assignments }),
   ].join(" · ");
-  const deletion = expires_soon && t("Will be deleted on {date}", { date: shownDay(expires_at) });
+  const deletion = expires_soon && t("Will be deleted on {date}", { date: shownDay(expires_at, time_zone) });
   return html`
     <li>
       <a class="card" href="${at(`/courses/${id}${isStudent ? "/me" : ""}`)}">

@@ -1,8 +1,8 @@
 // One student's grade for an assignment, as both the student and staff see it.
 
-/** @import { Answered, AssignmentDocument, Cell, Grade, GradeDetails, Reason } from "../shared/documents.js" */
+/** @import { Announcement, Answered, AssignmentDocument, Cell, Grade, GradeDetails, Reason } from "../shared/documents.js" */
 
-import { lectureDate, shownDate } from "../../words/dates.js";
+import { lectureDate, shownDate, shownDeadline } from "../../words/dates.js";
 import { classes, html } from "../../page/html.js";
 import { GRADE_STATUSES, KIND_LABELS } from "./labels.js";
 import { count, shownPoints } from "../../words/numbers.js";
@@ -68,7 +68,9 @@ export function describeLateWork({ due, closes, late_per_day }) {
   const points = late_per_day > 0
     ? t("Late work loses {percent}% of its points for each day.", { percent: count(late_per_day) })
     : t("Late work gets full points.");
-  return closes === null ? points : `${points} ${t("Nothing is accepted after {date}.", { date: shownDate(closes) })}`;
+  return closes === null
+    ? points
+    : `${points} ${t("Nothing is accepted after {date}.", { date: shownDeadline(closes) })}`;
 }
 
 /**
@@ -210,15 +212,25 @@ function lastWork({ assignment: { kind }, submitted_at, awaits_hand_in }) {
   return kind === "practice" ? t("Last answer {date}", { date }) : t("Submitted {date}", { date });
 }
 
+/**
+ * Return an assignment's kind and dates.
+ * @param {Omit<Announcement, "title">} assignment
+ */
+export const dateFacts = ({ kind, opens, starts, due }) => [
+  KIND_LABELS[kind],
+  opens !== null && t("Opens {date}", { date: shownDeadline(opens) }),
+  starts !== null && shownDeadline(starts),
+  due !== null && t("Due {date}", { date: shownDeadline(due) }),
+];
+
 /** @param {Grade} grade */
 function facts(grade) {
-  const { assignment, due, state, answered } = grade;
-  const starts = lectureDate(assignment.options);
+  const { assignment, due, state, answered, extension } = grade;
+  const opens = state === "scheduled" ? assignment.opens : null;
   return [
-    KIND_LABELS[assignment.kind],
-    state === "scheduled" && assignment.opens !== null && t("Opens {date}", { date: shownDate(assignment.opens) }),
-    starts !== null && shownDate(starts),
-    due !== null && t("Due {date}", { date: shownDate(due) }),
+    ...dateFacts({ kind: assignment.kind, opens, starts: lectureDate(assignment.options), due }),
+    state === "open" && due === null && assignment.closes !== null &&
+    t("Closes {date}", { date: shownDeadline(Math.max(assignment.closes, extension?.due ?? 0)) }),
     state === "open" && due !== null && assignment.closes === assignment.due && t("no late work"),
     lastWork(grade),
     answered && !isUnfinished(grade) && describeAnswered(answered),
@@ -243,7 +255,7 @@ function staffNotes({ extension, correction, excuse, computed }) {
     return note(t("{name} excused this assignment, so it does not count.", { name: excuse.by }), excuse.reason);
   }
   const extended = extension &&
-    t("{name} extended the due date to {date}.", { name: extension.by, date: shownDate(extension.due) });
+    t("{name} extended the due date to {date}.", { name: extension.by, date: shownDeadline(extension.due) });
   return html`${extended && note(extended, extension.reason)}${corrected && note(corrected, correction.comment)}`;
 }
 

@@ -7,6 +7,7 @@ import { html, render } from "../../page/html.js";
 import { field } from "../shared/fields.js";
 import { byId, createForm } from "../shared/form.js";
 import { at } from "../../page/base.js";
+import { zoneName } from "../../words/dates.js";
 import { t } from "../../words/translate.js";
 import { authenticate } from "../shared/instructor.js";
 import { muted } from "../shared/templates.js";
@@ -27,9 +28,14 @@ const copied = new URLSearchParams(location.hash.slice(1)).get("copy");
  * @param {ListedCourse[]} courses
  */
 function creationForm(hasKey, courses) {
-  const state = { ...courseState({ title: "", ends: Date.now() / 1000 + TERM_S, asks: "name" }), owner: "", key: "" };
-  const schedule = createSchedule(plans, courses.filter(({ role }) => role !== "student"), copied, (course) => {
-    if (course) Object.assign(state, { title: state.title || course.title, asks: course.asks });
+  const initial = courseState({ title: "", ends: Date.now() / 1000 + TERM_S, asks: "name", time_zone: zoneName() });
+  const state = { ...initial, owner: "", key: "" };
+  const taught = courses.filter(({ role }) => role !== "student");
+  const schedule = createSchedule(plans, taught, copied, () => state.time_zone, (course) => {
+    if (course) {
+      const time_zone = course.time_zone || state.time_zone;
+      Object.assign(state, { title: state.title || course.title, asks: course.asks, time_zone });
+    }
     form.draw();
   });
   const students = createClassListField({
@@ -41,7 +47,7 @@ function creationForm(hasKey, courses) {
   const form = createForm({
     fields: () => [
       html`<h2 class="vh">${t("Create a course")}</h2>`,
-      courseFields(state),
+      courseFields(state, { zoneHint: t("You enter all dates in it."), onZoneChange: schedule.followZone }),
       field(t("Your name"), state, "owner", {
         required: true,
         maxlength: 40,

@@ -1,4 +1,5 @@
 // The assignments that a new course starts with, from a plan or an earlier course, as an editable schedule.
+// It has wall times, which become times in the course's zone when the course is created.
 
 /** @import { Course, ListedCourse } from "../shared/documents.js" */
 /** @import { Entry, Planned } from "./calendar.js" */
@@ -6,13 +7,33 @@
 import { ask } from "../../api/client.js";
 import { button } from "../../page/buttons.js";
 import { classes, html } from "../../page/html.js";
-import { addDays, dateIn, daysBetween, shownDate, shownWeekday, typedDate } from "../../words/dates.js";
+import {
+  fromWallTime,
+  shownDate,
+  shownWeekday,
+  startOfDay,
+  toWallTime,
+  typedWallTime,
+  wallTimeIn,
+  zoneName,
+} from "../../words/dates.js";
 import { checkbox, control, field, fieldId, fieldRow } from "../shared/fields.js";
 import { byId } from "../shared/form.js";
 import { KIND_LABELS } from "./labels.js";
 import { t } from "../../words/translate.js";
 import { count } from "../../words/numbers.js";
-import { byDate, datePlanned, datesOf, isWeekend, mainDate, shift, weekday } from "./calendar.js";
+import {
+  addDays,
+  byDate,
+  datePlanned,
+  datesOf,
+  daysBetween,
+  isWeekend,
+  mainDate,
+  mapDates,
+  shift,
+  weekday,
+} from "./calendar.js";
 import { factLine } from "./templates.js";
 
 /** @typedef {{title: string, assignments: (Planned & {hours: number|null})[]}} Plan */
@@ -31,8 +52,8 @@ const describeHours = (hours) =>
  * @param {number} wanted
  */
 function nextWeekday(wanted) {
-  const now = Date.now() / 1000;
-  return typedDate(addDays(now, (wanted - weekday(now) + 6) % 7 + 1)).slice(0, 10);
+  const now = toWallTime(Date.now() / 1000);
+  return typedWallTime(addDays(now, (wanted - weekday(now) + 6) % 7 + 1)).slice(0, 10);
 }
 
 /** The state of one assignment's row. Its dates follow the first day until the instructor changes them. */
@@ -48,7 +69,7 @@ class Row {
     this.source = source;
     /** The assignment before its date was typed. */
     this.entry = source.entryFrom(firstDay);
-    this.date = typedDate(mainDate(this.entry));
+    this.date = typedWallTime(mainDate(this.entry));
     this.points = String(this.entry.weights.total ?? "");
     this.needsDate = this.date !== "";
   }
@@ -56,7 +77,7 @@ class Row {
   /** @param {Entry} entry */
   reset(entry) {
     this.entry = entry;
-    this.date = typedDate(mainDate(entry));
+    this.date = typedWallTime(mainDate(entry));
   }
 
   /**
@@ -65,7 +86,7 @@ class Row {
    */
   get typed() {
     const { entry } = this;
-    const [planned, chosen] = [mainDate(entry), dateIn(this.date)];
+    const [planned, chosen] = [mainDate(entry), wallTimeIn(this.date)];
     const moved = shift(entry, planned ?? chosen ?? 0, chosen ?? planned ?? 0);
     if (entry.kind === "lecture") return { ...moved, options: { ...moved.options, starts: chosen } };
     return { ...moved, due: chosen, closes: planned !== null && entry.closes === planned ? chosen : moved.closes };
@@ -89,11 +110,11 @@ class Row {
  * @param {Row[]} later
  */
 function moveLater(row, later) {
-  const [from, to] = [Number(mainDate(row.entry)), Number(dateIn(row.date))];
+  const [from, to] = [Number(mainDate(row.entry)), Number(wallTimeIn(row.date))];
   row.reset(row.typed);
   for (const each of later) {
     each.isEdited = true;
-    each.reset(shift(each.typed, from, to, to > from ? new Date(from * 1000).setHours(0, 0, 0, 0) / 1000 : -Infinity));
+    each.reset(shift(each.typed, from, to, to > from ? startOfDay(from) : -Infinity));
   }
   byId(fieldId(row, "date")).focus();
 }
@@ -101,11 +122,12 @@ function moveLater(row, later) {
 /**
  * @param {Row} row
  * @param {string} firstDay
+ * @param {string} zone
  */
-function dateWarning({ entry, date, isIncluded }, firstDay) {
-  const chosen = dateIn(date);
+function dateWarning({ entry, date, isIncluded }, firstDay, zone) {
+  const chosen = wallTimeIn(date);
   if (chosen === null || !isIncluded) return null;
-  const isOverdue = chosen * 1000 < Date.now() && entry.kind !== "lecture";
+  const isOverdue = fromWallTime(chosen, zone) * 1000 < Date.now() && entry.kind !== "lecture";
   if (isOverdue) return t("This date has passed, so everyone will be missing.");
   return date < firstDay && t("This is before the first day.");
 }
@@ -114,16 +136,17 @@ function dateWarning({ entry, date, isIncluded }, firstDay) {
  * @param {Row} row
  * @param {Row[]} later
  * @param {string} firstDay
+ * @param {string} zone
  */
-function scheduleRow(row, later, firstDay) {
+function scheduleRow(row, later, firstDay, zone) {
   const { typed: { kind, title, opens, options }, source: { hours } } = row;
-  const [planned, chosen] = [mainDate(row.entry), dateIn(row.date)];
+  const [planned, chosen] = [mainDate(row.entry), wallTimeIn(row.date)];
   const isMoved = planned !== null && chosen !== null && daysBetween(planned, chosen) !== 0;
   const disabled = !row.isIncluded;
   const facts = factLine([
     KIND_LABELS[kind],
     hours && describeHours(hours),
-    opens !== null && t("Opens {date}", { date: shownDate(opens) }),
+    opens !== null && t("Opens {date}", { date: shownDate(fromWallTime(opens, zone), zone) }),
     kind === "project" && options.source !== "gradescope" &&
     (options.trust_reports
       ? t("scores are unchecked until you test the code")
@@ -145,7 +168,7 @@ function scheduleRow(row, later, firstDay) {
         ${chosen && shownWeekday(chosen)}
       </span>
       ${date}${control(row, "points", { type: "number", min: 0.01, disabled, "aria-label": pointsLabel })}
-      <span class="field-h field-warning">${dateWarning(row, firstDay)}</span>
+      <span class="field-h field-warning">${dateWarning(row, firstDay, zone)}</span>
       ${isMoved && button(t("Move all later ones too"), () => moveLater(row, later), { look: "sm", subject: title })}
     </li>
   `;
@@ -170,10 +193,11 @@ function summarize(rows) {
  * @param {Plan[]} plans
  * @param {ListedCourse[]} courses those that can be copied
  * @param {string|null} copied the ID of the course to select
+ * @param {() => string} zone return the time zone that is chosen for the new course
  * @param {(course: Course|null) => void} onLoad called when the course to copy has been fetched, or with null if that
  *   failed
  */
-export function createSchedule(plans, courses, copied, onLoad) {
+export function createSchedule(plans, courses, copied, zone, onLoad) {
   const choices = [
     ...plans.map(({ title }, index) => [`plan/${index}`, title]),
     ...courses.map(({ id, title }) => [`copy/${id}`, t("A copy of “{title}”", { title })]),
@@ -184,6 +208,8 @@ export function createSchedule(plans, courses, copied, onLoad) {
   let rows = [];
   let hasDates = false;
   let failure = "";
+  /** Whether the copied course has no time zone, so that its dates are read in the chosen one. */
+  let isZoneAssumed = false;
   const included = () => rows.filter((row) => row.isIncluded);
   const rowsFrom = (/** @type {Source[]} */ sources) =>
     sources.map((source) => new Row(source, state.firstDay)).sort((a, b) => byDate(a.entry, b.entry));
@@ -194,15 +220,20 @@ export function createSchedule(plans, courses, copied, onLoad) {
     const planned = type === "plan" ? plans[Number(id)].assignments : [];
     state.firstDay ||= nextWeekday(MONDAY);
     hasDates = type === "plan";
+    isZoneAssumed = false;
     rows = rowsFrom(planned.map((each) => ({ entryFrom: (day) => datePlanned(each, day), hours: each.hours })));
     if (type !== "copy") return;
     const course = /** @type {Course} */ (await ask("GET", `/courses/${id}`));
     if (state.source !== chosen) return;
-    const first = Math.min(...course.assignments.flatMap(datesOf));
+    isZoneAssumed = !course.time_zone;
+    const entries = course.assignments.map((each) =>
+      mapDates(each, (time) => toWallTime(time, course.time_zone || zone()))
+    );
+    const first = Math.min(...entries.flatMap(datesOf));
     hasDates = first !== Infinity;
     if (hasDates) state.firstDay = nextWeekday(weekday(first));
-    rows = rowsFrom(course.assignments.map((each) => ({
-      entryFrom: (day) => shift(each, first, Number(dateIn(`${day}T12:00`))),
+    rows = rowsFrom(entries.map((each) => ({
+      entryFrom: (day) => shift(each, first, Number(wallTimeIn(`${day}T12:00`))),
       hours: null,
     })));
     onLoad(course);
@@ -223,6 +254,7 @@ export function createSchedule(plans, courses, copied, onLoad) {
   reload();
   const hint = t("The dates move with it, except those that you have changed.");
   return {
+    followZone: () => isZoneAssumed && reload(),
     fields: () => [
       fieldRow(
         field(t("Start with"), state, "source", { choices, onInput: reload }),
@@ -230,8 +262,10 @@ export function createSchedule(plans, courses, copied, onLoad) {
       ),
       html`
         <div>
+          ${rows.length > 0 &&
+            html`<p class="field-h">${t("All times are in {zone}.", { zone: zoneName(zone()) })}</p>`}
           <ul class="schedule" aria-label="${t("Schedule")}">
-            ${rows.map((row, at) => scheduleRow(row, rows.slice(at + 1), state.firstDay))}
+            ${rows.map((row, at) => scheduleRow(row, rows.slice(at + 1), state.firstDay, zone()))}
           </ul>
           <p class="field-h" role="status">${rows.length > 0 ? summarize(included()) : failure}</p>
         </div>
@@ -241,7 +275,7 @@ export function createSchedule(plans, courses, copied, onLoad) {
     async values() {
       await loading;
       const [type, id] = state.source.split("/");
-      const assignments = included().map((row) => row.value);
+      const assignments = included().map((row) => mapDates(row.value, (wall) => fromWallTime(wall, zone())));
       const path = type === "copy" ? `/courses/${id}/copy` : "/courses";
       return { path, assignments, last: Math.max(0, ...assignments.flatMap(datesOf)) };
     },

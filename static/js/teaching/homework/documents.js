@@ -51,6 +51,7 @@
  * The public description of an assignment. `homework` is its ID, and `asks` is how students identify themselves.
  *
  * `late_per_day` and `unsigned` are percentages. With `in_course`, it opens only from a learning platform.
+ * `time_zone` is that of its course, or "".
  * @typedef {object} Task
  * @property {string} homework
  * @property {string} code
@@ -66,6 +67,7 @@
  * @property {boolean} open
  * @property {boolean} in_course
  * @property {string|null} course
+ * @property {string} time_zone
  */
 
 /**
@@ -89,6 +91,7 @@
  * @property {boolean} open
  * @property {boolean} in_course
  * @property {string|null} course
+ * @property {string} time_zone
  * @property {string} you
  * @property {Shares|null} shares
  * @property {ExerciseProgress[]} exercises
@@ -159,6 +162,7 @@
  * @property {boolean} open
  * @property {boolean} in_course
  * @property {string|null} course
+ * @property {string} time_zone
  * @property {Shares|null} shares
  * @property {Shares|null} autograder
  * @property {Row[]} students

@@ -17,7 +17,7 @@ import { describeParts } from "../shared/shares.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { clauses, list } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
-import { shownDate } from "../../words/dates.js";
+import { setTimeZone, shownDate } from "../../words/dates.js";
 import { openMenu } from "../shared/member_menu.js";
 
 /** @type {Record<string, string>} */
@@ -216,7 +216,7 @@ function headings({ scenarios, shares, in_course }) {
  */
 function gradebookCell({ score }) {
   if (!score) return html`<td></td>`;
-  const points = t("{given} of {possible}", { given: count(score.given), possible: count(score.possible) });
+  const points = t("{given} of {possible}", { given: shownPoints(score.given), possible: shownPoints(score.possible) });
   const state = score.told_at !== null ? t("arrived") : score.trouble ? t("not arrived") : t("on its way");
   return html`
     <td class="num" title="${score.trouble}">
@@ -326,6 +326,7 @@ const describeProgress = (handed, came, missing) =>
 /** @param {Results} known */
 function draw(known) {
   const { title, lesson, due, open, students, missing } = known;
+  setTimeZone(known.time_zone);
   document.title = `${title} | Orbital Raft`;
   isGrading = known.shares !== null && students.some(({ handed_in, points }) => handed_in !== null && points === null);
   linkToCourse(known.course, true);

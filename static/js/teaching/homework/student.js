@@ -17,7 +17,7 @@ import { forgetAssigned, noteAssigned } from "../../page/assigned.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { shownDate } from "../../words/dates.js";
+import { setTimeZone, shownDate, shownDeadline } from "../../words/dates.js";
 import { withSkipped } from "./progress.js";
 import { drawWeights } from "./weights.js";
 import { identityForm } from "../shared/identity_form.js";
@@ -56,12 +56,13 @@ function showError(title, says) {
 }
 
 /**
- * Create the page header and set the document title.
+ * Create the page header, and set the document's title and time zone.
  * @param {Task} task
  */
-function head({ title, lesson, due, open, late_per_day }) {
+function head({ title, lesson, due, open, late_per_day, time_zone }) {
+  setTimeZone(time_zone);
   const facts = [
-    due === null ? t("No due date") : t("Due {date}", { date: shownDate(due) }),
+    due === null ? t("No due date") : t("Due {date}", { date: shownDeadline(due) }),
     late_per_day > 0 && due !== null
       ? t("Late work loses {percent}% of its points for each day.", { percent: count(late_per_day) })
       : "",

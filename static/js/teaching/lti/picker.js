@@ -1,7 +1,8 @@
 // The form in which an instructor selects the content of a link. It shows the fields of the chosen kind of assignment.
 
 import { byId, input } from "../shared/form.js";
-import { dateIn } from "../../words/dates.js";
+import { dateIn, zoneName } from "../../words/dates.js";
+import { t } from "../../words/translate.js";
 
 const form = /** @type {HTMLFormElement} */ (byId("picker"));
 const types = [...byId("types").querySelectorAll("input")];
@@ -33,4 +34,6 @@ form.addEventListener("submit", () => {
   setField("exercises", selectedTypes().map((type) => `${type}:${input("level").value}${count}`).join(" "));
   setField("due", input("until").disabled ? "" : String(dateIn(input("until").value) ?? ""));
 });
+const dueLabel = /** @type {HTMLElement} */ (form.querySelector("label[for=until]"));
+dueLabel.textContent = t("{label} ({zone})", { label: dueLabel.textContent, zone: zoneName() });
 update();

@@ -54,6 +54,7 @@
  *
  * `asks` is how students identify themselves. With `self_enrol`, students who are not on the roster may join; by
  * default they may if there is no roster. If one of the `assignments` is refused, no course is created.
+ * `time_zone` is an IANA name. By default, a copy has that of its original, and a new course has none.
  * @typedef {object} NewCourse
  * @property {string} title
  * @property {string} owner
@@ -63,18 +64,20 @@
  * @property {string} [roster]
  * @property {NewAssignment[]} [assignments]
  * @property {TableChoices|null} [choices]
+ * @property {string|null} [time_zone]
  */
 
 /**
  * A request to change a course. Omitted fields are unchanged. Only owners may change `ends`.
  *
- * If `version` is given, it must still be the course's.
+ * If `version` is given, it must still be the course's. A new `time_zone` moves no date, and "" removes the zone.
  * @typedef {object} CourseChange
  * @property {string|null} [version]
  * @property {string|null} [title]
  * @property {number|null} [ends]
  * @property {"name"|"id"|"email"|null} [asks]
  * @property {boolean|null} [self_enrol]
+ * @property {string|null} [time_zone]
  */
 
 /**
@@ -282,7 +285,7 @@
  *
  * `platform` is the name of the learning platform from which it opens, or "". If it is only a student view of an
  * assignment, `preview_of` is the ID of the real course. One that `is_implicit` was made for a single lecture or
- * homework, and is in no list.
+ * homework, and is in no list. `time_zone` is the IANA name of the zone of its dates, or "" if it has none.
  * @typedef {object} CourseSummary
  * @property {string} id
  * @property {string} title
@@ -292,6 +295,7 @@
  * @property {string} platform
  * @property {string} preview_of
  * @property {boolean} is_implicit
+ * @property {string} time_zone
  */
 
 /**
@@ -305,6 +309,7 @@
  * @property {string} platform
  * @property {string} preview_of
  * @property {boolean} is_implicit
+ * @property {string} time_zone
  * @property {"owner"|"assistant"|"student"} role
  * @property {number} students
  * @property {number} assignments
@@ -471,6 +476,7 @@
  * @property {string} platform
  * @property {string} preview_of
  * @property {boolean} is_implicit
+ * @property {string} time_zone
  * @property {string} version
  * @property {Staff} you
  * @property {"name"|"id"|"email"} asks
@@ -725,10 +731,23 @@
  */
 
 /**
+ * What a student may know of an assignment before it opens. `due` includes their extension.
+ *
+ * `starts` is the date of a lecture.
+ * @typedef {object} Announcement
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {number|null} opens
+ * @property {number|null} due
+ * @property {number|null} starts
+ */
+
+/**
  * A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
  *
  * `total` and `possible` cover the assignments that have a score or are missing. `shown_total` and `shown_possible`
- * are those that the student sees, without the scores that are withheld.
+ * are those that the student sees, without the scores that are withheld. A student's `grades` lack the assignments
+ * that open later, which are `announced` instead.
  * @typedef {object} StudentPage
  * @property {CourseSummary} course
  * @property {Student} student
@@ -738,6 +757,7 @@
  * @property {number} shown_total
  * @property {number} shown_possible
  * @property {boolean} may_release
+ * @property {Announcement[]} announced
  */
 
 /**

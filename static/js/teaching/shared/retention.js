@@ -14,9 +14,10 @@ const REFRESH_MS = 600_000;
 /**
  * Return the deletion date as a sentence.
  * @param {number} expires_at in seconds since 1970
+ * @param {string} [zone] a time zone other than the page's
  */
-export const deletionNotice = (expires_at) =>
-  t("The work and its grades will be deleted on {date}.", { date: shownDay(expires_at) });
+export const deletionNotice = (expires_at, zone) =>
+  t("The work and its grades will be deleted on {date}.", { date: shownDay(expires_at, zone) });
 
 /**
  * Return the deletion date in a few words, for a list.
@@ -36,7 +37,10 @@ export function createDeletionNotice(root, id) {
   function refresh() {
     fetchedAt = Date.now();
     // The dashboard reports a lost connection itself.
-    ask("GET", ofClass(id, "/retention")).then(({ expires_at }) => render(deletionNotice(expires_at), node), () => {});
+    ask("GET", ofClass(id, "/retention")).then(
+      ({ expires_at, time_zone }) => render(deletionNotice(expires_at, time_zone), node),
+      () => {},
+    );
   }
   return { update: () => void (Date.now() - fetchedAt > REFRESH_MS && refresh()) };
 }

@@ -53,6 +53,7 @@ const FIELDS = {
   name: tc("person", "Name"),
   role: t("Role"),
   ends: t("Last day"),
+  time_zone: t("Time zone"),
   asks: t("Students identify themselves by"),
   self_enrol: t("Open to students who are not on the roster"),
   dropped: t("Dropped"),
@@ -67,7 +68,7 @@ const FIELDS = {
   comment: t("Comment"),
   reason: t("Reason"),
 };
-const DATES = new Set(["opens", "due", "closes", "ends"]);
+const DATES = new Set(["opens", "due", "closes", "ends", "starts"]);
 /** @type {Record<string, Record<string, string>>} */
 const NAMED_VALUES = { kind: KIND_LABELS, role: STAFF_ROLES, asks: IDENTITY_OPTIONS };
 
@@ -79,7 +80,7 @@ const NAMED_VALUES = { kind: KIND_LABELS, role: STAFF_ROLES, asks: IDENTITY_OPTI
 function formatValue(name, value) {
   if (value === null || value === undefined || value === "") return "";
   if (typeof value === "boolean") return value ? t("yes") : t("no");
-  if (typeof value === "number" && DATES.has(name)) return shownTimestamp(value);
+  if (typeof value === "number") return DATES.has(name) ? shownTimestamp(value) : shownPoints(value);
   if (Array.isArray(value)) return value.map((item) => formatValue(name, item)).join("; ");
   if (typeof value === "object") {
     return Object.entries(value).map(([key, item]) => `${key} ${formatValue(key, item)}`).join(", ");

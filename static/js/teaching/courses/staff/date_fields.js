@@ -1,11 +1,12 @@
 // The dates of an assignment and its rule for late work, as form fields.
 
 /** @import { AssignmentDocument } from "../../shared/documents.js" */
+/** @import { Options } from "../../shared/fields.js" */
 
 import { html } from "../../../page/html.js";
 import { field, fieldId, fieldRow, fieldset } from "../../shared/fields.js";
 import { hint } from "../../shared/templates.js";
-import { dateIn, typedDate } from "../../../words/dates.js";
+import { dateIn, typedDate, zoneName } from "../../../words/dates.js";
 import { changedValues, FieldError } from "../../shared/form.js";
 import { t } from "../../../words/translate.js";
 
@@ -33,6 +34,17 @@ function lateRule({ due, closes, late_per_day }) {
  * @param {number|null} saved
  */
 export const editedDate = (typed, saved) => (typed === typedDate(saved) ? saved : dateIn(typed));
+
+/**
+ * Return a field for a date and a time, whose label names the zone in which they are read.
+ * @template {object} S
+ * @param {string} label
+ * @param {S} state
+ * @param {keyof S} key
+ * @param {Options} options
+ */
+export const dateField = (label, state, key, options) =>
+  field(t("{label} ({zone})", { label, zone: zoneName() }), state, key, { type: "datetime-local", ...options });
 
 /**
  * @param {Dates} dates
@@ -73,8 +85,7 @@ export function dateFields(dates, isNew) {
     const dueAt = editedDate(state.due, dates.due);
     const passed = dueAt !== null && dueAt * 1000 < Date.now() && (isNew || dueAt !== dates.due) &&
       t("This date has passed. Students without work will be missing at once, and later work will be late.");
-    return field(t("Due"), state, "due", {
-      type: "datetime-local",
+    return dateField(t("Due"), state, "due", {
       required: isQuiz,
       hint: isQuiz ? t("The quiz closes then, and shows its feedback.") : t("If empty, no work is late."),
       after: html`<p class="field-h field-warning" role="status">${passed}</p>`,
@@ -85,7 +96,9 @@ export function dateFields(dates, isNew) {
     fieldset(
       t("Dates"),
       fieldRow(
-        field(t("Opens"), state, "opens", { type: "datetime-local", hint: t("If empty, it opens now.") }),
+        dateField(t("Opens"), state, "opens", {
+          hint: t("Until then, students see only its title and dates. If empty, it opens now."),
+        }),
         !isQuiz && state.due &&
           field(t("After the due date"), state, "rule", {
             choices: LATE_RULES,
@@ -100,8 +113,7 @@ export function dateFields(dates, isNew) {
             max: 100,
             required: true,
           }),
-        field(t("Closes"), state, "closes", {
-          type: "datetime-local",
+        dateField(t("Closes"), state, "closes", {
           hint: t("No work is accepted after this. If empty, it stays open."),
         }),
       ),

@@ -5,6 +5,7 @@
 
 import { ApiError } from "../../../api/client.js";
 import { html } from "../../../page/html.js";
+import { shownPoints } from "../../../words/numbers.js";
 import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { openDialog } from "../../shared/dialog.js";
@@ -27,7 +28,7 @@ const STANDINGS = {
  * @param {string} [standing]
  */
 const scoreText = (score, standing = "") =>
-  clauses([score && `${score[0]} / ${score[1]}`, STANDINGS[standing]]) || t("No score");
+  clauses([score && score.map(shownPoints).join(" / "), STANDINGS[standing]]) || t("No score");
 
 /** @param {NamedEffect} effect */
 function effectRow({ name, before, after, was, becomes }) {

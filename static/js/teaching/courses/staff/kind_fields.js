@@ -15,7 +15,7 @@ import { count } from "../../../words/numbers.js";
 import { describeParts, partsOf } from "../../shared/shares.js";
 import { SOURCES } from "../grade_card.js";
 import { main } from "../page.js";
-import { editedDate } from "./date_fields.js";
+import { dateField, editedDate } from "./date_fields.js";
 
 /**
  * What the server offers for assignments.
@@ -290,8 +290,7 @@ export function lectureFields({ starts, notes = "", next_scenarios = [] }) {
   return {
     view: (draw) => [
       fieldset(t("Next scenarios"), editableList(next, editing, draw)),
-      field(t("Date"), state, "starts", {
-        type: "datetime-local",
+      dateField(t("Date"), state, "starts", {
         hint: t("Students see it. The lecture begins when you start it."),
       }),
       field(t("Notes for the presenter"), state, "notes", {

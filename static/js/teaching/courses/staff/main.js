@@ -5,7 +5,7 @@
 
 import { ApiError } from "../../../api/client.js";
 import { button, linkButton } from "../../../page/buttons.js";
-import { shownDay } from "../../../words/dates.js";
+import { setTimeZone, shownDay } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { html, keyed, mount } from "../../../page/html.js";
 import { emptyPage, warning } from "../../shared/templates.js";
@@ -107,6 +107,7 @@ async function refresh() {
   try {
     const course = /** @type {Course} */ (await api("GET"));
     if (own !== generation) return;
+    setTimeZone(course.time_zone);
     draw(courseHeader(course, name), header);
     document.title = `${VIEW_LABELS[name]} | ${course.title} | Orbital Raft`;
     /** @type {Context} */

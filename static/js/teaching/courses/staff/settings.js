@@ -40,16 +40,20 @@ function moveIn(movable) {
 /** @param {Context} context */
 function settingsForm({ course, isOwner, refresh }) {
   const state = { ...courseState(course), self_enrol: course.self_enrol };
-  const allValues = () => ({ ...courseValues(state), self_enrol: state.self_enrol });
-  const initial = allValues();
+  const initial = { ...state };
+  function changes() {
+    const { ends, ...others } = changedValues(initial, state);
+    return { ...others, ...ends !== undefined && { ends: courseValues(state).ends } };
+  }
+  const zoneHint = t("Changing it moves no deadline, only how dates are shown.");
   return createForm({
     fields: () => [
-      courseFields(state, isOwner),
+      courseFields(state, { zoneHint, mayChangeEnd: isOwner }),
       checkbox(t("Let students join who are not on the roster"), state, "self_enrol"),
     ],
     submit: t("Save"),
     async onSubmit() {
-      await api("PATCH", "", { ...changedValues(initial, allValues()), version: course.version });
+      await api("PATCH", "", { ...changes(), version: course.version });
       await refresh();
       // The form that had the focus has been replaced by one with the saved values.
       main.querySelector("h2")?.focus({ preventScroll: true });

@@ -17,6 +17,7 @@ import { hint, muted, warning } from "../../shared/templates.js";
 import { gradeCard } from "../grade_card.js";
 import { api, reporting, say, showPath } from "../page.js";
 import { backLink, factLine } from "../templates.js";
+import { dateField } from "./date_fields.js";
 import { sendWithPreview } from "./effects.js";
 import { openErase } from "./erase.js";
 import { openMerge } from "./merge.js";
@@ -55,7 +56,7 @@ function extend({ assignment, extension, due }, { put, onDone }) {
   const state = { due: typedDate(suggested), reason: extension?.reason ?? "" };
   openDialog(`${t("Extend")}: ${assignment.title}`, {
     fields: () => [
-      field(t("New due date"), state, "due", { type: "datetime-local", hint: t("Clear it to remove the extension.") }),
+      dateField(t("New due date"), state, "due", { hint: t("Clear it to remove the extension.") }),
       reasonField(state),
     ],
     submit: t("Save"),

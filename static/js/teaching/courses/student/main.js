@@ -1,17 +1,17 @@
 // Entry point of the student's page: what is due, scores and feedback.
 
-/** @import { Grade, StudentPage, Welcome } from "../../shared/documents.js" */
+/** @import { Announcement, Grade, StudentPage, Welcome } from "../../shared/documents.js" */
 
 import { button, linkButton } from "../../../page/buttons.js";
-import { shownDay } from "../../../words/dates.js";
+import { lectureDate, setTimeZone, shownDay } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { html, keyed, repeat } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
 import { warning } from "../../shared/templates.js";
-import { gradeCard, isUnfinished } from "../grade_card.js";
+import { dateFacts, gradeCard, isUnfinished } from "../grade_card.js";
 import { api, coursePath, drawPage, follow, main, poll, reporting, say, showError, signInFromLink } from "../page.js";
-import { emptyList } from "../templates.js";
+import { emptyList, rowTitle } from "../templates.js";
 import { accountButtons, identityLine } from "./account.js";
 import { handInProject } from "./hand_in.js";
 import { identifyForm } from "./identify.js";
@@ -39,16 +39,20 @@ function entryButton(grade, path) {
   return state === "closed" && !isNew && create(t("Review"), enter);
 }
 
+/** @param {Grade|Announcement} item */
+function card(item) {
+  if (!("assignment" in item)) return html`<li class="grade-card">${rowTitle(item.title, dateFacts(item))}</li>`;
+  const path = `/me/assignments/${item.assignment.id}`;
+  return gradeCard(item, path, entryButton(item, path));
+}
+
 /**
  * @param {string} title
- * @param {Grade[]} grades
+ * @param {(Grade|Announcement)[]} items
  */
-function section(title, grades) {
-  const cards = repeat(grades, ({ assignment }) => assignment.id, (grade) => {
-    const path = `/me/assignments/${grade.assignment.id}`;
-    return gradeCard(grade, path, entryButton(grade, path));
-  });
-  return grades.length > 0 &&
+function section(title, items) {
+  const cards = repeat(items, (item) => "assignment" in item ? item.assignment.id : item, card);
+  return items.length > 0 &&
     html`
       <section aria-label="${title}">
         <h2>${title}</h2>
@@ -62,6 +66,14 @@ function section(title, grades) {
  * @param {Grade} grade
  */
 const urgency = ({ assignment, due }) => (assignment.kind === "lecture" ? 0 : due ?? Number.MAX_SAFE_INTEGER);
+
+/**
+ * Order what is coming up by its due date, or by the date of the lecture.
+ * @param {Grade|Announcement} item
+ */
+const comingDate = (item) =>
+  item.due ?? ("assignment" in item ? lectureDate(item.assignment.options) : item.starts ?? item.opens) ??
+    Number.MAX_SAFE_INTEGER;
 
 /**
  * Return a grade's state, but treat graded work as finished after its due date, even if late work is accepted.
@@ -91,7 +103,7 @@ const staffNotice = () =>
 
 /** @param {StudentPage} page */
 function gradesPage(page) {
-  const { course, grades, total, possible } = page;
+  const { course, grades, announced, total, possible } = page;
   const inPhase = (/** @type {Grade["state"]} */ wanted) => grades.filter((grade) => phaseOf(grade) === wanted);
   const deletion = t("This course and its grades will be deleted on {date}.", { date: shownDay(course.expires_at) });
   const sum = html`
@@ -108,9 +120,10 @@ function gradesPage(page) {
       ${possible > 0 && sum}
     </header>
     ${course.expires_soon && warning(deletion, t("Save the reports that you want to keep."))}
-    ${grades.length === 0 && emptyList(t("There are no assignments yet. They will appear on this page."))}
+    ${grades.length + announced.length === 0 &&
+      emptyList(t("There are no assignments yet. They will appear on this page."))}
     ${section(t("Open now"), inPhase("open").sort((a, b) => urgency(a) - urgency(b)))}
-    ${section(t("Coming up"), inPhase("scheduled"))}
+    ${section(t("Coming up"), [...inPhase("scheduled"), ...announced].sort((a, b) => comingDate(a) - comingDate(b)))}
     ${section(tc("assignments", "Finished"), inPhase("closed").reverse())}
     ${!course.preview_of && footer}
   `;
@@ -119,6 +132,7 @@ function gradesPage(page) {
 /** Fetch, draw and return the grades. */
 async function showGrades() {
   const page = /** @type {StudentPage} */ (await api("GET", "/me"));
+  setTimeZone(page.course.time_zone);
   // The key removes one student's feedback when another's personal link is opened.
   drawPage(keyed(page.student.id, gradesPage(page)));
   poll(page.grades.some(({ status }) => status === "grading") ? showGrades : null);

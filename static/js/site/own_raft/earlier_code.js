@@ -1,6 +1,7 @@
 // The versions of a student's code that Start again or a file has replaced. They are kept in the browser's storage.
 
 import { html, render } from "../../page/html.js";
+import { shownTimestamp } from "../../words/dates.js";
 import { t } from "../../words/translate.js";
 
 /** @typedef {{code: string, replaced_ms: number}} Version */
@@ -24,10 +25,7 @@ function read() {
 
 /** @param {Version} version */
 function label({ code, replaced_ms }) {
-  const when = new Date(replaced_ms).toLocaleString(document.documentElement.lang, {
-    dateStyle: "medium",
-    timeStyle: "short",
-  });
+  const when = shownTimestamp(replaced_ms / 1000);
   return t("{when}, {count:line|lines}", { when, count: code.trimEnd().split("\n").length });
 }
 

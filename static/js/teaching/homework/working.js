@@ -15,7 +15,7 @@ import { NoRoom } from "../../room/session.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
 import { t, tc } from "../../words/translate.js";
-import { shownDate } from "../../words/dates.js";
+import { setTimeZone, shownDate, shownDeadline } from "../../words/dates.js";
 
 /**
  * @param {"GET"|"POST"} method
@@ -123,6 +123,7 @@ export class Working {
 
   #tell() {
     const { title, due, handed_in, open } = this.own;
+    setTimeZone(this.own.time_zone);
     const overview = { href: this.#overview(), says: t("All scenarios") };
     if (!open) {
       const closed = { key: "uncounted", title: t("Work here does not count"), text: t("This homework is closed.") };
@@ -131,7 +132,9 @@ export class Working {
     const state = handed_in === null
       ? tc("working saved", "Your work is saved.")
       : t("Handed in {date}.", { date: shownDate(handed_in) });
-    const text = [state, due === null ? "" : `${t("Due {date}", { date: shownDate(due) })}.`].filter(Boolean).join(" ");
+    const text = [state, due === null ? "" : `${t("Due {date}", { date: shownDeadline(due) })}.`].filter(Boolean).join(
+      " ",
+    );
     this.#bar?.update({
       key: "homework",
       title: t("Homework: {title}", { title }),

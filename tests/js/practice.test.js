@@ -1,6 +1,7 @@
 // Practice progress in the browser: what counts, and what comes next.
 
 import assert from "node:assert/strict";
+import { blankMessage } from "../../static/js/practice/fields/reaction/message.js";
 import { askedFields } from "../../static/js/practice/form.js";
 import {
   chooseNext,
@@ -134,4 +135,9 @@ Deno.test("a type that a release adds does not undo the mastery of an outcome", 
   const later = { ...syllabus, types: [...syllabus.types, added] };
   assert.deepEqual(outcomeStanding(mastered("b"), later, 2), { done: 3, total: 6, mastered: true });
   assert.equal(outcomeStanding(mastered("b").map((each) => ({ ...each, version: 2 })), later, 2).mastered, false);
+});
+
+Deno.test("a reply whose decision is still open stays so when it is stored as a draft", () => {
+  const message = blankMessage("RequestVoteReply", 3);
+  assert.deepEqual(JSON.parse(JSON.stringify(message)), message);
 });

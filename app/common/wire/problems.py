@@ -30,7 +30,8 @@ class ProblemSetProgress(TypedDict):
     """One student's progress in the graded problems of an assignment.
 
     `home` is the path of the page that lists the assignment's parts. `scenarios` has the paths of its scenarios by ID,
-    in order.
+    in order. `due` and `closes` include the student's extension. `now_ms` is the server's time in milliseconds, and
+    `time_zone` is that of the course, or "".
     """
 
     title: str
@@ -40,3 +41,6 @@ class ProblemSetProgress(TypedDict):
     home: str
     scenarios: dict[str, str]
     exercises: list[ExerciseProgress]
+    closes: int | None
+    now_ms: int
+    time_zone: str

@@ -49,8 +49,9 @@ class AssignedProblems:
     """The course, the assignment and the ID of the student whose grade an answer changes, if any."""
     scenarios: Mapping[str, str] = field(default_factory=dict)
 
-    def document(self) -> ProblemSetProgress:
-        """Return the student's progress."""
+    def document(self, now: float) -> ProblemSetProgress:
+        """Return the student's progress. `now` is the time of the response, by which the page sets its clock."""
+        course, assignment, student = self.grade or (None, None, None)
         return {
             "title": self.title,
             "due": self.due,
@@ -59,6 +60,9 @@ class AssignedProblems:
             "home": self.home,
             "scenarios": dict(self.scenarios),
             "exercises": self.problems.progress(),
+            "closes": assignment.closes_for(student) if assignment is not None else None,
+            "now_ms": int(now * 1000),
+            "time_zone": course.time_zone if course is not None else "",
         }
 
 
@@ -90,7 +94,7 @@ def graded_problems_router(
     @router.get("")
     async def get_progress(request: Request) -> JSONResponse:
         """Return the exercises with the student's progress."""
-        return respond(request, dict(authorize(request).document()))
+        return respond(request, dict(authorize(request).document(context.courses.now())))
 
     @router.get("/{exercise}/{number:int}")
     async def get_problem(request: Request, exercise: str, number: int) -> JSONResponse:
@@ -115,7 +119,7 @@ def graded_problems_router(
         if assigned.grade is not None:
             context.courses.work_arrived(*assigned.grade)
         verdict = verdict and with_review(request, assigned, found.type, verdict)
-        return respond(request, {"verdict": verdict, "progress": assigned.document()})
+        return respond(request, {"verdict": verdict, "progress": assigned.document(context.courses.now())})
 
     @router.post("/{exercise}/{number:int}/preview")
     async def preview(request: Request, exercise: str, number: int) -> JSONResponse:

@@ -29,10 +29,10 @@ export function askedFields(fields, values) {
 
 /**
  * @param {Part} part
- * @param {{response: Response|null, verdict: Verdict|null, marks?: Mark[]} &
+ * @param {{response: Response|null, verdict: Verdict|null, marks?: Mark[], onChange?: (values: Response) => void} &
  *   Pick<WidgetContext, "disabled"|"redraw"|"preview"|"hints"|"submit">} state
  */
-export function createForm(part, { response, marks = [], ...host }) {
+export function createForm(part, { response, marks = [], onChange, ...host }) {
   const { verdict, disabled } = host;
   const id = `problem-${++formCount}`;
   const values = { ...response };
@@ -75,6 +75,7 @@ export function createForm(part, { response, marks = [], ...host }) {
       remember: (create) => widgetStates[name] ??= create(),
       change(value, selector) {
         values[name] = value;
+        onChange?.(values);
         host.redraw();
         if (selector) focus(`[data-field="${name}"] ${selector}`);
       },

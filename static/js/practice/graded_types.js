@@ -24,7 +24,8 @@
  * One student's progress in the graded problems of an assignment.
  *
  * `home` is the path of the page that lists the assignment's parts. `scenarios` has the paths of its scenarios by ID,
- * in order.
+ * in order. `due` and `closes` include the student's extension. `now_ms` is the server's time in milliseconds, and
+ * `time_zone` is that of the course, or "".
  * @typedef {object} ProblemSetProgress
  * @property {string} title
  * @property {number|null} due
@@ -33,6 +34,9 @@
  * @property {string} home
  * @property {{[key: string]: string}} scenarios
  * @property {ExerciseProgress[]} exercises
+ * @property {number|null} closes
+ * @property {number} now_ms
+ * @property {string} time_zone
  */
 
 export {};

@@ -3,6 +3,7 @@
 
 import { guard, html, icon, keyed, mount, render } from "../page/html.js";
 import { button } from "../page/buttons.js";
+import { readFromTab, saveInTab } from "../page/tab_storage.js";
 import { t } from "../words/translate.js";
 import { canDraw, createForm } from "./form.js";
 import { createHints } from "./hints.js";
@@ -23,6 +24,7 @@ import { drawVerdict } from "./verdict.js";
  *   in its lab.
  * @property {string} [submitLabel] the text of the button that submits
  * @property {Response|null} [sent] a response that was sent earlier, and still waits for its verdict
+ * @property {string} [draftName] the name under which the browser tab keeps what is filled in but not yet sent
  * @property {Result[]} [results] the parts that were already judged
  * @property {(results: Result[]) => void} [onVerdict] called after each new verdict
  * @property {(demonstration: Demonstration) => void|Promise<void>} [showMe] open a demonstration, as `showInLab` does
@@ -63,8 +65,10 @@ export function mountProblem(element, problem, options = {}) {
     const isOpen = Boolean(submit) && !result && !sent;
     const loadHints = hints && isOpen ? () => hints(part.digest) : undefined;
     const task = new Task(draw);
+    const draft = isOpen && options.draftName ? `${options.draftName}.${part.digest}` : null;
     const form = createForm(part, {
-      response: result?.response ?? sent,
+      response: draft ? readFromTab(draft) : result?.response ?? sent,
+      onChange: (values) => draft && saveInTab(draft, values),
       verdict: result?.verdict ?? null,
       disabled: !isOpen,
       redraw() {

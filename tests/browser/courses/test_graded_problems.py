@@ -121,7 +121,7 @@ def test_graded_puzzle_is_played_in_the_lab(page, served, keys):
     expect(page.locator(".solving-level")).to_contain_text("Points: 80 of 80")
 
 
-def test_quiz_shows_its_results_only_after_it_closes(page, served, keys):
+def test_quiz_keeps_a_selection_warns_of_its_end_and_only_then_shows_results(page, served, keys):
     term = Term.create(served)
     options = {"exercises": [{"type": "who-can-win", "level": 2, "count": 2}]}
     wanted = {"kind": "quiz", "title": "Quiz 1", "options": options, "due": in_days(1)}
@@ -131,6 +131,8 @@ def test_quiz_shows_its_results_only_after_it_closes(page, served, keys):
     page.get_by_role("link", name="Start: Problem 1").click()
     problem = GradedPage(page, keys)
     problem.fill(problem.part.solution)
+    expect(page.get_by_role("timer")).to_have_text(re.compile(r"2\d h \d+ min left"))
+    page.reload()
     page.get_by_role("button", name="Submit my answer").click()
     expect(page.get_by_role("link", name="Next problem")).to_be_visible()
     page.reload()
@@ -140,8 +142,16 @@ def test_quiz_shows_its_results_only_after_it_closes(page, served, keys):
     expect(page.get_by_text("1 of 2 problems answered.")).to_be_visible()
     assert violations(page) == []
 
-    term.change(quiz, due=in_days(-1))
-    page.reload()
+    def set_server_clock(seconds_left):
+        served.context.courses.clock = lambda: quiz["due"] - seconds_left
+        page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+
+    page.get_by_role("link", name="Start: Problem 2").click()
+    GradedPage(page, keys)
+    set_server_clock(50)
+    expect(page.get_by_role("alert").first).to_have_text(re.compile("It closes within 1 minute|The time is up"))
+    set_server_clock(0)
+    expect(page.get_by_text("You submitted no answer to “Problem 2")).to_be_visible()
     expect(page.get_by_text("Points: 50 of 100.")).to_be_visible()
     page.get_by_role("link", name="Review: Problem 1").click()
     expect(problem.verdict).to_have_attribute("data-verdict", "correct")

@@ -112,7 +112,7 @@ export function drawReaction(field, context) {
       ${isBlank && html`<div class="card-blanks">${linesOnPaper.map((label) => html`<p>${label}</p>`)}</div>`}
     </div>
   `;
-  const isComplete = !Object.values(draft.message.fields).includes(undefined);
+  const isComplete = !Object.values(draft.message.fields).includes(null);
   return { view, answer: isComplete ? reaction : undefined, focus: ".card-fields input" };
 }
 

@@ -1,19 +1,22 @@
 // Entry point of the page of an assignment's graded problems. It lists the exercises, or shows the problem that the URL names.
 
 import { ApiError, ask as askServer } from "../../api/client.js";
-import { shownDate } from "../../words/dates.js";
+import { setTimeZone, shownDeadline } from "../../words/dates.js";
 import { at } from "../../page/base.js";
-import { html, mount, render } from "../../page/html.js";
+import { html, icon, mount, render } from "../../page/html.js";
 import { button, linkButton } from "../../page/buttons.js";
+import { setClock } from "../../page/server_clock.js";
 import { t, tc } from "../../words/translate.js";
 import { createHelp } from "./example.js";
 import { achievement, nextLink } from "./footer.js";
+import { createDeadline } from "../deadline.js";
 import { describePoints, describeRule, drawExercise, drawTries, problemUrl } from "../exercises.js";
 import { mountProblem } from "../problem.js";
 import { offerProof } from "../proof.js";
 import { showInLab } from "../show_me.js";
 
 /** @import { ExerciseProgress, ProblemSetProgress } from "../graded_types.js" */
+/** @import { Answer } from "../types.js" */
 
 /** @type {Record<string, [string, string]>} */
 const IDENTITY_ERRORS = {
@@ -31,6 +34,15 @@ const root = /** @type {HTMLElement} */ (document.getElementById("graded"));
 const back = /** @type {HTMLAnchorElement} */ (document.getElementById("back"));
 const placeholder = [...root.children];
 const page = location.pathname;
+
+/**
+ * The progress that was fetched last, for its dates.
+ * @type {ProblemSetProgress|undefined}
+ */
+let latest;
+/** @type {ReturnType<typeof mountProblem>|undefined} */
+let problem;
+const deadline = createDeadline(() => latest, checkDates);
 
 /**
  * @param {"GET"|"POST"} method
@@ -63,9 +75,27 @@ function show(content) {
   render(content, root);
 }
 
-/** @param {ProblemSetProgress} set */
-function showList(set) {
-  const { title, due, open, quiz, exercises } = set;
+/**
+ * Return the notice that an assignment has closed, or false while it is open.
+ * @param {ProblemSetProgress} set
+ * @param {string} [unanswered] the title of the problem that the student was working on
+ */
+function closedNotice({ open, closes }, unanswered) {
+  const sentences = [
+    closes !== null && t("It closed {date}.", { date: shownDeadline(closes) }),
+    unanswered && t("You submitted no answer to “{title}”.", { title: unanswered }),
+    t("You can review your answers."),
+  ];
+  const text = html`<b>${t("This assignment is closed.")}</b><span>${sentences.filter(Boolean).join(" ")}</span>`;
+  return !open && html`<p class="deadline closed" tabindex="-1">${icon("lock")}${text}</p>`;
+}
+
+/**
+ * @param {ProblemSetProgress} set
+ * @param {string} [unanswered]
+ */
+function showList(set, unanswered) {
+  const { title, open, quiz, exercises } = set;
   const sum = (/** @type {(each: ExerciseProgress) => number} */ value) =>
     exercises.reduce((total, each) => total + value(each), 0);
   const isHeld = quiz && open;
@@ -76,11 +106,9 @@ function showList(set) {
     })
     : `${describePoints({ earned: sum((each) => each.earned ?? 0), points: sum((each) => each.points) })}.`;
   const facts = [
-    open && due !== null && `${t("Due {date}", { date: shownDate(due) })}.`,
     standing,
-    open
-      ? t("Your problems are different from everybody else's. Each answer is saved at once, and the first one counts.")
-      : t("This assignment is closed. You can review your answers."),
+    open &&
+    t("Your problems are different from everybody else's. Each answer is saved at once, and the first one counts."),
     isHeld && t("You will see the results when the quiz closes."),
   ];
   document.title = `${title} | Orbital Raft`;
@@ -89,6 +117,7 @@ function showList(set) {
     <header class="solving-head">
       <h1>${title}</h1>
     </header>
+    ${closedNotice(set, unanswered) || deadline.node}
     <p class="graded-facts">${facts.filter(Boolean).join(" ")}</p>
     <ol class="graded-list">${rows}</ol>
   `);
@@ -143,6 +172,7 @@ async function showProblem(set, id, number) {
           <h1>${title}</h1>
         </div>
       </header>
+      ${closedNotice(set) || deadline.node}
       <div class="solving-level"><p>${says}</p>${drawTries(page, exercise(), number)}</div>
       ${container}
       <div class="problem-actions">${isHeld && exercise().next === null && onward(set, exercise())}</div>
@@ -161,36 +191,67 @@ async function showProblem(set, id, number) {
     return html`${next === null && set.open && tries > 1 && ending}${onward(set, exercise())}`;
   }
 
+  /** @param {Answer[]} answers */
+  async function submit(answers) {
+    const { verdict, progress } = await ask("POST", `${path}/answers`, { answers }).catch((error) => {
+      if (error.code === "assignment_closed") checkDates();
+      throw error;
+    });
+    set = progress;
+    // The assignment may have closed, and the page changed, while the answer was being judged.
+    if (container.isConnected) draw();
+    else await start();
+    return verdict;
+  }
+
   document.title = `${title} | ${set.title} | Orbital Raft`;
   draw();
-  mountProblem(container, part, {
+  problem = mountProblem(container, part, {
     results,
     sent,
+    draftName: `draft.${root.dataset.api}${path}`,
     submitLabel: t("Submit my answer"),
-    submit: !set.open ? undefined : async (answers) => {
-      const { verdict, progress } = await ask("POST", `${path}/answers`, { answers });
-      set = progress;
-      draw();
-      return verdict;
-    },
+    submit: set.open ? submit : undefined,
     preview: (answer) => ask("POST", `${path}/preview`, answer).then(({ preview }) => preview),
     showMe: (demonstration) => showInLab(demonstration, back.href),
     offerProof,
     footer,
-  }).focus();
+  });
+  problem.focus();
   // Only a problem that is still unanswered says what type it is.
   if (!set.quiz && part.type) container.prepend(createHelp(part.type, part.level, part.example_topic));
 }
 
+async function fetchProgress() {
+  /** @type {ProblemSetProgress} */
+  const set = await ask("GET", "");
+  setClock(set.now_ms);
+  setTimeZone(set.time_zone);
+  latest = set;
+  deadline.draw();
+  return set;
+}
+
+/** Fetch the dates again, and start anew if the assignment has closed or reopened. */
+async function checkDates() {
+  const wasOpen = latest?.open;
+  // A failure must not take the problem off the page. The clock runs on, and asks again.
+  const set = await fetchProgress().catch(() => latest);
+  if (set?.open === wasOpen) return;
+  await start();
+  /** @type {HTMLElement|null} */ (root.querySelector(".deadline.closed"))?.focus();
+}
+
 async function start() {
   try {
-    /** @type {ProblemSetProgress} */
-    const set = await ask("GET", "");
+    const set = await fetchProgress();
+    problem?.destroy();
     back.href = at(set.home);
     const query = new URLSearchParams(location.search);
     const exercise = set.exercises.find(({ id }) => id === query.get("exercise"));
     const number = Number.parseInt(query.get("number") ?? "") || (exercise?.next ?? exercise?.results.length);
     if (!exercise || !number) return showList(set);
+    if (!set.open && number > exercise.results.length) return showList(set, titleOf(set, exercise));
     // A reload must return to this problem, even after it is answered.
     history.replaceState(null, "", problemUrl(page, exercise, number));
     await showProblem(set, exercise.id, number);
@@ -208,4 +269,5 @@ async function start() {
 
 // A page from the browser's cache may show a problem that was answered since.
 addEventListener("pageshow", ({ persisted }) => void (persisted && start()));
+document.addEventListener("visibilitychange", () => void (!document.hidden && checkDates()));
 await start();

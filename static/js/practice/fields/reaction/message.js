@@ -4,7 +4,7 @@ import { html } from "../../../page/html.js";
 import { tc } from "../../../words/translate.js";
 import { keyRow, numberList, stepper } from "./controls.js";
 
-/** @typedef {{type: string, fields: Record<string, number|boolean|undefined>}} Outgoing */
+/** @typedef {{type: string, fields: Record<string, number|boolean|null>}} Outgoing */
 
 /**
  * The fields of each message, as in MESSAGE_FIELDS of raft_core/practice/server_card.py.
@@ -26,7 +26,7 @@ const DECISIONS = ["voteGranted", "success"];
  * @returns {Outgoing}
  */
 export function blankMessage(type, term) {
-  const values = FIELDS[type].map((name) => [name, name === "term" ? term : DECISIONS.includes(name) ? undefined : 0]);
+  const values = FIELDS[type].map((name) => [name, name === "term" ? term : DECISIONS.includes(name) ? null : 0]);
   return { type, fields: Object.fromEntries(values) };
 }
 

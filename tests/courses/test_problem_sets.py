@@ -69,6 +69,8 @@ def test_quiz_reveals_nothing_until_it_closes_for_the_student(term, keys):
     quiz = assign(term, "quiz", QUIZ, weights={"total": 30})
     ada, ben = (solver(term, term.join(name), quiz, keys) for name in ("Ada Lovelace", "Ben Stone"))
     term.owner.ask("PUT", f"{term.grade_path(quiz, ben.who)}/extension", {"due": in_days(3)})
+    dates = [each.who.ask("GET", each.path) for each in (ada, ben)]
+    assert dates[0]["closes"] == quiz["due"] < dates[1]["closes"] == dates[1]["due"]
     replies = [each.solve("3", 1, respond) for each, respond in ((ada, right), (ben, wrong))]
     assert len(parts_of(keys[0])) > 1
     assert replies[0]["verdict"] is replies[1]["verdict"] is None
@@ -91,6 +93,11 @@ def test_quiz_reveals_nothing_until_it_closes_for_the_student(term, keys):
     assert (result["verdict"]["correct"], result["verdict"]["next_part"]) == (True, None)
     assert ada.who.refused("GET", f"{ada.path}/2/1") == (403, "assignment_closed")
     assert is_held(ben)
+    assert ben.who.ask("GET", ben.path)["now_ms"] > in_days(1.5) * 1000
+    (header, _, *rows), _ = term.export("csv")
+    assert header[-3:] == ["quiz", "Total", "Out of"]
+    totals = {row[0]: row[-3:] for row in rows}
+    assert (totals["Ada Lovelace"], totals["Ben Stone"]) == (["20", "20", "30"], ["", "0", "0"])
     ben.solve("2", 1, right)
     wait(term, 4)
     assert (term.grade(ben.who, quiz)["points"], ben.progress()["3"]["results"]) == (10, [False])
@@ -103,6 +110,15 @@ def test_lateness_does_not_reveal_that_a_quiz_answer_was_right(term, keys):
     assert term.grade(ada.who, quiz)["late"] == 0
     wait(term, 2)
     assert term.grade(ada.who, quiz)["late"] == 1
+
+
+def test_a_quiz_that_accepts_no_late_work_marks_none_as_late(term, keys):
+    quiz = assign(term, "quiz", QUIZ, weights={"total": 30})
+    ada = solver(term, term.join("Ada Lovelace"), quiz, keys)
+    ada.solve("1", 1, right)
+    term.change(quiz, due=in_days(-0.5))
+    grade = term.grade(ada.who, quiz)
+    assert (grade["points"], grade["late"]) == (10, 0)
 
 
 @pytest.mark.slow

@@ -72,7 +72,7 @@ async def export_gradebook(courses: Courses, course: Course, wanted: wire.Export
                 notes.append(ExportNotes.extended(title=assignment.title, names=_names(course, extended)))
         column = await build_column(courses, course, assignment, grades, wanted)
         title = wanted.columns.get(assignment.id, "").strip() or column.title
-        column = replace(column, title=_distinct_title(title, titles))
+        column = replace(column, title=_distinct_title(title, titles), withheld=people.keys() - grades.keys())
         corrected = [each for each in column.points if gradebook.corrected(assignment, each) is not None]
         if corrected and wanted.lessons.get(assignment.id):
             notes.append(ExportNotes.shared_correction(title=assignment.title, names=_names(course, corrected)))

@@ -38,6 +38,10 @@ class ProblemSetKind(Kind):
     def exercises(self, assignment: Assignment) -> list[Exercise]:
         """Return the exercises that the assignment's options describe."""
 
+    def may_be_late(self, assignment: Assignment) -> bool:
+        """Return whether answers after the due date are marked as late."""
+        return True
+
     def store(self, course: Course, assignment: Assignment) -> AttemptStore:
         """Return the assignment's attempts."""
         stores = self._stores.setdefault(course.id, {})
@@ -59,7 +63,8 @@ class ProblemSetKind(Kind):
         """Return the number of finished problems, with the salt that tells a new start from deleted work."""
         store = self.store(course, assignment)
         finished = sum(each.finished for series in store.outcomes(student).values() for each in series)
-        return f"{store.salt(student)} {finished}" if finished else None
+        rule = "" if self.may_be_late(assignment) else " never late"
+        return f"{store.salt(student)} {finished}{rule}" if finished else None
 
     def has_started(self, course: Course, assignment: Assignment, student: str) -> bool:
         """Return whether the student has opened a problem."""
@@ -72,6 +77,7 @@ class ProblemSetKind(Kind):
     async def grade(self, course: Course, assignment: Assignment, students: Sequence[str]) -> Mapping[str, Marks]:
         """Score the stored outcomes."""
         exercises, possible, marks = self.exercises(assignment), self.possible(course, assignment), {}
+        may_be_late = self.may_be_late(assignment)
         for student, outcomes in (await self.store(course, assignment).snapshot(students)).items():
             rubric = assignment.lateness(student)
             results = score_exercises(exercises, outcomes, possible, rubric)
@@ -80,7 +86,7 @@ class ProblemSetKind(Kind):
                 round(sum(each.points for each in results), 2),
                 possible,
                 submitted_at=max((each.at for each in attempts), default=None),
-                days_late=rubric.days_late(max(each.earned_s for each in results)),
+                days_late=rubric.days_late(max(each.earned_s for each in results)) if may_be_late else 0,
                 reasons=[
                     {
                         "group": "",
@@ -163,6 +169,13 @@ class QuizKind(ProblemSetKind):
         _set_total(assignment)
         if assignment.closes is None:
             raise RequestError("bad_dates", GradedErrors.quiz_never_closes(), where="due", status=422)
+
+    def may_be_late(self, assignment: Assignment) -> bool:
+        """Return whether staff have allowed late answers, or set a penalty for them.
+
+        Otherwise, an answer is after the due date only because that was moved back, and it was in time when given.
+        """
+        return assignment.late_per_day > 0 or (assignment.closes or 0) > (assignment.due or 0)
 
     def exercises(self, assignment: Assignment) -> list[Exercise]:
         """Return one exercise for each problem, so that students can answer them in any order."""

@@ -104,6 +104,7 @@ def test_a_submission_is_graded_with_the_standard_library_alone(autograder: Auto
         "visibility": "visible",
     }
     assert "Recorded by: Ada." in document["output"]
+    assert document["output_format"] == "text"
 
 
 @pytest.mark.slow
@@ -141,6 +142,7 @@ def test_autograder_failure_still_writes_results(autograder: Autograder) -> None
     document = autograder.run()
     assert (document["score"], document["tests"]) == (0, [])
     assert "not the student's" in document["output"]
+    assert document["output_format"] == "text"
     assert "Traceback" in autograder.said
 
 

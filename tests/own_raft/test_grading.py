@@ -163,7 +163,9 @@ def test_gradescope_builds_and_sandboxes_the_program(tmp_path: Path) -> None:
     assert not list(source.rglob("*.key"))
     submission = tmp_path / "submission" / "my-raft"
     submission.mkdir(parents=True)
-    assert "No such file" in graded(source, submission.parent)["output"] or shutil.which("cp") is None
+    not_built = graded(source, submission.parent)
+    assert "No such file" in not_built["output"] or shutil.which("cp") is None
+    assert not_built["output_format"] == "text"
     (submission / "nosy.py").write_text(NOSY.replace("GRADER", str(source)), encoding="utf-8")
     document = graded(source, submission.parent)
     assert (document["score"], len(document["tests"])) == (4, 4), document["tests"][0]["output"]

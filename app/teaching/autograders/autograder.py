@@ -16,7 +16,7 @@ from typing import Any, Final
 from app.learning.judging.assignment import read_assignment
 from app.learning.judging.results import Result
 from app.teaching.class_lists.people import plain
-from app.teaching.grading.formats.document import VISIBLE, gradescope_document
+from app.teaching.grading.formats.document import gradescope_document, gradescope_results
 from app.teaching.grading.judge import Grader
 from app.teaching.grading.sheet import sheet_of
 from app.teaching.grading.signature import read_key
@@ -52,7 +52,7 @@ def write_results(results: Path, graded: Callable[[], dict[str, Any]]) -> None:
     except Exception:  # noqa: BLE001 - the student must always get a result
         traceback.print_exc()
         says = "The autograder failed. This is not the student's fault. Its output has the details."
-        document = {"score": 0, "output": says, "visibility": VISIBLE, "tests": []}
+        document = gradescope_results(0, says, [])
     results.parent.mkdir(parents=True, exist_ok=True)
     results.write_text(json.dumps(document, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
 

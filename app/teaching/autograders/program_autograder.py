@@ -34,7 +34,7 @@ from app.teaching.autograders.autograder import ASSIGNMENT, Submission, read_sub
 from app.teaching.autograders.build_files import adapt_build_files, describe_missing_crates
 from app.teaching.autograders.container import worker_count
 from app.teaching.autograders.toolchains import MEMORY_MIB, find_toolchain
-from app.teaching.grading.formats.document import VISIBLE, gradescope_document
+from app.teaching.grading.formats.document import VISIBLE, gradescope_document, gradescope_results
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.sheet import Sheet
 from app.teaching.grading.stages import grade_report
@@ -219,7 +219,7 @@ def _chown_tree(folder: Path, owner: int, mode: int) -> None:
 def _zero_score(assignment: GradedLesson, says: str) -> dict[str, Any]:
     worth = number(assignment.possible_score)
     test = {"name": "build", "score": 0, "max_score": worth, "output": says, "visibility": VISIBLE}
-    return {"score": 0, "output": says, "visibility": VISIBLE, "tests": [test]}
+    return gradescope_results(0, says, [test])
 
 
 def course_document(course: ProjectSetup) -> str:

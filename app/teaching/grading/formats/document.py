@@ -94,12 +94,12 @@ def _result(result: Result, naming: Naming) -> dict[str, Any]:
 def gradescope_document(sheet: Sheet) -> dict[str, Any]:
     """Return Gradescope's `results.json`, with one test per goal and question."""
     tests = _rounded([test for scenario, result in sheet.scenarios for test in _tests(sheet, scenario, result)])
-    return {
-        "score": number(sheet.score),
-        "output": "\n".join(_summary(sheet)),
-        "visibility": VISIBLE,
-        "tests": tests,
-    }
+    return gradescope_results(number(sheet.score), "\n".join(_summary(sheet)), tests)
+
+
+def gradescope_results(score: float, output: str, tests: list[dict[str, Any]]) -> dict[str, Any]:
+    """Return a `results.json`. By default, Gradescope would render the output as HTML, and so lose `Vec<Entry>`."""
+    return {"score": score, "output": output, "output_format": "text", "visibility": VISIBLE, "tests": tests}
 
 
 def _summary(sheet: Sheet) -> list[str]:

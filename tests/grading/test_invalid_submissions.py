@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import base64
+import gzip
 import io
 import zipfile
 from pathlib import Path
@@ -9,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from app.cli import main
+from app.teaching.grading import pages, sources
 from app.teaching.grading.sources import MAX_BYTES, Source, SourceError, find
 from app.teaching.grading.work import grade_all
 from raft_core import ENGINE_VERSION
@@ -218,3 +221,33 @@ def test_verify_accepts_folders_and_archives(tmp_path: Path, capsys: pytest.Capt
     assert main(["verify", str(path)]) == 0
     assert "class.zip > ada.jsonl: identical" in capsys.readouterr().out
     assert main(["verify", str(tmp_path)]) == 0
+
+
+def page_with(packed: bytes) -> bytes:
+    return b'<!doctype html><script type="text/plain" id="recording">' + base64.b64encode(packed) + b"</script>"
+
+
+def test_each_file_past_a_limit_is_refused_by_name_and_the_rest_are_graded(tmp_path, monkeypatch):
+    monkeypatch.setattr(pages, "MAX_UNPACKED_BYTES", 1024**2)
+    monkeypatch.setattr(pages, "MAX_TRACES", 2)
+    monkeypatch.setattr(sources, "MAX_FILES", 9)
+    bomb = gzip.compress(bytes(1024**2 + 1))
+    line = b'{"type":"file","branch":"main","format":"trace","text":""}\n'
+    refused = {
+        "bomb.html": (page_with(bomb), "unpacks to more than 1 MB"),
+        "false-size.html": (page_with(gzip.compress(bytes(2 * 1024**2))[:-4] + bytes(4)), "unpacks to more than 1 MB"),
+        "many.html": (page_with(gzip.compress(3 * line)), "more than 2 traces"),
+        "large.html": (page_with(b"") + bytes(MAX_BYTES), "larger than 32 MB"),
+        "many.zip": (archive(*((f"{number}.jsonl", b"") for number in range(10))), "more than 9 files"),
+    }
+    path = tmp_path / "all.zip"
+    path.write_bytes(archive(*((name, content) for name, (content, _) in refused.items())))
+    with zipfile.ZipFile(path, "a") as more:
+        more.writestr("bzip2.jsonl", b"{}", zipfile.ZIP_BZIP2)
+        more.writestr("good.jsonl", signed(session()))
+    *results, other_method, good = grade_all(grader(), list(find([str(path)])), workers=1)
+    for result, (name, (_, reason)) in zip(results, refused.items(), strict=True):
+        assert (result.file, result.status) == (f"all.zip > {name}", "unreadable")
+        assert reason in result.reason
+    assert "not compressed with Deflate" in other_method.reason
+    assert good.score == 15

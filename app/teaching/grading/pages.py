@@ -7,14 +7,26 @@ import re
 import zlib
 from base64 import b64decode
 from binascii import Error as NotBase64
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from functools import lru_cache
+from itertools import islice
 from typing import Final
+
+from app.teaching.grading.texts import Grades
 
 BEGIN: Final = b"<!doctype html"
 RECORDING: Final = re.compile(rb'<script type="text/plain" id="recording">([A-Za-z0-9+/=\s]+)</script>')
+SAVED_FILE: Final = re.compile(rb'\{"type":"file"[^\n]*')
+"""The start of a line with a saved file. Matching it avoids parsing the many lines of frames and explanations."""
 MAX_UNPACKED_BYTES: Final = 512 * 1024 * 1024
+MAX_TRACES: Final = 2_000
+GZIP_BEGIN: Final = b"\x1f\x8b"
 GZIP: Final = 31
 """The zlib `wbits` value that selects the gzip format."""
+
+
+class PageTooLargeError(ValueError):
+    """A page's recording exceeds a limit."""
 
 
 def is_page(begin: bytes) -> bool:
@@ -22,23 +34,43 @@ def is_page(begin: bytes) -> bool:
     return begin.removeprefix(b"\xef\xbb\xbf").lstrip()[: len(BEGIN)].lower() == BEGIN
 
 
-def traces_in(page: bytes) -> dict[str, bytes]:
-    """Return the page's traces by branch ID, or an empty dict if it has no valid recording."""
+def traces_in(page: bytes) -> Mapping[str, bytes]:
+    """Return the page's traces by branch ID, or none if its recording is missing, invalid or too large."""
+    try:
+        return read_traces(page)
+    except PageTooLargeError:
+        return {}
+
+
+@lru_cache(maxsize=1)
+def read_traces(page: bytes) -> Mapping[str, bytes]:
+    """Return the same as `traces_in`, but raise PageTooLargeError. The cache serves a page's traces one by one."""
     found = RECORDING.search(page)
     if found is None:
         return {}
     try:
-        unpacker = zlib.decompressobj(GZIP)
-        recording = unpacker.decompress(b64decode(found[1]), MAX_UNPACKED_BYTES)
-        return dict(_traces(recording))
-    except (NotBase64, zlib.error, ValueError, KeyError, TypeError, AttributeError):
+        traces = list(islice(_traces(_unpack(b64decode(found[1]))), MAX_TRACES + 1))
+    except PageTooLargeError:
+        raise
+    except (NotBase64, zlib.error, ValueError, KeyError, TypeError, AttributeError, RecursionError):
         return {}
+    if len(traces) > MAX_TRACES:
+        raise PageTooLargeError(Grades.too_many_traces(f"{MAX_TRACES:,}"))
+    return dict(traces)
+
+
+def _unpack(packed: bytes) -> bytes:
+    # gzip ends with the unpacked size, which saves unpacking too much. It may be false, so the limit applies again.
+    if not packed.startswith(GZIP_BEGIN) or int.from_bytes(packed[-4:], "little") <= MAX_UNPACKED_BYTES:
+        recording = zlib.decompressobj(GZIP).decompress(packed, MAX_UNPACKED_BYTES + 1)
+        if len(recording) <= MAX_UNPACKED_BYTES:
+            return recording
+    raise PageTooLargeError(Grades.page_too_large(MAX_UNPACKED_BYTES // 1024**2))
 
 
 def _traces(recording: bytes) -> Iterator[tuple[str, bytes]]:
-    for line in recording.split(b"\n"):
-        # Avoid parsing the many lines of frames and explanations.
-        if line.startswith(b'{"type":"file"'):
-            saved = json.loads(line)
+    for line in SAVED_FILE.finditer(recording):
+        if line.start() == 0 or recording[line.start() - 1] == ord("\n"):
+            saved = json.loads(line[0])
             if saved["format"] == "trace":
                 yield str(saved["branch"]), saved["text"].encode()

@@ -9,12 +9,13 @@ from __future__ import annotations
 import io
 import zipfile
 import zlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path, PurePosixPath
 from typing import IO, Final
 
-from app.teaching.grading.pages import is_page, traces_in
+from app.teaching.grading.pages import PageTooLargeError, is_page, read_traces, traces_in
+from app.teaching.grading.texts import Grades
 
 MAX_BYTES: Final = 32 * 1024 * 1024
 """The maximum size of a trace. A session with 500 interventions takes 60 KB."""
@@ -40,6 +41,8 @@ ZIP_ERRORS: Final = (zipfile.BadZipFile, NotImplementedError, zlib.error, Runtim
 """The exceptions that `zipfile` raises for a corrupt, encrypted or unsupported archive."""
 ZIP: Final = b"PK\x03\x04"
 EMPTY_ZIP: Final = b"PK\x05\x06"
+ZIP_METHODS: Final = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+"""The only compression methods with which `zipfile` can stop at a given size."""
 
 
 class SourceError(ValueError):
@@ -52,7 +55,7 @@ class Source:
 
     `given` is the input path under which it was found, and `folders` lists the folders and archives in between.
     `folder` is the one most likely to be named after the student. `problem` is set if the file is known to be
-    unreadable.
+    unreadable. If the trace `is_in_page`, the last name in `inside` is made up from its branch.
     """
 
     path: Path
@@ -61,11 +64,17 @@ class Source:
     problem: str = ""
     folders: tuple[str, ...] = ()
     given: str = ""
+    is_in_page: bool = False
 
     @property
     def name(self) -> str:
         """The display name, including any enclosing archives."""
         return " > ".join([self.path.name, *self.inside])
+
+    @property
+    def submitted_name(self) -> str:
+        """The display name of the file that was handed in, which is the same for all traces of a page."""
+        return " > ".join([self.path.name, *(self.inside[:-1] if self.is_in_page else self.inside)])
 
     @property
     def file_name(self) -> str:
@@ -161,28 +170,38 @@ def _scan_file(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is
             # Office documents are zip files too, so check the extension as well.
             if not _is_zip(file) or not (is_given or path.suffix.lower() == ".zip"):
                 begin = file.read(FIRST_BYTES)
-                if is_page(begin) and (pages := _in_page(source, path.stem, begin + file.read(MAX_BYTES))):
+                if is_page(begin) and (pages := _in_page(source, path.stem, begin + _bounded(file, MAX_BYTES))):
                     inventory.traces += pages
                     return
                 # A file passed explicitly is treated as a trace, regardless of its name.
                 inventory.add(source, TRACE if is_given else begin)
                 return
-            total, count = 0, 0
             # An archive inside a folder is assumed to be one student's submission.
             folders = folders if is_given else (*folders, path.stem)
-            for found, begin, size in _listed(file, source, folders):
-                total, count = total + size, count + 1
-                if total > MAX_TOTAL or count > MAX_FILES:
-                    raise SourceError(f"unpacks to more than {MAX_FILES:,} files or {MAX_TOTAL // 1024**2:,} MB")
+            for found, begin, _ in _limited(_listed(file, source, folders)):
                 inventory.add(found, begin)
     except OSError as error:
         inventory.add(replace(source, problem=f"cannot be read: {error.strerror or error}"), b"")
     except SourceError as error:
-        inventory.add(replace(source, problem=str(error)), b"")
+        inventory.add(replace(source, problem=error.args[0]), b"")
 
 
-def _listed(file: IO[bytes], above: Source, folders: tuple[str, ...]) -> Iterator[tuple[Source, bytes, int]]:
-    """Yield each file in an archive with its first bytes and declared size."""
+_Listed = tuple[Source, bytes, int]
+"""A file in an archive, with its first bytes and the size that reading it unpacks."""
+
+
+def _limited(files: Iterable[_Listed]) -> Iterator[_Listed]:
+    """Yield the files of an archive, and raise SourceError once they are too many or too large."""
+    total = 0
+    for count, (source, begin, size) in enumerate(files, 1):
+        total += size
+        if total > MAX_TOTAL or count > MAX_FILES:
+            raise SourceError(Grades.archive_too_large(files=f"{MAX_FILES:,}", size=f"{MAX_TOTAL // 1024**2:,}"))
+        yield source, begin, size
+
+
+def _listed(file: IO[bytes], above: Source, folders: tuple[str, ...]) -> Iterator[_Listed]:
+    """Yield the files in an archive. One that cannot be unpacked gets a `problem`, and does not affect the others."""
     try:
         with zipfile.ZipFile(file) as archive:
             for entry in archive.infolist():
@@ -190,28 +209,36 @@ def _listed(file: IO[bytes], above: Source, folders: tuple[str, ...]) -> Iterato
                 if entry.is_dir() or any(_is_system_file(part) for part in parts):
                     continue
                 source = Source(above.path, (*above.inside, entry.filename), folders=(*folders, *parts[:-1]))
-                if parts[-1].lower().endswith(".zip") and len(source.inside) < MAX_DEPTH:
-                    try:
-                        inner = io.BytesIO(_entry(archive, entry.filename))
-                        yield from _listed(inner, source, (*source.folders, PurePosixPath(parts[-1]).stem))
-                    except SourceError as error:
-                        yield replace(source, problem=str(error)), b"", 0
-                    continue
-                begin = _first_bytes(archive, entry)
-                found = []
-                if is_page(begin) and entry.file_size <= MAX_BYTES:
-                    found = _in_page(source, PurePosixPath(parts[-1]).stem, _entry(archive, entry.filename))
-                yield from ((page, TRACE, entry.file_size) for page in found)
-                if not found:
-                    yield source, begin, entry.file_size
+                try:
+                    yield from _in_entry(archive, entry, source)
+                except SourceError as error:
+                    yield replace(source, problem=error.args[0]), b"", 0
     except ZIP_ERRORS as error:
-        raise SourceError(f"cannot be opened as an archive: {error}") from None
+        raise SourceError(Grades.bad_archive(str(error))) from None
+
+
+def _in_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo, source: Source) -> list[_Listed]:
+    """Return the files of an inner archive, the traces of a page, or else the entry itself. Raises SourceError."""
+    if entry.compress_type not in ZIP_METHODS:
+        raise SourceError(Grades.unknown_compression())
+    stem = PurePosixPath(source.file_name).stem
+    if source.file_name.lower().endswith(".zip") and len(source.inside) < MAX_DEPTH:
+        inner = io.BytesIO(_entry(archive, entry.filename))
+        return list(_limited(_listed(inner, source, (*source.folders, stem))))
+    begin = _first_bytes(archive, entry)
+    if is_page(begin) and (traces := _in_page(source, stem, _entry(archive, entry.filename))):
+        return [(trace, TRACE, entry.file_size // len(traces)) for trace in traces]
+    # A larger file is refused without being unpacked.
+    return [(source, begin, entry.file_size if entry.file_size <= MAX_BYTES else 0)]
 
 
 def _in_page(page: Source, stem: str, content: bytes) -> list[Source]:
     """Return the traces in an offline page, named after the page, which often has the student's name."""
-    inside = (f"{branch}/{stem}.trace.jsonl" for branch in traces_in(content))
-    return [replace(page, inside=(*page.inside, name)) for name in inside]
+    try:
+        inside = [f"{branch}/{stem}.trace.jsonl" for branch in read_traces(content)]
+    except PageTooLargeError as error:
+        raise SourceError(error.args[0]) from None
+    return [replace(page, inside=(*page.inside, name), is_in_page=True) for name in inside]
 
 
 def _parts(name: str) -> tuple[str, ...]:
@@ -234,7 +261,7 @@ def _unpacked(file: IO[bytes], inside: tuple[str, ...], most: int) -> bytes:
         found = traces_in(_bounded(file, most)).get(inside[0].partition("/")[0])
         if found is None:
             raise SourceError("cannot be unpacked: this is neither an archive nor an offline page")
-        return found
+        return _bounded(io.BytesIO(found), most)
     try:
         with zipfile.ZipFile(file) as archive:
             content = _entry(archive, inside[0], most)
@@ -244,15 +271,20 @@ def _unpacked(file: IO[bytes], inside: tuple[str, ...], most: int) -> bytes:
 
 
 def _entry(archive: zipfile.ZipFile, name: str, most: int = MAX_BYTES) -> bytes:
-    """Read an archive entry with a size limit, ignoring its declared size. Raises SourceError."""
-    with archive.open(name) as opened:
-        return _bounded(opened, most)
+    """Read an archive entry with a size limit, which applies whatever size it declares. Raises SourceError."""
+    if archive.getinfo(name).file_size > most:
+        raise SourceError(Grades.file_too_large(most // 1024**2))
+    try:
+        with archive.open(name) as opened:
+            return _bounded(opened, most)
+    except ZIP_ERRORS as error:
+        raise SourceError(f"cannot be unpacked: {error}") from None
 
 
 def _bounded(file: IO[bytes], most: int) -> bytes:
     content = file.read(most + 1)
     if len(content) > most:
-        raise SourceError(f"is larger than {most // 1024**2} MB; a recorded session has a few kilobytes")
+        raise SourceError(Grades.file_too_large(most // 1024**2))
     return content
 
 

@@ -36,7 +36,18 @@ class Grades(Texts):
     room_lost = Text("the server cannot open the room that it was recorded in")
     not_collected = Text("the server could not open its room or its lesson, so only what was handed in earlier counts")
     fault = Text("Orbital Raft failed on it ({fault}); please report this")
+    not_counted = Text("the scenario {scenario} does not count")
 
+    file_too_large = Text("the file is larger than {size} MB; a recorded session has a few kilobytes")
+    page_too_large = Text("the page's recording unpacks to more than {size} MB")
+    too_many_traces = Text("the page has more than {count} traces")
+    archive_too_large = Text("the archive unpacks to more than {files} files or {size} MB")
+    bad_archive = Text("the file cannot be opened as an archive: {error}")
+    unknown_compression = Text("the file is not compressed with Deflate, the usual method of ZIP archives")
+
+    same_run = Text("{names}: the same run, event for event. One of them may have handed in a copy.")
+    same_file = Text("These students handed in the same file: {names}")
+    run_of_another = Text("{student} handed in a run that {participant} recorded.")
     revisions_differ = Text(
         "Students worked on different revisions of {lesson}, with {lowest} to {highest} possible points."
     )

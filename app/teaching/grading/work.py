@@ -143,5 +143,5 @@ def grade_one(grader: Grader, source: Source) -> Result:
 
 def _failure(name: str, error: Exception) -> Result:
     if isinstance(error, SourceError):
-        return Result(name, "unreadable", str(error))
+        return Result(name, "unreadable", error.args[0])
     return Result(name, "not_graded", Grades.fault(f"{type(error).__name__}: {error}"))

@@ -260,9 +260,10 @@ Deno.test("the files in a recording can be saved", async () => {
 });
 
 Deno.test("the URL fragment can name an event and a branch", () => {
-  assert.deepEqual(placeIn(""), { branch: null, position: null });
-  assert.deepEqual(placeIn("#event=412"), { branch: null, position: 412 });
-  assert.deepEqual(placeIn("#branch=A&event=31"), { branch: "A", position: 31 });
-  assert.deepEqual(placeIn("#event=-1"), { branch: null, position: null });
-  assert.deepEqual(placeIn("#event=<b>"), { branch: null, position: null });
+  assert.deepEqual(placeIn(""), { branch: null, position: null, step: null });
+  assert.deepEqual(placeIn("#event=412"), { branch: null, position: 412, step: null });
+  assert.deepEqual(placeIn("#branch=A&event=31"), { branch: "A", position: 31, step: null });
+  assert.deepEqual(placeIn("#event=12&step=split"), { branch: null, position: 12, step: "split" });
+  assert.deepEqual(placeIn("#event=-1"), { branch: null, position: null, step: null });
+  assert.deepEqual(placeIn("#event=<b>"), { branch: null, position: null, step: null });
 });

@@ -6,13 +6,14 @@ import { openLab } from "../lab/main.js";
 import { Recording } from "./recording.js";
 
 /**
- * Parse the initial branch and position from a URL fragment such as #event=412 or #branch=A&event=31.
+ * Parse the initial branch, position and lesson step from a URL fragment such as #event=412 or #branch=A&event=31.
  * @param {string} fragment
  */
 export function placeIn(fragment) {
   const fields = new URLSearchParams(fragment.replace(/^#/, ""));
   const event = fields.get("event") ?? "";
-  return { branch: fields.get("branch"), position: /^\d{1,9}$/.test(event) ? Number(event) : null };
+  const position = /^\d{1,9}$/.test(event) ? Number(event) : null;
+  return { branch: fields.get("branch"), position, step: fields.get("step") };
 }
 
 /** @param {string} text the recording embedded in the page */
@@ -29,7 +30,8 @@ export function open(text) {
  * @param {Lab} lab
  * @param {ReturnType<typeof placeIn>} place
  */
-function goTo(lab, { branch, position }) {
+function goTo(lab, { branch, position, step }) {
+  if (step) lab.send({ type: "read", step, turned: false });
   if (branch && lab.store.branches.some(({ id }) => id === branch)) lab.send({ type: "branch", branch });
   const at = Math.min(position ?? 0, lab.playhead.edge.position);
   lab.send({ type: "seek", position: at });

@@ -23,11 +23,12 @@ if TYPE_CHECKING:
     from app.teaching.grading.naming import Naming, Person
     from app.teaching.grading.sheet import Book, Sheet
     from app.teaching.grading.sources import Inventory, Source
+    from app.teaching.grading.submissions import ClassGrades, Submissions
 
 BAD_INPUT: Final = 2
 MAX_BYTES: Final = 64 * 1024 * 1024
 """The maximum size of a roster or gradebook."""
-FORMATS: Final = ("table", "json", "gradescope", "canvas-csv", "moodle-csv", "csv", "xapi", "html")
+FORMATS: Final = ("table", "json", "gradescope", "canvas-csv", "moodle-csv", "csv", "totals-csv", "xapi", "html")
 PER_STUDENT_FORMATS: Final = {"gradescope": ".json", "html": ".html"}
 """Formats with a file for each student."""
 
@@ -47,6 +48,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "traces", metavar="TRACE", nargs="+", action=ExpandPatterns, help="files, folders or zip archives of traces"
     )
     parser.add_argument("--lesson", metavar="ID", help="grade traces of this lesson only (of any)")
+    parser.add_argument(
+        "--scenarios", metavar="IDS", type=_names, help="count only these scenarios, separated by commas (all)"
+    )
     parser.add_argument("--format", default="table", choices=FORMATS, dest="form", help="what to write (table)")
     parser.add_argument("--out", metavar="PATH", help="where to (stdout); a folder where each student gets a file")
     add_lesson_options(parser)
@@ -90,17 +94,33 @@ def execute(chosen: argparse.Namespace) -> int:
 
 def _grade(chosen: argparse.Namespace) -> int:
     from app.teaching.grading.formats.canvas import people_in
-    from app.teaching.grading.judge import Grader
-    from app.teaching.grading.naming import Naming
-    from app.teaching.grading.owners import owners_of
-    from app.teaching.grading.sheet import book_of
-    from app.teaching.grading.sources import take_inventory
-    from app.teaching.grading.work import grade_all, named_revisions
 
     _check_options(chosen)
     key = key_of(chosen)
     roster = roster_in(chosen.roster)
     gradebook = people_in(_text(chosen.gradebook)) if chosen.gradebook is not None else []
+    submissions = _replay(chosen, key)
+    grades = submissions.grades(key, roster, gradebook, with_names=chosen.names)
+    if chosen.form in PER_STUDENT_FORMATS:
+        _write_each(chosen, grades.book, grades.naming, submissions.sources if chosen.replays else {})
+    else:
+        _write(chosen.out, _whole(chosen, grades.book, grades.naming))
+    for warning in (*_warnings(chosen, grades), *_maximum_advice(chosen, submissions, grades.book)):
+        print_error(warning)
+    unreadable = [result for result in submissions.results if result.status == "unreadable"]
+    for result in unreadable:
+        print_error(f"{result.file} cannot be read: {result.reason}")
+    graded = any(result.verified or result.status == "not_verified" for result in submissions.results)
+    return 0 if (graded or submissions.lecture) and not unreadable else BAD_INPUT
+
+
+def _replay(chosen: argparse.Namespace, key: bytes | None) -> Submissions:
+    """Find the traces and replay them, or with --tests read the reports."""
+    from app.teaching.grading.judge import Grader
+    from app.teaching.grading.sources import take_inventory
+    from app.teaching.grading.submissions import Submissions
+    from app.teaching.grading.work import grade_all, named_revisions
+
     inventory = take_inventory(chosen.traces)
     lecture = _lecture_in(inventory, chosen, key)
     if lecture is not None:
@@ -109,49 +129,61 @@ def _grade(chosen: argparse.Namespace) -> int:
         assignments = stages_for(chosen) if chosen.tests else assignments_for(chosen, named_revisions(inventory.traces))
     for name in inventory.passed_over:
         print_error(f"{name} is not a trace, so it is not graded")
-    if not inventory.traces:
+    # An export can have points for generated problems without having any trace.
+    if not inventory.traces and lecture is None:
         raise FileError(f"no trace is in {', '.join(chosen.traces)}; traces end in .trace.jsonl")
+    _check_scenarios(chosen.scenarios, assignments)
     if chosen.tests:
         inventory.traces, results = _reports(inventory.traces, next(iter(assignments.values())))
     else:
         grader = Grader(assignments, key, chosen.lesson, detailed=chosen.form == "html")
         with pool_of(chosen) as pool, ProgressBar("traces") as bar:
             results = grade_all(grader, inventory.traces, pool.workers, bar.update, pool.executor)
-    if lecture is not None:
-        roster = roster or dict(lecture.namesakes)
-        results = list(map(lecture.attribute, inventory.traces, results))
-    owned = owners_of(inventory, results, roster, gradebook)
-    naming = Naming(chosen.names, {**roster, **owned.people}, key)
-    book = lecture.book(owned) if lecture else book_of(owned.traces, assignments, owned.presented, owned.notes)
-    if chosen.form in PER_STUDENT_FORMATS:
-        contents = {id(result): source for source, result in zip(inventory.traces, results, strict=True)}
-        _write_each(chosen, book, naming, contents if chosen.replays else {})
-    else:
-        _write(chosen.out, _whole(chosen, book, naming))
-    for warning in _warnings(chosen, book, naming, owned.same_files):
-        print_error(warning)
-    unreadable = [result for result in results if result.status == "unreadable"]
-    for result in unreadable:
-        print_error(f"{result.file} cannot be read: {result.reason}")
-    graded = lecture is not None or any(result.verified or result.status == "not_verified" for result in results)
-    return 0 if graded and not unreadable else BAD_INPUT
+    submissions = Submissions(inventory, assignments, lecture, results)
+    return submissions.only(chosen.scenarios) if chosen.scenarios else submissions
 
 
-def _warnings(
-    chosen: argparse.Namespace, book: Book, naming: Naming, same_files: Sequence[Sequence[str]]
-) -> Iterator[str]:
+def _check_scenarios(scenarios: Sequence[str] | None, assignments: Mapping[str, GradedLesson]) -> None:
+    """Raise FileError for an unknown scenario, before the traces take their time."""
+    from app.learning.judging.rubric import RubricError
+    from app.teaching.grading.submissions import restrict
+
+    try:
+        restrict(assignments, scenarios or ())
+    except RubricError as error:
+        raise FileError(f"--scenarios: {error}") from None
+
+
+def _warnings(chosen: argparse.Namespace, grades: ClassGrades) -> Iterator[str]:
     """Yield the reasons to doubt the grades, which a file for a learning platform has no place for."""
     from app.teaching.grading.formats.tables import book_notes
     from app.teaching.grading.texts import Grades
 
+    book = grades.book
     # The table ends with these notes, and every stage of a test report has one.
     if chosen.form != "table" and not chosen.tests:
         loose = tuple((student, result) for student, result in book.loose if result.reason != Grades.presented())
-        yield from book_notes(replace(book, loose=loose), naming)
-    for students in same_files:
-        yield f"These students handed in the same file: {'; '.join(map(naming.shown, students))}"
+        yield from book_notes(replace(book, loose=loose), grades.naming)
+    yield from grades.same_file_notes
     if book.has_unchecked_signatures:
         yield f"Signatures were not checked, so an edited answer or name would go unnoticed. {key_advice()}"
+
+
+def _maximum_advice(chosen: argparse.Namespace, submissions: Submissions, book: Book) -> Iterator[str]:
+    """Explain a maximum that includes scenarios which nobody has handed in, unless somebody has chosen them."""
+    if chosen.tests or submissions.lecture is not None or not (handed_in := submissions.handed_in):
+        return
+    missing = {
+        name
+        for sheet in book.sheets
+        for scenario in sheet.assignment.scenarios
+        if not sheet.assignment.rubric.scenarios
+        and (name := f"{sheet.assignment.lesson}/{scenario.id}") not in handed_in
+    }
+    if missing:
+        count = f"{len(missing)} {'scenario' if len(missing) == 1 else 'scenarios'}"
+        ids = ",".join(name.partition("/")[2] for name in handed_in)
+        yield f"The maximum includes {count} that nobody handed in. To count only the others, add: --scenarios {ids}"
 
 
 def _lecture_in(inventory: Inventory, chosen: argparse.Namespace, key: bytes | None) -> LectureGrading | None:
@@ -159,7 +191,7 @@ def _lecture_in(inventory: Inventory, chosen: argparse.Namespace, key: bytes | N
     from app.teaching.grading.lecture import find_grading
     from app.teaching.grading.sources import SourceError
 
-    if chosen.tests or chosen.rubric or chosen.revision or chosen.lessons_dir or chosen.lesson_points:
+    if any((chosen.tests, chosen.rubric, chosen.scenarios, chosen.revision, chosen.lessons_dir, chosen.lesson_points)):
         return None
     try:
         lecture = find_grading(inventory, key)
@@ -297,7 +329,7 @@ def _whole(chosen: argparse.Namespace, book: Book, naming: Naming) -> str:
     return exported.text
 
 
-def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources: Mapping[int, Source]) -> None:
+def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources: Mapping[str, Source]) -> None:
     """Write one file per student into a folder. A single student's output can go to a file or stdout."""
     from app.teaching.grading.formats.files import files_of
 
@@ -324,21 +356,14 @@ def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources:
     print(f"{len(files)} files in {folder}")
 
 
-def _write_replays(folder: Path, sheet: Sheet, name: str, sources: Mapping[int, Source]) -> Mapping[str, str]:
+def _write_replays(folder: Path, sheet: Sheet, name: str, sources: Mapping[str, Source]) -> Mapping[str, str]:
     """Write a replay page for each of a student's main traces, and return the file names by scenario."""
-    from app.lab.offline import LONGEST, page_of_trace
-    from raft_core.text import text_of
-    from raft_core.trace.read import read_trace
+    from app.teaching.grading.formats.replays import main_replays, replay_page
 
     written: dict[str, str] = {}
-    for scenario, _ in sheet.scenarios:
-        result = sheet.main_trace(scenario)
-        if result is None or not result.steps or result.steps > LONGEST:
-            continue
-        text = text_of(sources[id(result)].read())
-        page, _ = page_of_trace(read_trace(text), text, f"{scenario.id}.trace.jsonl")
-        written[scenario.id] = f"{name.removesuffix('.html')}.{scenario.id}.replay.html"
-        write_text(str(folder / written[scenario.id]), page)
+    for scenario, result in main_replays(sheet).items():
+        written[scenario] = f"{name.removesuffix('.html')}.{scenario}.replay.html"
+        write_text(str(folder / written[scenario]), replay_page(sources[result.file_digest], result))
     return written
 
 
@@ -385,6 +410,10 @@ def _text(path: Path) -> str:
     for note in notes:
         print_error(f"{path}: {note}")
     return table.text
+
+
+def _names(text: str) -> list[str]:
+    return text.replace(",", " ").split()
 
 
 def _workers(text: str) -> int:

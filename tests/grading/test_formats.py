@@ -124,7 +124,7 @@ def test_students_who_followed_the_same_class_run_are_not_flagged() -> None:
 
 def test_gradescope_gets_a_test_for_each_goal_and_question(book: Book) -> None:
     document = gradescope_document(sheet(book, "Ada Lovelace"))
-    assert set(document) == {"score", "output", "visibility", "tests"}
+    assert set(document) == {"score", "output", "output_format", "visibility", "tests"}
     for test in document["tests"]:
         assert set(test) == {"name", "score", "max_score", "output", "visibility"}
         assert 0 <= test["score"] <= test["max_score"]
@@ -259,12 +259,13 @@ def folder(tmp_path: Path) -> Path:
 def test_command_writes_each_format_to_stdout_or_a_file(
     folder: Path, form: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert main(["grade", str(folder), "--format", form, "--names"]) == 0
+    command = ["grade", str(folder), "--format", form, "--names", "--scenarios", "an-election"]
+    assert main(command) == 0
     said = capsys.readouterr()
     assert [line.partition(",")[0] for line in said.err.splitlines()] == ["Signatures were not checked"]
     assert "Ada" in said.out
     out = folder / "grades.txt"
-    assert main(["grade", str(folder), "--format", form, "--names", "--out", str(out)]) == 0
+    assert main([*command, "--out", str(out)]) == 0
     assert out.read_text(encoding="utf-8") == said.out
 
 

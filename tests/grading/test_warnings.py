@@ -41,7 +41,7 @@ def test_unchecked_trace_gets_a_warning_and_is_not_called_verified(grade, form):
 
 
 def test_checked_trace_is_verified_without_a_warning(grade, tmp_path):
-    output, warnings = grade({"Ada": signed(session())}, "csv", "--key", tmp_path / "key")
+    output, warnings = grade({"Ada": signed(session())}, "csv", "--key", tmp_path / "key", "--scenarios=an-election")
     assert (",verified,valid," in output, warnings) == (True, "")
 
 

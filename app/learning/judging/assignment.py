@@ -6,7 +6,7 @@ with every field that its scenario's fingerprint covers, so a field that can cha
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, field, is_dataclass, replace
 from decimal import Decimal
 from functools import cache, lru_cache
@@ -95,6 +95,14 @@ class GradedLesson:
                 items.setdefault(scenario.id, {}).update(dict.fromkeys(_ids(scenario)))
         rubric.check({scenario: tuple(ids) for scenario, ids in items.items()})
         return self._restricted(rubric)
+
+    def with_scenarios(self, scenarios: Iterable[str]) -> GradedLesson:
+        """Return a copy in which only the scenarios with the given IDs count."""
+        return self._restricted(replace(self.rubric, scenarios=tuple(scenarios)))
+
+    def with_unsigned(self, percent: float) -> GradedLesson:
+        """Return a copy in which a trace that the server has not signed earns a percentage of its points."""
+        return self._restricted(replace(self.rubric, unsigned=percent))
 
     def _restricted(self, rubric: Rubric) -> GradedLesson:
         kept = [scenario for scenario in self.scenarios if not rubric.scenarios or scenario.id in rubric.scenarios]

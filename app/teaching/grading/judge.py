@@ -22,7 +22,6 @@ from app.teaching.grading.texts import Grades
 from raft_core.phrase import Phrases
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import Trace, TraceError, read_header, read_trace
-from raft_core.trace.verify import Verification
 
 MAX_POSITIONS: Final = 1_000_000
 """The maximum length of a trace to replay. Rooms have a much lower limit."""
@@ -32,13 +31,15 @@ MAX_POSITIONS: Final = 1_000_000
 class Grader:
     """Grades traces against assignments, keyed by lesson. `key` is the server's signing key, if available.
 
-    `only` restricts grading to one lesson. `detailed` also collects the data for HTML reports.
+    `only` restricts grading to one lesson. `detailed` also collects the data for HTML reports. With
+    `defers_signatures`, a bad signature is only recorded, so that the caller can `apply_signature` without a replay.
     """
 
     assignments: Mapping[str, GradedLesson]
     key: bytes | None = None
     only: str | None = None
     detailed: bool = False
+    defers_signatures: bool = False
 
     def signature_of(self, content: bytes) -> Signature:
         """Check a file's signature, so that a grader without the key can grade it."""
@@ -99,15 +100,13 @@ class Grader:
         scenario = replay.progress.scenario
         revision = next(each.revision.id for each, version in found if version is scenario)
         claims = claims_of(scenario, trace, replay) if verification.identical else ()
-        reason = _rejection_reason(verification, result.signature)
+        differs_at = verification.position
+        reason = "" if differs_at is None else Grades.replay_differs(position=differs_at, reason=verification.says)
         status: Status = "not_verified" if reason else "verified"
-        if verification.identical and reason and (kept := assignment.rubric.unsigned) is not None:
-            status = "not_signed"
-            reason = Grades.counts_partly(f"{kept:g}")
         if claims and is_foreign:
             # The claims may be true under the rules that the student saw, so they are no sign of forgery.
             claims, reason = (), _joined(reason, _joined(foreign, Grades.counts_less_now(revision)))
-        return replace(
+        result = replace(
             result,
             status=status,
             reason=reason,
@@ -122,6 +121,18 @@ class Grader:
             revision=revision,
             fingerprint=scenario.fingerprint,
         )
+        return result if self.defers_signatures else apply_signature(result, assignment.rubric.unsigned)
+
+
+def apply_signature(result: Result, unsigned: float | None) -> Result:
+    """Reject a replayed trace if its signature is wrong or missing, unless such traces earn `unsigned` percent."""
+    if result.signature not in ("wrong", "missing") or not (result.verified or result.goals or result.answers):
+        return result
+    if result.verified and unsigned is not None:
+        return replace(
+            result, status="not_signed", reason=_joined(Grades.counts_partly(f"{unsigned:g}"), result.reason)
+        )
+    return replace(result, status="not_verified", reason=_joined(SAYS[result.signature], result.reason))
 
 
 def _revisions_for(trace: Trace, assignment: GradedLesson) -> list[GradedLesson]:
@@ -133,17 +144,9 @@ def _revisions_for(trace: Trace, assignment: GradedLesson) -> list[GradedLesson]
     )
 
 
-def _rejection_reason(verification: Verification, signature: Signature) -> str:
-    """Return the reason why a trace is not verified, or an empty string if it is."""
-    reason = SAYS[signature] if signature in ("wrong", "missing") else ""
-    if verification.position is None:
-        return reason
-    return _joined(reason, Grades.replay_differs(position=verification.position, reason=verification.says))
-
-
 def _joined(first: str, second: str) -> str:
-    """Join two reasons, of which the first may be empty, keeping them translatable."""
-    return Grades.both(first=first, second=second) if first else second
+    """Join two reasons, of which one may be empty, keeping them translatable."""
+    return Grades.both(first=first, second=second) if first and second else first or second
 
 
 def _header(file: str, trace: Trace, signature: Signature) -> Result:

@@ -72,9 +72,9 @@ class Source:
         return " > ".join([self.path.name, *self.inside])
 
     @property
-    def submitted_name(self) -> str:
-        """The display name of the file that was handed in, which is the same for all traces of a page."""
-        return " > ".join([self.path.name, *(self.inside[:-1] if self.is_in_page else self.inside)])
+    def submitted(self) -> Source:
+        """The file that was handed in, which is the same for all traces of a page."""
+        return replace(self, inside=self.inside[:-1], is_in_page=False) if self.is_in_page else self
 
     @property
     def file_name(self) -> str:

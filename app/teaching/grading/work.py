@@ -7,6 +7,7 @@ from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Executor, Future, ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
+from contextlib import suppress
 from dataclasses import replace
 from multiprocessing import get_context
 from typing import Final, NamedTuple
@@ -14,10 +15,12 @@ from typing import Final, NamedTuple
 from app.common.memory import tune_garbage_collector
 from app.learning.judging.results import Result, Signature
 from app.teaching.grading.judge import Grader
+from app.teaching.grading.pages import traces_in
 from app.teaching.grading.sources import Source, SourceError
 from app.teaching.grading.texts import Grades
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import read_header
+from raft_core.trace.record import Header
 
 FEW: Final = 6
 """Up to this many traces are graded in-process, which is faster than starting workers."""
@@ -43,14 +46,21 @@ def processors() -> int:
 def named_revisions(sources: Sequence[Source]) -> dict[str, set[str]]:
     """Return the revisions that the traces name in their headers, by lesson, so that no others need to be loaded."""
     named: dict[str, set[str]] = {}
-    for source in sources:
-        try:
-            header = read_header(text_of(source.read()).lstrip().partition("\n")[0])
-        except (SourceError, TextError):
-            continue
-        if header is not None and header.lesson:
-            named.setdefault(header.lesson.partition("/")[0], set()).add(header.revision)
+    # Each page is read only once, because opening a large archive is slow.
+    for file, is_page in {source.submitted: source.is_in_page for source in sources}.items():
+        with suppress(SourceError):
+            content = file.read()
+            for header in map(_header_of, traces_in(content).values() if is_page else [content]):
+                if header is not None and header.lesson:
+                    named.setdefault(header.lesson.partition("/")[0], set()).add(header.revision)
     return named
+
+
+def _header_of(trace: bytes) -> Header | None:
+    try:
+        return read_header(text_of(trace).lstrip().partition("\n")[0])
+    except TextError:
+        return None
 
 
 def grade_all(

@@ -23,7 +23,6 @@ from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.exports import export
 from app.teaching.grading.formats.files import files_of
 from app.teaching.grading.formats.marks import sheet_marks
-from app.teaching.grading.formats.tables import csv_text
 from app.teaching.grading.formats.telling import number, result_says, revision_notes
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book, Sheet
@@ -96,14 +95,12 @@ def with_empty_sheets(book: Book, assigned: Mapping[str, GradedLesson], students
 
 def write(book: Book, naming: Naming, wanted: GradeRequest) -> Graded:
     """Export the grades in the requested format. Raises ExportError and GradebookError."""
-    words = _languages().words(wanted.language)
+    words = load_languages().words(wanted.language)
     naming = replace(naming, roster={**naming.roster, **wanted.absent})
     if wanted.form == MARKS:
         return Graded(json.dumps([sheet_marks(sheet) for sheet in book.sheets]).encode())
     if wanted.form == TOTALS:
         return Graded(json.dumps(_totals(book, naming, words)).encode())
-    if wanted.form == TOTALS_CSV:
-        return Graded(_totals_csv(book, naming).encode())
     if wanted.form == REPORTS:
         return Graded(zipped(files_of("html", book, naming)))
     if wanted.form == REPORT:
@@ -128,7 +125,7 @@ def _scaled(sheet: Sheet, total: float) -> Sheet:
 
 
 @cache
-def _languages() -> Languages:
+def load_languages() -> Languages:
     """Load the catalogues. Grading runs in a worker process, which cannot receive the server's."""
     return Languages(data_folder("templates") / "words")
 
@@ -160,17 +157,6 @@ def _totals(book: Book, naming: Naming, words: Words) -> dict[str, Any]:
 def _problem(result: Result) -> str:
     """Explain why a run does not count in full."""
     return Grades.of_scenario(title=result.title or result.scenario or result.file, says=result_says(result))
-
-
-def _totals_csv(book: Book, naming: Naming) -> str:
-    header = ("student", "id", "login", "email", "lesson", "points", "possible")
-    rows = []
-    for sheet in book.sheets:
-        person = naming.person(sheet.student) if naming.with_names else Person("")
-        points = number(sheet.score), number(sheet.possible)
-        known = (naming.shown(sheet.student), person.id, person.login, person.email)
-        rows.append((*known, sheet.assignment.lesson, *points))
-    return csv_text([header, *rows])
 
 
 def zipped(files: Mapping[str, str]) -> bytes:

@@ -30,6 +30,7 @@ from app.teaching.grading.formats.tables import (
     moodle_table,
     spreadsheet,
     table_text,
+    totals_csv,
 )
 from app.teaching.grading.formats.telling import number, revision_notes
 from app.teaching.grading.formats.xapi import statements
@@ -77,6 +78,7 @@ def export(form: str, book: Book, naming: Naming, title: str | None = None, grad
         "canvas-csv": lambda: canvas_csv(book, naming, title),
         "moodle-csv": lambda: moodle_csv(book, naming, title),
         "csv": lambda: items_csv(book, naming),
+        "totals-csv": lambda: totals_csv(book, naming),
         "xapi": lambda: statements(book, naming),
     }
     return Export(write[form](), tuple(notes))

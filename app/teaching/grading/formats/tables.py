@@ -21,6 +21,7 @@ from app.teaching.grading.formats.telling import (
 )
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book, Sheet
+from app.teaching.grading.texts import Grades
 from app.teaching.spreadsheets import for_excel
 
 FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")
@@ -75,14 +76,18 @@ def book_notes(book: Book, naming: Naming) -> Iterable[str]:
                 yield f"{naming.shown(sheet.student)}, {about}{_file(result, naming)}: {_says(result)}"
             for claim in result.claims:
                 yield f"{naming.shown(sheet.student)}, {about}{_file(result, naming)}: {claim}"
-    yield from revision_notes(book)
-    for students in book.twins:
-        names = ", ".join(naming.shown(student) for student in students)
-        yield f"{names}: the same run, event for event. One of them may have handed in a copy."
-    for student, participant in book.notes:
-        yield f"{naming.shown(student)} handed in a run that {naming.shown(participant)} recorded."
+    yield from comparison_notes(book, naming)
     for student, result in book.loose:
         yield f"{naming.shown(student)}{_file(result, naming)}: {_says(result)}"
+
+
+def comparison_notes(book: Book, naming: Naming) -> Iterable[str]:
+    """Yield the notes that concern several students: different maximums, and runs that may be copies."""
+    yield from revision_notes(book)
+    for students in book.twins:
+        yield Grades.same_run(", ".join(naming.shown(student) for student in students))
+    for student, participant in book.notes:
+        yield Grades.run_of_another(student=naming.shown(student), participant=naming.shown(participant))
 
 
 def _says(result: Result) -> str:
@@ -119,6 +124,18 @@ def _cell(value: object) -> object:
     # Older Pythons do not quote a carriage return, so the text after it would start a new row.
     text = value.replace("\r\n", "\n").replace("\r", "\n")
     return f"'{text}" if value.startswith(FORMULA) else text
+
+
+def totals_csv(book: Book, naming: Naming) -> str:
+    """Return a CSV with one row per student and lesson."""
+    header = ("student", "id", "login", "email", "lesson", "points", "possible")
+    rows = []
+    for sheet in book.sheets:
+        person = naming.person(sheet.student) if naming.with_names else Person("")
+        points = number(sheet.score), number(sheet.possible)
+        known = (naming.shown(sheet.student), person.id, person.login, person.email)
+        rows.append((*known, sheet.assignment.lesson, *points))
+    return csv_text([header, *rows])
 
 
 def items_csv(book: Book, naming: Naming) -> str:

@@ -1,0 +1,107 @@
+"""The steps from replayed traces to grades, which `orbital-raft grade` and the page Grade traces share."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from app.learning.judging.assignment import GradedLesson
+from app.learning.judging.results import Result
+from app.learning.judging.rubric import RubricError
+from app.teaching.class_lists.people import Person
+from app.teaching.grading.lecture import LectureGrading
+from app.teaching.grading.naming import Naming
+from app.teaching.grading.owners import owners_of
+from app.teaching.grading.sheet import Book, book_of
+from app.teaching.grading.sources import Inventory, Source
+from app.teaching.grading.texts import Grades
+
+
+@dataclass(slots=True, frozen=True)
+class ClassGrades:
+    """The students' sheets and names, and the groups of students who each handed in a copy of one file."""
+
+    book: Book
+    naming: Naming
+    same_files: Sequence[Sequence[str]]
+
+    @property
+    def same_file_notes(self) -> list[str]:
+        """A warning about each of those groups."""
+        return [Grades.same_file("; ".join(map(self.naming.shown, students))) for students in self.same_files]
+
+
+@dataclass(slots=True, frozen=True)
+class Submissions:
+    """The files that were handed in, and one result for each trace in the inventory.
+
+    If the files are the export of a lecture or homework, `lecture` is its grading, and has the same `assignments`.
+    """
+
+    inventory: Inventory
+    assignments: Mapping[str, GradedLesson]
+    lecture: LectureGrading | None = None
+    results: Sequence[Result] = ()
+
+    @property
+    def handed_in(self) -> list[str]:
+        """The scenarios that have a trace and can count, as LESSON/SCENARIO in the order of the lessons."""
+        found = {f"{result.lesson}/{result.scenario}" for result in self.results}
+        return [name for name in scenario_names(self.assignments) if name in found]
+
+    @property
+    def sources(self) -> dict[str, Source]:
+        """The readable traces by their results' `file_digest`."""
+        pairs = zip(self.inventory.traces, self.results, strict=True)
+        return {result.file_digest: source for source, result in pairs if result.file_digest}
+
+    def only(self, scenarios: Collection[str]) -> Submissions:
+        """Return a copy in which only some scenarios count. This replays nothing. Raises RubricError."""
+        assignments = restrict(self.assignments, scenarios)
+        dropped = set(scenario_names(self.assignments)) - set(scenario_names(assignments))
+        results = [
+            replace(result, status="not_graded", reason=Grades.not_counted(result.scenario))
+            if f"{result.lesson}/{result.scenario}" in dropped
+            else result
+            for result in self.results
+        ]
+        return replace(self, assignments=assignments, results=results)
+
+    def grades(
+        self, key: bytes | None, roster: Mapping[str, Person], gradebook: Sequence[Person] = (), *, with_names: bool
+    ) -> ClassGrades:
+        """Find each trace's student, and add up the points. `key` makes the pseudonyms unguessable."""
+        lecture, results = self.lecture, self.results
+        if lecture is not None:
+            roster = roster or lecture.namesakes
+            results = list(map(lecture.attribute, self.inventory.traces, results))
+        owned = owners_of(self.inventory, results, roster, gradebook)
+        book = lecture.book(owned) if lecture else book_of(owned.traces, self.assignments, owned.presented, owned.notes)
+        return ClassGrades(book, Naming(with_names, {**roster, **owned.people}, key), owned.same_files)
+
+
+def scenario_names(assignments: Mapping[str, GradedLesson]) -> list[str]:
+    """Return the scenarios of all revisions, as LESSON/SCENARIO."""
+    names = (
+        f"{lesson}/{scenario.id}"
+        for lesson, assignment in assignments.items()
+        for revision in assignment.revisions
+        for scenario in revision.scenarios
+    )
+    return list(dict.fromkeys(names))
+
+
+def restrict(assignments: Mapping[str, GradedLesson], scenarios: Collection[str]) -> dict[str, GradedLesson]:
+    """Return the assignments with only some scenarios, each named as SCENARIO or LESSON/SCENARIO.
+
+    A lesson without any of them is left out. Raises RubricError for an unknown name.
+    """
+    known = {name: name.rpartition("/") for name in scenario_names(assignments)}
+    ids = [scenario for _, _, scenario in known.values()]
+    if unknown := [name for name in scenarios if name not in known and name not in ids]:
+        raise RubricError(f"{unknown[0]!r} is not one of {', '.join(ids)}")
+    kept: dict[str, list[str]] = {}
+    for name, (lesson, _, scenario) in known.items():
+        if name in scenarios or scenario in scenarios:
+            kept.setdefault(lesson, []).append(scenario)
+    return {lesson: assignments[lesson].with_scenarios(each) for lesson, each in kept.items()}

@@ -44,6 +44,7 @@ from app.common.wire import (
     state,
     step,
     understanding,
+    uploads,
 )
 from app.common.wire.events import EVENT_MODELS
 from app.common.wire.fields import Shape
@@ -60,6 +61,7 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "teaching/class/frames.js": (classroom,),
     "teaching/homework/documents.js": (homework,),
     "teaching/shared/documents.js": (courses, understanding),
+    "teaching/grading/documents.js": (uploads,),
     "teaching/lti/documents.js": (lti,),
     "teaching/shared/material_types.js": (material,),
     "practice/graded_types.js": (problems,),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
@@ -36,17 +36,20 @@ class Templates:
         *,
         site: str = "",
         has_own_raft: bool = False,
+        texts: Mapping[str, type[Texts]] | None = None,
     ) -> None:
         """Set up the Jinja2 environment.
 
         `base` is the path prefix added by a reverse proxy; every URL in a page starts with it. `files` returns the path
         of the static files below `base`. `site` is the configuration of a static site's pages, which leave out what
-        needs a server. `has_own_raft` tells pages that the editor for a student's Raft is offered.
+        needs a server. `has_own_raft` tells pages that the editor for a student's Raft is offered. `texts` are
+        further groups of texts, by the names that templates use.
         """
         self._environment = Environment(loader=FileSystemLoader(folder), autoescape=True, undefined=StrictUndefined)
         self._environment.globals.update(base=base, site=site, has_own_raft=has_own_raft)
         self._base, self._files = base, files
         self._languages = languages
+        self._texts: dict[str, type[Texts]] = {"page": Pages, "report": Report, **(texts or {})}
 
     def page(self, template: str, words: Words, status: int = 200, **values: object) -> HTMLResponse:
         """Render a template as a response. It is always revalidated, because it names the current script versions."""
@@ -57,9 +60,8 @@ class Templates:
         """Render a template to a string."""
         return self._environment.get_template(template).render(
             t=words,
-            page=TranslatedTexts(Pages, words),
-            report=TranslatedTexts(Report, words),
             files=self._base + self._files(),
             languages=self._languages.offered,
+            **{name: TranslatedTexts(group, words) for name, group in self._texts.items()},
             **values,
         )

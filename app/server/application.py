@@ -58,6 +58,8 @@ from app.teaching.classroom.classes import Classes
 from app.teaching.context import Context
 from app.teaching.courses.implicit import add_missing_courses
 from app.teaching.courses.registry import Courses
+from app.teaching.grading.uploads.registry import Uploads
+from app.teaching.grading.uploads.texts import UploadTexts
 from app.teaching.homework.registry import HomeworkRegistry
 from app.teaching.lti.auto_submit import AutoSubmitter
 from app.teaching.lti.connections import Connections
@@ -76,6 +78,7 @@ from app.teaching.routes.legacy import ROUTERS as LEGACY_ROUTERS
 from app.teaching.routes.lti import ROUTERS as LTI_ROUTERS
 from app.teaching.routes.scenario_access import ScenarioAccess
 from app.teaching.routes.tables import tables_router
+from app.teaching.routes.uploads import uploads_router
 from raft_core import ENGINE_VERSION
 
 SAVE_TIMEOUT_S: Final = 1.0
@@ -168,7 +171,14 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     tool, connections = Tool(settings, signer), Connections(courses, journal)
     homework.listeners.append(AutoSubmitter(courses, connections).on_progress)
     has_own_raft = settings.editor or settings.site_dir is not None
-    pages = Templates(templates, languages, settings.root_path, lambda: files.address, has_own_raft=has_own_raft)
+    pages = Templates(
+        templates,
+        languages,
+        settings.root_path,
+        lambda: files.address,
+        has_own_raft=has_own_raft,
+        texts={"grading": UploadTexts},
+    )
     context = Context(
         settings,
         rooms,
@@ -187,6 +197,7 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
         courses,
         connections,
         editor,
+        Uploads(settings.data_dir, workers, library.history, signer.key),
         practice=practice,
     )
     restore(context)
@@ -223,6 +234,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
         Upgrade(context.courses, context.connections, context.lti.platforms).run_forever,
         context.grade_sync.run_forever,
         context.editor.run,
+        context.uploads.tidy_forever,
         partial(measure_loop_lag, context.metrics),
     ]
     tasks = [asyncio.create_task(_keep_running(loop)) for loop in loops]
@@ -233,6 +245,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
     await context.rooms.save_all(SAVE_TIMEOUT_S)
     context.classes.close_all()
     context.rooms.close_all()
+    await context.uploads.close()
     context.workers.close()
     context.practice.close()
     await asyncio.to_thread(context.journal.close)
@@ -269,5 +282,6 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield homework_pages_router(context)
     yield course_pages_router(context)
     yield tables_router(context)
+    yield uploads_router(context)
     yield homework_problems_router(context)
     yield reference_router(context)

@@ -8,6 +8,7 @@ from app.lab.context import LabContext
 from app.lab.own_raft.preparation import EditorPreparation
 from app.teaching.classroom.classes import Classes
 from app.teaching.courses.registry import Courses
+from app.teaching.grading.uploads.registry import Uploads
 from app.teaching.homework.registry import HomeworkRegistry
 from app.teaching.lti.connections import Connections
 from app.teaching.lti.grade_sync import GradeSync
@@ -16,7 +17,7 @@ from app.teaching.lti.tool import Tool
 
 @dataclass(slots=True, frozen=True)
 class Context(LabContext):
-    """The services of the lab, and those of classes, homework, courses and learning platforms."""
+    """The services of the lab, and those of classes, homework, courses, learning platforms and uploaded traces."""
 
     classes: Classes
     homework: HomeworkRegistry
@@ -25,6 +26,7 @@ class Context(LabContext):
     courses: Courses
     connections: Connections
     editor: EditorPreparation
+    uploads: Uploads
 
     @property
     def trusted_framers(self) -> tuple[str, ...]:

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 PATHS = (
     *("/", "/reference", "/own-raft", "/practice", "/practice/self-test", "/practice/who-can-win?level=1&seed=1"),
-    *("/recap/first-steps", "/classroom", "/join", "/homework", "/courses"),
+    *("/recap/first-steps", "/classroom", "/join", "/homework", "/courses", "/grade"),
 )
 
 

@@ -56,6 +56,12 @@ def session(
     return write_trace(trial.session, trial.branch, header, extras_of(trial))
 
 
+def current_session(participant: str, scenario: str = FIRST, choose: Chooser = right) -> str:
+    """Return a trace that names the current revision, so that a grader needs to load no other."""
+    text = session(scenario=scenario, choose=choose)
+    return changed(text, "header", participant=participant, revision=assignment().revision.id)
+
+
 def the_scenario(lesson: str, scenario: str) -> Scenario:
     return built_in_lessons().lesson(lesson).scenario(scenario)
 

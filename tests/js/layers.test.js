@@ -19,6 +19,7 @@ const LAYERS = [
     "teaching/class/dashboard/",
     "teaching/class/student/",
     "teaching/class/join/",
+    "teaching/grading/",
     "teaching/homework/",
     "teaching/courses/",
     "teaching/lti/",

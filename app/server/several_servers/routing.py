@@ -24,8 +24,8 @@ BY_CODE: Final = {
     "/api/homework/begin": "homework",
 }
 REPORT: Final = re.compile(r"/lti/report/(\w+)/", re.ASCII)
-IMPORTED: Final = re.compile(r"/imports/([0-9]{1,18})\.")
-"""The page of an imported log, which only the server with that fencing number has in memory."""
+IMPORTED: Final = re.compile(r"/(?:imports|api/uploads)/([0-9]{1,18})\.")
+"""An imported log or an upload of traces, which only the server with that fencing number has."""
 MOVE: Final = re.compile(r"/api/courses/[\w-]+/moves")
 LISTING: Final = re.compile(r"/api/(?:classes|homework|lists|courses|courses/[\w-]+/movable)")
 """The routes that list resources of all servers."""

@@ -7,5 +7,5 @@ core modules (`judge`, `sheet`, `sources`) depend only on the standard library, 
 A trace passes from `sources` through `judge` and `owners` into a `sheet`, which `formats` write. `weights`
 and `exercises` add the generated problems.
 
-Read `judge` first.
+Read `judge` first, and then `submissions`, which joins these steps for the command and for the page (`uploads`).
 """

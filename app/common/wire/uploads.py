@@ -1,0 +1,97 @@
+"""The JSON responses about traces that an instructor has uploaded for grading."""
+
+from __future__ import annotations
+
+from typing import Literal, TypedDict
+
+
+class UnusedFile(TypedDict):
+    """A file that earns no points, and why. `student` is empty if it is unknown whose it is."""
+
+    file: str
+    student: str
+    says: str
+
+
+class UploadStatus(TypedDict):
+    """The progress of an upload: `done` of its `total` traces are replayed. `error` says why it has failed.
+
+    `accepted` has the numbers of the announced files that the server takes, and `refused` the other files.
+    """
+
+    id: str
+    state: Literal["receiving", "grading", "graded", "failed"]
+    done: int
+    total: int
+    error: str
+    expires_at: int
+    accepted: list[int]
+    refused: list[UnusedFile]
+
+
+class ScenarioColumn(TypedDict):
+    """A scenario that can count, and the number of students who handed it in. Its ID is LESSON/SCENARIO."""
+
+    id: str
+    title: str
+    lesson: str
+    possible: float
+    students: int
+    counts: bool
+
+
+class ScenarioGrade(TypedDict):
+    """A student's points for a scenario. `report` and `replay` are parts of those pages' addresses."""
+
+    points: float
+    possible: float
+    is_verified: bool
+    notes: list[str]
+    report: int
+    replay: str | None
+
+
+class GradedStudent(TypedDict):
+    """A student's total, the part of it that is for generated `problems`, and their grades by the scenarios' IDs."""
+
+    name: str
+    points: float
+    problems: float
+    scenarios: dict[str, ScenarioGrade]
+
+
+class WrongAnswer(TypedDict):
+    """A wrong answer of the student with that index. Its replay decides it at `event`, in the lesson's `step`."""
+
+    student: int
+    choice: str
+    replay: str | None
+    event: int
+    step: str
+
+
+class MissedQuestion(TypedDict):
+    """A question of a scenario that some of the students who `answered` it got wrong."""
+
+    scenario: str
+    prompt: str
+    answered: int
+    wrong: list[WrongAnswer]
+
+
+class UploadGrades(TypedDict):
+    """The grades of an upload. The questions with the most wrong answers come first.
+
+    `has_unsigned` says that the check of a signature has failed. An upload that `is_export` of a lecture or homework
+    says itself what counts. `problems` is the maximum for generated problems, which only an export has.
+    """
+
+    scenarios: list[ScenarioColumn]
+    students: list[GradedStudent]
+    possible: float
+    problems: float
+    questions: list[MissedQuestion]
+    unused: list[UnusedFile]
+    notes: list[str]
+    has_unsigned: bool
+    is_export: bool

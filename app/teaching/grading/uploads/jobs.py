@@ -1,0 +1,191 @@
+"""The work on an upload, which runs in worker processes."""
+
+from __future__ import annotations
+
+import json
+import pickle
+from base64 import b64encode
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Final, Generic, Literal, TypeVar, cast
+
+from pydantic import BaseModel, ConfigDict, Field
+
+from app.common.errors import RequestError, as_sentence, message_of
+from app.common.wire.courses import ExportedFile
+from app.learning.judging.compile import NamedRevisions
+from app.learning.judging.results import Result
+from app.learning.judging.rubric import RubricError
+from app.learning.practice.documents import translate
+from app.teaching.grading.formats.canvas import GradebookError, people_in
+from app.teaching.grading.formats.dashboard import load_languages, zipped
+from app.teaching.grading.formats.exports import SINGLE_LESSON_FORMATS, ExportError, export
+from app.teaching.grading.formats.files import ENDINGS, files_of
+from app.teaching.grading.formats.replays import has_replay, main_replays, replay_page
+from app.teaching.grading.formats.report import report_page
+from app.teaching.grading.judge import Grader, apply_signature
+from app.teaching.grading.lecture import find_grading
+from app.teaching.grading.naming import RosterError, read_roster
+from app.teaching.grading.sources import Source, SourceError, take_inventory
+from app.teaching.grading.submissions import Submissions
+from app.teaching.grading.uploads.overview import overview_of
+from app.teaching.grading.uploads.texts import UploadTexts
+from app.teaching.grading.work import grade_one, named_revisions
+
+T = TypeVar("T")
+
+Form = Literal["totals-csv", "csv", "canvas-csv", "moodle-csv", "html", "gradescope", "json", "xapi", "table"]
+FILE_NAMES: Final[dict[Form, str]] = {
+    "totals-csv": "grades.csv",
+    "csv": "grades-in-detail.csv",
+    "canvas-csv": "grades-for-canvas.csv",
+    "moodle-csv": "grades-for-moodle.csv",
+    "html": "reports.zip",
+    "gradescope": "grades-for-gradescope.zip",
+    "json": "grades.json",
+    "xapi": "grades.xapi.jsonl",
+    "table": "grades.txt",
+}
+
+
+class Choices(BaseModel):
+    """What counts. By default, that is the scenarios that were handed in, in traces that this server has signed.
+
+    `unsigned` is the rubric's key of that name. Ignoring the signatures is like giving the command no key.
+    """
+
+    scenario: list[str] = Field(default_factory=list, max_length=200)
+    unsigned: float | None = Field(None, ge=0, le=100)
+    signatures: Literal["check", "ignore"] = "check"
+
+
+class ExportRequest(BaseModel):
+    """A format of `orbital-raft grade`, with the texts of its options' files."""
+
+    model_config = ConfigDict(extra="forbid", strict=True)
+
+    form: Form
+    names: bool = True
+    roster: str = ""
+    gradebook: str | None = None
+    assignment: str | None = Field(None, max_length=200)
+
+
+@dataclass(slots=True, frozen=True)
+class Packed(Generic[T]):
+    """A pickled value. The server passes it between jobs without spending its own time on the contents."""
+
+    content: bytes
+
+    @staticmethod
+    def of(value: T) -> Packed[T]:
+        return Packed(pickle.dumps(value))
+
+    def unpack(self) -> T:
+        return cast("T", pickle.loads(self.content))  # noqa: S301 - only `of` makes the content
+
+
+@dataclass(slots=True, frozen=True)
+class Replayed:
+    """An upload's submissions, and in batches their results, to which no signature has been applied yet."""
+
+    submissions: Packed[Submissions]
+    results: Sequence[Packed[list[Result]]]
+    notes: Sequence[str]
+    key: bytes
+
+    def unpack(self, choices: Choices) -> Submissions:
+        """Return the submissions with all scenarios, and with the chosen consequences of bad signatures."""
+        submissions = self.submissions.unpack()
+        choices = choices if submissions.lecture is None else Choices()
+        results = [result for batch in self.results for result in batch.unpack()]
+        if choices.signatures == "ignore":
+            return replace(submissions, results=[replace(each, signature="unchecked") for each in results])
+        assignments = submissions.assignments
+        if choices.unsigned is not None:
+            assignments = {lesson: each.with_unsigned(choices.unsigned) for lesson, each in assignments.items()}
+        percents = {lesson: each.rubric.unsigned for lesson, each in assignments.items()}
+        results = [apply_signature(each, percents.get(each.lesson)) for each in results]
+        return replace(submissions, assignments=assignments, results=results)
+
+
+def scan(path: Path, key: bytes) -> tuple[Submissions, NamedRevisions, list[str]]:
+    """Find the traces, the revisions that they need, and any warning. Only an export has its assignments already."""
+    inventory, notes = take_inventory([str(path)]), []
+    try:
+        if (lecture := find_grading(inventory, key)) is not None and lecture.assignments:
+            return Submissions(inventory, lecture.assignments, lecture), {}, []
+    except SourceError as error:
+        notes.append(UploadTexts.grading_ignored(file=inventory.gradings[0].name, reason=message_of(error)))
+    return Submissions(inventory, {}), named_revisions(inventory.traces), list(notes)
+
+
+def replay(grader: Packed[Grader], sources: Sequence[Source]) -> Packed[list[Result]]:
+    """Replay some traces."""
+    unpacked = grader.unpack()
+    return Packed.of([grade_one(unpacked, source) for source in sources])
+
+
+def grades(replayed: Replayed, choices: Choices, language: str) -> bytes:
+    """Return the page's table as JSON."""
+    everything = replayed.unpack(choices)
+    counted = _counted(everything, choices)
+    document = overview_of(everything, counted, counted.grades(replayed.key, {}, with_names=True))
+    document["notes"] += replayed.notes
+    return json.dumps(translate(document, load_languages().words(language))).encode()
+
+
+def report(replayed: Replayed, choices: Choices, number: int) -> str:
+    """Return the report of a sheet, with links to its replays."""
+    found = _counted(replayed.unpack(choices), choices).grades(replayed.key, {}, with_names=True)
+    if not 0 <= number < len(found.book.sheets):
+        raise _no_page()
+    sheet = found.book.sheets[number]
+    links = {scenario: f"../runs/{result.file_digest}" for scenario, result in main_replays(sheet).items()}
+    return report_page(sheet, found.naming, links)
+
+
+def run_page(replayed: Replayed, digest: str) -> str:
+    """Return the page that replays the trace with a digest."""
+    submissions = replayed.unpack(Choices())
+    for source, result in zip(submissions.inventory.traces, submissions.results, strict=True):
+        if result.file_digest == digest and has_replay(result):
+            return replay_page(source, result)
+    raise _no_page()
+
+
+def exported_file(replayed: Replayed, choices: Choices, wanted: ExportRequest, language: str) -> ExportedFile:
+    """Return what the command writes. The formats with a file for each student become an archive."""
+    gradebook = wanted.gradebook if wanted.form == "canvas-csv" else None
+    try:
+        roster, people = read_roster(wanted.roster) if wanted.roster else {}, people_in(gradebook) if gradebook else []
+        found = _counted(replayed.unpack(choices), choices).grades(
+            replayed.key, roster, people, with_names=wanted.names
+        )
+        if wanted.form in SINGLE_LESSON_FORMATS and len({each.assignment.lesson for each in found.book.sheets}) > 1:
+            raise ExportError(UploadTexts.one_lesson())
+        notes: Sequence[str] = ()
+        if wanted.form in ENDINGS:
+            content = zipped(files_of(wanted.form, found.book, found.naming))
+        else:
+            exported = export(wanted.form, found.book, found.naming, wanted.assignment, gradebook or None)
+            content, notes = exported.text.encode(), exported.notes
+    except (RosterError, GradebookError, ExportError) as error:
+        raise RequestError("bad_export", as_sentence(message_of(error)), where="body", status=422) from None
+    words = load_languages().words(language)
+    name = f"orbital-raft-{FILE_NAMES[wanted.form]}"
+    return {"name": name, "content": b64encode(content).decode(), "notes": [words(as_sentence(each)) for each in notes]}
+
+
+def _counted(submissions: Submissions, choices: Choices) -> Submissions:
+    if submissions.lecture is not None:
+        return submissions
+    try:
+        return submissions.only(choices.scenario or submissions.handed_in)
+    except RubricError as error:
+        raise RequestError("unknown_scenario", as_sentence(str(error)), where="scenario", status=404) from None
+
+
+def _no_page() -> RequestError:
+    return RequestError("unknown_page", UploadTexts.no_page(), where="page", status=404)

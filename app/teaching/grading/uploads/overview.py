@@ -1,0 +1,143 @@
+"""The document behind the page's table of students and scenarios, and its lists of questions and unused files."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from app.common.wire.uploads import (
+    GradedStudent,
+    MissedQuestion,
+    ScenarioColumn,
+    ScenarioGrade,
+    UnusedFile,
+    UploadGrades,
+    WrongAnswer,
+)
+from app.learning.judging.results import AnswerResult, Result
+from app.learning.lessons.model import Scenario
+from app.teaching.grading.formats.replays import has_replay
+from app.teaching.grading.formats.tables import comparison_notes
+from app.teaching.grading.formats.telling import number, result_says
+from app.teaching.grading.sheet import Sheet
+from app.teaching.grading.submissions import ClassGrades, Submissions, scenario_names
+from app.teaching.grading.texts import Grades
+from app.teaching.grading.uploads.texts import UploadTexts
+
+
+def overview_of(everything: Submissions, counted: Submissions, grades: ClassGrades) -> UploadGrades:
+    """Return the grades of the `counted` submissions. `everything` also has the scenarios that could count."""
+    book, naming = grades.book, grades.naming
+    students: dict[str, GradedStudent] = {}
+    for report, sheet in enumerate(book.sheets):
+        name = naming.shown(sheet.student)
+        row = students.setdefault(sheet.student, {"name": name, "points": 0, "problems": 0, "scenarios": {}})
+        row["points"] = number(row["points"] + sheet.score)
+        row["problems"] = number(row["problems"] + sum(each.points for each in sheet.problems) * sheet.scale)
+        for scenario, result in sheet.scenarios:
+            if result is not None:
+                row["scenarios"][_name(sheet, scenario)] = _grade(sheet, scenario, result, report)
+    assignments = counted.assignments.values()
+    return {
+        "scenarios": list(_columns(everything, counted, grades)),
+        "students": list(students.values()),
+        "possible": number(sum(each.possible_score for each in assignments)),
+        "problems": number(sum(each.problem_points * each.scale for each in assignments)),
+        "questions": _missed_questions(book.sheets, {student: at for at, student in enumerate(students)}),
+        "unused": _unused_files(counted, grades),
+        "notes": [*grades.same_file_notes, *comparison_notes(book, naming)],
+        "has_unsigned": any(each.signature in ("wrong", "missing") for each in counted.results),
+        "is_export": counted.lecture is not None,
+    }
+
+
+def _name(sheet: Sheet, scenario: Scenario) -> str:
+    return f"{sheet.assignment.lesson}/{scenario.id}"
+
+
+def _columns(everything: Submissions, counted: Submissions, grades: ClassGrades) -> Iterator[ScenarioColumn]:
+    """Yield the scenarios of each lesson that counts or was handed in."""
+    students: dict[str, set[str]] = {}
+    for student, result in _owned_results(grades):
+        students.setdefault(f"{result.lesson}/{result.scenario}", set()).add(student)
+    counts = set(scenario_names(counted.assignments))
+    lessons = {*counted.assignments, *(name.rpartition("/")[0] for name in everything.handed_in)}
+    for lesson, assignment in everything.assignments.items():
+        scale = counted.assignments.get(lesson, assignment).scale
+        scenarios: dict[str, Scenario] = {}
+        for scenario in (each for revision in assignment.revisions for each in revision.scenarios):
+            scenarios.setdefault(f"{lesson}/{scenario.id}", scenario)
+        for name, scenario in scenarios.items():
+            # A scenario that the lesson no longer has is offered only if somebody has worked on it.
+            if lesson in lessons and (name in students or assignment.scenario(scenario.id) is not None):
+                yield {
+                    "id": name,
+                    "title": scenario.title,
+                    "lesson": assignment.title,
+                    "possible": number(assignment.possible(scenario) * scale),
+                    "students": len(students.get(name, ())),
+                    "counts": name in counts,
+                }
+
+
+def _grade(sheet: Sheet, scenario: Scenario, result: Result, report: int) -> ScenarioGrade:
+    combined = sheet.combined[scenario.id]
+    return {
+        "points": number(combined.points * sheet.scale),
+        "possible": number(sheet.assignment.possible(scenario) * sheet.scale),
+        "is_verified": result.verified,
+        "notes": [result_says(result), *result.claims],
+        "report": report,
+        "replay": _replay(combined.main),
+    }
+
+
+def _replay(trace: Result) -> str | None:
+    return trace.file_digest if has_replay(trace) else None
+
+
+def _missed_questions(sheets: Sequence[Sheet], rows: Mapping[str, int]) -> list[MissedQuestion]:
+    questions: dict[tuple[str, str], MissedQuestion] = {}
+    for sheet in sheets:
+        for scenario, result in sheet.scenarios:
+            answers = result.answers if result is not None and result.verified else ()
+            for answer in (each for each in answers if each.state in ("right", "wrong")):
+                name = _name(sheet, scenario)
+                question = questions.setdefault(
+                    (name, answer.id), {"scenario": name, "prompt": answer.prompt, "answered": 0, "wrong": []}
+                )
+                question["answered"] += 1
+                if answer.state == "wrong":
+                    question["wrong"].append(_wrong_answer(answer, sheet, scenario, rows[sheet.student]))
+    return sorted((each for each in questions.values() if each["wrong"]), key=lambda each: -len(each["wrong"]))
+
+
+def _wrong_answer(answer: AnswerResult, sheet: Sheet, scenario: Scenario, student: int) -> WrongAnswer:
+    # A wrong answer is often not in the student's best trace.
+    main, given = sheet.combined[scenario.id].main, replace(answer, elsewhere=False, repeated=False)
+    traces = (main, *(each for each in sheet.results if each.scenario == scenario.id and each.verified))
+    return {
+        "student": student,
+        "choice": answer.choice,
+        "replay": _replay(next((each for each in traces if given in each.answers), main)),
+        "event": answer.decided_position or 0,
+        "step": next(scenario.steps[each.step].id for each in scenario.questions if each.id == answer.id),
+    }
+
+
+def _owned_results(grades: ClassGrades) -> list[tuple[str, Result]]:
+    """Return each result with its student, without the presenter's runs."""
+    loose = [(student, result) for student, result in grades.book.loose if result.reason != Grades.presented()]
+    return [*((sheet.student, result) for sheet in grades.book.sheets for result in sheet.results), *loose]
+
+
+def _unused_files(counted: Submissions, grades: ClassGrades) -> list[UnusedFile]:
+    """Return the files that cannot earn points. The traces of one page that share a reason make one entry."""
+    names = {source.name: source.submitted.name for source in counted.inventory.traces}
+    found = [
+        (names.get(result.file, result.file), grades.naming.shown(student), result_says(result))
+        for student, result in _owned_results(grades)
+        if not result.verified and result.reason != Grades.not_counted(result.scenario)
+    ]
+    found += [(name, "", UploadTexts.not_a_trace()) for name in counted.inventory.passed_over]
+    return [{"file": file, "student": student, "says": says} for file, student, says in dict.fromkeys(found)]

@@ -1,0 +1,208 @@
+"""A server's uploads, from their announcement to their deletion."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+import shutil
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from time import time
+from typing import Final, Literal, TypeVar, TypeVarTuple, Unpack
+
+from app.common.errors import RequestError
+from app.common.monitoring.logging_json import LOGGER
+from app.common.security import new_token
+from app.common.wire.uploads import UploadStatus
+from app.common.workers import Workers
+from app.learning.judging.compile import assignments_of
+from app.learning.judging.results import Result
+from app.learning.lessons.history import LessonHistory
+from app.teaching.grading.judge import Grader
+from app.teaching.grading.sources import Source
+from app.teaching.grading.uploads import jobs
+from app.teaching.grading.uploads.files import UploadedFiles
+from app.teaching.grading.uploads.texts import UploadTexts
+from app.teaching.grading.work import MAX_BATCH_SIZE
+
+T = TypeVar("T")
+Ts = TypeVarTuple("Ts")
+
+FOLDER: Final = "uploads"
+KEEP_HOURS: Final = 2
+KEEP_S: Final = KEEP_HOURS * 3_600
+MAX_UPLOADS: Final = 8
+TIDY_S: Final = 60
+
+
+@dataclass(slots=True)
+class TraceUpload:
+    """Uploaded files, and the progress of their grading."""
+
+    id: str
+    files: UploadedFiles
+    expires_at: int
+    state: Literal["receiving", "grading", "graded", "failed"] = "receiving"
+    done: int = 0
+    total: int = 0
+    error: str = ""
+    replayed: jobs.Replayed | None = None
+    task: asyncio.Task[None] | None = field(default=None, repr=False)
+
+    @property
+    def status(self) -> UploadStatus:
+        """The document that the page polls."""
+        return {
+            "id": self.id,
+            "state": self.state,
+            "done": self.done,
+            "total": self.total,
+            "error": self.error,
+            "expires_at": self.expires_at,
+            "accepted": list(self.files.accepted),
+            "refused": self.files.refused,
+        }
+
+
+class Uploads:
+    """The uploads by ID. They are not in the journal, so they end with the server. Failures raise RequestError."""
+
+    def __init__(self, data_dir: Path, workers: Workers, history: LessonHistory, key: bytes) -> None:
+        self._folder = data_dir / FOLDER
+        # Public jobs have processes of their own with a low priority, so that no lecture waits for an upload.
+        self._workers = workers.for_visitor(FOLDER)
+        self._history = history
+        self._key = key
+        self._uploads: dict[str, TraceUpload] = {}
+
+    async def create(self, announced: Sequence[tuple[str, int]], prefix: str = "") -> TraceUpload:
+        """Begin an upload of files with the given paths and sizes. If there are too many, it replaces the oldest."""
+        if len(self._uploads) >= MAX_UPLOADS:
+            await self.delete(next(iter(self._uploads.values())))
+        identity = prefix + new_token()
+        with _storing():
+            files = await asyncio.to_thread(UploadedFiles, self._folder / identity, announced)
+        upload = self._uploads[identity] = TraceUpload(identity, files, int(time()) + KEEP_S)
+        return upload
+
+    def find(self, identity: str) -> TraceUpload:
+        """Return an upload that has not expired."""
+        upload = self._uploads.get(identity)
+        if upload is None or upload.expires_at <= time():
+            raise RequestError("unknown_upload", UploadTexts.unknown(), where="upload", status=404)
+        return upload
+
+    async def receive(self, upload: TraceUpload, number: int, offset: int, part: bytes) -> None:
+        """Store a part of a file."""
+        if upload.state != "receiving":
+            raise RequestError("bad_part", UploadTexts.bad_part(), where="upload", status=409)
+        with _storing():
+            await asyncio.to_thread(upload.files.write, number, offset, part)
+
+    async def start(self, upload: TraceUpload) -> None:
+        """Start grading in the background, unless it has started."""
+        with _storing():
+            path = await asyncio.to_thread(upload.files.input_path)
+        if upload.state == "receiving":
+            upload.state, upload.task = "grading", asyncio.create_task(self._grade(upload, path))
+
+    async def run(self, upload: TraceUpload, job: Callable[[jobs.Replayed, Unpack[Ts]], T], *args: *Ts) -> T:
+        """Run a job on the results of a graded upload."""
+        if upload.replayed is None:
+            raise RequestError("not_graded", UploadTexts.not_graded(), where="upload", status=409)
+        return await self._workers.submit(job, upload.replayed, *args)
+
+    async def delete(self, upload: TraceUpload) -> None:
+        """Stop grading an upload, and delete its files and results."""
+        self._uploads.pop(upload.id, None)
+        if upload.task is not None:
+            upload.task.cancel()
+        await asyncio.to_thread(upload.files.delete)
+
+    async def tidy(self) -> None:
+        """Delete the expired uploads, including the folders that a killed server has left."""
+        for upload in [each for each in self._uploads.values() if each.expires_at <= time()]:
+            await self.delete(upload)
+        await asyncio.to_thread(_delete_older, self._folder, time() - KEEP_S)
+
+    async def tidy_forever(self) -> None:
+        """Call `tidy` every minute."""
+        while True:
+            await self.tidy()
+            await asyncio.sleep(TIDY_S)
+
+    async def close(self) -> None:
+        """Delete all uploads."""
+        for upload in list(self._uploads.values()):
+            await self.delete(upload)
+
+    async def _grade(self, upload: TraceUpload, path: Path) -> None:
+        try:
+            upload.replayed, upload.state = await self._replay(upload, path), "graded"
+        except RequestError as error:
+            upload.state, upload.error = "failed", error.says
+        except Exception:
+            logging.getLogger(f"{LOGGER}.uploads").exception("cannot grade an upload")
+            upload.state, upload.error = "failed", UploadTexts.failed()
+
+    async def _replay(self, upload: TraceUpload, path: Path) -> jobs.Replayed:
+        submissions, named, notes = await self._submit(jobs.scan, path, self._key)
+        if submissions.lecture is None:
+            history = self._history
+            assignments = await asyncio.to_thread(assignments_of, history.catalogue, None, None, history, named)
+            submissions = replace(submissions, assignments=assignments)
+        grader = Grader(submissions.assignments, self._key, detailed=True, defers_signatures=True)
+        packed, traces = await asyncio.to_thread(jobs.Packed.of, grader), submissions.inventory.traces
+        upload.total = len(traces)
+        # Only as many jobs wait as can run, because a public job that waits for long is refused.
+        turns = asyncio.Semaphore(self._workers.count)
+
+        async def replay(sources: Sequence[Source]) -> list[jobs.Packed[list[Result]]]:
+            async with turns:
+                results = await self._replay_batch(packed, sources)
+            upload.done += len(sources)
+            return results
+
+        starts = range(0, len(traces), MAX_BATCH_SIZE)
+        batches = await asyncio.gather(*(replay(traces[at : at + MAX_BATCH_SIZE]) for at in starts))
+        results = [each for batch in batches for each in batch]
+        return jobs.Replayed(await asyncio.to_thread(jobs.Packed.of, submissions), results, notes, self._key)
+
+    async def _replay_batch(
+        self, grader: jobs.Packed[Grader], sources: Sequence[Source]
+    ) -> list[jobs.Packed[list[Result]]]:
+        """Replay some traces. One that takes too long or kills its worker does not affect the others."""
+        try:
+            return [await self._submit(jobs.replay, grader, sources)]
+        except RequestError as error:
+            if len(sources) == 1:
+                reason = UploadTexts.not_replayed() if error.code == "too_long" else UploadTexts.no_worker()
+                return [jobs.Packed.of([Result(sources[0].name, "not_graded", reason)])]
+        return [each for source in sources for each in await self._replay_batch(grader, [source])]
+
+    async def _submit(self, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
+        """Run a job, and try it once more if the workers were busy."""
+        try:
+            return await self._workers.submit(job, *args)
+        except RequestError as error:
+            if error.code != "busy":
+                raise
+        return await self._workers.submit(job, *args)
+
+
+@contextlib.contextmanager
+def _storing() -> Iterator[None]:
+    try:
+        yield
+    except OSError as error:
+        raise RequestError("disk_full", UploadTexts.not_stored(error.strerror or str(error)), status=503) from None
+
+
+def _delete_older(folder: Path, created_before: float) -> None:
+    # The servers of one machine share this folder, so a newer upload may be another server's.
+    for upload in folder.glob("*"):
+        with contextlib.suppress(OSError):
+            if upload.stat().st_mtime < created_before:
+                shutil.rmtree(upload)

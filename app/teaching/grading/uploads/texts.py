@@ -1,0 +1,28 @@
+"""The server's texts for the page Grade traces."""
+
+from raft_core.phrase import Text, Texts
+
+
+class UploadTexts(Texts):
+    """The page's headings, its errors, and the reasons why a file is not used."""
+
+    title = Text("Grade traces")
+    in_short = Text("Grade the files that your students saved in the lab. You need no course for this.")
+
+    too_large = Text("Refused: the file is larger than {size} MB.")
+    no_room = Text("Refused: with this file, the upload would be larger than {size} MB.")
+    bad_path = Text("Refused: the file cannot be stored under this name, or another file has the same name.")
+    not_a_trace = Text("This is not a trace, and contains none.")
+    not_replayed = Text("replaying it takes too long for this page; orbital-raft grade has no time limit")
+    no_worker = Text("the server was too busy to replay it; upload it again")
+    grading_ignored = Text("{file} is ignored, and the lessons' own points apply: {reason}")
+
+    unknown = Text("These files have been deleted from the server. Upload them again.")
+    bad_part = Text("This part does not belong to a file that is being uploaded.")
+    bad_type = Text("A part of a file must be sent as application/octet-stream.")
+    incomplete = Text("Some files have not arrived completely. Upload them again.")
+    not_graded = Text("These files are not graded yet.")
+    not_stored = Text("The server cannot store the files: {reason}.")
+    failed = Text("The server failed to grade these files. Its log has the details.")
+    no_page = Text("These files have no such report or replay.")
+    one_lesson = Text("Canvas and Moodle take one lesson at a time. Tick only the scenarios of one lesson.")

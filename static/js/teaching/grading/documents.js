@@ -1,0 +1,91 @@
+// Generated from app/common/wire/uploads.py by `make frame-types`. Do not edit.
+
+/**
+ * A file that earns no points, and why. `student` is empty if it is unknown whose it is.
+ * @typedef {object} UnusedFile
+ * @property {string} file
+ * @property {string} student
+ * @property {string} says
+ */
+
+/**
+ * The progress of an upload: `done` of its `total` traces are replayed. `error` says why it has failed.
+ *
+ * `accepted` has the numbers of the announced files that the server takes, and `refused` the other files.
+ * @typedef {object} UploadStatus
+ * @property {string} id
+ * @property {"receiving"|"grading"|"graded"|"failed"} state
+ * @property {number} done
+ * @property {number} total
+ * @property {string} error
+ * @property {number} expires_at
+ * @property {number[]} accepted
+ * @property {UnusedFile[]} refused
+ */
+
+/**
+ * A scenario that can count, and the number of students who handed it in. Its ID is LESSON/SCENARIO.
+ * @typedef {object} ScenarioColumn
+ * @property {string} id
+ * @property {string} title
+ * @property {string} lesson
+ * @property {number} possible
+ * @property {number} students
+ * @property {boolean} counts
+ */
+
+/**
+ * A student's points for a scenario. `report` and `replay` are parts of those pages' addresses.
+ * @typedef {object} ScenarioGrade
+ * @property {number} points
+ * @property {number} possible
+ * @property {boolean} is_verified
+ * @property {string[]} notes
+ * @property {number} report
+ * @property {string|null} replay
+ */
+
+/**
+ * A student's total, the part of it that is for generated `problems`, and their grades by the scenarios' IDs.
+ * @typedef {object} GradedStudent
+ * @property {string} name
+ * @property {number} points
+ * @property {number} problems
+ * @property {{[key: string]: ScenarioGrade}} scenarios
+ */
+
+/**
+ * A wrong answer of the student with that index. Its replay decides it at `event`, in the lesson's `step`.
+ * @typedef {object} WrongAnswer
+ * @property {number} student
+ * @property {string} choice
+ * @property {string|null} replay
+ * @property {number} event
+ * @property {string} step
+ */
+
+/**
+ * A question of a scenario that some of the students who `answered` it got wrong.
+ * @typedef {object} MissedQuestion
+ * @property {string} scenario
+ * @property {string} prompt
+ * @property {number} answered
+ * @property {WrongAnswer[]} wrong
+ */
+
+/**
+ * The grades of an upload. The questions with the most wrong answers come first.
+ *
+ * `has_unsigned` says that the check of a signature has failed. An upload that `is_export` of a lecture or homework
+ * says itself what counts. `problems` is the maximum for generated problems, which only an export has.
+ * @typedef {object} UploadGrades
+ * @property {ScenarioColumn[]} scenarios
+ * @property {GradedStudent[]} students
+ * @property {number} possible
+ * @property {number} problems
+ * @property {MissedQuestion[]} questions
+ * @property {UnusedFile[]} unused
+ * @property {string[]} notes
+ * @property {boolean} has_unsigned
+ * @property {boolean} is_export
+ */

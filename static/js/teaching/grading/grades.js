@@ -1,0 +1,233 @@
+// The grades of an upload: the table of students and scenarios, the questions that most got wrong, and the unused files.
+
+/** @import { MissedQuestion, ScenarioColumn, UnusedFile, UploadGrades, UploadStatus, WrongAnswer } from "./documents.js" */
+/** @import { Choices } from "./choices.js" */
+
+import { at } from "../../page/base.js";
+import { button, linkButton } from "../../page/buttons.js";
+import { showDialog } from "../../page/dialog.js";
+import { classes, html, icon } from "../../page/html.js";
+import { shownDate } from "../../words/dates.js";
+import { shownPoints } from "../../words/numbers.js";
+import { t } from "../../words/translate.js";
+import { muted } from "../shared/templates.js";
+import { queryOf, scenarioChoices, signatureChoices } from "./choices.js";
+import { openExport, saveTotals } from "./export.js";
+
+/** @typedef {{id: string, choices: Choices, status: UploadStatus, grades: UploadGrades, isUpdating?: boolean}} Graded */
+/**
+ * @typedef {object} Actions
+ * @property {() => unknown} onChoice called after the choices have changed
+ * @property {() => unknown} onDiscard
+ * @property {(request: () => Promise<unknown>) => unknown} run shows the error if the request is rejected
+ */
+
+const MAX_QUESTIONS = 5;
+const NEW_TAB = { target: "_blank", rel: "noopener" };
+
+/** @param {number} points */
+const outOf = (points) => html`<small>${t("of {possible}", { possible: shownPoints(points) })}</small>`;
+
+/**
+ * @param {Graded} graded
+ * @param {WrongAnswer} answer
+ * @param {string} subject
+ */
+const watchLink = ({ id }, { replay, event, step }, subject) =>
+  replay &&
+  linkButton(t("Watch"), at(`/api/uploads/${id}/runs/${replay}#event=${event}&step=${step}`), {
+    look: "sm",
+    icon: "play",
+    subject,
+    ...NEW_TAB,
+  });
+
+/**
+ * Open a student's work on a scenario, with links to its report and replays.
+ * @param {Graded} graded
+ * @param {number} student
+ * @param {ScenarioColumn} scenario
+ */
+function openCell(graded, student, scenario) {
+  const { name, scenarios } = graded.grades.students[student];
+  const { points, possible, notes, report, replay } = scenarios[scenario.id];
+  const path = at(`/api/uploads/${graded.id}`);
+  const reportPath = `${path}/report/${report}?${queryOf(graded.choices)}#${scenario.id.split("/").at(-1)}`;
+  const mistakes = graded.grades.questions.filter((each) => each.scenario === scenario.id).flatMap((question) =>
+    question.wrong.filter((answer) => answer.student === student).map((answer) =>
+      html`
+        <li>
+          <span>${question.prompt}<b>${answer.choice}</b></span>
+          ${watchLink(graded, answer, question.prompt)}
+        </li>
+      `
+    )
+  );
+  const values = { title: scenario.title, points: shownPoints(points), possible: shownPoints(possible) };
+  const dialog = showDialog(
+    "movec course-dialog",
+    html`
+      <form class="course-form">
+        <h2>${name}</h2>
+        <p>${t("{title}: {points} of {possible} points", values)}</p>
+        ${notes.map(muted)}
+        ${mistakes.length > 0 &&
+          html`
+            <div>
+              <h3>${t("Wrong answers")}</h3>
+              <ul class="work-list wrong-answers">${mistakes}</ul>
+            </div>
+          `}
+        <div class="ways">
+          ${linkButton(t("Report"), reportPath, { look: "primary", autofocus: true, ...NEW_TAB })}
+          ${replay && linkButton(t("Replay"), `${path}/runs/${replay}`, NEW_TAB)}
+          ${button(t("Close"), () => dialog.close())}
+        </div>
+      </form>
+    `,
+  );
+}
+
+/**
+ * @param {Graded} graded
+ * @param {number} student
+ * @param {ScenarioColumn} scenario
+ */
+function cell(graded, student, scenario) {
+  const { name, scenarios } = graded.grades.students[student];
+  const grade = scenarios[scenario.id];
+  if (!grade) return html`<td class="numeric faint"><span role="img" aria-label="${t("Not handed in")}">–</span></td>`;
+  const points = shownPoints(grade.points);
+  const label = grade.is_verified ? points : t("{points}, not verified", { points });
+  return html`
+    <td class="numeric">
+      <button type="button" class="${classes("num", !grade.is_verified && "status-failed")}"
+        aria-label="${name}, ${scenario.title}: ${label}" @click="${() => openCell(graded, student, scenario)}">
+        ${!grade.is_verified && icon("alert")}${label}
+      </button>
+    </td>
+  `;
+}
+
+/** @param {Graded} graded */
+function table(graded) {
+  const { scenarios, students, possible, problems } = graded.grades;
+  if (students.length === 0) return html`<p class="card course-empty">${t("No trace could be graded.")}</p>`;
+  const isBusy = graded.isUpdating && "true";
+  const columns = scenarios.filter(({ counts }) => counts);
+  /** @param {string} title @param {number} points */
+  const heading = (title, points) => html`<th scope="col" class="numeric"><span>${title}</span>${outOf(points)}</th>`;
+  const rows = students.map((student, index) =>
+    html`
+      <tr>
+        <th scope="row">${student.name}</th>
+        <td class="numeric num total">${shownPoints(student.points)}</td>
+        ${columns.map((scenario) => cell(graded, index, scenario))}
+        ${problems > 0 && html`<td class="numeric num">${shownPoints(student.problems)}</td>`}
+      </tr>
+    `
+  );
+  return html`
+    <div class="card table-box" role="region" aria-label="${t("Grades")}" aria-busy="${isBusy}" tabindex="0">
+      <table class="course-table students">
+        <thead>
+          <tr>
+            <th scope="col">${t("Student")}</th>
+            ${heading(t("Total"), possible)}
+            ${columns.map((scenario) => heading(scenario.title, scenario.possible))}
+            ${problems > 0 && heading(t("Generated problems"), problems)}
+          </tr>
+        </thead>
+        <tbody>${rows}</tbody>
+      </table>
+    </div>
+  `;
+}
+
+/**
+ * @param {Graded} graded
+ * @param {MissedQuestion} question
+ */
+function missedQuestion(graded, { scenario, prompt, answered, wrong }) {
+  const { students, scenarios } = graded.grades;
+  const answers = wrong.map((answer) => {
+    const { name } = students[answer.student];
+    return html`<li><span>${name}<b>${answer.choice}</b></span>${watchLink(graded, answer, name)}</li>`;
+  });
+  return html`
+    <li>
+      <p class="faint">${scenarios.find(({ id }) => id === scenario)?.title}</p>
+      <h3>${prompt}</h3>
+      <details>
+        <summary>${t("{wrong} of {answered:answer|answers} wrong", { wrong: wrong.length, answered })}</summary>
+        <ul class="work-list wrong-answers">${answers}</ul>
+      </details>
+    </li>
+  `;
+}
+
+/**
+ * @param {string} title
+ * @param {unknown[]} items
+ */
+const listSection = (title, items) =>
+  items.length > 0 && html`
+    <section>
+      <h2>${title}</h2>
+      <ul class="card course-list">${items}</ul>
+    </section>
+  `;
+
+/** @param {UnusedFile[]} files */
+export const unusedFiles = (files) =>
+  listSection(
+    t("{count:file|files} could not be used", { count: files.length }),
+    files.map(({ file, student, says }) =>
+      html`<li class="unused"><b>${file}</b>${student && html`<span class="faint">${student}</span>`}${
+        muted(says)
+      }</li>`
+    ),
+  );
+
+/**
+ * @param {Graded} graded
+ * @param {Actions} actions
+ * @param {unknown} trouble
+ */
+export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
+  const { id, choices, status, grades } = graded;
+  const exportPath = `/uploads/${id}/export?${queryOf(choices)}`;
+  const disabled = grades.students.length === 0;
+  const kept = { count: grades.students.length, date: shownDate(status.expires_at) };
+  const questions = grades.questions.slice(0, MAX_QUESTIONS).map((question) => missedQuestion(graded, question));
+  return html`
+    <header class="course-head">
+      <div>
+        <h1 tabindex="-1">${t("Grades")}</h1>
+        ${muted(t("{count:student|students}. The server keeps the files and grades until {date}.", kept))}
+      </div>
+      <div class="course-actions">
+        ${button(t("Download CSV"), () => run(() => saveTotals(exportPath)), {
+          look: "primary",
+          icon: "download",
+          disabled,
+        })}
+        ${button(t("Other formats…"), () => openExport(exportPath), { disabled })}
+        ${button(t("Delete, and grade other files"), onDiscard)}
+      </div>
+    </header>
+    ${trouble}
+    <div class="grading-columns">
+      <div>
+        ${scenarioChoices(grades, choices, onChoice)}
+        ${table(graded)}
+        ${listSection(t("Questions that most got wrong"), questions)}
+      </div>
+      <div>
+        ${signatureChoices(grades, choices, onChoice)}
+        ${listSection(t("Please check"), grades.notes.map((note) => html`<li>${note}</li>`))}
+        ${unusedFiles([...status.refused, ...grades.unused])}
+      </div>
+    </div>
+  `;
+}

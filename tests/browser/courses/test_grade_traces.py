@@ -1,0 +1,51 @@
+"""An instructor grades a folder on the page Grade traces."""
+
+import re
+
+from playwright.sync_api import expect
+
+from tests.browser.axe import violations_in_both_themes
+from tests.grading.sessions import current_session, signed, wrong
+
+
+def test_from_the_home_page_to_a_csv_and_a_wrong_answer(page, server, tmp_path):
+    key = (server.data / "signing.key").read_bytes()
+    handed_in = {
+        "Ada": signed(current_session("Ada"), key),
+        "Ben": signed(current_session("Ben", choose=wrong), key),
+        "Cleo": signed(current_session("Ada"), key).replace(b'"Ada"', b'"Cleo"'),
+    }
+    for name, content in handed_in.items():
+        (tmp_path / f"{name}.trace.jsonl").write_bytes(content)
+
+    page.goto(server.url)
+    page.get_by_role("navigation").get_by_role("link", name="Teach").click()
+    page.get_by_role("link", name="Grade traces").click()
+    page.get_by_label("Instructor key").fill(server.instructor_key)
+    page.get_by_role("button", name="Continue").click()
+    expect(page.get_by_role("main")).to_contain_text("deletes the files and their grades after 2 hours")
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("button", name="Choose a folder").click()
+    chooser.value.set_files(tmp_path)
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Download CSV").click()
+    rows = [line.split(",") for line in download.value.path().read_text(encoding="utf-8-sig").splitlines()[1:]]
+    assert [(row[0], *row[-2:]) for row in rows] == [("Ada", "15", "15"), ("Ben", "11", "15"), ("Cleo", "0", "15")]
+    expect(page.get_by_role("listitem").filter(has_text="Cleo.trace.jsonl")).to_contain_text("does not match")
+    assert violations_in_both_themes(page) == []
+
+    page.get_by_label("These traces earn").select_option("unchecked")
+    page.get_by_label("Split votes").check()
+    page.reload()
+    expect(page.get_by_role("button", name="Cleo, Leader election: 15")).to_be_visible()
+    expect(page.get_by_role("columnheader", name="Total")).to_contain_text("of 34")
+
+    page.get_by_role("button", name="Ben, Leader election: 11").click()
+    with page.expect_popup() as replay:
+        page.get_by_role("link", name=re.compile("^Watch: Only S4 and S5 are up")).click()
+    expect(replay.value.get_by_text("Only S4 and S5 are up").first).to_be_visible()
+    expect(replay.value.get_by_text("It went differently").first).to_be_visible()
+
+    page.get_by_role("button", name="Close").click()
+    page.get_by_role("button", name="Delete, and grade other files").click()
+    expect(page.get_by_role("button", name="Choose files")).to_be_visible()

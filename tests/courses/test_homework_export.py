@@ -1,16 +1,18 @@
 """`orbital-raft grade` gives a homework's "All traces" the points that the gradebook has."""
 
 import json
+import re
 
 import pytest
 
 from app.cli import main
 from app.common.wire.browser import MAX_SPEED
-from tests.app.classmates import act, vote
+from tests.app.classmates import act, instructor, vote
 from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import enter
 from tests.courses.term import in_days
 from tests.grading.sessions import session, signed
+from tests.grading.uploads import upload
 
 pytestmark = pytest.mark.slow
 
@@ -21,8 +23,13 @@ def test_all_recordings_get_the_gradebooks_points(term, tmp_path, capsys, monkey
     path, key = f"/api/homework/{homework['target']}", term.served.context.signer.key
     ada, ben = term.join("Ada Lovelace"), term.join("Ben Stone")
     term.owner.ask("PUT", f"{term.grade_path(homework, ada)}/extension", {"due": in_days(1)})
-    term.do_homework(ada, homework)
+    ada.ask("POST", f"{term.mine(homework)}/open", {})
     Solver(ada, f"{path}/problems", keys).finish(right)
+    # Problems earn points before anybody has a trace.
+    (tmp_path / "problems.zip").write_bytes(term.owner.client.get(f"{path}/handed-in").content)
+    assert main(["grade", str(tmp_path / "problems.zip"), "--names", "--format", "totals-csv"]) == 0
+    assert re.search(r"^Ada Lovelace,.*,80,100$", capsys.readouterr().out, re.MULTILINE)
+    term.do_homework(ada, homework)
     term.do_homework(ben, homework)
     # The first file is late although its header has an early date, and the second could be anybody's.
     for name in ("Ben Stone", ""):
@@ -40,6 +47,9 @@ def test_all_recordings_get_the_gradebooks_points(term, tmp_path, capsys, monkey
     assert graded == {"Ada Lovelace": (points[0], 100), "Ben Stone": (points[1], 100)}
     assert 0 < points[1] < 20 < points[0]
     assert "it does not say who recorded it" in said.err
+    teacher = instructor(term.served)
+    uploaded = upload(teacher, {"all.zip": (tmp_path / "all.zip").read_bytes()})
+    assert [each["points"] for each in teacher.ask("GET", f"{uploaded}/grades")["students"]] == points
 
 
 RAFT = "refuse+refuse+refuse+refuse+vote+vote+vote+vote+vote"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import cache
 from time import time
 from typing import Final
 
@@ -32,13 +33,19 @@ def lesson_of(trace: Trace, catalogue: Catalogue) -> tuple[Lesson, Scenario] | N
     return versions[best_version(trace, [scenario for _, scenario in versions])] if versions else None
 
 
+@cache
+def _built_in_lessons() -> Catalogue:
+    """Load the lessons once, because that takes longer than making a page."""
+    return load(data_folder("lessons"))
+
+
 def page_of_trace(
     trace: Trace, text: str, name: str, progress: Progress | None = None
 ) -> tuple[str, Difference | None]:
     """Return the offline page for a trace file, and the difference between the trace and its replay, if any."""
     source = "" if name == STDIN else name
     stem = source.removesuffix(".jsonl").removesuffix(".trace") or "session"
-    lesson = lesson_of(trace, load(data_folder("lessons"))) if trace.header.lesson else None
+    lesson = lesson_of(trace, _built_in_lessons()) if trace.header.lesson else None
     told = tell(recording_of_trace(trace, stem, lesson), progress)
     script = script_of(told.session, told.session.main)
     files = [

@@ -227,8 +227,8 @@ async def export_recordings(homework: HomeworkSession, signer: Signer) -> bytes:
     inbox = await asyncio.to_thread(lambda: {name: homework.submitted(each) for name, each in folders.items()})
     files = {f"{folder}/{each.name}.trace.jsonl": each for folder, found in inbox.items() for each in found}
     texts = {path: each.text for path, each in files.items()}
-    # The traces stay available if the lesson is gone.
-    if files and homework.revisions():
+    # The traces stay available if the lesson is gone. Without any trace, students may still have points for problems.
+    if (files or (students and homework.state.exercises)) and homework.revisions():
         grading = replace(
             _grading(await _create_job(homework, signer, GradeRequest(), None)),
             folders={folder: student.identity for folder, student in folders.items()},

@@ -165,6 +165,7 @@ class _Learner:
 
     def __init__(self, trace: Trace, scenario: Scenario) -> None:
         self._progress = Progress(scenario, Answers())
+        self._progress.skip(trace.skipped)
         self._recorded = RecordedAnswers(trace.answers)
         self.withholds_answers = False
 
@@ -176,7 +177,7 @@ class _Learner:
         if given is not None:
             # The lesson may have been edited and no longer offer this answer.
             with suppress(AnswerRefused):
-                progress.answer(given.question, given.choice or None)
+                progress.answer(given.question, given.choice or given.late_choice or None)
         self.withholds_answers = withholds_answers(progress, world)
 
     def without_spoilers(self) -> Scenario:

@@ -147,6 +147,18 @@ def test_nothing_that_a_student_can_read_names_the_outcome_of_an_open_question(s
         assert [each for each in secrets if each in text] == [], name
 
 
+@pytest.mark.slow
+def test_the_page_of_a_trace_shows_the_step_that_a_student_has_jumped_to(served):
+    student = Student(served, homework_of(instructor(served)), "Ada")
+    student.do(student.jump, 5)
+    student.do(student.play)
+    trace = student.tabs[0].trace
+    page, _ = page_of_trace(read_trace(trace), trace, "run")
+    recording = gzip.decompress(b64decode(RECORDING.search(page.encode())[1])).decode()
+    assert "The older leader steps down" in recording
+    assert "A goal of step" not in recording
+
+
 def test_skipped_goals_are_counted_as_skipped_until_they_are_played(served):
     teacher = instructor(served)
     homework = homework_of(teacher)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final, Literal
@@ -73,12 +73,12 @@ def owners_of(
     """
     gradescope = _gradescope(inventory.metadata)
     found: list[tuple[_Submitter, _Submitter, Result]] = []
-    owned = Owned()
+    owned, own_folders = Owned(), _own_folders(inventory.traces)
     for source, result in zip(inventory.traces, results, strict=True):
         if PRESENTED.fullmatch(source.file_name):
             owned.presented.append(result)
             continue
-        for submitter in _submitters(source, result, gradescope):
+        for submitter in _submitters(source, result, gradescope, own_folders):
             found.append((submitter, _owner(submitter, result, roster), result))
     everybody = [owner for _, owner, _ in found] + [each for each, _, _ in found if each.is_certain]
     students = _students(everybody, roster, gradebook)
@@ -144,8 +144,17 @@ def _owner(submitter: _Submitter, result: Result, roster: Mapping[str, Person]) 
 # Identifying submitters by file path.
 
 
+def _own_folders(sources: Sequence[Source]) -> set[str]:
+    """Return the folders that each belong to one student, as far as the names on their files tell."""
+    authors: dict[str, set[str]] = {}
+    for source in sources:
+        authors.setdefault(source.folder, set()).add(plain(source.author))
+    # The only folder may as well be that of the class.
+    return {folder for folder, names in authors.items() if folder and len(authors) > 1 and len(names - {""}) <= 1}
+
+
 def _submitters(
-    source: Source, result: Result, gradescope: Mapping[tuple[str, str], Sequence[Person]]
+    source: Source, result: Result, gradescope: Mapping[tuple[str, str], Sequence[Person]], own_folders: Container[str]
 ) -> list[_Submitter]:
     """Return the students who submitted a file. A group submission has several."""
     name, folders = source.file_name, source.folders
@@ -163,7 +172,8 @@ def _submitters(
         return [_Submitter(f"{person.name} {person.canvas_id}", person, "platform")]
     if (canvas := CANVAS_ANONYMOUS.fullmatch(name)) is not None:
         return [_Submitter(canvas["name"], Person(canvas["name"]), "platform")]
-    called_so = source.folder or _name_in(source, result.scenario)
+    author = source.author if source.folder not in own_folders else ""
+    called_so = author or source.folder or _name_in(source, result.scenario)
     return [_Submitter(called_so, called(called_so), "place")]
 
 

@@ -1,4 +1,4 @@
-"""Extracts traces from offline pages, so that students can submit a saved page instead of a trace."""
+"""Extracts the traces from a student's saved work, or from an offline page."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from base64 import b64decode
 from binascii import Error as NotBase64
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
+from html import unescape
 from itertools import islice
 from typing import Final
 
@@ -16,6 +17,7 @@ from app.teaching.grading.texts import Grades
 
 BEGIN: Final = b"<!doctype html"
 RECORDING: Final = re.compile(rb'<script type="text/plain" id="recording">([A-Za-z0-9+/=\s]+)</script>')
+AUTHOR: Final = re.compile(rb'<meta name="author" content="([^"]{1,1000})">')
 SAVED_FILE: Final = re.compile(rb'\{"type":"file"[^\n]*')
 """The start of a line with a saved file. Matching it avoids parsing the many lines of frames and explanations."""
 MAX_UNPACKED_BYTES: Final = 512 * 1024 * 1024
@@ -32,6 +34,12 @@ class PageTooLargeError(ValueError):
 def is_page(begin: bytes) -> bool:
     """Return whether a file's first bytes are those of an HTML page."""
     return begin.removeprefix(b"\xef\xbb\xbf").lstrip()[: len(BEGIN)].lower() == BEGIN
+
+
+def author_of(page: bytes) -> str:
+    """Return the name that a student has put on their saved work, or an empty string."""
+    found = AUTHOR.search(page)
+    return unescape(found[1].decode("utf-8", "replace")) if found is not None else ""
 
 
 def traces_in(page: bytes) -> Mapping[str, bytes]:

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path, PurePosixPath
 from typing import IO, Final
 
-from app.teaching.grading.pages import PageTooLargeError, is_page, read_traces, traces_in
+from app.teaching.grading.pages import PageTooLargeError, author_of, is_page, read_traces, traces_in
 from app.teaching.grading.texts import Grades
 
 MAX_BYTES: Final = 32 * 1024 * 1024
@@ -55,7 +55,8 @@ class Source:
 
     `given` is the input path under which it was found, and `folders` lists the folders and archives in between.
     `folder` is the one most likely to be named after the student. `problem` is set if the file is known to be
-    unreadable. If the trace `is_in_page`, the last name in `inside` is made up from its branch.
+    unreadable. If the trace `is_in_page`, the last name in `inside` is made up from its branch, and `author` is the
+    name that the student has typed, if any.
     """
 
     path: Path
@@ -65,6 +66,7 @@ class Source:
     folders: tuple[str, ...] = ()
     given: str = ""
     is_in_page: bool = False
+    author: str = ""
 
     @property
     def name(self) -> str:
@@ -238,7 +240,8 @@ def _in_page(page: Source, stem: str, content: bytes) -> list[Source]:
         inside = [f"{branch}/{stem}.trace.jsonl" for branch in read_traces(content)]
     except PageTooLargeError as error:
         raise SourceError(error.args[0]) from None
-    return [replace(page, inside=(*page.inside, name), is_in_page=True) for name in inside]
+    author = author_of(content)
+    return [replace(page, inside=(*page.inside, name), is_in_page=True, author=author) for name in inside]
 
 
 def _parts(name: str) -> tuple[str, ...]:

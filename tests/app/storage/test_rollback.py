@@ -4,15 +4,12 @@ The release runs as a program, from the repository's history.
 """
 
 import asyncio
-import io
 import os
-import shutil
 import subprocess
 import sys
 from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from types import SimpleNamespace
-from zipfile import ZipFile
 
 import pytest
 
@@ -20,35 +17,15 @@ from app.storage import SqliteJournal
 from app.storage.lock import FolderLock
 from app.teaching.courses.grade_records import GRADE_STREAM
 from app.teaching.courses.records import TimeZoneSet
-from tests.app.classmates import LESSON, act
+from tests.app.classmates import act
 from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.homework import enter
-from tests.app.released_data import RELEASES
+from tests.app.released_program import check_out_release
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.waiting import wait_until
 from tests.courses.term import Term, in_days, move
 
 pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="shares a data folder")]
-
-SOURCES = ("app", "raft_core", "static", "templates", "own_raft", "lessons")
-
-
-@pytest.fixture
-def release(tmp_path):
-    """Return a checkout of the newest release. It has only one lesson, because loading the others takes seconds."""
-    if shutil.which("git") is None:
-        pytest.skip("needs git")
-    archive = subprocess.run(
-        ["git", "archive", "--format=zip", "-0", RELEASES[-1], *SOURCES], capture_output=True, check=False
-    )
-    if archive.returncode:
-        pytest.skip("needs the repository's history")
-    with ZipFile(io.BytesIO(archive.stdout)) as files:
-        files.extractall(tmp_path / "release")
-    for folder in (tmp_path / "release/lessons").iterdir():
-        if folder.is_dir() and folder.name != "revisions" and not folder.name.endswith(LESSON):
-            shutil.rmtree(folder)
-    return tmp_path / "release"
 
 
 @contextmanager
@@ -102,7 +79,8 @@ def points_of(term):
 
 
 @pytest.mark.usefixtures("replay_cache")
-def test_the_newest_release_and_todays_code_take_turns_with_a_course(release, serve, tmp_path, monkeypatch):
+def test_the_newest_release_and_todays_code_take_turns_with_a_course(serve, tmp_path, monkeypatch):
+    release = check_out_release(tmp_path / "release")
     keys, term = spy_on_keys(monkeypatch), Term.create(serve())
     term.served.run(term.course.log.write(TimeZoneSet(time_zone="Asia/Tokyo", by="Dr. Okafor")))
     homework = term.assign("homework", due=in_days(7))

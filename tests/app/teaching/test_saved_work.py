@@ -1,15 +1,22 @@
 """The file that a student saves after working alone has all their points, for every grader."""
 
+import os
+import subprocess
+import sys
 from itertools import count
+from zipfile import ZipFile
 
 import pytest
 
 from tests.app.classmates import LESSON, SCENARIO, instructor, person
 from tests.app.homework import begin, enter, scores, set_homework, work
+from tests.app.released_program import check_out_release
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.students import Wanderer
 from tests.app.watching import ask
 from tests.grading.archives import grade
+from tests.grading.gradescope import Autograder
+from tests.grading.uploads import upload
 
 pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="plays in the server's rooms")]
 
@@ -72,6 +79,16 @@ def served(serve, monkeypatch):
     return serve(max_rate=10_000)
 
 
+def build_autograder(checkout, data_dir):
+    """Return the autograder that a release writes."""
+    out, options = checkout / "autograder.zip", [LESSON, "--key", data_dir / "signing.key"]
+    command = [sys.executable, "-m", "app.cli", "grade-package", *options, "--out", out]
+    subprocess.run(
+        command, cwd=checkout, env=os.environ | {"PYTHONPATH": str(checkout)}, check=True, capture_output=True
+    )
+    return out.read_bytes()
+
+
 @pytest.mark.usefixtures("replay_cache")
 @pytest.mark.ci_sample("0")
 @pytest.mark.parametrize("seed", range(12))
@@ -92,7 +109,17 @@ def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, t
         (folder / f"{name} - {saved['title']}.html").write_text(saved["page"], encoding="utf-8")
 
     by_command = grade(folder, capsys, tmp_path / "data")
-    assert [{each: points[each] for each in SCENARIOS} for points in by_command.values()] == list(expected.values())
+    assert {name: {each: points[each] for each in SCENARIOS} for name, points in by_command.items()} == expected
+    totals, teacher = {name: sum(points.values()) for name, points in expected.items()}, instructor(served)
+    files = {each.name: each.read_bytes() for each in sorted(folder.iterdir())}
+    on_page = teacher.ask("GET", f"{upload(teacher, files)}/grades")
+    assert ({each["name"]: each["points"] for each in on_page["students"]}, on_page["unused"]) == (totals, [])
+    package = build_autograder(check_out_release(tmp_path / "release"), tmp_path / "data")
+    for (file, content), (name, total) in zip(files.items(), totals.items(), strict=True):
+        (tmp_path / name).mkdir()
+        autograder = Autograder(tmp_path / name, package)
+        (autograder.submission / file).write_bytes(content)
+        assert autograder.run()["score"] == total
 
 
 def test_the_file_says_what_it_contains_and_never_signs_a_name_or_an_edit(served):
@@ -111,6 +138,23 @@ def test_the_file_says_what_it_contains_and_never_signs_a_name_or_an_edit(served
     assert not edited["is_signed"]
     for traces, code in (([], "bad_body"), (["{}"], "no_work"), ([trace[:-150]], "bad_trace")):
         assert student.person.refused("POST", "/api/saved-work", {"traces": traces}) == (422, code)
+
+
+def test_a_file_counts_for_its_name_unless_it_is_in_a_students_own_folder(served, tmp_path, capsys):
+    student = LoneStudent(served)
+    student.do(student.play)
+    pages = {name: save(student.person, student.traces, name)["page"] for name in ("Ada O'Neil", "Ben", "")}
+    layouts = [
+        ({"week 3/a.html": "Ada O'Neil"}, ["Ada O'Neil"]),
+        ({"one/a.html": "Ada O'Neil", "one/b.html": "Ben", "two/c.html": "Ben"}, ["Ada O'Neil", "Ben", "two"]),
+        ({"S1/a.html": "Ben", "S1/b.html": "", "S2/a.html": "Ben"}, ["S1", "S2"]),
+        ({"Cleo.html": "", "b.html": "Ben"}, ["Ben", "Cleo"]),
+    ]
+    for files, students in layouts:
+        with ZipFile(tmp_path / "class.zip", "w") as archive:
+            for path, name in files.items():
+                archive.writestr(path, pages[name])
+        assert list(grade(tmp_path / "class.zip", capsys, tmp_path / "data")) == students
 
 
 def test_homework_takes_the_assigned_scenarios_of_a_file_and_offers_its_own(served):

@@ -54,8 +54,8 @@ def test_the_saved_work_of_the_game_on_flp_earns_the_points_of_the_lab(new_conte
     page.get_by_role("menuitem", name="Save my work").click()
     file = save_as(lab, "Ada Lovelace", "13 of 13 points", autograder.submission)
     assert file.name == f"Ada Lovelace - {the_scenario(LESSON, FLP).title}.html".replace(":", "")
-    [points] = grade(file, capsys, server.data, "--lesson", LESSON).values()
-    assert points[FLP] == autograder.run()["score"] == 13
+    points = grade(file, capsys, server.data, "--lesson", LESSON)
+    assert points["Ada Lovelace"][FLP] == autograder.run()["score"] == 13
 
 
 def save_as(lab, name, points, folder):

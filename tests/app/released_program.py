@@ -1,0 +1,30 @@
+"""The newest release as a program, from the repository's history."""
+
+import io
+import shutil
+import subprocess
+from zipfile import ZipFile
+
+import pytest
+
+from tests.app.classmates import LESSON
+from tests.app.released_data import RELEASES
+
+SOURCES = ("app", "raft_core", "static", "templates", "own_raft", "lessons")
+
+
+def check_out_release(folder):
+    """Return a checkout of the newest release. It has only one lesson, because loading the others takes seconds."""
+    if shutil.which("git") is None:
+        pytest.skip("needs git")
+    archive = subprocess.run(
+        ["git", "archive", "--format=zip", "-0", RELEASES[-1], *SOURCES], capture_output=True, check=False
+    )
+    if archive.returncode:
+        pytest.skip("needs the repository's history")
+    with ZipFile(io.BytesIO(archive.stdout)) as files:
+        files.extractall(folder)
+    for lesson in (folder / "lessons").iterdir():
+        if lesson.is_dir() and lesson.name != "revisions" and not lesson.name.endswith(LESSON):
+            shutil.rmtree(lesson)
+    return folder

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import gzip
 import io
+import tracemalloc
 import zipfile
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from app.cli import main
 from app.teaching.grading import pages, sources
 from app.teaching.grading.sources import MAX_BYTES, Source, SourceError, find
 from app.teaching.grading.work import grade_all
+from app.teaching.grading.zip_entries import read_start
 from raft_core import ENGINE_VERSION
 from tests.grading.sessions import KEY, LESSON, changed, graded, grader, session, signed
 
@@ -243,11 +245,28 @@ def test_each_file_past_a_limit_is_refused_by_name_and_the_rest_are_graded(tmp_p
     path = tmp_path / "all.zip"
     path.write_bytes(archive(*((name, content) for name, (content, _) in refused.items())))
     with zipfile.ZipFile(path, "a") as more:
-        more.writestr("bzip2.jsonl", b"{}", zipfile.ZIP_BZIP2)
-        more.writestr("good.jsonl", signed(session()))
-    *results, other_method, good = grade_all(grader(), list(find([str(path)])), workers=1)
+        for method in (zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA):
+            more.writestr(f"good-{method}.jsonl", signed(session()), method)
+    *results, deflate, bzip2, lzma = grade_all(grader(), list(find([str(path)])), workers=1)
     for result, (name, (_, reason)) in zip(results, refused.items(), strict=True):
         assert (result.file, result.status) == (f"all.zip > {name}", "unreadable")
         assert reason in result.reason
-    assert "not compressed with Deflate" in other_method.reason
-    assert good.score == 15
+    assert deflate.score == bzip2.score == lzma.score == 15
+
+
+@pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
+def test_no_more_of_an_entry_is_unpacked_than_is_asked_for(method):
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w", method) as written:
+        written.writestr("zeros", bytes(8 * 1024**2))
+    with zipfile.ZipFile(content) as opened:
+        tracemalloc.start()
+        try:
+            assert read_start(opened, opened.getinfo("zeros"), 100) == bytes(100)
+            # LZMA needs 8 MiB for its dictionary.
+            assert tracemalloc.get_traced_memory()[1] < 12 * 1024**2
+        finally:
+            tracemalloc.stop()
+        opened.getinfo("zeros").CRC += 1
+        with pytest.raises(zipfile.BadZipFile):
+            read_start(opened, opened.getinfo("zeros"), MAX_BYTES)

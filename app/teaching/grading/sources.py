@@ -16,6 +16,7 @@ from typing import IO, Final
 
 from app.teaching.grading.pages import PageTooLargeError, author_of, is_page, read_traces, traces_in
 from app.teaching.grading.texts import Grades
+from app.teaching.grading.zip_entries import read_start
 
 MAX_BYTES: Final = 32 * 1024 * 1024
 """The maximum size of a trace. A session with 500 interventions takes 60 KB."""
@@ -41,8 +42,6 @@ ZIP_ERRORS: Final = (zipfile.BadZipFile, NotImplementedError, zlib.error, Runtim
 """The exceptions that `zipfile` raises for a corrupt, encrypted or unsupported archive."""
 ZIP: Final = b"PK\x03\x04"
 EMPTY_ZIP: Final = b"PK\x05\x06"
-ZIP_METHODS: Final = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
-"""The only compression methods with which `zipfile` can stop at a given size."""
 
 
 class SourceError(ValueError):
@@ -221,8 +220,6 @@ def _listed(file: IO[bytes], above: Source, folders: tuple[str, ...]) -> Iterato
 
 def _in_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo, source: Source) -> list[_Listed]:
     """Return the files of an inner archive, the traces of a page, or else the entry itself. Raises SourceError."""
-    if entry.compress_type not in ZIP_METHODS:
-        raise SourceError(Grades.unknown_compression())
     stem = PurePosixPath(source.file_name).stem
     if source.file_name.lower().endswith(".zip") and len(source.inside) < MAX_DEPTH:
         inner = io.BytesIO(_entry(archive, entry.filename))
@@ -251,8 +248,7 @@ def _parts(name: str) -> tuple[str, ...]:
 
 def _first_bytes(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bytes:
     try:
-        with archive.open(entry) as opened:
-            return opened.read(FIRST_BYTES)
+        return read_start(archive, entry, FIRST_BYTES)
     except ZIP_ERRORS:
         return b""
 
@@ -278,8 +274,7 @@ def _entry(archive: zipfile.ZipFile, name: str, most: int = MAX_BYTES) -> bytes:
     if archive.getinfo(name).file_size > most:
         raise SourceError(Grades.file_too_large(most // 1024**2))
     try:
-        with archive.open(name) as opened:
-            return _bounded(opened, most)
+        return _bounded(io.BytesIO(read_start(archive, archive.getinfo(name), most + 1)), most)
     except ZIP_ERRORS as error:
         raise SourceError(f"cannot be unpacked: {error}") from None
 

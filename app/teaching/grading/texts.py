@@ -43,7 +43,6 @@ class Grades(Texts):
     too_many_traces = Text("the page has more than {count} traces")
     archive_too_large = Text("the archive unpacks to more than {files} files or {size} MB")
     bad_archive = Text("the file cannot be opened as an archive: {error}")
-    unknown_compression = Text("the file is not compressed with Deflate, the usual method of ZIP archives")
 
     same_run = Text("{names}: the same run, event for event. One of them may have handed in a copy.")
     same_file = Text("These students handed in the same file: {names}")

@@ -133,7 +133,7 @@ export async function takeSeat() {
  * @param {{lesson: string, scenario: string}} [scenario] the scenario that the learner can start over from there
  */
 export function enter(seat, scenario) {
-  const lab = at(scenario ? `/lab?${new URLSearchParams(scenario)}` : "/lab");
+  const lab = scenario ? at(`/lab?${new URLSearchParams(scenario)}`) : at("/lab");
   // Only the lab's page for the editor may be shown in its frame.
   history.pushState(null, "", (document.body.dataset.inEditor ? location.pathname : lab) + fragmentFor(seat));
   location.reload();

@@ -47,6 +47,7 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "restart_step", "request": 8, "step": 2},
     {"type": "open_step", "request": 8, "step": "longest"},
     {"type": "skip_question", "request": 8, "question": "who"},
+    {"type": "earlier_answers", "shown_outcomes": ["who"], "locked_answers": {"when": "now"}},
     {"type": "finish"},
     {"type": "fork", "request": 8, "branch": "main", "position": 12},
     {"type": "rename_branch", "branch": "A", "name": "PreVote on"},

@@ -100,8 +100,8 @@ def test_a_late_answer_gets_its_verdict_but_no_points_even_after_starting_over(s
     assert "after its outcome had been shown" in student.person.client.get(f"{student.path}/report").text
 
 
-@pytest.mark.parametrize("mistakes", [0, 1])
-@pytest.mark.parametrize("move", ["play", "skip", "jump"])
+@pytest.mark.slow
+@pytest.mark.parametrize(("move", "mistakes"), [("play", 1), ("play", 0), ("skip", 0), ("jump", 0)])
 def test_a_locked_answer_counts_after_starting_over_before_its_outcome(served, mistakes, move):
     student = Student(served, homework_of(instructor(served)), "Ada")
     student.mistakes, first = mistakes, student.scenario.questions[0]

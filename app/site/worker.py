@@ -77,8 +77,9 @@ class Worker:
             self._connections.pop(message["id"], None)
 
     async def _download_for(self, request: Message) -> None:
-        """Download what an offline page or a trace needs. A saved room has its lesson's revision in the journal."""
-        if self._download is not None and ("/offline?" in request["url"] or '"trace"' in request["body"]):
+        """Download what a page or a trace needs. A saved room has its lesson's revision in the journal."""
+        writes_page = "/offline?" in request["url"] or request["url"] == "/api/saved-work"
+        if self._download is not None and (writes_page or '"trace"' in request["body"]):
             await self._download()
             packaged_index.cache_clear()
 

@@ -118,11 +118,12 @@ def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_
     walk.take()
     walk.expect_the_end()
 
-    trace = tmp_path / "run.trace.jsonl"
-    trace.write_text(fetch(page, f"/api/rooms/{room_of(page)}/trace?key=control"), encoding="utf-8")
+    page.get_by_role("button", name="Save my work").click()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save the file").click()
+    work = Lab(page).save(download.value, tmp_path)
     # This replays the run natively, and compares its digests.
-    assert main(["verify", str(trace)]) == 0
-    assert main(["grade", "--format", "json", "--out", str(tmp_path / "grades.json"), str(trace)]) == 0
+    assert main(["grade", "--format", "json", "--out", str(tmp_path / "grades.json"), str(work)]) == 0
     graded = json.loads((tmp_path / "grades.json").read_bytes())["students"][0]["scenarios"][0]
     assert (graded["trace"]["status"], graded["score"]) == ("replayed", graded["possible"])
 

@@ -5,6 +5,7 @@
 /** @import { Seat } from "../room/session.js" */
 
 import { onRejection } from "../api/client.js";
+import { readProgress } from "../room/progress.js";
 import { earlierAnswers, fetchTraces, listenToRuns, readRuns, updateRun } from "../room/saved_work.js";
 import { scenarioOf } from "../views/lesson/scenario.js";
 
@@ -49,6 +50,8 @@ export function createWorkSaver(lab, seat) {
       scenario = found && frame.role === "control" && !frame.replay ? `${frame.lesson?.id}/${found.id}` : "";
       told = "";
       if (scenario) tellEarlierAnswers();
+      // A learner who returns to hand in a scenario starts at its first step, which hides the menu.
+      lab.uiState.isComplete ||= readProgress().scenarios[scenario]?.done;
     }
     if (!scenario) return;
     if (frame.type === "goals" && (frame.goals.some(({ met }) => met) || frame.shown_outcomes?.length)) {

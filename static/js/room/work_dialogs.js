@@ -174,6 +174,7 @@ export async function showWorkFile({ name, traces }, failed) {
       try {
         const seat = await openRoom({ trace: traces[trace], resume });
         if (resume) adoptTraces(traces);
+        if (resume && name) saveName(name);
         enter(seat, resume ? { lesson: work.lesson, scenario: id } : undefined);
       } catch (error) {
         if (!(error instanceof NoRoom)) throw error;

@@ -179,7 +179,7 @@
  *   others
  * @property {number} [actedAt] the position of the last lesson action
  * @property {number[]} [began] the start position of each lesson step on this branch
- * @property {boolean} [isComplete] whether a branch has completed the last step of the scenario
+ * @property {boolean} [isComplete] whether a branch or an earlier run has completed the last step of the scenario
  * @property {string[]} [unexpected] the interventions on this branch that the lesson did not ask for
  * @property {boolean} live
  * @property {boolean} held an open question blocks playback

@@ -109,6 +109,13 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
     page.get_by_role("button", name="Save my work").click()
     expect(page.get_by_role("dialog")).to_contain_text("3 of 15 points")
 
+    lab.open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
+    expect(lab.lesson).to_contain_text("What will it do first when its timer runs out?")
+    page.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="Save my work").click()
+    expect(page.get_by_role("dialog")).to_contain_text("3 of 15 points")
+    expect(page.get_by_label("Your name")).to_have_value("Ada")
+
 
 def test_the_title_of_a_homeworks_problem_takes_one_line(page, server):
     ask(page.request, server.url, "/api/instructor", {"key": server.instructor_key})

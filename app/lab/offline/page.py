@@ -35,9 +35,10 @@ WITHOUT_ROOM: Final = {
         export const createSuggestions = () => ({ update() {} });
         export const areSuggestionsHidden = () => true;
         export const hideSuggestions = () => {};
-    """
+    """,
+    "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }
-"""Replacements for the modules that are always imported, but show something only in a sandbox."""
+"""Replacements for the modules that are always imported, but show something only if the user can act."""
 POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'nonce-{nonce}'; img-src data: blob:; "
     "base-uri 'none'; form-action 'none'"

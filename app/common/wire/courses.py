@@ -707,7 +707,7 @@ class Work(TypedDict):
 
 
 class Announcement(TypedDict):
-    """What a student may know of an assignment before it opens. `due` includes their extension.
+    """The title and dates of an assignment that has not opened yet. `due` includes their extension.
 
     `starts` is the date of a lecture.
     """

@@ -17,7 +17,7 @@ import { adoptTraces, collectTraces, readName, saveName } from "./saved_work.js"
 import { enter, NoRoom, openRoom } from "./session.js";
 
 /**
- * Let the server replay some traces, and pack them into a file.
+ * Send some traces to the server, which replays them and packs them into a file.
  * @param {string[]} traces
  * @returns {Promise<SavedWork>}
  */

@@ -50,7 +50,7 @@ FILE_NAMES: Final[dict[Form, str]] = {
 
 
 class Choices(BaseModel):
-    """What counts. By default, that is the scenarios that were handed in, in traces that this server has signed.
+    """The scenarios and traces that count. By default, those are all that were handed in with a valid signature.
 
     `unsigned` is the rubric's key of that name. Ignoring the signatures is like giving the command no key.
     """

@@ -232,7 +232,7 @@ async function fetchProgress() {
   return set;
 }
 
-/** Fetch the dates again, and start anew if the assignment has closed or reopened. */
+/** Fetch the dates again, and draw the page again if the assignment has closed or reopened. */
 async function checkDates() {
   const wasOpen = latest?.open;
   // A failure must not take the problem off the page. The clock runs on, and asks again.

@@ -1,4 +1,4 @@
-// What counts towards the grades: the scenarios, and the traces that this server has not signed.
+// The controls that choose which scenarios count, and what the traces earn that this server has not signed.
 
 /** @import { ScenarioColumn, UploadGrades } from "./documents.js" */
 

@@ -731,7 +731,7 @@
  */
 
 /**
- * What a student may know of an assignment before it opens. `due` includes their extension.
+ * The title and dates of an assignment that has not opened yet. `due` includes their extension.
  *
  * `starts` is the date of a lecture.
  * @typedef {object} Announcement

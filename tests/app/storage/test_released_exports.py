@@ -162,6 +162,11 @@ def test_rooms_points_exports_and_links_are_unchanged(release, tmp_path, serve):
         for query, folder in (("names=false", pseudonym), ("names=true", f"student c ({pseudonym})")):
             for name in names:
                 shown[path][f"archive {query}"].remove(f"{folder}/{name}.trace.jsonl")
+    for homework in teacher.ask("GET", "/api/homework"):
+        # Up to 0.9.0, an archive without traces was empty, so the command could not grade its problems.
+        export = then["shown"][f"/api/homework/{homework['homework']}"]
+        if homework["has_problems"] and export["points"] and not export["archive"]:
+            export["archive"] = ["homework.grading"]
     assert shown == then["shown"]
     # These use the rooms that the exports have loaded.
     check_unchanged(expected, served)

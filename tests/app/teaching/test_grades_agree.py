@@ -115,7 +115,7 @@ async def play_alone(room, choose):
 
 @pytest.mark.parametrize("lesson", LESSONS)
 def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_path, capsys, monkeypatch):
-    monkeypatch.setattr("app.learning.lessons.load", lambda _: built_in_lessons())
+    monkeypatch.setattr("app.learning.lessons.load", lambda _, only=None: built_in_lessons())
     served, scenarios = serve(max_rate=10_000), [each.id for each in built_in_lessons().lesson(lesson).scenarios]
     teacher, key = instructor(served), served.context.signer.key
     played, uploaded = (

@@ -24,14 +24,14 @@ MEMBERS = STAFF | STUDENTS
 OUTSIDERS = {"visitor", "other student", "other owner", "revoked", "released", "dropped"}
 ANYBODY = MEMBERS | OUTSIDERS
 
-CONCERNED = re.compile(r"course|class|homework|identity|/api/(instructor|lists|qr)|/join|/lti")
+CONCERNED = re.compile(r"course|class|homework|identity|/api/(instructor|lists|qr|uploads)|/join|/lti")
 LAUNCHES = re.compile(r"/lti\b")
 """A platform's signature authorizes these, which tests/lti checks. Here they must only show nobody's work."""
 PROBLEM_ANSWER = {"digest": "x", "response": {}}
 SECRETS = ("ada@example.edu", "A private comment")
 """What only Ada and the staff may see."""
 
-C, K, H = "/api/courses/{}", "/api/classes/{}", "/api/homework/{}"
+C, K, H, U = "/api/courses/{}", "/api/classes/{}", "/api/homework/{}", "/api/uploads/{}"
 GRADING = {
     "POST {}/grades": (STAFF, {"form": "totals"}),
     "PUT {}/weights": (STAFF, {"total": 15}),
@@ -79,6 +79,10 @@ ROUTES = {
     "POST /api/qr": (KEY, {"link": "x"}),
     "GET /api/courses": (ANYBODY,),
     "POST /api/courses": (KEY, {"title": "T", "owner": "N", "ends": 0}),
+    # Traces that an instructor uploads for grading.
+    "POST /api/uploads": (KEY,),
+    **dict.fromkeys([f"GET {U}{end}" for end in ("", "/grades", "/report/{}", "/runs/{}")], (KEY,)),
+    **dict.fromkeys([f"PUT {U}/files/{{}}", f"POST {U}/start", f"POST {U}/export", f"DELETE {U}"], (KEY,)),
     # A course.
     f"GET {C}/welcome": (ANYBODY,),
     f"POST {C}/me": (STUDENTS, {"identity": "Nobody"}),
@@ -150,6 +154,7 @@ ROUTES = {
     "POST /api/homework/begin": (STUDENTS, {"code": "$homework_code", "identity": "Ada Lovelace", "sure": True}),
     f"POST {H}/back": (set(), {"token": "$foreign_token"}),
     **dict.fromkeys([f"GET {H}{end}" for end in ("", "/score", "/report", "/link", "/traces")], (STUDENTS,)),
+    f"GET {H}/saved-work": (STUDENTS,),
     f"PUT {H}/identity": (set(), {"identity": "Wei Wang"}),
     f"POST {H}/hints": (STUDENTS, {"scenario": SCENARIO, "step": "x", "opened": 1}),
     f"POST {H}/room": (STUDENTS, {"scenario": SCENARIO}),

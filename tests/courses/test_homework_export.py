@@ -25,7 +25,7 @@ def test_all_recordings_get_the_gradebooks_points(term, tmp_path, capsys, monkey
     term.owner.ask("PUT", f"{term.grade_path(homework, ada)}/extension", {"due": in_days(1)})
     ada.ask("POST", f"{term.mine(homework)}/open", {})
     Solver(ada, f"{path}/problems", keys).finish(right)
-    # Problems earn points before anybody has a trace.
+    # The archive has no traces yet, but the command must still grade the problems.
     (tmp_path / "problems.zip").write_bytes(term.owner.client.get(f"{path}/handed-in").content)
     assert main(["grade", str(tmp_path / "problems.zip"), "--names", "--format", "totals-csv"]) == 0
     assert re.search(r"^Ada Lovelace,.*,80,100$", capsys.readouterr().out, re.MULTILINE)

@@ -76,7 +76,9 @@ def check(writer: TlaWriter, folder: Path, name: str) -> tuple[bool, int]:
         command = [
             java,
             "-XX:+UseSerialGC",
+            # A run is too short to repay compiling any but the hottest methods.
             "-XX:TieredStopAtLevel=1",
+            "-XX:CompileThresholdScaling=10",
             # The first run saves a class data archive, which halves the startup work of later runs.
             f"-XX:{'SharedArchiveFile' if classes.exists() else 'ArchiveClassesAtExit'}={classes}",
             "-Xmx512m",

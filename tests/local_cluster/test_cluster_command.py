@@ -40,6 +40,9 @@ from tests.own_raft.test_starters import build, new
 
 pytestmark = pytest.mark.slow
 
+RUN_COMMAND = "from app.cli import main; raise SystemExit(main())"
+"""`tests.commands` would import the whole server, which takes seconds and which a cluster does not use."""
+
 
 @pytest.fixture(autouse=True)
 def _surroundings(monkeypatch, tmp_path):
@@ -92,7 +95,7 @@ class Terminal:
 
 @contextmanager
 def terminal(folder):
-    command = [sys.executable, "-m", "tests.commands", "cluster", "--port", "0", "--data", str(folder)]
+    command = [sys.executable, "-c", RUN_COMMAND, "cluster", "--port", "0", "--data", str(folder)]
     # Tests that run in the background have inherited that Ctrl+C is ignored.
     options = {"preexec_fn": partial(signal.signal, signal.SIGINT, signal.SIG_DFL), "text": True}
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, **options) as process:

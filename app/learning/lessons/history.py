@@ -30,6 +30,8 @@ VERSION: Final = 1
 SUFFIX: Final = ".json.gz"
 
 Document = dict[str, Any]
+ScenariosByRules = Mapping[tuple[str, str], Scenario]
+"""Scenarios by their ID and fingerprint."""
 
 
 class RevisionStored(TypedRecord, kind="revision"):
@@ -63,8 +65,8 @@ class LessonHistory:
         self._catalogue = catalogue
         self._journal = journal
         self._stored: dict[str, Lesson | None] = {}
-        self._updated: dict[str, tuple[Lesson, Lesson]] = {}
-        """For each stream, the current lesson and the earlier revision with its texts. Every opened room needs one."""
+        self._texts: dict[str, _CurrentTexts] = {}
+        """By lesson ID. Every opened room needs an earlier revision with the current texts, so they are cached."""
 
     @property
     def catalogue(self) -> Catalogue:
@@ -83,11 +85,10 @@ class LessonHistory:
         found = self._earlier(lesson, revision)
         if found is None or current is None:
             return found
-        stream = _stream(lesson, revision)
-        cached = self._updated.get(stream)
-        if cached is None or cached[0] is not current:
-            cached = self._updated[stream] = current, _with_current_texts(found, current)
-        return cached[1]
+        texts = self._texts.get(lesson)
+        if texts is None or texts.lesson is not current:
+            texts = self._texts[lesson] = _CurrentTexts(current)
+        return texts.applied_to(found)
 
     def revisions(self, lesson: str, named: Collection[str] | None = None) -> list[Lesson]:
         """Return every known revision of a lesson, the current one first.
@@ -156,7 +157,7 @@ class LessonHistory:
         streams = self._journal.streams(REVISION_STREAM.prefix + prefix) if self._journal is not None else []
         for stream in streams:
             self._stored.pop(stream, None)
-            self._updated.pop(stream, None)
+            self._texts.pop(stream.split(":")[1], None)
         return streams
 
     def _earlier(self, lesson: str, revision: str) -> Lesson | None:
@@ -192,25 +193,37 @@ def _stream(lesson: str, revision: str) -> str:
     return f"{REVISION_STREAM.prefix}{lesson}:{revision}"
 
 
-def _with_current_texts(earlier: Lesson, current: Lesson) -> Lesson:
-    """Replace the scenarios whose rules have not changed, so that corrected texts also reach work in progress."""
+class _CurrentTexts:
+    """Gives the texts of a current lesson to its earlier revisions, so that corrections reach work in progress."""
 
-    def updated(lesson: Lesson, language: str) -> Lesson:
-        now = current.translations.get(language, current)
-        # The texts also fit the same rules without fixed answers.
-        versions = (*(with_answers(scenario, is_fixed=False) for scenario in now.scenarios), *now.scenarios)
-        same = {(scenario.id, scenario.fingerprint): scenario for scenario in versions}
+    def __init__(self, lesson: Lesson) -> None:
+        self.lesson = lesson
+        self._scenarios: dict[str, ScenariosByRules] = {}
+        self._revisions: dict[str, Lesson] = {}
+
+    def applied_to(self, earlier: Lesson) -> Lesson:
+        """Return an earlier revision with the current version of each scenario whose rules have not changed."""
+        if earlier.revision.id not in self._revisions:
+            languages = tuple(dict.fromkeys((*earlier.languages, *self.lesson.languages)))
+            translations = {tag: self._update(earlier.translations.get(tag, earlier), tag) for tag in languages[1:]}
+            updated = replace(self._update(earlier, "en"), translations=translations)
+            self._revisions[earlier.revision.id] = with_translations(updated, languages=languages)
+        return self._revisions[earlier.revision.id]
+
+    def _update(self, earlier: Lesson, language: str) -> Lesson:
+        now = self.lesson.translations.get(language, self.lesson)
+        if language not in self._scenarios:
+            # The texts also fit the same rules without fixed answers.
+            versions = (*(with_answers(scenario, is_fixed=False) for scenario in now.scenarios), *now.scenarios)
+            self._scenarios[language] = {(scenario.id, scenario.fingerprint): scenario for scenario in versions}
+        same = self._scenarios[language]
         # The core path decides no points, so work in progress follows the current one.
         deeper = {scenario.id for scenario in now.scenarios if not scenario.is_core}
         scenarios = [
             replace(same.get((old.id, old.fingerprint), old), number=old.number, is_core=old.id not in deeper)
-            for old in lesson.scenarios
+            for old in earlier.scenarios
         ]
-        return replace(lesson, scenarios=tuple(scenarios), number=now.number, onward=now.onward)
-
-    languages = tuple(dict.fromkeys((*earlier.languages, *current.languages)))
-    translations = {tag: updated(earlier.translations.get(tag, earlier), tag) for tag in languages[1:]}
-    return with_translations(replace(updated(earlier, "en"), translations=translations), languages=languages)
+        return replace(earlier, scenarios=tuple(scenarios), number=now.number, onward=now.onward)
 
 
 # The stored form: the lesson's source files, which every later version can read.

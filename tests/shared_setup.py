@@ -9,8 +9,10 @@ from fastapi.dependencies import utils
 from jinja2 import BytecodeCache
 
 from app.common import languages, templates
-from app.learning.lessons import library
+from app.learning.lessons import history, library
 from app.server import application as main
+from app.teaching.autograders import package
+from tests.run_cache import shared_by_processes
 from tools.environment import ROOT
 
 UNCHANGING = [ROOT]
@@ -24,7 +26,10 @@ def install():
     main.Files = _cached(main.Files, _static_files_key)
     # The package has a function of the same name.
     loading = import_module("app.learning.lessons.load")
-    loading.load_lesson = library.load_lesson = _cached(loading.load_lesson, _lesson_key)
+    load_lesson = shared_by_processes(loading.load_lesson, _lesson_key)
+    loading.load_lesson = library.load_lesson = _cached(load_lesson, _lesson_key)
+    history._packaged = cache(shared_by_processes(history._packaged.__wrapped__, _unchanging_key))
+    package._modules = _cached(package._modules, lambda root, entry: _unchanging_key(root) and (root, entry))
     library._stamp = _cached(library._stamp, _unchanging_key)
     templates.Environment = partial(templates.Environment, bytecode_cache=_CompiledTemplates())
     # FastAPI analyses the signature of each endpoint, and builds a validator for each parameter and response.

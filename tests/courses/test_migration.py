@@ -23,8 +23,11 @@ MIGRATE_AND_DIE = """
 import asyncio, itertools, os, shutil, signal, sys
 from app.common.settings import Settings
 from app.server.application import build_context
+from tests import catalogue, shared_setup
 
-# Each server is a fork, which saves importing the application again.
+# Each server is a fork, which saves importing the application and loading the lessons again.
+shared_setup.install()
+catalogue.built_in_lessons()
 for number in itertools.count(1):
     folder = shutil.copytree(sys.argv[1], f"{sys.argv[1]}-{number}")
     if not os.fork():

@@ -24,9 +24,14 @@ def check_fingerprints(assignment):
         assert scenario_fingerprint(format_scenario(setup_of(scenario.setup)), scenario.steps) == scenario.fingerprint
 
 
-def test_every_revision_keeps_its_fingerprints_when_it_is_written_and_read():
-    for assignment in assignments_of(built_in_lessons()).values():
-        check_fingerprints(read_assignment(json.loads(json.dumps(write_assignment(assignment)))))
+def test_every_assignment_round_trips_through_json_and_its_revisions_keep_their_fingerprints():
+    for found in assignments_of(built_in_lessons()).values():
+        written = write_assignment(found)
+        again = read_assignment(json.loads(json.dumps(written)))
+        check_fingerprints(again)
+        assert write_assignment(again) == written
+        for scenario, other in zip(found.scenarios, again.scenarios, strict=True):
+            assert (scenario.goals, scenario.questions, scenario.setup) == (other.goals, other.questions, other.setup)
 
 
 @pytest.mark.parametrize("detours", [(), (3,), (0, 2, 5)])

@@ -67,16 +67,6 @@ def test_package_imports_nothing_newer_than_python_3_10(content: Callable[[], by
 
 
 @pytest.mark.slow
-def test_every_assignment_round_trips_through_json() -> None:
-    for found in assignments_of(built_in_lessons()).values():
-        written = json.loads(json.dumps(write_assignment(found)))
-        again = read_assignment(written)
-        assert write_assignment(again) == write_assignment(found)
-        for scenario, other in zip(found.scenarios, again.scenarios, strict=True):
-            assert (scenario.goals, scenario.questions, scenario.setup) == (other.goals, other.questions, other.setup)
-
-
-@pytest.mark.slow
 def test_deserialized_assignment_grades_identically() -> None:
     for lesson in built_in_lessons().working:
         original = assignments_of(built_in_lessons(), lesson.id)

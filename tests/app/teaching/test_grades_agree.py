@@ -24,7 +24,7 @@ from tests.app.round_player import Player
 from tests.app.watching import ask
 from tests.catalogue import built_in_lessons
 from tests.grading.archives import grade
-from tests.grading.gradescope import Autograder
+from tests.grading.gradescope import Autograder, run_together
 from tests.grading.sessions import assignment
 
 LESSONS = [path.parent.name.partition("-")[2] for path in sorted(Path("lessons").glob("[0-9]*/lesson.md"))]
@@ -121,10 +121,11 @@ def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_pa
     played, uploaded = (
         set_homework(teacher, lesson=lesson, scenarios=scenarios, weights={"problems": 0}) for _ in range(2)
     )
-    package, in_lab = grade_package(assignment(lesson), key), {}
+    package, autograders, in_lab = grade_package(assignment(lesson), key), {}, {}
     for name, choose in (("Flawless", right), ("Mistaken", wrong), ("Jumping", jumping)):
         (tmp_path / name).mkdir()
-        autograder, in_lab[name] = Autograder(tmp_path / name, package), {}
+        autograder = autograders[name] = Autograder(tmp_path / name, package)
+        in_lab[name] = {}
         who, uploader = begin(served, played, name), begin(served, uploaded, name)
         for scenario in scenarios:
             seat = who.ask("POST", f"/api/homework/{played['homework']}/room", {"scenario": scenario})["seat"]
@@ -136,15 +137,15 @@ def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_pa
         for file in sorted(autograder.submission.iterdir()):
             uploader.ask("POST", f"/api/homework/{uploaded['homework']}/files", {"text": file.read_text("utf-8")})
         hand_in(who, played)
-        result = autograder.run()
-        assert result["score"] == sum(in_lab[name].values())
-        assert "trace claims" not in json.dumps(result)
         shutil.copytree(autograder.submission, tmp_path / "loose" / name)
 
     totals = {name: sum(points.values()) for name, points in in_lab.items()}
     assert totals["Flawless"] == assignment(lesson).total
     assert totals["Mistaken"] == totals["Flawless"] - prediction_points(lesson)
     assert totals["Jumping"] < totals["Flawless"] or len(scenarios) == 1
+    results = run_together(autograders)
+    assert {name: result["score"] for name, result in results.items()} == totals
+    assert "trace claims" not in json.dumps(results)
     assert scores(teacher, played) == totals
     assert scores(teacher, uploaded) == totals
     assert grade(tmp_path / "loose", capsys, tmp_path / "data", "--lesson", lesson) == in_lab

@@ -15,7 +15,7 @@ from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.students import Wanderer
 from tests.app.watching import ask
 from tests.grading.archives import grade
-from tests.grading.gradescope import Autograder
+from tests.grading.gradescope import Autograder, run_together
 from tests.grading.uploads import upload
 
 pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="plays in the server's rooms")]
@@ -115,11 +115,12 @@ def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, t
     on_page = teacher.ask("GET", f"{upload(teacher, files)}/grades")
     assert ({each["name"]: each["points"] for each in on_page["students"]}, on_page["unused"]) == (totals, [])
     package = build_autograder(check_out_release(tmp_path / "release"), tmp_path / "data")
-    for (file, content), (name, total) in zip(files.items(), totals.items(), strict=True):
+    autograders = {}
+    for (file, content), name in zip(files.items(), totals, strict=True):
         (tmp_path / name).mkdir()
-        autograder = Autograder(tmp_path / name, package)
-        (autograder.submission / file).write_bytes(content)
-        assert autograder.run()["score"] == total
+        autograders[name] = Autograder(tmp_path / name, package)
+        (autograders[name].submission / file).write_bytes(content)
+    assert {name: result["score"] for name, result in run_together(autograders).items()} == totals
 
 
 def test_the_file_says_what_it_contains_and_never_signs_a_name_or_an_edit(served):

@@ -79,13 +79,19 @@ def run(*arguments):
 
 
 class Forked:
-    """A forked process, with the methods of `subprocess.Popen` that end it."""
+    """A forked process, with the methods of `subprocess.Popen` that watch and end it."""
 
     def __init__(self, arguments, stdout, stderr):
         given = arguments, dict(os.environ), _Inherited(stdout), _Inherited(stderr)
         # A daemon is terminated when the tests end, even if a failed test has left it running.
         self._process = _fork_context().Process(target=_run, args=given, daemon=True)
         self._process.start()
+
+    def poll(self):
+        return self._process.exitcode
+
+    def send_signal(self, number):
+        os.kill(self._process.pid, number)
 
     def terminate(self):
         self._process.terminate()

@@ -1,13 +1,13 @@
 """A programming project on a running server."""
 
 import os
-import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
 from app.teaching.autograders.hand_ins import read_hand_ins
+from tests import commands
 from tests.courses.term import Term
 
 STARTER = {path.name: path.read_text(encoding="utf-8") for path in Path("own_raft/starters/python").glob("*.py")}
@@ -52,7 +52,7 @@ class Project:
     def run_command(self, folder, *options, **query):
         (folder / "hand-ins.zip").write_bytes(self.download(**query))
         arguments = ["grade-projects", folder / "hand-ins.zip", "--out", folder / "scores.csv", "--schedules", "3"]
-        ended = subprocess.run([*COMMAND, *arguments, *options], check=False, capture_output=True, text=True)
+        ended = commands.run(*arguments, *options)
         if "cannot be made read-only here" in ended.stderr:
             pytest.skip("THIS CONTAINER CANNOT ISOLATE PROGRAMS")
         return ended, (folder / "scores.csv").read_text(encoding="utf-8")

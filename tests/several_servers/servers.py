@@ -18,6 +18,7 @@ from app.server.several_servers.shared_files import SharedFiles
 from app.server.several_servers.transfer import export_folder, import_folder
 from app.server.shared_database_server import SharedDatabaseServer
 from app.storage.journal import FILE as JOURNAL
+from tests import commands
 from tests.app.line import NO_CERTIFICATES, PATIENCE_S, Served
 from tests.app.waiting import wait_until
 from tests.servers import free_port, nginx
@@ -143,17 +144,23 @@ class Installations:
 
 
 class ServerProcess:
-    """An `orbital-raft serve --database` process that keeps its port across restarts."""
+    """An `orbital-raft serve --database` process that keeps its port across restarts.
 
-    def __init__(self, folder, url, *options):
-        self.folder, self.port, self._process = folder, free_port(), None
+    One that `is_forked` starts much sooner.
+    """
+
+    def __init__(self, folder, url, *options, is_forked=False):
+        self.folder, self.port, self._process, self._is_forked = folder, free_port(), None, is_forked
         self._options = ["--database", url, "--port", str(self.port), "--data-dir", folder / "data", *options]
         folder.mkdir(parents=True)
 
     def start(self):
         with (self.folder / "log").open("ab") as log:
-            command = [Path(sys.executable).with_name("orbital-raft"), "serve", *self._options]
-            self._process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            if self._is_forked:
+                self._process = commands.start(["serve", *self._options], log, log)
+            else:
+                command = [Path(sys.executable).with_name("orbital-raft"), "serve", *self._options]
+                self._process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     @property
     def log(self):

@@ -70,9 +70,9 @@ class School:
 
     def __init__(self, stack, folder, url):
         self.database = stack.enter_context(closing(Database(url)))
-        self.servers = [
-            ServerProcess(folder / name, url, "--lease-seconds", "2", "--max-members", "9999") for name in "ab"
-        ]
+        # Only one is forked, so that each takes over rooms from a process with another hash seed.
+        options = "--lease-seconds", "2", "--max-members", "9999"
+        self.servers = [ServerProcess(folder / name, url, *options, is_forked=name == "a") for name in "ab"]
         for server in self.servers:
             server.start()
             stack.callback(server.stop)

@@ -6,6 +6,8 @@ import pytest
 
 from app.cli import main
 from app.common.site import read_manifest
+from app.lab.routes import script_recordings
+from app.site.build import pages, runtime
 from tests.browser.conftest import NO_PAINTING
 from tools.bench.static_host import static_host
 from tools.environment import ROOT, is_offline, locked
@@ -24,7 +26,10 @@ def built_site(tmp_path_factory):
         pytest.skip("the site's packages are not downloaded, and ORBITAL_OFFLINE forbids that")
     shared = tmp_path_factory.getbasetemp()
     folder = (shared.parent if "PYTEST_XDIST_WORKER" in os.environ else shared) / "site"
-    with locked(folder.with_suffix(".lock")):
+    with locked(folder.with_suffix(".lock")), pytest.MonkeyPatch.context() as patch:
+        # The usual levels take a tenth of the build's time, and no test depends on the sizes of these files.
+        for module in (pages, runtime, script_recordings):
+            patch.setattr(module, "COMPRESSION_LEVEL", 1)
         if read_manifest(folder) is None:
             assert main(["site", str(folder), "--cache", str(CACHE)]) == 0
     return folder

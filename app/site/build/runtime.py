@@ -31,6 +31,7 @@ UNUSED: Final = (
     # FastAPI imports this only to refuse its models, and does without it.
     "pydantic/v1/*",
 )
+COMPRESSION_LEVEL: Final = 9
 NOTICE: Final = """The files in this folder contain software of others.
 
 Pyodide is under the Mozilla Public License 2.0, and its source is at https://github.com/pyodide/pyodide.
@@ -62,7 +63,7 @@ def build_runtime(lab: Mapping[str, bytes], packages: Packages) -> dict[str, byt
         packages.deno(work, "run", "--allow-all", "--frozen", "--cached-only", "build.js", *arguments)
         large = (modules / "pyodide" / "pyodide.asm.wasm", *out.glob("*.zip"))
         return {
-            **{f"{path.name}.data": gzip.compress(path.read_bytes(), 9, mtime=0) for path in large},
+            **{f"{path.name}.data": gzip.compress(path.read_bytes(), COMPRESSION_LEVEL, mtime=0) for path in large},
             **{path.name: path.read_bytes() for path in (*out.glob("*.js"), BROWSER / "sandbox.html")},
             "licenses.txt": _licenses(lab, modules).encode(),
         }

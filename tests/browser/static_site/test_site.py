@@ -46,6 +46,8 @@ pytestmark = pytest.mark.slow
 
 LESSONS = load(data_folder("lessons")).working
 FIRST = "lab.html?lesson=first-steps&scenario=your-first-cluster"
+NOT_VISITED = re.compile("handbook|zh-CN|/api/(scenario|demonstrations)/|^(scenario|recap|challenge)/")
+"""The files that a second build leaves out, so that there is less to download."""
 
 
 @pytest.fixture(scope="module")
@@ -304,9 +306,8 @@ def publish_another_build(folder, monkeypatch):
         return renamed.replace(b"Orbital Raft</title>", b"Second</title>").replace(b'"start"', b'"begin"')
 
     async def render(version, _):
-        # Without the handbook and a second language, there is less to download.
         pages = files.keys() - {MANIFEST, SERVICE_WORKER}
-        pages = (path for path in pages if not re.search("^python/|handbook|zh-CN", path))
+        pages = (path for path in pages if not path.startswith("python/") and not NOT_VISITED.search(path))
         return {
             change(path.encode(), version).decode(): change(files[path], version)
             if path.endswith((".html", "pages.js"))

@@ -1,6 +1,7 @@
 """The Rust starter: its style, its briefs, its errors, and the lines of Rust that a failure names."""
 
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -20,7 +21,7 @@ from app.checking.own_raft.wrong_step import WrongStep
 from app.cli import main
 from raft_core.programs import failures
 from raft_core.programs.answer import AnswerFormatError, read_answer
-from tests.own_raft.test_starters import build, new
+from tests.own_raft.test_starters import CARGO_VARIABLES, build, new
 
 PROGRAMS = Path(__file__).parent / "programs"
 START = {"you": "S1", "servers": ["S1", "S2"], "election_timeout": [1, 2], "heartbeat": 1, "random": 1, "disk": {}}
@@ -119,7 +120,8 @@ def test_a_raft_on_the_earlier_starter_passes_every_script(tmp_path, count):
 def test_the_starter_passes_cargos_checks(tmp_path, tool, command):
     if shutil.which(tool) is None:
         pytest.skip(f"THE RUST STARTER IS NOT CHECKED WITH {tool}, which is not installed")
-    done = subprocess.run(command.split(), cwd=new("rust", tmp_path), capture_output=True, text=True, check=False)
+    folder, variables = new("rust", tmp_path), os.environ | CARGO_VARIABLES
+    done = subprocess.run(command.split(), cwd=folder, env=variables, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
     assert tool != "cargo" or "2 passed" in done.stdout
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shutil
 import subprocess
@@ -22,9 +23,12 @@ from app.cli.new import languages
 from tools.environment import ROOT
 
 MANUAL: Final = (ROOT / "docs/students/your-own-raft.md").read_text(encoding="utf-8")
-JAVAC: Final = "javac -J-XX:TieredStopAtLevel=1 -XDstringConcat=inline"
-JAVA: Final = ("java", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=10")
+JVM_OPTIONS: Final = ("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=10")
+JAVAC: Final = f"javac -J{' -J'.join(JVM_OPTIONS)} -XDstringConcat=inline"
+JAVA: Final = ("java", *JVM_OPTIONS)
 """Tests start hundreds of short processes, so these commands compile and link less at run time."""
+CARGO_VARIABLES: Final = {"CARGO_INCREMENTAL": "0", "CARGO_PROFILE_DEV_DEBUG": "1"}
+"""These halve the time of a build. No project is built twice, and a backtrace needs only line numbers."""
 
 
 class Project(NamedTuple):
@@ -44,14 +48,23 @@ PROJECTS: Final = {
 }
 
 
+def skip_without_compiler(language: str) -> None:
+    if find_program(tool := PROJECTS[language].tool) is None:
+        pytest.skip(f"THE PROJECT IN {language.upper()} IS NOT TESTED: there is no {tool} here")
+
+
 def build(language: str, folder: Path) -> tuple[str, ...]:
     """Build a project and return a command that runs it from any directory."""
+    skip_without_compiler(language)
     project = PROJECTS[language]
-    if find_program(project.tool) is None:
-        pytest.skip(f"THE PROJECT IN {language.upper()} IS NOT TESTED: there is no {project.tool} here")
     if project.build:
-        subprocess.run(project.build.split(), cwd=folder, check=True, timeout=280)
-    return tuple(str(folder / part) if (folder / part).exists() else part for part in project.program)
+        subprocess.run(project.build.split(), cwd=folder, env=os.environ | CARGO_VARIABLES, check=True, timeout=280)
+    return command_of(language, folder)
+
+
+def command_of(language: str, folder: Path) -> tuple[str, ...]:
+    """Return a command that runs a built project from any directory."""
+    return tuple(str(folder / part) if (folder / part).exists() else part for part in PROJECTS[language].program)
 
 
 def new(language: str, folder: Path) -> Path:
@@ -73,9 +86,13 @@ def test_every_language_is_covered() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", PROJECTS)
+@pytest.mark.parametrize("language", ["python", "rust"])
 def test_empty_project_fails_only_the_election_timer_check(language: str, tmp_path: Path) -> None:
-    command = build(language, new(language, tmp_path / "mine"))
+    """test_typed_starters.py checks the other languages, with the build that their unit tests need."""
+    check_only_the_election_timer_is_missing(build(language, new(language, tmp_path / "mine")))
+
+
+def check_only_the_election_timer_is_missing(command: tuple[str, ...]) -> None:
     with ProgramProcesses(command, Timeouts()) as processes:
         checks = talk(processes, STAGES[0], scenes("talk")[0], 1)
     assert [check.name for check in checks if check.state == "failed"] == ["sets its election timer"]

@@ -24,7 +24,16 @@ from tests.own_raft.test_rust_starter import (
     edit,
     talk_to,
 )
-from tests.own_raft.test_starters import build, elects, new
+from tests.own_raft.test_starters import (
+    JAVA,
+    JAVAC,
+    build,
+    check_only_the_election_timer_is_missing,
+    command_of,
+    elects,
+    new,
+    skip_without_compiler,
+)
 from tools.environment import ROOT
 
 BRIEFS = ROOT / "own_raft/briefs"
@@ -164,8 +173,7 @@ def test_a_whole_raft_passes_every_script(language, whole_raft, count):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_students_can_add_messages_timers_and_the_briefs_examples(language, tmp_path, monkeypatch):
-    monkeypatch.setenv("CXXFLAGS", "-O0")
+def test_students_can_add_messages_timers_and_the_briefs_examples(language, tmp_path):
     source = (edit_all(new(language, tmp_path), ADDITIONS[language]) / RAFT[language]).read_text(encoding="utf-8")
     examples = re.findall(rf"(?s)```{language}\n(.*?)```", project_briefs(language)["en"])
     assert len(examples) == 4
@@ -179,19 +187,20 @@ def test_students_can_add_messages_timers_and_the_briefs_examples(language, tmp_
 
 
 CHECKS = {
-    "cpp": "make -s test",
-    "go": "gofmt -l . && go vet && go test .",
-    "java": "javac -Xlint:all -Werror -d build Main.java && java -ea -cp build test/RaftTest.java",
+    "cpp": "make -s CXXFLAGS='-Og -Werror' my-raft test",
+    "go": "gofmt -l . && go vet && go build && go test -vet=off .",
+    "java": f"{JAVAC} -Xlint:all -Werror -d build Main.java && {' '.join(JAVA)} -ea -cp build test/RaftTest.java",
 }
+"""The commands that build a starter without tolerating warnings, and run its unit tests."""
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", RAFT)
-def test_the_starter_has_no_warnings_and_its_unit_tests_pass(language, tmp_path, monkeypatch):
-    # The check compiles with the same flags, so it can use this build.
-    monkeypatch.setenv("CXXFLAGS", "-Werror")
-    build(language, new(language, tmp_path))
-    assert subprocess.check_output(["sh", "-c", CHECKS[language]], cwd=tmp_path, text=True).startswith("ok")
+def test_the_starter_has_no_warnings_passes_its_unit_tests_and_lacks_only_its_election_timer(language, tmp_path):
+    skip_without_compiler(language)
+    folder = new(language, tmp_path)
+    assert subprocess.check_output(["sh", "-c", CHECKS[language]], cwd=folder, text=True).startswith("ok")
+    check_only_the_election_timer_is_missing(command_of(language, folder))
 
 
 LOST_FIELDS = {

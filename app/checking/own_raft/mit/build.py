@@ -23,6 +23,8 @@ from app.common.data import data_folder
 
 MAX_CACHED: Final = 10
 PROBE_SECONDS: Final = 30
+NO_DEBUG_DATA: Final = ("-gcflags=all=-dwarf=false", "-ldflags=-s -w")
+"""The options that shorten a build by leaving out the data for debuggers. Stack traces do not need it."""
 MAIN: Final = """package main
 
 import (
@@ -135,7 +137,7 @@ def _compile(files: Mapping[str, bytes], go: GoInstallation, solution: Solution,
         (folder / name).write_bytes(content)
     overlay = {str(go.root / "src" / "runtime" / path.name): str(path) for path in (folder / "_runtime").iterdir()}
     (folder / "overlay.json").write_text(json.dumps({"Replace": overlay}), encoding="utf-8")
-    result = go.run("build", "-trimpath", "-ldflags=-s -w", "-overlay=overlay.json", "-o=raft", ".", folder=folder)
+    result = go.run("build", "-trimpath", *NO_DEBUG_DATA, "-overlay=overlay.json", "-o=raft", ".", folder=folder)
     if result.returncode != 0:
         errors = re.sub(r"(?m)^(\s*)(\./)?lab/", lambda match: f"{match[1]}{solution.folder.parent}/", result.stderr)
         raise LabBuildError(f"{solution.folder} does not compile:\n{errors.rstrip()}")

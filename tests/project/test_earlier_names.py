@@ -54,8 +54,11 @@ def test_released_module_paths_still_import():
 
 
 IMPORT_IN_ORDER = """
-import json, sys
+import gc, json, os, sys
 from importlib import import_module
+
+# Collecting garbage while importing, and again at the exit, takes a quarter of the time.
+gc.disable()
 
 def resolve(name):
     '''Describe what `from package import name` gives, or return None if that is no such import.'''
@@ -69,7 +72,8 @@ def resolve(name):
 steps, names = json.load(sys.stdin)
 for action, name in steps:
     import_module(name) if action == "import" else resolve(name)
-print(json.dumps({name: resolve(name) for name in names}))
+print(json.dumps({name: resolve(name) for name in names}), flush=True)
+os._exit(0)
 """
 
 

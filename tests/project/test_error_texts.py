@@ -31,7 +31,7 @@ def english_literals(source: str) -> list[str]:
     found = []
     for function in functions:
         for call in ast.walk(function):
-            if isinstance(call, ast.Call) and (name := ast.unparse(call.func)) in positions:
+            if isinstance(call, ast.Call) and (name := getattr(call.func, "id", "")) in positions:
                 keywords = [each.value for each in call.keywords if each.arg in ("says", "legal")]
                 for message in [*call.args[positions[name] :], *keywords]:
                     found += literals(message, [*module.body, *ast.walk(function)])

@@ -16,6 +16,7 @@ from tests.app.classmates import instructor, person, presenter, student
 from tests.app.homework import begin, set_homework
 from tests.app.released_data import FOREVER, RELEASES, unpack
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
+from tests.app.storage.test_personal_fields import filled_personal_fields
 from tests.courses.term import DAY, ROSTER, Term
 from tests.courses.test_migration import append, sign_in
 from tests.several_servers.servers import two_servers
@@ -100,8 +101,10 @@ def students_of(term):
 
 @pytest.mark.usefixtures("replay_cache")
 @pytest.mark.parametrize(("release", "storage"), INSTALLATIONS)
-def test_each_person_is_erased_in_turn(installation):
+def test_each_person_is_erased_in_turn(installation, release):
     terms, stored = installation
+    journal = terms[0].served.contexts[0].journal if release == RELEASES[-1] else None
+    assert journal is None or len(filled_personal_fields(journal)) > 20
     rows = [(term, row) for term in terms for row in students_of(term)]
     for name in sorted({row["name"] for _, row in rows}):
         own = [(term, row) for term, row in rows if row["name"] == name]
@@ -117,6 +120,7 @@ def test_each_person_is_erased_in_turn(installation):
             )
             term.owner.ask("DELETE", f"{path}?{'&'.join(members)}")
         assert found_in(stored(), values) == []
+    assert journal is None or filled_personal_fields(journal) == set()
 
     for term in terms:
         staff = term.owner.ask("GET", term.path)["staff"]

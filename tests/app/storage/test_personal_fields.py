@@ -1,6 +1,6 @@
-"""The marks of personal data on the records' fields are complete, and erasure follows them.
+"""The marks of personal data on the records' fields are complete.
 
-`tests/courses/test_erasure.py` erases each person of the same data folders, and then searches every stored byte.
+`tests/courses/test_erasure.py` erases each person of the same data folders, and checks that no marked value is left.
 """
 
 import json
@@ -11,10 +11,8 @@ import pytest
 
 from app.storage.typed_records import Privacy
 from app.teaching.courses.storage import STUDENT_LISTS
-from tests.app.released_data import FOREVER, RELEASES, unpack
+from tests.app.released_data import RELEASES
 from tests.app.storage.test_released_kinds import declared_types, name_of, read_journal
-from tests.courses.term import Term
-from tests.courses.test_migration import sign_in
 
 SUBJECTS = {"class": "member", "homework": "member", "lti": "member", "course": "student", "course-grades": "student"}
 """The field by which erasure finds a person's records, in the streams that several students share."""
@@ -33,6 +31,22 @@ def marked(typed, *marks):
 
 def text_of(value):
     return json.dumps(value, ensure_ascii=False)
+
+
+def filled_personal_fields(journal):
+    """Return each kind of record and marked field that has a student's value somewhere in a journal."""
+    types = declared_types()
+    prefixes = {each.split()[0] for each in types} - {"room"}
+    streams = [stream for name in prefixes for stream in journal.streams(f"{name}:")]
+    records = [record for stream in streams for record in journal.read(stream)]
+    # The presenter who created a class is a member of it, and not a student.
+    return {
+        (name_of(record), field)
+        for record in records
+        if record.data.get("role") != "owner"
+        for field in marked(types[name_of(record)], Privacy.PERSONAL, Privacy.PER_STUDENT)
+        if record.data.get(field)
+    }
 
 
 def test_a_personal_field_is_where_erasure_looks():
@@ -63,34 +77,3 @@ def test_a_field_with_a_students_name_or_address_is_marked(release, tmp_path):
     }
     assert found >= {("class joined", "name")}
     assert {(name, field) for name, field in found if field not in marks_of(types[name])} == set()
-
-
-@pytest.mark.slow
-@pytest.mark.one_server(reason="reads the journal")
-def test_no_marked_value_of_an_erased_student_is_left(tmp_path, serve):
-    expected, types = unpack(RELEASES[-1], tmp_path), declared_types()
-    served = serve(**FOREVER)
-    journal, admin = served.context.journal, sign_in(served, expected)
-
-    def personal_values():
-        streams = [
-            stream for name in {each.split()[0] for each in types} - {"room"} for stream in journal.streams(f"{name}:")
-        ]
-        records = [record for stream in streams for record in journal.read(stream)]
-        # The presenter who created a class is a member of it, and not a student.
-        return {
-            (name_of(record), field)
-            for record in records
-            if record.data.get("role") != "owner"
-            for field in marked(types[name_of(record)], Privacy.PERSONAL, Privacy.PER_STUDENT)
-            if record.data.get(field)
-        }
-
-    assert len(personal_values()) > 20
-    for course in list(served.context.courses.all):
-        term = Term(served, course.id, admin, admin)
-        for student in list(course.students):
-            path = f"{term.path}/students/{student}"
-            matches = admin.ask("GET", f"{path}/name-matches")["name_matches"]
-            admin.ask("DELETE", f"{path}?{'&'.join('member=' + each['member'] for each in matches)}")
-    assert personal_values() == set()

@@ -5,12 +5,12 @@ import { html, mount, render, svg } from "../../page/html.js";
 import { scale } from "../../page/projector.js";
 import { union } from "../stage/geometry.js";
 import { arrangeNote, isUsable, placeNumber } from "./placement.js";
-import { createRuler, measureScene } from "./scene.js";
+import { createRuler, isDrawn, measureScene } from "./scene.js";
 
 /**
  * @import { FigureNote } from "../../types/frames.js"
  * @import { Box, Point } from "../stage/geometry.js"
- * @import { Arrangement, Scene, Targets } from "./placement.js"
+ * @import { Arrangement, Scene, Size, Targets } from "./placement.js"
  * @typedef {{nodes: Element[], isGroup?: boolean, isSubstitute?: boolean}} Found the elements that stand for a target
  */
 
@@ -89,6 +89,11 @@ export class Notes {
    * @type {{arrangements: Arrangement[], targets: string}}
    */
   #placed = { arrangements: [], targets: "" };
+  /**
+   * The sizes of the notes, which take several layouts to measure, by all that they depend on.
+   * @type {Map<string, Size[]>}
+   */
+  #measured = new Map();
   /** The size of the window when the notes last tried a place beside their targets. */
   #window = "";
   #timers = /** @type {ReturnType<typeof setTimeout>[]} */ ([]);
@@ -113,6 +118,7 @@ export class Notes {
   show(notes) {
     [this.#notes, this.#placed] = [notes ?? [], { arrangements: [], targets: "" }];
     this.#nodes = this.#notes.map(drawNote);
+    this.#measured.clear();
     this.#root.replaceChildren(this.#marks, ...this.#nodes);
     this.#mutations.disconnect();
     this.#sizes.disconnect();
@@ -139,9 +145,9 @@ export class Notes {
   #draw() {
     this.#beforeDraw();
     const found = this.#notes.map((note) => note.targets.map(this.#find));
-    for (const node of this.#noted) node.removeAttribute("data-noted");
-    this.#noted = found.flat().flatMap(({ nodes }) => nodes);
-    for (const node of this.#noted) node.setAttribute("data-noted", "");
+    const noted = found.flat().flatMap(({ nodes }) => nodes);
+    for (const node of [...this.#noted, ...noted]) node.toggleAttribute("data-noted", noted.includes(node));
+    this.#noted = noted;
     if (found.length === 0) return void render(null, this.#marks);
     for (const [i, node] of this.#nodes.entries()) {
       node.toggleAttribute("data-lost", found[i].some(({ nodes }) => nodes.length === 0));
@@ -197,7 +203,11 @@ export class Notes {
       const sizes = (isNumbered) => {
         note.classList.add("floats");
         note.classList.toggle("numbered", isNumbered || this.#nodes.length > 1);
-        return sizesOf(note);
+        const { fontSize } = getComputedStyle(note);
+        const key = `${i} ${isNumbered} ${window} ${fontSize} ${document.fonts.status} ${isDrawn(note)}`;
+        const known = this.#measured.get(key) ?? sizesOf(note);
+        this.#measured.set(key, known);
+        return known;
       };
       const arrangement = arrangeNote(staysBelow ? () => [] : sizes, targets[i], scene);
       const { box, lines, numbered } = arrangement;

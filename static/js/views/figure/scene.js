@@ -60,10 +60,9 @@ export function measureScene(panes, measure) {
     const texts = document.createTreeWalker(pane, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
       const { textContent, parentElement } = texts.currentNode;
+      if (!parentElement || !textContent?.trim()) continue;
       range.selectNodeContents(texts.currentNode);
-      if (parentElement && textContent?.trim()) {
-        scene.texts.push(...add(parentElement, range.getClientRects()).map(widened));
-      }
+      scene.texts.push(...add(parentElement, range.getClientRects()).map(widened));
     }
   }
   return scene;

@@ -39,7 +39,8 @@ FLAGS = (
     "--disable-sync",
     "--process-per-site",
     # Rarer garbage collections let the next test reuse compiled scripts, which saves a fifth of the processor time.
-    "--js-flags=--no-flush-bytecode --min-semi-space-size=16 --initial-old-space-size=256",
+    # With streaming, each page would parse its scripts again before it looks for the compiled ones.
+    "--js-flags=--no-flush-bytecode --min-semi-space-size=16 --initial-old-space-size=256 --no-script-streaming",
 )
 SHARED_LIMITS = {"ORBITAL_MAX_CLASSES": "10000", "ORBITAL_MAX_OPENINGS": "10000", "ORBITAL_MAX_RATE": "1000"}
 """With the defaults, a test could fail because many tests ran before it, or because the machine is fast.
@@ -48,6 +49,7 @@ tests/app has the tests of these limits.
 """
 HERE = Path(__file__).parent
 NO_PAINTING = HERE / "no_painting.js"
+LATE_SNAPSHOTS = (HERE / "late_snapshots.js").read_text(encoding="utf-8").rstrip(";\n")
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -219,6 +221,7 @@ def without_figures(
 def browser(chromium: Path) -> Iterator[Browser]:
     """Launch Chromium for this package only, because Playwright occupies the thread's event loop."""
     with sync_playwright() as playwright:
+        playwright.selectors.register("late-snapshots", LATE_SNAPSHOTS)
         running = playwright.chromium.launch(executable_path=chromium, args=FLAGS)
         expect.set_options(timeout=TIMEOUT_MS)
         yield running

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from playwright.sync_api import Download, Locator, Page, expect
 
-from app.cli.sheets.reader import NEXT_FRAME, SETTLED
+from app.cli.sheets.reader import NEXT_FRAME, POLL_MS, SETTLED
 from tests import commands
 from tests.browser.conftest import Server
 
@@ -135,7 +135,7 @@ class Lab:
         expect(self.live).to_have_attribute("aria-pressed", "true")
         self.settle(self.time)
         axis = self._axis.element_handle()
-        self.page.wait_for_function("axis => axis.ariaValueNow === axis.ariaValueMax", arg=axis)
+        self.page.wait_for_function("axis => axis.ariaValueNow === axis.ariaValueMax", arg=axis, polling=POLL_MS)
 
     def settle(self, panel: Locator) -> None:
         """Wait until a panel has no pending request and has stopped changing."""
@@ -145,7 +145,7 @@ class Lab:
         """Wait until the clock has advanced by this much simulated time."""
         axis = self._axis.element_handle()
         until = float(axis.get_attribute("aria-valuenow") or 0) + seconds
-        self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until])
+        self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until], polling=POLL_MS)
 
     def expect_past(self) -> None:
         """Wait until the playhead is before the live edge."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import ElementHandle
 
-from app.cli.sheets.reader import Reader
+from app.cli.sheets.reader import POLL_MS, Reader
 from tests.browser.lab import Lab
 
 
@@ -38,7 +38,7 @@ def read_on(lab: Lab, *, steps: int = 0, twice: bool = False) -> int:
 
 def _press_again(lab: Lab, button: ElementHandle) -> None:
     """Wait until an action is done, then press its button again. At a figure, *Watch it again* takes its place."""
-    lab.page.wait_for_function("button => button.matches('.done, .next')", arg=button)
+    lab.page.wait_for_function("button => button.matches('.done, .next')", arg=button, polling=POLL_MS)
     again = lab.lesson.get_by_role("button", name="Watch it again")
     lab.settle(lab.lesson)
     if again.is_visible():

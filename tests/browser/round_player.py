@@ -6,7 +6,7 @@ import re
 
 from playwright.sync_api import Locator, Page, expect
 
-from app.cli.sheets.reader import controls_to_change
+from app.cli.sheets.reader import POLL_MS, controls_to_change
 from app.learning.lessons import Scenario
 from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
@@ -54,7 +54,7 @@ class RoundPlayer:
             action = self.panel.locator("button.act.next").filter(visible=True)
             button = action.element_handle()
             self.use(action)
-            self.page.wait_for_function(IS_DONE, arg=button)
+            self.page.wait_for_function(IS_DONE, arg=button, polling=POLL_MS)
 
     def set_the_scene(self) -> None:
         self.follow_the_actions(0)

@@ -7,7 +7,6 @@ take about four times as long. The code is packed in parts, so that a page downl
 from __future__ import annotations
 
 import asyncio
-import marshal
 import pickle
 import re
 import sys
@@ -20,6 +19,7 @@ from zipfile import ZipFile
 from app.common.data import data_folder
 from app.learning.lessons import Library
 from app.site import worker
+from app.site.build.compiler import compile_module
 
 LAB: Final = Path("/orbital")
 OUT: Final = Path("/out")
@@ -65,8 +65,7 @@ async def main() -> None:
         # anyio reads its own source to find the names that it imports lazily.
         is_read = path.startswith("anyio/") and path.endswith("__init__.py")
         if place in imported and path.endswith(".py") and not is_read:
-            code = compile(content, place, "exec", dont_inherit=True, optimize=2)
-            archives[name][f"{path}c"] = MAGIC_NUMBER + UNCHECKED + marshal.dumps(code)
+            archives[name][f"{path}c"] = MAGIC_NUMBER + UNCHECKED + compile_module(content, place)
         elif not LEFT_OUT.match(path):
             archives[name][path] = content
     for name, contents in archives.items():

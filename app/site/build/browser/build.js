@@ -26,6 +26,8 @@ pyodide.mountNodeFS("/out", out);
 await pyodide.runPythonAsync(`
 import sys
 sys.path.insert(0, "/orbital")
+from app.site.build.compiler import use_for_imports
+use_for_imports()
 from app.site.build.bytecode import main
 await main()
 `);

@@ -12,7 +12,6 @@ from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.report import document
 from app.checking.own_raft.running import RunPlan, StageRunner
 from app.checking.own_raft.selection import select
-from app.checking.own_raft.stage import STAGES
 from app.checking.own_raft.trial import Program
 from app.site.own_raft_tests import run_tests
 from raft_core.programs.moment import ProgramError, ProgramTimeoutError
@@ -36,15 +35,12 @@ def ask(text, limit_s=3.0):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("count", [4, len(STAGES)])
-@pytest.mark.ci_sample("4")
-def test_the_report_equals_that_of_a_child_process(tmp_path, count):
-    """Compare the reports of the first `count` stages. The fourth is the one that the program fails."""
+def test_the_report_equals_that_of_a_child_process(tmp_path):
     (tmp_path / "my_raft.py").write_text(FORGETS_VOTE)
     (tmp_path / "protocol.py").write_text(starter_file("protocol.py"))
     child = Program((sys.executable, str(tmp_path / "my_raft.py")), Timeouts())
     reports = [
-        document(COMMAND, 1, list(StageRunner(RunPlan(each, STAGES[:count], schedules=2, seeds=1)).stages()))
+        document(COMMAND, 1, list(StageRunner(RunPlan(each, schedules=2, seeds=1)).stages()))
         for each in (child, SourceProgram(COMMAND, Timeouts(), FORGETS_VOTE))
     ]
     assert reports[0] == reports[1]

@@ -62,7 +62,7 @@ def check_out(revision: str, folder: Path) -> str:
     """
     commit = _git("rev-parse", "--short", "--verify", "--quiet", "--end-of-options", f"{revision}^{{commit}}")
     name = commit.decode().strip()
-    with ZipFile(io.BytesIO(_git("archive", "--format=zip", name))) as archive:
+    with ZipFile(io.BytesIO(_git("archive", "--format=zip", "-0", name))) as archive:
         archive.extractall(folder)
     workloads = Path("app/cli/benchmarks/workloads.py")
     source = IMPORT.sub(lambda found: _import_in(folder, found[1], found[2]), (HERE / workloads).read_text("utf-8"))

@@ -13,6 +13,7 @@
     bottom: Math.min(a.bottom, b.bottom),
   });
   const thickness = (box) => Math.min(box.right - box.left, box.bottom - box.top);
+  const overlap = (a, b) => thickness(intersect(a, b));
   const centre = (box) => [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
   const excess = (box, limit) =>
     Math.max(limit.left - box.left, box.right - limit.right, limit.top - box.top, box.bottom - limit.bottom);
@@ -141,17 +142,38 @@
     }
   }
 
+  const stacks = new Map();
+
+  /** Return the elements at a point, from the top down. */
+  function stackAt(point) {
+    const key = point.join();
+    if (!stacks.has(key)) stacks.set(key, document.elementsFromPoint(...point));
+    return stacks.get(key);
+  }
+
   /** Return the elements that are painted over a line at a point. */
   function above(line, point) {
-    const stack = document.elementsFromPoint(...point);
+    const stack = stackAt(point);
     return stack.slice(0, Math.max(0, stack.findIndex((element) => element.contains(line.element))));
   }
 
+  /** Return whether SVG paints one element before another. It has no `z-index`, so the order of the source decides. */
+  const isPaintedBefore = (one, other) =>
+    Boolean(one.ownerSVGElement) && one.ownerSVGElement === other.ownerSVGElement &&
+    Boolean(one.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING);
+
+  /** Return whether only hit testing, which is slow, can tell if a painted box covers a line. */
+  const mayCover = (line, cover) =>
+    overlap(line.box, cover.box) > THIN_PX && !cover.element.contains(line.element) &&
+    !isPaintedBefore(cover.element, line.element);
+
   function isCovered(line, cover) {
     const shared = intersect(line.box, cover.box);
-    if (thickness(shared) <= THIN_PX || cover.element.contains(line.element)) return false;
-    // A round shape may reach only one end of the shared box.
     const [x, y] = centre(shared);
+    // The order of two elements is the same at every point.
+    const [lineDepth, coverDepth] = [line, cover].map(({ element }) => stackAt([x, y]).indexOf(element));
+    if (lineDepth >= 0 && coverDepth > lineDepth) return false;
+    // A round shape may reach only one end of the shared box.
     return [x, shared.left + THIN_PX, shared.right - THIN_PX].some((at) =>
       above(line, [at, y]).includes(cover.element)
     );
@@ -167,17 +189,29 @@
     };
   }
 
-  function compare() {
+  /** Return each line that shares its place with painted boxes or with later lines, together with those. */
+  function findSuspects() {
+    return lines.map((line, index) => ({
+      line,
+      boxes: covers.filter((cover) => mayCover(line, cover)),
+      others: lines.slice(index + 1).filter((other) => overlap(line.box, other.box) > 1 && other.node !== line.node),
+    })).filter(({ boxes, others }) => boxes.length + others.length > 0);
+  }
+
+  /** Return whether the comparison of a suspect depends on an element's place in the order of painting. */
+  const dependsOn = ({ line, boxes, others }, element) =>
+    others.length > 0 || element.contains(line.element) || boxes.some((cover) => cover.element === element);
+
+  function compare(suspects) {
     const painted = new Set(covers.map(({ element }) => element));
     const isHidden = (line, point) => above(line, point).some((element) => painted.has(element));
-    for (const [index, line] of lines.entries()) {
-      const over = covers.filter((cover) => isCovered(line, cover));
+    for (const { line, boxes, others } of suspects) {
+      const over = boxes.filter((cover) => isCovered(line, cover));
       const isExempt = over.some(({ layer }) => layer && !layer.contains(line.element));
       if (over.length > 0 && !isExempt) faults.add(`covered: ${quote(line.node)} by ${describe(over[0].element)}`);
-      for (const other of lines.slice(index + 1)) {
-        const shared = intersect(line.box, other.box);
-        if (thickness(shared) <= 1 || other.node === line.node) continue;
-        if (isHidden(line, centre(shared)) || isHidden(other, centre(shared))) continue;
+      for (const other of others) {
+        const middle = centre(intersect(line.box, other.box));
+        if (isHidden(line, middle) || isHidden(other, middle)) continue;
         faults.add(`overprinted: ${quote(line.node)} and ${quote(other.node)}`);
       }
     }
@@ -193,9 +227,11 @@
 
   // Hit testing gives the order of painting, but would skip the elements that ignore the pointer.
   // A style sheet would be simpler, but adding and removing one restyles the whole page twice.
-  const undos = withPointerRule.map(acceptPointer);
+  const suspects = findSuspects();
+  const undos = withPointerRule.filter((element) => suspects.some((each) => dependsOn(each, element)))
+    .map(acceptPointer);
   try {
-    compare();
+    compare(suspects);
   } finally {
     for (const undo of undos) undo();
   }

@@ -145,7 +145,7 @@ class Lab:
         """Wait until the clock has advanced by this much simulated time."""
         axis = self._axis.element_handle()
         until = float(axis.get_attribute("aria-valuenow") or 0) + seconds
-        self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until], polling=POLL_MS)
+        self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until])
 
     def expect_past(self) -> None:
         """Wait until the playhead is before the live edge."""

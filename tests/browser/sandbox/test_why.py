@@ -112,6 +112,8 @@ def test_a_moment_is_on_the_timeline_and_has_its_own_why(page, server):
     lab.expect_event(end)
     expect(marks).to_have_count(0)
     lab.inspect("Why")
+    # The panels make room for the inspector over several frames, and a button that moves during a click misses it.
+    lab.settle(page.locator("body"))
     why.get_by_role("button", name="And why that?").click()
     expect(why.get_by_role("heading", level=2)).to_have_text("Why does S1 lead?")
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import logging
 import os
 import sys
@@ -22,6 +23,8 @@ pytest_plugins = ["tests.durations", "tests.selection"]
 
 NO_CHROMIUM = "no Chromium that can be driven: name one with ORBITAL_CHROMIUM, or let `make test` get one"
 MAX_WORKERS = 8
+MAX_NEW_OBJECTS_IN_A_TEST = 5_000_000
+MAX_NEW_OBJECTS_AFTER_A_TEST = 300_000
 
 # Tests start hundreds of processes. Without bytecode caching, each would compile all its imports.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
@@ -83,6 +86,17 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def pytest_collection_finish() -> None:
     """Tune the garbage collector as the server does. By default it takes a tenth of a simulation's time."""
     tune_garbage_collector()
+
+
+def pytest_runtest_logfinish() -> None:
+    """Collect garbage between tests rather than during them.
+
+    A simulated run is one large cycle. A collection during its test scans it in vain, and moves it to an older
+    generation, where it occupies memory until it is scanned again.
+    """
+    gc.set_threshold(MAX_NEW_OBJECTS_IN_A_TEST)
+    if gc.get_count()[0] > MAX_NEW_OBJECTS_AFTER_A_TEST:
+        gc.collect(0)
 
 
 @pytest.hookimpl(optionalhook=True)

@@ -179,7 +179,7 @@
     );
   }
 
-  /** Let an element take part in hit testing, and return a function that undoes that. */
+  /** Enable pointer events on an element for hit testing, and return a function that restores its style. */
   function acceptPointer(element) {
     const [hadStyle, before] = [element.hasAttribute("style"), element.style.pointerEvents];
     element.style.setProperty("pointer-events", "auto", "important");

@@ -180,7 +180,7 @@ def test_work_that_an_earlier_version_moved_keeps_its_own_class_list(serve, tmp_
 
     term, folder = Term.create(serve()), tmp_path / "data"
     homework, people = term.assign("homework"), [{"name": "Ada Lovelace"}, {"name": "Ben Stone"}, PEOPLE[0]]
-    # Her login is somebody else's name.
+    # Her login is also the name of another student.
     term.owner.ask("PATCH", f"{term.path}/students/{term.rows()['Ada Lovelace']['id']}", {"login": "Lace"})
     people.append({"name": "Lace"})
     term.served.stop()

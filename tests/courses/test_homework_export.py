@@ -31,7 +31,7 @@ def test_all_recordings_get_the_gradebooks_points(term, tmp_path, capsys, monkey
     assert re.search(r"^Ada Lovelace,.*,80,100$", capsys.readouterr().out, re.MULTILINE)
     term.do_homework(ada, homework)
     term.do_homework(ben, homework)
-    # The first file is late although its header has an early date, and the second could be anybody's.
+    # The first file is late although its header has an early date, and the second names no student.
     for name in ("Ben Stone", ""):
         ben.ask("POST", f"{path}/files", {"text": signed(session(participant=name), key).decode()})
     term.settle()

@@ -76,7 +76,7 @@ def talk_to(command, *inputs):
 
 
 def check_a_snapshot_is_written_once(command):
-    """Let a server on its own take two snapshots, with a command after each."""
+    """Check the disk writes of a single server that takes two snapshots, with a command after each."""
     inputs = [{"start": START | {"servers": ["S1"]}}, {"timer": "election"}, {"request": "c1/1 put x 1"}]
     for index, letter in ((1, "a"), (2, "b")):
         inputs += [{"snapshot": {"index": index, "data": letter * 5_000}}, {"request": f"c1/{index + 1} put x 1"}]

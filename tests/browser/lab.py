@@ -164,6 +164,8 @@ class Lab:
 
     def cell(self, server: str, entry: str, stage: str) -> Locator:
         """Locate the log cell of a server that holds an entry at the given stage, such as "applied"."""
+        # A narrow cell leaves out the spaces of "x = 1".
+        entry = re.sub(r"(?<=\w)=(?=\w)", " ?= ?", entry)
         row = self.logs.get_by_role("row", name=re.compile(rf"^{server}, "))
         return row.get_by_role("gridcell", name=re.compile(rf"^index \d+, term \d+, {entry}, {stage}"))
 

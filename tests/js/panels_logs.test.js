@@ -185,7 +185,7 @@ Deno.test("only the visible columns and a margin of eight are rendered", () => {
   globalThis.getComputedStyle =
     /** @type {any} */ (() => ({ getPropertyValue: (/** @type {string} */ name) => sizes[name] }));
   const window = new LogWindow(wrap);
-  window.measure(/** @type {any} */ ({}));
+  window.measure();
   window.setColumns({ base: 0, last: 10_000, count: 10_001, leader: null });
   const [first, last] = window.built;
   assert.equal(last, 10_001, "it follows the tail");

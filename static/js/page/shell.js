@@ -105,10 +105,11 @@ export function showParts(parts) {
  * Apply a layout to the page.
  * @param {Layout} layout
  */
-export function showLayout({ folded, main, picture, full }) {
+export function showLayout({ folded, main, picture, full, keepsLogs }) {
   setData(document.body, "folded", folded.join(" "));
   setData(document.body, "main", main);
   setData(document.body, "pictured", picture);
+  document.body.toggleAttribute("data-keeps-logs", Boolean(keepsLogs));
   setData(document.body, "full", full ? "" : null);
 }
 

@@ -94,6 +94,14 @@ export function rivalConfigurations(state) {
 }
 
 /**
+ * Return whether one count says all about a server's majority: its configuration is not joint, and has no rival.
+ * @param {State} state
+ * @param {string} id
+ */
+export const hasOneMajority = (state, id) =>
+  state.servers[id].configuration.outgoing_voters.length === 0 && rivalConfigurations(state).length === 0;
+
+/**
  * Return the leader whose configuration applies to a server: itself, or one on its side of a partition.
  * @param {State} state
  * @param {string} id

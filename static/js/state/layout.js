@@ -3,6 +3,7 @@
 /** @import { Layout, Needs } from "../types/view.js" */
 /** @import { State } from "../types/state.js" */
 
+import { hasOneMajority } from "../raft/members.js";
 import { foregroundClients } from "../raft/outcomes.js";
 
 /** The panels that can be folded, in the order of the page. app/learning/lessons/views.py has the same names. */
@@ -31,6 +32,7 @@ const ON_REQUEST = ["timeline", "inspector"];
  * @property {readonly string[]} opened
  * @property {readonly string[]} closed
  * @property {ReadonlySet<string>|null} shown
+ * @property {readonly string[]} [pinned] the subjects that the user has pinned
  * @property {boolean} full
  * @property {boolean} projector
  * @property {unknown} recorded
@@ -98,11 +100,42 @@ function isEmpty(view, state) {
 }
 
 /**
+ * Return whether a picture needs the logs' columns of voters: it is about the members, or it points at a count for
+ * which the ring has no meter.
+ * @param {{subjects?: readonly string[], targets?: readonly string[]}} picture
+ * @param {State|null} [state]
+ */
+export function needsVoters({ subjects = [], targets = [] }, state) {
+  if (subjects.includes("members")) return true;
+  if (!state || !targets.some((target) => target === "majority" || target.endsWith(".meter"))) return false;
+  return Object.entries(state.servers).some(([id, { up, role }]) =>
+    up && role !== "follower" && !hasOneMajority(state, id)
+  );
+}
+
+/**
  * @param {Arrangement} uiState
  * @param {State|null} [state] the cluster on show
  * @returns {Layout}
  */
 export function layoutOf(uiState, state) {
+  const { needs, pinned = [], view } = uiState;
+  const layout = requestedLayout(uiState, state);
+  const subjects = [...needs?.subjects ?? [], ...pinned];
+  if (view === "spacetime" || needs?.dashboard || !needsVoters({ subjects, targets: needs?.targets }, state)) {
+    return layout;
+  }
+  const others = (/** @type {string[]} */ panels) => panels.filter((panel) => panel !== "logs");
+  return { ...layout, optional: others(layout.optional), folded: others(layout.folded), keepsLogs: true };
+}
+
+/**
+ * Return the layout of the views that the step and the user have asked for.
+ * @param {Arrangement} uiState
+ * @param {State|null} [state]
+ * @returns {Layout}
+ */
+function requestedLayout(uiState, state) {
   const { needs, opened, closed } = uiState;
   const views = needs?.views.map((view) => state && isEmpty(view, state) ? "stage" : view) ?? SANDBOX;
   // The cluster would take the charts' room, and show a fault that the audience has to find.

@@ -89,6 +89,7 @@
  * @property {string[]} folded those of them that are closed
  * @property {string} main the step's most important panel
  * @property {string|null} picture the name of the step's picture
+ * @property {boolean} [keepsLogs] whether the logs must stay on the screen for their columns of voters
  * @property {boolean} full whether the expert's full view is on
  */
 

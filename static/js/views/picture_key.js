@@ -5,6 +5,7 @@
 import { t } from "../words/translate.js";
 import { html } from "../page/html.js";
 import { logCell, roleGlyph } from "../page/symbols.js";
+import { voterMark } from "./logs/voter_marks.js";
 
 export const MEANINGS = {
   servers: {
@@ -32,7 +33,13 @@ export const MEANINGS = {
     snapshot: t("snapshot: it has replaced the entries up to an index"),
     noop: t("no-op: an empty entry. A new leader may begin with one."),
     term: t("the number in a box: the term in which the entry was written"),
-    frontier: t("the black bar: this server knows that the entries up to here are committed"),
+    frontier: t("the bracket, or commit index: this server knows that the entries up to here are committed"),
+    earlier: t("older entries are out of view. Scroll to see them."),
+    counted: t("a voter whose vote or copy the leader or candidate has counted"),
+    waiting: t("a voter that has not been counted yet. A server without a box is no voter in that column."),
+    refused: t("a voter that has refused its vote"),
+    voter: t("a voter in a configuration for which nobody is counting"),
+    learner: t("a learner: it gets the log, but its vote and its copies do not count"),
   },
 };
 
@@ -90,6 +97,12 @@ const logs = () => ({
   noop: box("committed noop"),
   term: html`<b class="num">${TERM}</b>`,
   frontier: html`<span class="frontkey"></span>`,
+  earlier: html`<b>…</b>`,
+  counted: voterMark("counted", TERM),
+  waiting: voterMark("waiting", TERM),
+  refused: voterMark("refused", TERM),
+  voter: voterMark("voter", TERM),
+  learner: voterMark("learner", TERM),
 });
 
 /**

@@ -6,7 +6,11 @@
 import { currentLeader } from "./logs/model.js";
 
 /** @type {Record<string, string>} */
-const NAMED = { commit: ".front", leadership: ".lane.ll" };
+const NAMED = {
+  commit: ".front",
+  leadership: ".lane.ll",
+  majority: '[data-target="majority"], .voter-count[data-replaces-meter]',
+};
 const ENTRIES = /^(\w+):(\d+)(?:\.\.(\d+))?$/;
 /** If a text names more servers than this, pointing at them would single out none. */
 const MAX_NAMED = 2;
@@ -30,6 +34,7 @@ export function selectorsOf(target, state) {
   if (!name || ENTRIES.test(name)) return [];
   if (/^S\d+$/.test(name)) return [`:is(.node, .mx-g, .sname)[data-server="${name}"]`];
   if (/^S\d+-S\d+$/.test(name)) return [name, name.split("-").reverse().join("-")].map((id) => `[data-link="${id}"]`);
+  if (/^S\d+\.meter$/.test(name)) return [`.voter-count[data-replaces-meter][data-owner="${name.split(".")[0]}"]`];
   return [NAMED[name] ?? `[data-target="${name}"]`];
 }
 

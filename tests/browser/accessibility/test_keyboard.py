@@ -147,8 +147,8 @@ def test_everything_on_the_stage_and_in_the_logs_has_a_name(visitor: Visitor) ->
     assert "AppendEntries, S2 to S4, term 1, heartbeat" in names
     assert "AppendEntriesReply, S1 to S2, term 1, append accepted" in names
     cells = [each.get_attribute("aria-label") for each in visitor.lab.logs.get_by_role("gridcell").all()]
-    assert "index 2, term 1, x=1, applied" in cells
-    assert "index 2, term 1, x=1, stored, committed in fact" in cells
+    assert "index 2, term 1, x = 1, applied" in cells
+    assert "index 2, term 1, x = 1, stored, committed in fact" in cells
     assert any(re.fullmatch(r"snapshot of indices 1 to 2, last term 1 \(.*1\W2.*\)", cell) for cell in cells)
 
 

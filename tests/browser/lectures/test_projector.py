@@ -94,7 +94,7 @@ def test_the_verdict_stays_beside_the_conclusion_until_the_presenter_continues(v
 def test_the_logs_are_large_and_a_snapshot_shows_its_last_term(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     project(visitor)
-    expect(visitor.lab.cell("S1", "x=1", "applied").get_by_text("x=1")).to_be_visible()
+    expect(visitor.lab.cell("S1", "x=1", "applied").get_by_text("x = 1")).to_be_visible()
     expect(visitor.lab.logs.locator(".snap:visible")).to_have_text(re.compile(r"^snapshot.* T1$"))
     assert illegible_at_rest(visitor.page) == []
 

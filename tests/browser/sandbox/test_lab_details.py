@@ -47,7 +47,7 @@ def test_sixty_writes_before_the_page_has_drawn_one_are_all_different(page, serv
     write = lab.client.get_by_role("button", name=re.compile("^Write x"))
     write.evaluate("button => { for (let press = 0; press < 60; press++) button.click(); }")
     expect(write).to_have_text("Write x = 61")
-    expect(lab.logs.get_by_role("gridcell", name=re.compile("^index 61, term 1, x=60,"))).to_be_attached()
+    expect(lab.logs.get_by_role("gridcell", name=re.compile("^index 61, term 1, x = 60,"))).to_be_attached()
 
 
 def test_a_cluster_that_is_only_set_up_is_still_the_sandbox(page, server):

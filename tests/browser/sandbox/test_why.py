@@ -72,7 +72,7 @@ def test_servers_entries_and_requests_offer_their_own_questions(page, server):
     why.get_by_role("button", name="Why did S5 start an election?").press("Enter")
     expect(question).to_have_text("Why did S5 start an election?")
     expect(question).to_be_focused()
-    lab.logs.get_by_role("gridcell").filter(has_text="x=2").first.click()
+    lab.logs.get_by_role("gridcell").filter(has_text="x = 2").first.click()
     expect(question).to_have_text("Why is x = 2 not committed?")
     expect(moments).to_contain_text(re.compile("S5 was cut off.*S2 crashed.*S3 crashed", re.DOTALL))
     lab.client.get_by_role("button", name="waits for S1").click()

@@ -13,7 +13,6 @@ const NAMED = {
   candidates: ".le .election.latest",
   losses: ".loss",
   timing: ".stage-h .facts",
-  majority: ".meter",
   progress: ".mx-row > .mk",
   clients: ".ccard",
   logs: ".mx",
@@ -23,6 +22,13 @@ const NAMED = {
 
 /** @param {string} selector */
 const drawn = (selector) => [...document.querySelectorAll(selector)].filter(isDrawn);
+
+/**
+ * Return the selector of the meters in a part of the stage, or else that of the counts below the columns of voters.
+ * @param {string} part
+ * @param {string} counts
+ */
+const meterOr = (part, counts) => drawn(`${part} .meter`).length > 0 ? `${part} .meter` : counts;
 
 /**
  * Return the selectors of a target. The first one that matches counts, because a phone shows only some of the views.
@@ -36,7 +42,8 @@ function alternatives(target) {
   // The box around a slanted link is mostly empty, so a line leads to the mark of its cut if it has one.
   const marks = (/** @type {string} */ link) => `${link} .xmark, ${link}:not(:has(.xmark)) .ln`;
   if (other) return [selectorsOf(target, null).map(marks).join(), row];
-  if (part[0] === "meter") return [`${node} .meter`, `${node} > .body`, row];
+  if (part[0] === "meter") return [meterOr(node, `.voter-count[data-owner="${server}"]`), `${node} > .body`, row];
+  if (target === "majority") return [meterOr("#stage", ".voter-count")];
   if (server && ["label", "timer", "received"].includes(part[0])) return [`${node} > .tag`, row];
   if (part[0] === "commit" && server) return [`.mx-row[data-server="${server}"] > .front`, `${node} > .body`];
   if (target.endsWith("removed")) return [".mx-removed > .cell"];
@@ -66,8 +73,9 @@ export function findTarget(target) {
   const found = alternatives(target).map(drawn);
   const nodes = found.find((each) => each.length > 0) ?? [];
   const isSubstitute = nodes !== found[0];
+  const isGroup = target.endsWith("removed") || Boolean(nodes[0]?.matches(".voter-count"));
   // A client's latest request is its last row.
-  return { nodes: /^c\d+$/.test(target) ? nodes.slice(-1) : nodes, isGroup: target.endsWith("removed"), isSubstitute };
+  return { nodes: /^c\d+$/.test(target) ? nodes.slice(-1) : nodes, isGroup, isSubstitute };
 }
 
 /**
@@ -84,7 +92,9 @@ function unfocused(figure) {
   const cells = all(".mx-row[data-server]").flatMap((row) => {
     const id = row.dataset.server ?? "";
     const isPointedAt = pointedEntries(targets, id, null).length > 0;
-    if (isOut(id) && !isPointedAt) return [...row.querySelectorAll(":scope > :not(.mx-band, .mx-g), .mx-g > *")];
+    if (isOut(id) && !isPointedAt) {
+      return [...row.querySelectorAll(":scope > :not(.mx-band, .mx-g, .mx-voters), .mx-g > *")];
+    }
     const ranges = pointedEntries(figure.focus, id, null).length > 0 ? pointedEntries(targets, id, null) : null;
     const isKept = (/** @type {number} */ index) => ranges?.some(([first, last]) => first <= index && index <= last);
     return [...row.querySelectorAll(".cell[data-index]")].filter((cell) =>

@@ -4,6 +4,7 @@
 
 import { captionOf } from "./captions.js";
 import { fullText, heldEntry, lastIndex } from "./model.js";
+import { namesLearner, WIDE_TEXT } from "./spelling.js";
 
 /**
  * @typedef {object} Space
@@ -21,14 +22,14 @@ import { fullText, heldEntry, lastIndex } from "./model.js";
  */
 
 /**
- * The content of a cell: its command above "term 1", its command above "T1", both on one line, or only its term.
+ * The content of a cell: its command in large or in small letters above its term, both on one line, or only its term.
  * @typedef {"wide"|"narrow"|"line"|"term"} CellLook
  */
 
 export const TEXT_PX = 11;
 /** The part of the spare column after the last entry that is kept in view, for the nextIndex marks. */
 export const SPARE_SHARE = .4;
-/** A row of this height has room for wide cells, and for a second line in its header. */
+/** A row of this height has room for wide cells. */
 export const TALL_ROW_PX = 44;
 /**
  * Enough for "no-op" and "T1", so that the first entries do not resize the cells.
@@ -45,9 +46,16 @@ const MIN_ENTRIES = 4;
 const APPENDING =
   /\b(put|append|cas|fence|delete|read=log|add|remove|promote|reconfigure|lead|timeout|transfer|leaders = 2)\b/g;
 const CHANGING = /\b(add|remove|promote|reconfigure)\b/g;
-const WIDE_TEXT = 14.5 / TEXT_PX;
 const TERM_PX = 22;
 const MAX_TERM_PX = 48;
+/** The word "learner" may use a cell's padding, so that it costs no column. */
+const LEARNER_PADDING_PX = 5;
+
+/**
+ * Return the height that a row needs for two lines in its header and its cells.
+ * @param {number} scale
+ */
+export const twoLinesPx = (scale) => Math.ceil(2 * TEXT_PX * scale + 8);
 
 /**
  * Measure the labels between two indices.
@@ -62,11 +70,17 @@ export function labelWidths(state, [first, last], { least, isFull, measure }) {
     for (let index = first; index <= Math.min(last, lastIndex(server)); index++) {
       const entry = heldEntry(server, index);
       if (!entry) continue;
-      const { text, detail } = captionOf(state, server, entry);
+      const caption = captionOf(state, server, entry);
+      const { text } = caption;
+      // Of a configuration's details, only "learner" is worth a wider cell.
+      const detail = entry.kind === "command" || namesLearner(entry, caption) ? caption.detail : "";
       const command = Math.min(measure(isFull ? fullText(entry) : text), MAX_COMMAND_PX[isFull ? "full" : "short"]);
       const term = `T${entry.term}`;
       widths.command = Math.max(widths.command, command);
-      widths.detail = Math.max(widths.detail, measure(detail || term));
+      widths.detail = Math.max(
+        widths.detail,
+        measure(detail || term) - (entry.kind === "command" ? 0 : LEARNER_PADDING_PX),
+      );
       widths.line = Math.max(widths.line, command + measure(` ${(entry.kind === "command" && detail) || term}`));
     }
   }
@@ -84,7 +98,7 @@ export function cellSize({ room, rowHeight, scale, columns, labels, size, prefer
   const narrow = framed(Math.max(labels.command, labels.detail + 2));
   const wide = Math.max(narrow, framed(labels.command * WIDE_TEXT));
   /** @type {[CellLook, number][]} */
-  const steps = rowHeight < framed(2 * TEXT_PX)
+  const steps = rowHeight < twoLinesPx(scale)
     ? [["line", framed(labels.line)]]
     : [["narrow", narrow + 6], ["narrow", narrow]];
   if (rowHeight >= TALL_ROW_PX * scale) steps.unshift(["wide", wide + 11], ["wide", wide]);

@@ -24,6 +24,15 @@ const SELECTORS = {
   noop: ".noop",
 };
 
+/** The selectors for the legend items that are not cells. */
+const OTHER_SELECTORS = {
+  snapshot: ".snap:not([hidden])",
+  earlier: ".cut-off",
+  ...Object.fromEntries(
+    ["counted", "waiting", "refused", "voter", "learner"].map((mark) => [mark, `[data-mark="${mark}"]`]),
+  ),
+};
+
 /** The items that are always explained, except to beginners. */
 const BASICS = ["band", "stored", "committed"];
 
@@ -41,7 +50,9 @@ function filterLegend(tip, logs) {
       row.hidden = !(all && BASICS.includes(sign)) && !logs?.querySelector(`.mx-row .cell${place}`);
     }
   }
-  tip.querySelector('[data-sign="snapshot"]')?.toggleAttribute("hidden", !logs?.querySelector(".snap:not([hidden])"));
+  for (const [sign, selector] of Object.entries(OTHER_SELECTORS)) {
+    tip.querySelector(`[data-sign="${sign}"]`)?.toggleAttribute("hidden", !logs?.querySelector(selector));
+  }
   tip.querySelector('[data-sign="term"]')?.toggleAttribute("hidden", !all && !shown.has("terms"));
 }
 

@@ -32,9 +32,11 @@ import {
   plannedEntries,
   sizeForCommands,
   sizeForNotes,
-  TALL_ROW_PX,
   TEXT_PX,
 } from "./cell_size.js";
+import { contentKey, fitRows, watchSize } from "./fit.js";
+import { createSpeller } from "./spelling.js";
+import { VoterColumns } from "./voters.js";
 import { LogWindow } from "./window.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesAnswer, hidesCounts, usesPlainWords } from "../../state/view_model.js";
@@ -50,7 +52,7 @@ import { hidesAnswer, hidesCounts, usesPlainWords } from "../../state/view_model
 /** After a jump over more steps than this, removed entries disappear without animation. */
 const MAX_ANIMATED_STEPS = 64;
 /** The panel of a sandbox has room for this many entries at first. */
-const SANDBOX_ENTRIES = 6;
+const SANDBOX_ENTRIES = 10;
 /** More entries than any panel can show. */
 const MAX_ENTRIES = 100;
 /** The size of the usual cluster. */
@@ -87,11 +89,15 @@ class LogMatrix {
   /** @type {Place|null} the cell under the pointer */
   #hovered = null;
 
-  #snapHead = el("span", { class: "mx-h snapcol", role: "columnheader", "aria-colindex": 2, hidden: true });
+  #snapHead = el("span", { class: "mx-h snapcol", role: "columnheader", hidden: true });
   #headRow = el("div", { class: "mx-row mx-head", role: "row", "aria-rowindex": 1 });
   #trace = createTrace();
   #removed = createRemoved();
   #cellWidth = 0;
+  #voters = new VoterColumns();
+  #speller = createSpeller();
+  /** The contents for which the rows were last fitted. */
+  #fitted = "";
   #bandHead = createBandHead();
   /**
    * The lesson step for which the panel's width was chosen.
@@ -128,22 +134,25 @@ class LogMatrix {
     this.send = send;
     this.#headRow.append(
       el("span", { class: "mx-g faint", role: "columnheader", "aria-colindex": 1 }, t("index")),
+      this.#voters.titles,
       this.#bandHead.node,
       this.#snapHead,
     );
-    this.#matrix.append(this.#column, this.#headRow);
+    this.#matrix.append(this.#column, this.#headRow, this.#voters.foot);
     root.append(
       this.#bar.node,
+      this.#voters.heading,
       el("div", { class: "mx-box" }, this.#wrap, this.#empty),
+      this.#voters.notes,
       el("div", { class: "log-map" }, this.#map.node, this.#tail),
       this.#notes,
       this.#bar.foot,
     );
     this.#listen();
-    new ResizeObserver(([{ contentRect }]) => {
-      this.#isHidden = contentRect.width === 0;
+    watchSize(root, this.#wrap, () => {
+      this.#isHidden = this.#wrap.clientWidth === 0;
       this.#measure();
-    }).observe(this.#wrap);
+    });
     document.fonts.addEventListener("loadingdone", () => this.#resize(this.#size));
   }
 
@@ -180,6 +189,7 @@ class LogMatrix {
   update(vm) {
     const before = this.#vm;
     this.#vm = vm;
+    const hasNewVoters = this.#voters.compute(vm);
     // The size of the cells depends on the lesson step, so measure again.
     if (
       before !== null &&
@@ -191,7 +201,8 @@ class LogMatrix {
     if (vm.pickVotes !== before?.pickVotes) this.#scrollToFavourite(vm);
     // After the vote, the run continues at the end of the logs.
     if (before?.pickVotes && (!vm.pickVotes || (before.held && !vm.held))) this.#window.follow = true;
-    const sameDesk = before !== null && vm.selection === before.selection && vm.hover === before.hover &&
+    const sameDesk = before !== null && !hasNewVoters && vm.selection === before.selection &&
+      vm.hover === before.hover &&
       vm.branch === before.branch && vm.figure === before.figure && vm.questions === before.questions &&
       vm.playing === before.playing &&
       hidesCounts(vm) === hidesCounts(before) && vm.pickVotes === before.pickVotes &&
@@ -246,7 +257,8 @@ class LogMatrix {
   }
 
   #measure() {
-    this.#window.measure(this.root);
+    fitRows(this.root, this.#wrap);
+    this.#window.measure();
     this.#draw();
   }
 
@@ -290,20 +302,15 @@ class LogMatrix {
     const { state } = vm;
     const columns = columnsOf(state, Boolean(hidesAnswer(vm) || vm.awaitsAnswer));
     columns.count = Math.max(columns.count, lastRemoved(vm) - columns.base + 1);
+    columns.voters = this.#voters.count;
     this.#columns = columns;
     setProperty(this.#matrix, "--n", String(columns.count));
     this.root.classList.toggle("has-snap", columns.base > 0);
-    const rows = String(Object.keys(state.servers).length);
-    if (rows !== this.root.style.getPropertyValue("--rows")) {
-      setProperty(this.root, "--rows", rows);
-      this.root.classList.toggle("many", Number(rows) > FEW_SERVERS);
-      this.#window.measure(this.root);
-    }
-    const labelled = Object.values(vm.names).some(figureLabel);
-    if (labelled !== this.root.classList.contains("labelled")) {
-      this.root.classList.toggle("labelled", labelled);
-      this.#window.measure(this.root);
-    }
+    const rows = Object.keys(state.servers).length;
+    setProperty(document.body, "--rows", String(rows));
+    document.body.toggleAttribute("data-has-voters", columns.voters > 0);
+    this.root.classList.toggle("many", rows > FEW_SERVERS);
+    this.#voters.draw(this.root, rows);
     setHidden(this.#empty, columns.last > 0);
     setText(
       this.#empty,
@@ -334,8 +341,12 @@ class LogMatrix {
     });
     const [from, to] = this.#window.visible;
     this.#map.update(state, columns, overflows, [from, Math.min(to, columns.base + columns.count)]);
-    setAttribute(this.#matrix, "aria-rowcount", String(Object.keys(state.servers).length + 1));
+    setAttribute(this.#matrix, "aria-rowcount", String(rows + (columns.voters > 0 ? 2 : 1)));
     setAttribute(this.#matrix, "aria-colcount", String(columnOf(columns, columns.last)));
+    const contents = contentKey(this.root, this.#matrix);
+    if (contents === this.#fitted) return;
+    this.#fitted = contents;
+    this.#measure();
   }
 
   /**
@@ -396,7 +407,9 @@ class LogMatrix {
     const usual = commands ? sizeForCommands(whole, wanted, commands, measureRange) : whole;
     const { width, look } = sizeForNotes(usual, wanted, notedRange(vm), this.#columns.base, measureRange);
     setAttribute(this.root, "data-cell", look);
-    this.root.classList.toggle("tall", space.rowHeight >= TALL_ROW_PX * space.scale);
+    this.#speller.update(state, { ...space, width, look }, measure);
+    setAttribute(this.root, "data-lines", String(this.#speller.current.lines));
+    this.root.classList.toggle("spells-terms", this.#speller.spellsTerms);
     setProperty(this.root, "--cell-w", `${width}px`);
     this.#cellWidth = width;
     this.#window.setCellWidth(width);
@@ -409,6 +422,7 @@ class LogMatrix {
     setHidden(this.#snapHead, base === 0);
     this.#snapHead.classList.toggle("clipped", this.#window.left > 0);
     setText(this.#snapHead, compactedLabel(base));
+    setAttribute(this.#snapHead, "aria-colindex", String(2 + this.#voters.count));
     for (const [index, node] of this.#heads) {
       if (index >= first && index <= last) continue;
       node.remove();
@@ -489,6 +503,7 @@ class LogMatrix {
       const place = this.#matrix.children[order + 2] ?? null;
       if (place !== row.node) this.#matrix.insertBefore(row.node, place);
       row.update(rows[order], inRows.find(({ server }) => server === id));
+      this.#voters.drawMarks(row.voters, id);
       const ranges = pointedEntries(vm.targets ?? [], id, this.#columns.leader);
       drawPointed(row.node, ranges, this.#columns.base, lastIndex(state.servers[id]));
     });
@@ -529,6 +544,7 @@ class LogMatrix {
       snapshotRoom: this.#window.widthUpTo(firstIndex(state.servers[id]) - 1),
       fits: this.#window.fits.bind(this.#window),
       size: this.#size,
+      spelling: this.#speller.current,
       selected: entry !== null || (vm.selection?.kind === "server" && vm.selection.id === id),
       hovered: hoveredServer(vm) === id,
       picked: entry ? entry.index : null,

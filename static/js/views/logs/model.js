@@ -18,6 +18,7 @@ import { termClass } from "../../page/term_hues.js";
  * @property {number} last the highest index of any log
  * @property {number} count the number of columns, including a spare one after the last entry
  * @property {string|null} leader the server that marks and conflicts are relative to
+ * @property {number} [voters] the number of columns of voters, which come before the entries
  * @property {boolean} [asked] whether a question is open; conflicts are then hidden, because they would give away the
  *   answer
  */
@@ -221,7 +222,7 @@ export function cellLabel(cell, leader, { text, detail, meaning }) {
   const { entry } = cell;
   const asked = entry.kind === "command" ? /** @type {Command} */ (entry.data) : null;
   const command = asked && !asked.text ? SPOKEN_COMMANDS[asked.op](asked) : fullText(entry);
-  const isClear = text === command || (asked?.op === "put" && text === fullText(entry));
+  const isClear = text === command || (asked?.op === "put" && text.replace(" = ", "=") === fullText(entry));
   const parts = [
     t("index {index}, term {term}", { index: entry.index, term: entry.term }),
     `${text} ${detail}`.trim(),

@@ -6,7 +6,7 @@ import { numberRange } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
 import { html, render } from "../../page/html.js";
-import { roleGlyph, termChip } from "../../page/symbols.js";
+import { roleGlyph } from "../../page/symbols.js";
 import { termClass } from "../../page/term_hues.js";
 import { dataWordings } from "../stage/values.js";
 import { captionOf } from "./captions.js";
@@ -14,6 +14,8 @@ import { cellAt, cellLabel, firstIndex, fullText, knownCommit, lastIndex } from 
 import { fadeIn, flashCommitted, strikeOut } from "./motion.js";
 import { BROKEN_NOTES, isOutdated, leaderToCompare, outdatedNote, progressOf } from "./notes.js";
 import { isUnknown, termLabel } from "../../raft/unknown.js";
+import { spell } from "./spelling.js";
+import { createVoterCells } from "./voters.js";
 
 /**
  * @import { Server, State } from "../../types/state.js"
@@ -37,6 +39,7 @@ const SNAPSHOT_FRAME_PX = 8;
  * @property {number} snapshotRoom the width in view for the snapshot's label
  * @property {(text: string, width: number) => boolean} fits
  * @property {"term"|"command"|"full"} size
+ * @property {import("./spelling.js").Spelling} spelling
  * @property {boolean} selected
  * @property {boolean} hovered
  * @property {number|null} picked the selected entry of this row
@@ -81,10 +84,12 @@ export function createRow(id) {
   const note = mark("conf-note", true);
   note.append(el("span"));
   const snap = el("span", { class: "snap", role: "gridcell", hidden: true });
+  const voters = createVoterCells();
   const node = el(
     "div",
     { class: "mx-row", role: "row", "data-server": id },
     header,
+    voters,
     band,
     snap,
     front,
@@ -102,6 +107,7 @@ export function createRow(id) {
 
   return {
     node,
+    voters,
     /**
      * @param {RowProps} props
      * @param {Note} [said] the note after the last entry
@@ -135,7 +141,8 @@ function isSame(a, b) {
     a.columns.leader === b.columns.leader && a.marksConflicts === b.marksConflicts &&
     a.state.violations.length === b.state.violations.length && a.first === b.first &&
     a.last === b.last && a.size === b.size && String(a.whole) === String(b.whole) &&
-    a.snapshotRoom === b.snapshotRoom &&
+    a.snapshotRoom === b.snapshotRoom && a.spelling === b.spelling && a.columns.voters === b.columns.voters &&
+    a.label === b.label &&
     a.selected === b.selected && a.hovered === b.hovered && String(a.carried) === String(b.carried) &&
     a.picked === b.picked && a.active === b.active && a.pickable === b.pickable && a.pickVotes === b.pickVotes &&
     JSON.stringify(a.broken) === JSON.stringify(b.broken) && a.ghosts?.[0] === b.ghosts?.[0] &&
@@ -184,6 +191,7 @@ function updateHeader(parts, props, shown) {
   const { server } = props;
   parts.node.classList.toggle("sel", props.selected);
   parts.node.classList.toggle("hovered", props.hovered);
+  parts.node.classList.toggle("cut-off", Math.min(props.whole[0] - 1, lastIndex(server)) > props.columns.base);
   parts.node.classList.toggle("imagined", props.isRemoteView);
   setAttribute(parts.node, "aria-rowindex", String(props.order + 2));
   setAttribute(parts.header, "aria-label", rowLabel(props.id, server));
@@ -191,14 +199,14 @@ function updateHeader(parts, props, shown) {
   if (
     before && before.term === server.term && before.role === server.role && before.up === server.up &&
     before.unknown === server.unknown && before.commit_index === server.commit_index &&
-    shown?.commitBefore === props.commitBefore
+    shown?.commitBefore === props.commitBefore && shown?.label === props.label
   ) return;
   const name = `${props.id} ${props.label}`.trim();
-  const chip = termChip(server.term, termLabel(server));
-  render(
-    html`${roleGlyph(server)}<b>${name}</b>${chip}<small>${commitLabel(server, props.commitBefore)}</small>`,
-    parts.header,
-  );
+  const term = t("term {term}", { term: isUnknown(server, "term") ? "?" : server.term });
+  const spellings = html`<span class="term-long">${term}</span><span class="term-short">${termLabel(server)}</span>`;
+  const chip = html`<span class="chip term ${termClass(server.term)}">${spellings}</span>`;
+  const commit = html`<small class="commit-index">${commitLabel(server, props.commitBefore)}</small>`;
+  render(html`${roleGlyph(server)}<b>${name}</b>${chip}${commit}`, parts.header);
   parts.node.classList.toggle("down", !server.up);
 }
 
@@ -233,8 +241,9 @@ function updateCells(node, cells, props, shown) {
     props.pickable ? props.pickable.split(",").map((index) => [Number.parseInt(index), index.endsWith("!")]) : [],
   );
   const isClipped = (/** @type {number} */ index) => index < props.whole[0] || index > props.whole[1];
-  const isRecounted = shown?.pickVotes !== props.pickVotes || shown?.repeats !== props.repeats;
-  const rebased = shown !== null && shown.columns.base !== columns.base;
+  const isRecounted = shown?.pickVotes !== props.pickVotes || shown?.repeats !== props.repeats ||
+    shown?.spelling !== props.spelling;
+  const rebased = shown !== null && (shown.columns.base !== columns.base || shown.columns.voters !== columns.voters);
   for (let index = Math.max(props.first, start); index <= Math.min(props.last, end); index++) {
     const cell = cellAt(server, leaderToCompare(props, index), index, props.filledTo);
     if (!cell) continue;
@@ -260,7 +269,8 @@ function updateCells(node, cells, props, shown) {
     const pick = picks.get(index);
     if (pick !== undefined) look += pick ? " pickable chosen" : " pickable";
     const votes = votesFor(props.pickVotes, `${props.id}:${index}`);
-    const text = props.size === "full" ? fullText(cell.entry) : caption.text;
+    const written = props.size === "full" ? { text: fullText(cell.entry) } : caption;
+    const { text, detail } = spell(cell.entry, { ...caption, ...written }, props.spelling);
     let built = cells.get(index);
     const isReplaced = built !== undefined && built.term !== cell.entry.term;
     if (built && isReplaced && props.animates) strikeOut(built.node, true);
@@ -274,11 +284,13 @@ function updateCells(node, cells, props, shown) {
     const picked = pick !== undefined && (pick ? t("your pick") : t("may be picked"));
     const isUnaware = index <= (props.band?.end ?? 0) && cell.stage === "stored";
     const fate = broken ? BROKEN_NOTES[broken] : outdated ? outdatedNote(props) : isUnaware && t("committed in fact");
-    const label = [cellLabel(cell, columns.leader, { ...caption, text }), fate, picked, describeVotes(votes)].filter(
-      Boolean,
-    )
+    const label = [cellLabel(cell, columns.leader, { ...caption, text, detail }), fate, picked, describeVotes(votes)]
+      .filter(
+        Boolean,
+      )
       .join(", ");
-    fillCell(built, cell.entry.term, look, { text, detail: caption.detail }, label);
+    fillCell(built, cell.entry.term, look, { text, detail }, label);
+    setAttribute(built.node, "title", cell.entry.kind === "configuration" ? caption.meaning : null);
     setProperty(built.node, "--i", String(index - columns.base - 1));
     setAttribute(built.node, "aria-colindex", String(columnOf(columns, index)));
     if (!shown || !props.animates || props.calm) continue;
@@ -291,12 +303,12 @@ function updateCells(node, cells, props, shown) {
 }
 
 /**
- * Return the ARIA column index of an entry. The row header is 1, and the shared snapshot column, if any, is 2.
+ * Return the ARIA column index of an entry. The row header, the voters and the shared snapshot column come first.
  * @param {Columns} columns
  * @param {number} index
  */
 export function columnOf(columns, index) {
-  return index - columns.base + (columns.base > 0 ? 2 : 1);
+  return index - columns.base + (columns.base > 0 ? 2 : 1) + (columns.voters ?? 0);
 }
 
 /**
@@ -358,7 +370,7 @@ function updateSnapshot(parts, props) {
   // As in a cell, the label contains the visible text.
   const visible = parts.snap.textContent?.trim();
   setAttribute(parts.snap, "aria-label", visible ? `${meaning} (${visible})` : meaning);
-  setAttribute(parts.snap, "aria-colindex", "2");
+  setAttribute(parts.snap, "aria-colindex", String(2 + (props.columns.voters ?? 0)));
 }
 
 /**

@@ -35,12 +35,9 @@ export class LogWindow {
     return this.#width > 0;
   }
 
-  /**
-   * Read the sizes from the style sheet's custom properties.
-   * @param {HTMLElement} root
-   */
-  measure(root) {
-    const style = getComputedStyle(root);
+  /** Read the sizes from the style sheet's custom properties. */
+  measure() {
+    const style = getComputedStyle(this.wrap);
     const px = (/** @type {string} */ name) => Number.parseFloat(style.getPropertyValue(name)) || 0;
     this.#width = this.wrap.clientWidth;
     this.#row = px("--row-h");

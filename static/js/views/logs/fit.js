@@ -1,0 +1,101 @@
+// Fits the rows into the panel. The style sheets ask for a row height, which is lowered until every row is in view, and
+// the row headers get the width that their texts need.
+
+import { setProperty } from "../../page/elements.js";
+import { TALL_ROW_PX, twoLinesPx } from "./cell_size.js";
+
+/** The lowest row for text of the usual size, and relative to larger text. */
+const [MIN_ROW_PX, MIN_SCALED_ROW_PX] = [18, 14];
+/** Beside headers of one line, less room than this for the entries shortens "term 1" to "T1". */
+const MIN_ENTRIES_PX = 220;
+
+/**
+ * @param {Element} node
+ * @param {string} name
+ */
+const numberOf = (node, name) => Number.parseFloat(getComputedStyle(node).getPropertyValue(name)) || 0;
+
+/**
+ * @param {HTMLElement} root
+ * @param {HTMLElement} wrap the element that scrolls
+ * @param {number} scale
+ */
+function fitHeight(root, wrap, scale) {
+  const least = Math.max(MIN_ROW_PX, Math.ceil(MIN_SCALED_ROW_PX * scale));
+  const rows = wrap.querySelectorAll(".mx-row:not(.mx-head)").length;
+  let height = Math.floor(numberOf(root, "--row-h"));
+  const apply = () => {
+    setProperty(/** @type {HTMLElement} */ (wrap.parentElement), "--row-h", `${height}px`);
+    root.classList.toggle("tall", height >= TALL_ROW_PX * scale);
+    root.classList.toggle("low", height < twoLinesPx(scale));
+  };
+  const overflow = () => wrap.scrollHeight - wrap.clientHeight;
+  root.classList.remove("cramped");
+  apply();
+  if (overflow() <= 0 || rows === 0) return;
+  // The overview of long logs gives way before the rows lose their second line.
+  root.classList.toggle("cramped", height - overflow() / rows < twoLinesPx(scale));
+  height = Math.max(least, height - Math.ceil(overflow() / rows));
+  apply();
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {HTMLElement} wrap
+ */
+function fitHeaders(root, wrap) {
+  const headers = /** @type {HTMLElement[]} */ ([...wrap.querySelectorAll(".mx-g[data-server]")]);
+  root.classList.add("measuring");
+  const width = Math.max(0, ...headers.map(({ offsetWidth }) => offsetWidth + 1));
+  root.classList.remove("measuring");
+  setProperty(root, "--names-w", `${width}px`);
+}
+
+/**
+ * Set the height of the rows and the width of their headers. This forces a layout, so call it only after a change.
+ * @param {HTMLElement} root
+ * @param {HTMLElement} wrap the element that scrolls
+ */
+export function fitRows(root, wrap) {
+  if (wrap.clientWidth === 0) return;
+  const scale = numberOf(root, "--cell-scale") || 1;
+  fitHeight(root, wrap, scale);
+  root.classList.remove("short-terms");
+  fitHeaders(root, wrap);
+  if (!root.classList.contains("low") || wrap.clientWidth - numberOf(root, "--g") >= MIN_ENTRIES_PX * scale) return;
+  root.classList.add("short-terms");
+  fitHeaders(root, wrap);
+}
+
+/**
+ * Return a text that changes whenever `fitRows` could have another result in a panel of the same size.
+ * @param {HTMLElement} root
+ * @param {HTMLElement} matrix
+ */
+export function contentKey(root, matrix) {
+  const lengths = [...matrix.querySelectorAll(".mx-g[data-server]")].map((node) => node.textContent?.length ?? 0);
+  return `${matrix.childElementCount} ${Math.max(...lengths)} ${root.style.getPropertyValue("--voter-columns")}`;
+}
+
+/**
+ * Call a function whenever the panel or its matrix has another size.
+ * @param {HTMLElement} root
+ * @param {HTMLElement} wrap
+ * @param {() => void} resized
+ */
+export function watchSize(root, wrap, resized) {
+  const sizes = () => String([root, wrap].map((node) => [node.clientWidth, node.clientHeight]));
+  let known = "";
+  const observe = () => [root, wrap].forEach((node) => observer.observe(node));
+  const observer = new ResizeObserver(() => {
+    const reported = sizes();
+    if (reported === known) return;
+    resized();
+    known = sizes();
+    if (known === reported) return;
+    // Browsers report an error if an observed element is resized by its observer, so it pauses for this frame.
+    observer.disconnect();
+    requestAnimationFrame(observe);
+  });
+  observe();
+}

@@ -1,0 +1,80 @@
+// Chooses between the full and the short spellings in a cell: "x = 2" or "x=2", and "term 1" or "T1".
+
+/** @import { Entry, State } from "../../types/state.js" */
+/** @import { Caption } from "./captions.js" */
+
+import { t } from "../../words/translate.js";
+
+/** The size of a wide cell's first line, relative to its other lines. */
+export const WIDE_TEXT = 14.5 / 11;
+/** A cell's border, the least padding, and the gap to the next cell. */
+const FRAME_PX = 8;
+/** A row of this height has room for three lines in a cell. */
+const THREE_LINES_PX = 50;
+
+/**
+ * @typedef {object} Spelling
+ * @property {number} lines the number of lines that a cell has room for
+ * @property {(text: string) => boolean} fitsFirstLine
+ * @property {(text: string) => boolean} fitsDetail
+ */
+
+/**
+ * Put spaces around the operator of a write.
+ * @param {string} text
+ */
+export const spaced = (text) =>
+  text.replace(/^([^\s=+]+)(=|\+=?)(?=\S)/, (_, key, operator) => `${key} ${operator === "=" ? "=" : "+="} `);
+
+/**
+ * Return whether an entry adds or removes a learner. Without that word, "+S6" would read as a new voter.
+ * @param {Entry} entry
+ * @param {Caption} caption
+ */
+export const namesLearner = (entry, { detail }) => entry.kind === "configuration" && detail === t("learner");
+
+/**
+ * Return the texts of a cell, apart from its term.
+ * @param {Entry} entry
+ * @param {Caption} caption
+ * @param {Spelling} spelling
+ * @returns {{text: string, detail: string}}
+ */
+export function spell(entry, caption, { lines, fitsFirstLine, fitsDetail }) {
+  const { text, detail } = caption;
+  if (entry.kind !== "configuration") return { text: fitsFirstLine(spaced(text)) ? spaced(text) : text, detail };
+  // In a cell of two lines, a learner's term moves beside its name.
+  const hasRoom = namesLearner(entry, caption) ? lines > 1 : lines > 2 && fitsDetail(detail);
+  return { text, detail: hasRoom ? detail : "" };
+}
+
+/** Create the holder of the current spelling. That keeps its identity until the cells change, so rows can compare it. */
+export function createSpeller() {
+  let key = "";
+  return {
+    /** @type {Spelling} */
+    current: { lines: 1, fitsFirstLine: () => false, fitsDetail: () => false },
+    /** Whether the cells have room for the word "term". */
+    spellsTerms: false,
+    /**
+     * @param {State} state
+     * @param {{width: number, look: import("./cell_size.js").CellLook, scale: number, rowHeight: number}} cell
+     * @param {(text: string) => number} measure
+     */
+    update(state, { width, look, scale, rowHeight }, measure) {
+      const lines = look === "line" || look === "term" ? 1 : rowHeight < THREE_LINES_PX * scale ? 2 : 3;
+      const term = Math.max(0, ...Object.values(state.servers).map(({ log }) => log.entries.at(-1)?.term ?? 0));
+      const now = String([width, look, scale, lines, term]);
+      if (now === key) return;
+      key = now;
+      const room = (width - FRAME_PX) / scale;
+      const first = look === "wide" ? room / WIDE_TEXT : look === "line" ? room - measure(` T${term}`) : room;
+      this.spellsTerms = look !== "line" && measure(t("term {term}", { term })) <= room + 1;
+      this.current = {
+        lines,
+        fitsFirstLine: (text) => measure(text) <= first,
+        fitsDetail: (text) => measure(text) <= room,
+      };
+    },
+  };
+}

@@ -34,7 +34,7 @@ MEASURE: Final = """async () => {
     box("caption", text.closest(".region").dataset.region + " side", text);
   }
   for (const label of stage.querySelectorAll(".linklabel")) box("link label", label, label);
-  for (const card of stage.querySelectorAll(".group-label > rect")) box("group", card, card);
+  for (const mark of stage.querySelectorAll(".loss, .one-way > .face")) box("mark", mark, mark);
   const controls = ".stage-h :is(li, .btn), .seat > *, .ccard :is(button, .ctitle), .suggestion, .situation";
   for (const one of stage.querySelectorAll(controls)) if (!one.closest("form, .outcomes")) box("control", one, one);
 

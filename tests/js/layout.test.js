@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { withLinksAfter } from "../../static/js/raft/partitions.js";
 import { dropAt } from "../../static/js/views/stage/drag.js";
+import { frameOf, placeMainCaption } from "../../static/js/views/stage/frames.js";
 import { boxAround, centroid, distance, overlaps, shifted, touches } from "../../static/js/views/stage/geometry.js";
-import { frameOf, isMainSide, ringLayout } from "../../static/js/views/stage/layout.js";
+import { placeAt, ringLayout } from "../../static/js/views/stage/layout.js";
+import { afterDrop, isMainSide } from "../../static/js/views/stage/places.js";
 import { isObstructed } from "../../static/js/views/stage/seating.js";
 import { along, wayBetween } from "../../static/js/views/stage/ways.js";
 import { groupsOf } from "../../static/js/raft/links.js";
@@ -26,8 +28,8 @@ function stage(width, height) {
   const top = isSmall ? 44 : 84;
   const obstacles = [
     { left: 10, right: 125, top: top + 4, bottom: top + 56 },
-    { left: width - (isSmall ? 84 : 136), right: width - 6, top: top + 4, bottom: top + (isSmall ? 60 : 90) },
-    { left: 0, right: isSmall ? width : 260, top: height - (isSmall ? 46 : 164), bottom: height },
+    { left: width - (isSmall ? 84 : 136), right: width - 6, top: top + 4, bottom: top + (isSmall ? 36 : 52) },
+    { left: 0, right: width, top: height - (isSmall ? 46 : 95), bottom: height },
   ];
   return { width, height, top, obstacles };
 }
@@ -65,9 +67,14 @@ Deno.test("no server, tag, caption or outline covers another or a link, for one 
         const where = `${sides.join(" | ")} at ${width}×${height}`;
         const spots = [...ring.spots.values()];
         const frames = sides.length > 1 ? sides.map((side) => frameOf(side.map((id) => spotOf(ring, id)), ring)) : [];
-        const texts = ring.lines < 0
-          ? []
-          : [...spots.map((spot) => shifted(spot.tag, spot)), ...frames.map(({ caption }) => caption)];
+        const outlines = frames.flatMap(({ outline }, i) => isMainSide(sides[i], sides) ? [] : outline);
+        const captions = frames.map(({ caption }, i) => {
+          if (!isMainSide(sides[i], sides) || ring.lines < 0) return caption;
+          const own = sides[i].map((id) => spotOf(ring, id));
+          const area = { left: 0, right: width, top: ring.top, bottom: height };
+          return placeMainCaption(own, [...outlines, ...ring.obstacles], area, ring) ?? assert.fail(where);
+        });
+        const texts = ring.lines < 0 ? [] : [...spots.map((spot) => shifted(spot.tag, spot)), ...captions];
         for (const box of [...texts, ...spots.map((spot) => boxAround(spot, ring.timer))]) {
           assert.ok(box.left >= 0 && box.right <= width && box.top >= ring.top && box.bottom <= height, where);
         }
@@ -105,11 +112,57 @@ Deno.test("on a laptop, five servers become smaller before they give up their st
   assert.ok(ring.body >= 28 && ring.lines === 2 && ring.hasStrip && ring.tagWidth > 11 * ring.fonts.line);
 });
 
-Deno.test("a server stays on the side of the stage to which it was dragged", () => {
-  for (const x of [0.1, 0.9]) {
-    const dropped = new Map([["S1", { x, y: 0.5 }]]);
-    const ring = ringLayout(names(5), [names(5).slice(1), ["S1"]], { ...stage(960, 785), dropped });
-    assert.ok(distance(spotOf(ring, "S1"), { x: 960 * x, y: 392 }) < 40);
+Deno.test("beside the table of logs on a laptop, five servers fill most of the stage's height", () => {
+  const ring = ringLayout(names(5), [names(5)], { ...stage(840, 620), hasStrip: false });
+  assert.ok(ring.body >= 37 && spotOf(ring, "S3").y - spotOf(ring, "S1").y + 2 * ring.timer > 400);
+});
+
+Deno.test("every stage, audience and kind of label shows the same picture, only scaled", () => {
+  /** @type {Partial<Space>[]} */
+  const kinds = [{}, { hasStrip: false }, { lines: 3 }, { room: 8.6 }, { audience: "projector" }];
+  for (const ids of [3, 4, 6, 8, 9].map(names)) {
+    for (const sides of splitsOf(ids)) {
+      const pictures = STAGES.map(([width, height], i) => {
+        const ring = ringLayout(ids, sides, { ...stage(width, height), ...kinds[i % kinds.length] });
+        return ids.map((id) => placeAt(spotOf(ring, id), ring));
+      });
+      for (const picture of pictures) {
+        assert.ok(picture.every((place, i) => distance(place, pictures[0][i]) < 1e-6), sides.join(" | "));
+      }
+    }
+  }
+});
+
+Deno.test("the main side keeps its seats if its servers are neighbours", () => {
+  for (const ids of [3, 5, 8].map(names)) {
+    const placesIn = (/** @type {string[][]} */ sides) => {
+      const ring = ringLayout(ids, sides, stage(960, 785));
+      return (/** @type {string} */ id) => placeAt(spotOf(ring, id), ring);
+    };
+    for (const away of [...ids.map((id) => [id]), ...ids.length > 4 ? [["S1", ids[ids.length - 1]]] : []]) {
+      const main = ids.filter((id) => !away.includes(id));
+      const [before, after] = [placesIn([ids]), placesIn([main, away])];
+      assert.ok(main.every((id) => distance(before(id), after(id)) < 1e-6), String(away));
+    }
+  }
+});
+
+Deno.test("a side stays where it was put, when a server joins it or leaves it and after a rewind", () => {
+  const [ids, space] = [names(5), { ...stage(960, 785), hasStrip: false }];
+  const whole = ringLayout(ids, [ids], space);
+  for (const x of [130, 830]) {
+    const at = { x, y: 500 };
+    const [alone, joined, left] = [["S1"], ["S1", "S3"], ["S3"]]
+      .map((side) => [ids.filter((id) => !side.includes(id)), side]);
+    let dropped = afterDrop(new Map(), "S1", placeAt(at, whole), alone);
+    dropped = afterDrop(dropped, "S3", { x: 0, y: 0 }, joined);
+    dropped = afterDrop(dropped, "S1", { x: 0, y: 0 }, left);
+    for (const sides of [alone, joined, left]) {
+      const ring = ringLayout(ids, sides, { ...space, dropped });
+      const middle = centroid(sides[1].map((id) => spotOf(ring, id)));
+      assert.ok(distance(middle, at) < (sides === joined ? 3 : 1.5) * ring.timer, `${sides[1]} at ${x}`);
+    }
+    assert.deepEqual(ringLayout(ids, [ids], { ...space, dropped }), whole);
   }
 });
 

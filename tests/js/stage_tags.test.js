@@ -146,6 +146,13 @@ Deno.test("as one server sees it, only that server has a strip and a meter", () 
   assert.deepEqual(tags.map(({ lines }) => lines.some(({ look }) => look === "meter")), [true, false]);
 });
 
+Deno.test("a tag has the commit index only while the table of logs is not on the screen", () => {
+  const commits = [true, false].map((hasTable) =>
+    tagOf("S1", vm, led([2, 1, 1, 1]), hasTable).lines.flatMap((line) => line.look === "commit" ? line.wordings : [])
+  );
+  assert.deepEqual(commits, [[], ["commit 1"]]);
+});
+
 Deno.test("no text is smaller than 11 px, or 18 px on the projector", () => {
   for (const [audience, least] of /** @type {const} */ ([["normal", 11], ["beginner", 11], ["projector", 18]])) {
     const sizes = sizesFor(9, { lines: 3, hasStrip: true }, audience);

@@ -47,6 +47,7 @@ Deno.test("a joint configuration is counted in both groups", () => {
   assert.equal(describeQuorums(quorums), "Joint: 2 of 3 old and 2 of 3 new voters");
   assert.deepEqual(countWordings(holding(state, "S5", 1), false), [
     "S5 counts 1 of 3 old and 2 of 3 new voters, needs 2 old and 2 new",
+    "old 1/3, new 2/3",
   ]);
 });
 

@@ -104,11 +104,6 @@ def check_labels(said, events, world):
             assert side_of[SERVER_NAMES[event.message.source]] == side_of[SERVER_NAMES[event.message.target]]
     if said["verdict"] in ("commits", "elects"):
         assert all(said["sides"][side_of[name]]["hasMajority"] for name in acknowledged(events))
-    for majority in said["majorities"]:
-        owner = world.server(server_number(majority["owner"])).node.configuration
-        chosen = {server_number(name) for name in majority["ids"]}
-        groups = filter(None, (owner.voters, owner.outgoing_voters))
-        assert all(2 * len(chosen & set(voters)) > len(voters) for voters in groups)
 
 
 @pytest.mark.slow
@@ -136,6 +131,6 @@ def test_the_lab_says_truly_whether_writes_can_commit():
             error.add_note(f"seed {world.settings.seed}, position {position}: {said}")
             raise
         seen.update([said["verdict"], *(short["lacks"] for short in said["leaders"].values() if short)])
-        seen["two configurations"] += bool(said["majorities"])
+        seen["two configurations"] += said["hasRivals"]
     assert min(seen[case] for case in ("commits", "elects", "stuck", "listeners", "replies", "two configurations")) >= 3
     assert seen["unknown"] < len(cases) * 0.4

@@ -29,6 +29,9 @@ def test_the_panel_has_the_cures_for_a_removed_server_that_will_depose_the_leade
 
 def test_a_committed_entry_is_dashed_on_the_stage_until_it_is_on_that_servers_disk(page, server):
     script = "cluster S1 S2 S3; timeout S1; run 100ms; disk S3 hang; client c1 put x 1; run 200ms"
-    unsaved = Lab(page).enter(server.url, script).stage.locator('.strip-cell[data-look="committed"][data-unsaved] rect')
+    lab = Lab(page).enter(server.url, script)
+    expect(lab.stage.locator(".strip-cell")).to_have_count(0)
+    lab.view("Copies")
+    unsaved = lab.stage.locator('.strip-cell[data-look="committed"][data-unsaved] rect')
     expect(unsaved).to_have_count(1)
     expect(unsaved).not_to_have_css("stroke-dasharray", "none")

@@ -54,4 +54,4 @@ def test_the_classic_experiments_take_a_few_presses(touch: bool, new_context: Ne
         expect(voters.get_by_role("checkbox", name="S8 new")).to_be_checked()
         page.keyboard.press("Enter")
     expect(stage.seat).to_have_text("Change in progress")
-    expect(lab.server("S7")).to_have_accessible_name(re.compile("new only"))
+    expect(lab.server("S7")).to_have_accessible_name(re.compile("being added"))

@@ -55,7 +55,7 @@ def test_a_write_and_a_read_can_be_followed_in_the_picture_alone(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "client c1 put x 2\nrun 150ms\n")
     leader, words = lab.stage.locator('[data-server="S1"] .tag'), lab.stage.locator(".msg .words")
     expect(leader).to_contain_text("S1 counts 1 of 5 copies")
-    expect(leader.locator('.strip-cell[data-look="stored"]')).to_have_text("x=2")
+    expect(lab.cell("S1", "x=2", "stored")).to_be_visible()
     assert sorted(words.all_text_contents()) == ["Store x=2", "x=2", "x=2", "x=2"]
 
     for faults, count in (
@@ -76,18 +76,14 @@ def test_the_tally_of_a_read_goes_when_its_client_has_given_up(page, server):
     expect(leader.locator('.meter[data-kind="read"]')).to_have_count(0)
 
 
-def test_servers_that_disagree_about_the_membership_get_a_named_majority_each(page, server):
+def test_servers_that_disagree_about_the_membership_get_a_column_each(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "partition S1 S2 | S3 S4 S5\nremove S5\ntimeout S3\nrun 2s\n")
     expect(lab.situation).to_contain_text("The servers disagree about the membership.")
-    expect(lab.stage.locator(".rival-edge")).to_have_count(1)
     expect(lab.stage.locator('[data-region="S1,S2"]')).to_have_text("No majority for S12 of its 4 voters")
     expect(lab.stage.locator('[data-region="S3,S4,S5"]')).to_have_text("Majority for S33 of its 5 voters")
-    expect(lab.stage.locator(".majority-key li")).to_have_text(
-        [
-            "S1 needs 3 of its 4 voters, such as S1, S2 and S3. It cannot reach S3.",
-            "S3 needs 3 of its 5 voters, such as S3, S4 and S5.",
-        ]
-    )
+    expect(lab.logs.locator(".voter-title")).to_have_text(["S3’s voters", "S1’s voters"])
+    expect(lab.logs.locator(".voter-count")).to_have_text(["3 of 5, enough", "2 of 4, 1 short"])
+    expect(page.locator(".voters-notes")).to_contain_text("S1 cannot reach S3 and S4.")
     expect(lab.stage.get_by_text("not a member")).to_have_count(0)
 
 
@@ -95,8 +91,8 @@ def test_a_leader_whose_messages_arrive_is_not_said_to_reach_nobody(page, server
     script = """cluster S1 S2 S3 S4 S5 timers=manual
     timeout S1; settle; partition S1 S2 | S3 S4 S5; remove S5; settle; timeout S3; settle
     heal; cut S3>S1; cut S4>S1"""
-    key = Lab(page).enter(server.url, script).stage.locator(".majority-key li")
-    expect(key.first).to_contain_text("It gets no replies from S3.")
+    Lab(page).enter(server.url, script)
+    expect(page.locator(".voters-notes")).to_contain_text("S1 gets no replies from S3 and S4.")
 
 
 def photograph_as_s1(lab, server, script):

@@ -8,7 +8,7 @@ from tests.browser.round_player import ROUNDS, RoundPlayer
 from tests.browser.stage import Stage
 
 WRITTEN = "cluster S1 S2 S3 timing=classroom leader_stickiness=on\ntimeout S1\nrun 2s\nclient c1 put x 1\nrun 2s\n"
-FIGURES = {"Disks": ".disk", "Members": ".group-label", "Snapshots": ".snapshot", "Clocks": ".own-clock"}
+FIGURES = {"Disks": ".disk", "Members": ".voter-title", "Snapshots": ".tag .snapshot", "Clocks": ".own-clock"}
 
 
 def places(lab):
@@ -18,18 +18,19 @@ def places(lab):
 
 def test_the_sandbox_follows_the_run_on_a_still_stage_until_a_subject_is_pinned(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "snapshot S1\n")
-    expect(lab.stage.locator(".snapshot")).to_contain_text("x = 1")
+    expect(lab.stage.locator('[data-server="S1"] .tag')).to_contain_text("snapshot up to 2")
     before = places(lab)
     Stage(lab).act("S3", "Crash")
-    expect(lab.stage.locator(".disk")).to_have_count(3)
+    expect(lab.stage.locator(".tag", has_text="disk: ")).to_have_count(1)
+    expect(lab.stage.locator(".disk, .strip-cell")).to_have_count(0)
     assert "disk: term 1, voted S1, x=1" in lab.server("S3").get_attribute("aria-label")
     assert places(lab) == before
 
     for name, figure in FIGURES.items():
         lab.view(name)
-        expect(lab.stage.locator(figure).first).to_be_visible()
+        expect(page.locator(figure).first).to_be_visible()
         assert illegible_at_rest(page) == []
-    expect(lab.stage.locator(".disk, .group-label")).to_have_count(0)
+    expect(page.locator(".disk, .voter-title")).to_have_count(0)
 
 
 def test_harm_appears_on_a_still_stage(page, server):

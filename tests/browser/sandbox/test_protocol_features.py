@@ -84,10 +84,10 @@ def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
     command(lab, f"partition {leader.id} {others[0]} | {' '.join(others[1:])}")
     command(lab, f"reconfigure {leader.id} {others[0]} {others[1]}")
     for leaving in others[2:]:
-        says(lab, leaving, "old only")
+        says(lab, leaving, "being removed")
     # A quorum needs three of the old five and two of the new three. Only two old servers are reachable.
-    for group, voters in (("old", 5), ("new", 3)):
-        expect(lab.stage.locator(".meter-row", has_text=group).locator(".meter-slot")).to_have_count(voters)
+    expect(lab.logs.locator(".voter-count")).to_contain_text(["of 5", "of 3"])
+    expect(lab.stage.locator(".meter")).to_have_count(0)
     expect(lab.situation).to_contain_text("Writes wait for an election: 3 of 5 can vote")
 
     lab.stage.get_by_role("button", name="Heal all").click()

@@ -54,6 +54,8 @@ export class Clients {
   #state = null;
   /** @type {ViewModel["figure"]} */
   #stepFigure = null;
+  /** The upper edge of the client's figure, at which the wires start. */
+  #top = 0;
 
   /** @param {SVGGElement} layer */
   constructor(layer) {
@@ -69,9 +71,11 @@ export class Clients {
    */
   update(vm, state, ring, figure, { reserved, texts }) {
     if (!figure || clientPresence(vm) !== "drawn") return this.clear();
-    const isSameRing = ring === this.#ring;
+    const isSameRing = ring === this.#ring && figure.top === this.#top;
+    this.#top = figure.top;
     if (isSameRing && state === this.#state && vm.figure === this.#stepFigure) return;
     [this.#state, this.#stepFigure] = [state, vm.figure];
+    const moves = ring === this.#ring && !vm.calm;
     if (!isSameRing) this.clear();
     this.#ring = ring;
     // Each server has one wire, which shows its latest request.
@@ -87,7 +91,7 @@ export class Clients {
     for (const [key, client] of wanted) {
       const spot = ring.spots.get(client.server ?? "");
       if (!spot || this.#wires.has(key)) continue;
-      const wire = drawWire(client, routeWire(figure, spot, reserved, ring), texts, ring.scale, isSameRing && !vm.calm);
+      const wire = drawWire(client, routeWire(figure, spot, reserved, ring), texts, ring.scale, moves);
       this.#wires.set(key, this.#layer.appendChild(wire));
     }
   }

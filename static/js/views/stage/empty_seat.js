@@ -30,9 +30,10 @@ export function createEmptySeat(send) {
     node,
     /** Return the place from which a new server comes. */
     centre: () =>
-      node.hidden
-        ? undefined
-        : { x: node.offsetLeft + node.offsetWidth / 2, y: node.offsetTop + disc.offsetHeight / 2 },
+      node.hidden ? undefined : {
+        x: node.offsetLeft + disc.offsetLeft + disc.offsetWidth / 2,
+        y: node.offsetTop + disc.offsetTop + disc.offsetHeight / 2,
+      },
     /**
      * @param {ViewModel} vm
      * @param {State} state

@@ -111,10 +111,9 @@ const mendButtons = (vm, state, send) => [
 
 /**
  * @param {Send} send
- * @param {Element} key the key to the outlines of majorities
  * @param {() => void} redraw
  */
-export function createHeader(send, key, redraw) {
+export function createHeader(send, redraw) {
   const node = mount(html`<div class="stage-h" data-keep-clear></div>`);
   let hasRequestedTitles = false;
   return {
@@ -139,7 +138,6 @@ export function createHeader(send, key, redraw) {
         )}</ul>
         <ul class="rulechips" ?hidden="${chips.length === 0}">${chips}</ul>
         <div class="mend">${mendButtons(vm, state, send)}</div>
-        ${key}
       `;
       render(content, node);
     },

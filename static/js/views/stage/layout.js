@@ -1,13 +1,15 @@
-// The positions of the servers. A connected cluster is one ring. In a partition, each side has a ring in its own part of the stage.
-// The servers are as large as the stage allows. Pure functions.
+// Scales the picture of places.js to the stage, with servers as large as the stage allows. It never turns or rearranges
+// the picture: to make room, tags change sides and lose detail. Pure functions.
 
 /** @import { Box, Point } from "./geometry.js" */
-/** @import { Seating, Spot } from "./seating.js" */
+/** @import { Dropped, Place } from "./places.js" */
+/** @import { Ellipse, Seating, Spot } from "./seating.js" */
 /** @import { Audience, Size } from "./sizes.js" */
 
-import { centroid, grown, overlaps, union } from "./geometry.js";
-import { arrangementsOf, extentOf, seat } from "./seating.js";
-import { captionLines, captionWidth, LEADING, sizesFor } from "./sizes.js";
+import { boxAround, grown, overlaps, union } from "./geometry.js";
+import { placesOf } from "./places.js";
+import { arrangementsOf, seat } from "./seating.js";
+import { sizesFor } from "./sizes.js";
 
 /**
  * @typedef {object} Space the stage and what has to fit on it
@@ -19,66 +21,21 @@ import { captionLines, captionWidth, LEADING, sizesFor } from "./sizes.js";
  * @property {number} [lines] the number of lines that a tag has for its meter and notes
  * @property {boolean} [hasStrip]
  * @property {number} [room] the height that the subjects need in a tag, which then replaces its lines and strip
- * @property {ReadonlyMap<string, Point>} [dropped] where the user dropped servers, as fractions of the stage's size
+ * @property {Dropped} [dropped]
  */
 
 /**
- * @typedef {Size & {width: number, height: number, top: number, obstacles: Box[], spots: Map<string, Spot>}} Ring
+ * @typedef {Size & {width: number, height: number, top: number, obstacles: Box[], ellipse: Ellipse,
+ *   spots: Map<string, Spot>}} Ring
  * `spots` is in the order of the servers' names.
- */
-
-/**
- * @typedef {{ids: string[], anchor: Point, near?: Point, isMain: boolean}} Group `anchor` is its direction from the
- *   middle of the stage
  */
 
 /** The minimum gap to the edge of the stage. */
 const MARGIN = 8;
 /** The share of the stage's width above which no server fits beside a control. */
-const FLOOR_SHARE = 0.85;
-/** The padding between a side's outline and its servers, relative to the body's radius. */
-const PADDING = 0.36;
-/** The gap between two sides, relative to the body's radius. */
-const CHANNEL = 0.9;
+const FLOOR_SHARE = 0.6;
 /** The ratio of width to height above which a projector's ring becomes a flat oval, as it does in a figure. */
 const WIDE_RATIO = 2.6;
-/** The shares of the stage that are tried for the first of two parts, relative to its weight. */
-const BIASES = [1, 0.7, 1.4];
-
-/**
- * Return the directions of evenly spaced servers.
- * @param {string[]} ids
- * @param {number} [first] the first one's angle
- */
-function evenly(ids, first = -Math.PI / 2) {
-  return ids.map((id, i) => {
-    const angle = first + 2 * Math.PI * i / ids.length;
-    return ids.length === 1 ? { id, x: 0, y: 0 } : { id, x: Math.cos(angle), y: Math.sin(angle) };
-  });
-}
-
-/**
- * Return the directions to try for a group: an even ring with a corner or an edge at the top, turned so that its
- * servers move least.
- * @param {Group} group
- * @param {ReturnType<typeof evenly>} home the directions in the connected cluster
- */
-function directionsFor({ ids }, home) {
-  const own = home.filter(({ id }) => ids.includes(id));
-  // A large ring may turn by half a seat, which puts an edge at the top and saves height.
-  if (ids.length === home.length) {
-    return ids.length > 5 ? [own, evenly(ids, -Math.PI / 2 - Math.PI / ids.length)] : [own];
-  }
-  const middle = centroid(own);
-  /** @param {ReturnType<typeof evenly>} turned */
-  const likeness = (turned) =>
-    turned.reduce((sum, { x, y }, i) => sum + x * (own[i].x - middle.x) + y * (own[i].y - middle.y), 0);
-  const step = 2 * Math.PI / ids.length;
-  const turns = [-Math.PI / 2, step / 2 - Math.PI / 2].map((first) =>
-    ids.map((_, i) => evenly(ids, first + i * step)).reduce((best, one) => likeness(one) > likeness(best) ? one : best)
-  );
-  return turns.slice(0, ids.length);
-}
 
 /**
  * Return the box, and all ways to cut it so that it avoids some of the obstacles.
@@ -100,146 +57,47 @@ function trimmings(box, obstacles) {
 }
 
 /**
- * Return the space between a side's servers and its outline: at the top, which has the caption, and elsewhere.
- * @param {Size} size
+ * Return the best seating in one size, or null if the picture does not fit.
+ * @param {Place[][]} sides
+ * @param {Box} area
+ * @param {{size: Size, obstacles: Box[], connected?: Ellipse}} options
  */
-function insetsOf(size) {
-  const padding = PADDING * size.body;
-  return { padding, top: padding + captionLines(size) * LEADING * size.fonts.line + (size.lines < 0 ? 0 : 4) };
-}
-
-/**
- * Return the outline of a partition's side, and the place of its caption.
- * @param {Spot[]} spots
- * @param {Size} size
- * @returns {{outline: Box, caption: Box}}
- */
-export function frameOf(spots, size) {
-  const inside = union(spots.map((spot) => extentOf(spot, size.timer)));
-  const { padding, top } = insetsOf(size);
-  const middle = (inside.left + inside.right) / 2;
-  return {
-    outline: { ...grown(inside, padding), top: inside.top - top },
-    caption: {
-      left: middle - captionWidth(size) / 2,
-      right: middle + captionWidth(size) / 2,
-      top: inside.top - top + padding,
-      bottom: inside.top,
-    },
-  };
-}
-
-/**
- * Return the best seating of a group in its part of the stage, or null if it does not fit.
- * @param {Group} group
- * @param {ReturnType<typeof arrangementsOf>} arrangements
- * @param {Box} part
- * @param {ReturnType<typeof evenly>} home
- * @param {Size} size
- * @param {Box[]} obstacles
- */
-function seatGroup(group, arrangements, part, home, size, obstacles) {
-  const isSide = group.ids.length < home.length;
-  const { padding, top } = isSide ? insetsOf(size) : { padding: 0, top: 0 };
-  const options = { size, obstacles, near: group.near };
-  /** @type {Seating|null} */
-  let best = null;
-  for (const trimmed of trimmings(part, obstacles)) {
+function bestSeating(sides, area, options) {
+  const arrangements = arrangementsOf(sides, options.size);
+  let best = /** @type {Seating|null} */ (null);
+  for (const trimmed of trimmings(area, options.obstacles)) {
     // A connected cluster stays in the middle, under the lines that describe it.
-    const inset = Math.max(trimmed.left - part.left, part.right - trimmed.right);
-    const box = isSide || size.lines < 0 ? trimmed : { ...trimmed, left: part.left + inset, right: part.right - inset };
-    for (const arrangement of arrangements) {
-      const found = seat(arrangement, { ...grown(box, -padding), top: box.top + top }, options);
-      if (!found || found.score <= (best?.score ?? 0)) continue;
-      const covered = isSide && frameOf(found.spots, size)[group.isMain ? "caption" : "outline"];
-      if (!covered || !obstacles.some((obstacle) => overlaps(covered, obstacle, -0.1))) {
-        best = found;
-      }
-    }
-    if (best && trimmed === part && (isSide || size.hasStrip || size.room > 0)) break;
+    const inset = Math.max(trimmed.left - area.left, area.right - trimmed.right);
+    const isCentred = sides.length === 1 && options.size.lines >= 0;
+    const box = isCentred ? { ...trimmed, left: area.left + inset, right: area.right - inset } : trimmed;
+    for (const arrangement of arrangements) best = seat(arrangement, box, options, best?.score) ?? best;
+    if (best && trimmed === area) break;
   }
   return best;
 }
 
 /**
- * Return a group's claim on the stage's area.
- * @param {Group[]} groups
- */
-const weightOf = (groups) => groups.reduce((sum, { ids }) => sum + 0.8 + 0.6 * ids.length, 0);
-
-/**
- * Divide a box among groups, as in a treemap. The groups keep the order of their anchors.
- * @param {Group[]} groups
- * @param {Box} box
- * @param {number} channel
- * @param {"x"|"y"} [axis] the axis of the first division; the default is the longer one
- * @param {number} [bias]
- * @returns {[Group, Box][]}
- */
-function divide(groups, box, channel, axis = box.right - box.left >= box.bottom - box.top ? "x" : "y", bias = 1) {
-  if (groups.length === 1) return [[groups[0], box]];
-  // Of two groups with the same anchor, the smaller one comes first.
-  const sorted = groups.toSorted((a, b) =>
-    Math.round(100 * (a.anchor[axis] - b.anchor[axis])) || a.ids.length - b.ids.length
-  );
-  const imbalance = (/** @type {number} */ count) => Math.abs(2 * weightOf(sorted.slice(0, count)) - weightOf(groups));
-  const count = sorted.map((_, i) => i).slice(1).reduce((best, i) => imbalance(i) < imbalance(best) ? i : best);
-  const [first, second] = [sorted.slice(0, count), sorted.slice(count)];
-  const share = bias * weightOf(first) / (bias * weightOf(first) + weightOf(second));
-  const [from, to] = axis === "x" ? /** @type {const} */ (["left", "right"]) : /** @type {const} */ (["top", "bottom"]);
-  const at = box[from] + share * (box[to] - box[from]);
-  return [
-    ...divide(first, { ...box, [to]: at - channel / 2 }, channel),
-    ...divide(second, { ...box, [from]: at + channel / 2 }, channel),
-  ];
-}
-
-/**
- * Return the spots of all servers in one size, or null if they do not fit.
- * @param {Group[]} groups
+ * Return a seating without tags that fills the area, for a stage on which nothing else fits.
+ * @param {Place[]} places
  * @param {Box} area
- * @param {ReturnType<typeof evenly>} home
  * @param {Size} size
- * @param {Box[]} obstacles
  */
-function seatAll(groups, area, home, size, obstacles) {
-  const arrangements = groups.map((group) => directionsFor(group, home).flatMap((to) => arrangementsOf(to, size)));
-  /**
-   * @param {Group} group
-   * @param {Box} part
-   */
-  const seatIn = (group, part) => seatGroup(group, arrangements[groups.indexOf(group)], part, home, size, obstacles);
-  if (groups.length === 1) return seatIn(groups[0], area)?.spots ?? null;
-  /** @type {{spots: Spot[]|null, score: number}} */
-  let best = { spots: null, score: 0 };
-  const dropped = groups.find(({ near }) => near)?.anchor;
-  for (const axis of /** @type {const} */ (["x", "y"])) {
-    // A server should stay on the side to which it was dragged.
-    const preference = dropped ? 1 + Math.abs(dropped[axis]) / 3 : 1;
-    for (const bias of BIASES) {
-      const parts = divide(groups, area, CHANNEL * size.body, axis, bias);
-      /** @type {Seating[]} */
-      const seatings = [];
-      for (const [group, part] of parts) {
-        const seating = seatIn(group, part);
-        if (!seating) break;
-        seatings.push(seating);
-      }
-      const score = preference * seatings.reduce((sum, { score, spots }) => sum + score * spots.length, 0);
-      if (seatings.length === parts.length && score > best.score) {
-        best = { spots: seatings.flatMap(({ spots }) => spots), score };
-      }
-    }
-  }
-  return best.spots;
+function squeeze(places, area, size) {
+  const [from, to] = [union(places.map((place) => boxAround(place, 0.01))), grown(area, -size.timer)];
+  const rx = Math.max(1, to.right - to.left) / (from.right - from.left);
+  const ry = Math.max(1, to.bottom - to.top) / (from.bottom - from.top);
+  const ellipse = { x: to.left - rx * from.left, y: to.top - ry * from.top, rx, ry };
+  /** @type {Spot[]} */
+  const spots = places.map(({ id, x, y }) => ({
+    id,
+    x: ellipse.x + x * rx,
+    y: ellipse.y + y * ry,
+    side: "below",
+    caption: "above",
+    tag: boxAround({ x: 0, y: 0 }, 0),
+  }));
+  return { ellipse, spots };
 }
-
-/**
- * Return whether a side is larger than all others. It then has no outline.
- * @param {string[]} side
- * @param {string[][]} sides
- */
-export const isMainSide = (side, sides) => sides.every((other) => other === side || other.length < side.length);
 
 /**
  * @param {string[]} ids all servers, in the order of the ring
@@ -250,48 +108,44 @@ export const isMainSide = (side, sides) => sides.every((other) => other === side
 export function ringLayout(ids, sides, space) {
   const { width, height, top = 0, obstacles = [], audience = "normal", dropped = new Map() } = space;
   const { lines = 2, hasStrip = true, room = 0 } = space;
-  const home = evenly(ids);
   // The servers are centred above a control that spans the bottom of the stage.
   const floors = obstacles.filter((box) => box.right - box.left > FLOOR_SHARE * width && box.top > height / 2);
   const bottom = Math.min(height, ...floors.map((box) => box.top));
   const area = grown({ left: 0, right: width, top, bottom }, -MARGIN);
-  const groups = sides.map((side) => {
-    const isMain = isMainSide(side, sides);
-    const drop = isMain ? undefined : side.map((id) => dropped.get(id)).find(Boolean);
-    return {
-      ids: ids.filter((id) => side.includes(id)),
-      anchor: drop ? { x: 2 * drop.x - 1, y: 2 * drop.y - 1 } : centroid(home.filter(({ id }) => side.includes(id))),
-      near: drop && { x: drop.x * width, y: drop.y * height },
-      isMain,
-    };
-  });
-  // The main side stays between the servers that were dragged away from it.
-  if (groups.some(({ near }) => near)) { for (const group of groups) if (group.isMain) group.anchor = { x: 0, y: 0 }; }
+  const places = placesOf(ids, sides, dropped);
+  // A partition changes as little as it can of the connected cluster's picture.
+  const connected = sides.length > 1 ? ringLayout(ids, [ids], space) : undefined;
   const isWide = audience === "projector" && width > WIDE_RATIO * height;
   const sizes = sizesFor(ids.length, { lines, hasStrip, room }, audience).map((size) => ({ ...size, isWide }));
   /**
    * @param {Size} size
-   * @param {Spot[]} spots
+   * @param {{ellipse: Ellipse, spots: Spot[]}} seating
    * @returns {Ring}
    */
-  const ring = (size, spots) => {
+  const ring = (size, { ellipse, spots }) => {
     const ordered = spots.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
-    return { ...size, width, height, top, obstacles, spots: new Map(ordered.map((spot) => [spot.id, spot])) };
+    return { ...size, width, height, top, obstacles, ellipse, spots: new Map(ordered.map((spot) => [spot.id, spot])) };
   };
   const padded = obstacles.map((obstacle) => grown(obstacle, MARGIN));
   for (const size of sizes) {
-    const spots = seatAll(groups, area, home, size, padded);
-    if (spots) return ring(size, spots);
+    if (connected && size.body > connected.body) continue;
+    const seating = bestSeating(places, area, { size, obstacles: padded, connected: connected?.ellipse });
+    if (seating) return ring(size, seating);
   }
-  // The stage is too small for anything but one ring of the smallest servers.
   const smallest = sizes[sizes.length - 1];
-  const [rx, ry] = [width, height].map((length) => Math.max(0, length / 2 - smallest.timer));
-  const tag = { left: 0, right: 0, top: 0, bottom: 0 };
-  return ring(
-    smallest,
-    home.map(({ id, x, y }) => ({ id, x: width / 2 + x * rx, y: height / 2 + y * ry, side: "below", tag })),
-  );
+  return ring(smallest, squeeze(places.flat(), area, smallest));
 }
+
+/**
+ * Return the point of the picture without a size that a point of the stage shows.
+ * @param {Point} point
+ * @param {Ring} ring
+ * @returns {Point}
+ */
+export const placeAt = ({ x, y }, { ellipse }) => ({
+  x: (x - ellipse.x) / ellipse.rx,
+  y: (y - ellipse.y) / ellipse.ry,
+});
 
 /**
  * Return a ring in which some servers are elsewhere.

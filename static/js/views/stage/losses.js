@@ -102,7 +102,7 @@ export class Losses {
   labels = [];
   #marks;
   #dots;
-  /** @type {{state: State, ring: Ring}|null} */
+  /** @type {{state: State, ring: Ring, taken: string}|null} */
   #shown = null;
 
   /**
@@ -130,8 +130,9 @@ export class Losses {
    */
   update(vm, state, ring, outlines, taken) {
     const before = this.#shown;
-    if (before?.state === state && before.ring === ring) return;
-    this.#shown = { state, ring };
+    const now = { state, ring, taken: String(taken.map(({ left, top }) => [left, top])) };
+    if (before?.state === state && before.ring === ring && before.taken === now.taken) return;
+    this.#shown = now;
     const losses = recentLosses(vm.steps, state).filter(({ step }) => step.position > (vm.setUpEnd ?? 0));
     this.labels = [];
     render(groupByPlace(losses, outlines).map((group) => this.#mark(group, ring, outlines, taken)), this.#marks);

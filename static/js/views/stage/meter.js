@@ -5,7 +5,6 @@
 
 import { svg } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
-import { tc } from "../../words/translate.js";
 import { longestFitting, textWidth } from "./measure.js";
 
 /**
@@ -63,34 +62,24 @@ function drawSlots({ tally, isAsked }, circle, { left, step, height, font }) {
 }
 
 /**
- * Return a meter and its width. A joint configuration has two rows.
+ * Return a meter and its width. It shows one group of voters: the table of logs has those of a joint configuration.
  * @param {Meter} meter
  * @param {Size} size
  * @param {number} height
  */
 export function drawMeter(meter, { tagWidth, fonts }, height) {
-  const { circles, term, kind, decided } = meter.tally;
-  const font = fonts.line;
-  const count = Math.max(...circles.map(({ stands }) => stands.size));
-  const rowHeight = height / circles.length;
-  const free = rowHeight < 1.2 * font ? 0 : tagWidth - count * MIN_SLOT * font - 2 * MARK;
-  const captions = (circles.length > 1 ? [[tc("meter", "old")], [tc("meter", "new")]] : [meter.subject])
-    .map((wordings) => longestFitting(wordings, free, font, 500));
-  const left = Math.max(...captions.map((text) => text ? textWidth(text, font, 500) + MARK : 0));
+  const { circles: [circle], term, kind, decided } = meter.tally;
+  const [font, count] = [fonts.line, circle.stands.size];
+  const free = height < 1.2 * font ? 0 : tagWidth - count * MIN_SLOT * font - 2 * MARK;
+  const caption = longestFitting(meter.subject, free, font, 500);
+  const left = caption ? textWidth(caption, font, 500) + MARK : 0;
   const step = Math.min(MAX_SLOT * font, (tagWidth - left - MARK + GAP) / count);
-  const rows = circles.map((circle, i) =>
-    svg`
-      <g class="meter-row" transform="translate(0,${(i + 0.5) * rowHeight})">
-        <text class="note" y="${0.36 * font}">${captions[i]}</text>
-        ${drawSlots(meter, circle, { left, step, height: 0.76 * rowHeight, font })}
-      </g>
-    `
-  );
   const content = svg`
-    <g class="meter ${termClass(
-      term,
-    )}" data-target="majority" data-kind="${kind}" ?data-decided="${decided}"
-      ?data-blocked="${meter.tally.blocked && !meter.isAsked}">${rows}</g>
+    <g class="meter ${termClass(term)}" data-target="majority" data-kind="${kind}" ?data-decided="${decided}"
+      ?data-blocked="${meter.tally.blocked && !meter.isAsked}" transform="translate(0,${height / 2})">
+      <text class="note" y="${0.36 * font}">${caption}</text>
+      ${drawSlots(meter, circle, { left, step, height: 0.76 * height, font })}
+    </g>
   `;
   return { width: left + count * step + MARK - GAP, content };
 }

@@ -205,7 +205,10 @@ function describeJointCount({ asker: id, circles: [old, next] }, isBare) {
  * @param {boolean} isBare whether to leave out if it is enough
  */
 export function countWordings(tally, isBare) {
-  if (tally.circles.length > 1) return [describeJointCount(tally, isBare)];
+  if (tally.circles.length > 1) {
+    const [first, second] = tally.circles.map(({ yes, stands }) => `${yes}/${stands.size}`);
+    return [describeJointCount(tally, isBare), t("old {first}, new {second}", { first, second })];
+  }
   const [[circle], counts] = [tally.circles, bareCounts(tally)];
   if (isBare) return counts;
   if (tally.blocked && isEnough(tally)) {

@@ -59,8 +59,13 @@ export class OneWayButton {
    * @type {{id: string, sides?: number}|null}
    */
   #cut = null;
-  /** @type {{id: string, ring: Ring}|null} */
+  /** @type {{id: string, ring: Ring, box: Box}|null} */
   #shown = null;
+  /**
+   * The selection during which the selected link was cut, if it was.
+   * @type {ViewModel["selection"]}
+   */
+  #cutWhile = null;
   #send;
 
   /**
@@ -98,14 +103,18 @@ export class OneWayButton {
   }
 
   /**
-   * Return the selected link, or else the one that was cut last, until it is healed or the network is split again.
+   * Return the selected link, or else the one that was cut last, until it is healed. The latter also ends when the
+   * network is split again.
    * @param {ViewModel} vm
    * @param {State} state
    */
   #pair({ selection }, state) {
     const id = selection?.kind === "link" ? selection.id : this.#cut?.id;
     const pair = id ? pairsOf(state).find((one) => one.id === id) : undefined;
-    if (selection?.kind === "link") return pair;
+    if (selection?.kind === "link") {
+      if (pair && pair.look !== "up") this.#cutWhile = selection;
+      return pair?.look === "up" && this.#cutWhile === selection ? undefined : pair;
+    }
     if (!this.#cut || pair?.look !== "cut") return undefined;
     const sides = groupsOf(state).length;
     this.#cut.sides ??= sides;
@@ -117,6 +126,7 @@ export class OneWayButton {
    * @param {State} state
    * @param {Ring} ring
    * @param {Box[]} taken the labels on the stage
+   * @returns {Box[]} the button's box, if it is shown
    */
   update(vm, state, ring, taken) {
     const pair = this.#pair(vm, state);
@@ -124,10 +134,12 @@ export class OneWayButton {
     const isWanted = pair && isOneClick(vm, `cut ${pair.id}`) && !vm.verbs && !vm.figure && !vm.viewpoint;
     const way = isWanted ? wayBetween(ring, pair.a, pair.b) : null;
     setAttribute(this.#node, "hidden", way ? null : "");
-    if (!pair || !way) return void (this.#shown = null);
+    if (!pair || !way) {
+      this.#shown = null;
+      return [];
+    }
     // Labels come and go while the run plays, and a button that avoided them would be hard to press.
-    if (this.#shown?.id === pair.id && this.#shown.ring === ring) return;
-    this.#shown = { id: pair.id, ring };
+    if (this.#shown?.id === pair.id && this.#shown.ring === ring) return [this.#shown.box];
     const size = ring.fonts.label;
     const half = { x: textWidth(this.#label, size, 600) / 2 + 0.8 * size, y: size };
     const links = pairsOf(state).flatMap(({ a, b }) => wayBetween(ring, a, b) ?? []);
@@ -139,5 +151,7 @@ export class OneWayButton {
       const box = { x: -across, y: -down, width: 2 * across, height: 2 * down, rx: size };
       for (const [name, value] of Object.entries(box)) setAttribute(rect, name, value.toFixed(1));
     }
+    this.#shown = { id: pair.id, ring, box: boxAround({ x, y }, half.x, half.y) };
+    return [this.#shown.box];
   }
 }

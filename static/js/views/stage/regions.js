@@ -2,7 +2,7 @@
 
 /** @import { State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
-/** @import { Box, Point } from "./geometry.js" */
+/** @import { Box } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
 
 import { setAttribute, svg } from "../../page/elements.js";
@@ -14,9 +14,10 @@ import { isUnknown } from "../../raft/unknown.js";
 import { hidesCounts } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { createJoin } from "../keyed.js";
-import { boxAround, centroid, clamp, overlaps, shifted } from "./geometry.js";
-import { frameOf, isMainSide } from "./layout.js";
+import { frameOf, placeMainCaption } from "./frames.js";
+import { clamp, shifted } from "./geometry.js";
 import { longestFitting } from "./measure.js";
+import { isMainSide, sideKey } from "./places.js";
 import { BASELINE, captionLines, captionWidth, LEADING } from "./sizes.js";
 import { describeCounts } from "./tags.js";
 
@@ -82,33 +83,6 @@ function describeSide(side, isMain, vm, state) {
 }
 
 /**
- * Return the offset of a caption from its reserved place. Without an outline, it comes down to the servers and tags
- * below it. During a drag the layout has no room for it, so it may have to move into the middle of its side.
- * @param {Box} caption
- * @param {boolean} isMain
- * @param {Point[]} spots
- * @param {Box[]} tags
- * @param {Ring} ring
- * @param {Box[]} outlines those of the other sides
- * @returns {Point}
- */
-function moveCaption(caption, isMain, spots, tags, ring, outlines) {
-  const x = clamp(0, -caption.left, ring.width - caption.right);
-  if (!isMain && spots.length === 1) return { x, y: Math.max(0, -caption.top) };
-  const column = { ...caption, bottom: Infinity };
-  const below = [...tags, ...spots.map((spot) => boxAround(spot, ring.timer))].filter((box) =>
-    overlaps(box, column, 4)
-  );
-  const lowest = Math.min(...below.map(({ top }) => top), ...spots.map(({ y }) => y - ring.body / 2));
-  const y = isMain ? lowest - caption.bottom : 0;
-  if (caption.top + y >= ring.top && !outlines.some((box) => overlaps(box, shifted(caption, { x, y })))) {
-    return { x, y };
-  }
-  const middle = centroid(spots);
-  return { x: middle.x - (caption.left + caption.right) / 2, y: middle.y - (caption.top + caption.bottom) / 2 };
-}
-
-/**
  * @param {SVGGElement} node
  * @param {Region} region
  */
@@ -150,6 +124,11 @@ export class Regions {
    */
   labels = [];
   #join;
+  /**
+   * The place of the main side's caption, which takes a search and so is kept as long as the ring.
+   * @type {Box|null}
+   */
+  #mainCaption = null;
   /** @type {unknown[]} */
   #shown = [];
 
@@ -171,27 +150,21 @@ export class Regions {
     const sides = groupsOf(state);
     const now = [sides, ring, sides.length > 1 && state.servers, hidesCounts(vm)];
     if (now.every((one, i) => one === this.#shown[i])) return;
+    if (ring !== this.#shown[1]) this.#mainCaption = null;
     this.#shown = now;
     const spotsOf = (/** @type {string[]} */ side) => side.flatMap((id) => ring.spots.get(id) ?? []);
+    const area = { left: 0, right: ring.width, top: ring.top, bottom: ring.height };
+    const outlines = sides.flatMap((side) => isMainSide(side, sides) ? [] : frameOf(spotsOf(side), ring).outline);
     const regions = (sides.length > 1 ? sides : []).map((side) => {
-      const isMain = isMainSide(side, sides);
-      const spots = spotsOf(side);
+      const [isMain, spots] = [isMainSide(side, sides), spotsOf(side)];
       const { outline, caption } = frameOf(spots, ring);
       const { look, lines } = describeSide(side, isMain, vm, state);
-      const others = sides.filter((other) => other !== side && !isMainSide(other, sides)).map((other) =>
-        frameOf(spotsOf(other), ring).outline
-      );
-      const inwards = moveCaption(caption, isMain, spots, spots.map((spot) => shifted(spot.tag, spot)), ring, others);
-      const key = side.toSorted().join();
-      return {
-        key,
-        look,
-        isMain,
-        outline,
-        caption: shifted(caption, inwards),
-        lines: lines.slice(0, captionLines(ring)),
-        ring,
-      };
+      if (isMain) this.#mainCaption ??= placeMainCaption(spots, [...outlines, ...ring.obstacles], area, ring);
+      // A server that is being dragged may be at the edge of the stage.
+      const inwards = { x: clamp(0, -caption.left, ring.width - caption.right), y: Math.max(0, -caption.top) };
+      const place = isMain ? this.#mainCaption : shifted(caption, inwards);
+      const shown = place ? lines.slice(0, captionLines(ring)) : [];
+      return { key: sideKey(side), look, isMain, outline, caption: place ?? caption, lines: shown, ring };
     });
     this.#join(regions);
     this.labels = regions.filter(({ lines }) => lines.length > 0).map(({ caption }) => caption);

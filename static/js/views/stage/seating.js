@@ -1,10 +1,13 @@
-// Seats one group of servers in a ring inside a box, so that no server or tag covers another or a link. Pure geometry.
+// Fits the places of the servers into a box, and gives each a tag, so that nothing covers anything else. Pure geometry.
 
 /** @import { Box, Point } from "./geometry.js" */
+/** @import { Place } from "./places.js" */
 /** @import { Size } from "./sizes.js" */
 
+import { extentOf, frameOf, placeMainCaption } from "./frames.js";
 import {
   boxAround,
+  centroid,
   clamp,
   crosses,
   distance,
@@ -13,8 +16,8 @@ import {
   overlaps,
   shifted,
   touches,
-  union,
 } from "./geometry.js";
+import { isMainSide, seatSpacing } from "./places.js";
 import { tagHeight } from "./sizes.js";
 
 /** @typedef {"above"|"below"|"left"|"right"} Side */
@@ -25,14 +28,19 @@ import { tagHeight } from "./sizes.js";
  * @property {number} x
  * @property {number} y
  * @property {Side} side the side on which its tag is
+ * @property {"above"|"left"|"right"} caption where its side of a partition has its caption
  * @property {Box} tag the space reserved for its tag, relative to the server; empty if it has none
  */
 
 /**
  * @typedef {object} Seating
  * @property {Spot[]} spots
- * @property {number} score how well it uses the box, for comparing seatings of the same group
+ * @property {Ellipse} ellipse
+ * @property {number} score how well it uses the box, for comparing seatings of the same size
  */
+
+/** @typedef {Point & {rx: number, ry: number}} Ellipse the unit circle of the places, as it lies on the stage */
+/** @typedef {{at: number, from: number, to: number}} Extent a place along one axis, and the pixels needed around it */
 
 /** The gap between a timer and a tag above or below it, and one beside it. */
 const TAG_GAP = { vertical: 5, horizontal: 10 };
@@ -46,6 +54,8 @@ const MAX_PAIR_SPACING = 5;
 const ROUND_SPACING = 6;
 /** The ratio of a ring's two radii on a flat stage. */
 const WIDE_STRETCH = 2.4;
+/** The factor by which a seating scores higher if it keeps the scale of the connected cluster. */
+const STAYING_BONUS = 1.3;
 /** The smallest body that links have to keep clear of. */
 const MIN_TIDY_BODY = 10;
 /** The fractions of the way by which a tag may slide along its server's side, to get clear of the links. */
@@ -58,7 +68,8 @@ const SLIDES = [0, 0.25, 0.5, 0.75, 1];
 const SIDE_RULES = [
   [({ y }) => y < -0.05 ? "above" : "below", 1],
   [({ x, y }) => Math.abs(x) < 0.5 ? (y < 0 ? "above" : "below") : x < 0 ? "left" : "right", 1],
-  [({ x }) => x < -0.05 ? "left" : "right", 0.9],
+  [({ x }) => x < -0.05 ? "left" : "right", 1],
+  [({ x }) => x < 0.05 ? "left" : "right", 0.95],
   [({ x, y }) => y > 0.4 ? "below" : x < -0.05 ? "left" : "right", 0.9],
   [({ x, y }) => Math.abs(y) > 0.75 ? (x < -0.05 ? "left" : "right") : y < 0.05 ? "above" : "below", 0.8],
   [({ x, y }) => y < -0.75 ? "above" : y > 0.75 ? (x < -0.05 ? "left" : "right") : y < 0.05 ? "above" : "below", 0.85],
@@ -69,8 +80,8 @@ const SIDE_RULES = [
 /**
  * Return the place of a tag. It slides away from the ring until no link crosses it.
  * @param {Side} side
- * @param {Point} to
- * @param {Point[]} all
+ * @param {Place} to
+ * @param {Place[]} all the servers to which it has links
  * @param {Size} size
  */
 function tagBox(side, to, all, size) {
@@ -79,8 +90,8 @@ function tagBox(side, to, all, size) {
   const x = size.timer + TAG_GAP.horizontal + width / 2;
   const y = size.timer + TAG_GAP.vertical + height / 2;
   const boxes = SLIDES.map((part) => {
-    const across = part * Math.sign(to.x) * width / 2;
-    const down = part * Math.sign(to.y) * height / 2;
+    const across = part * Math.sign(to.outwards.x) * width / 2;
+    const down = part * Math.sign(to.outwards.y) * height / 2;
     const centre = side === "above" || side === "below"
       ? { x: across, y: side === "above" ? -y : y }
       : { x: side === "left" ? -x : x, y: down };
@@ -95,15 +106,8 @@ function tagBox(side, to, all, size) {
 }
 
 /**
- * Return the box around a server and its tag.
- * @param {Spot} spot
- * @param {number} timer
- */
-export const extentOf = (spot, timer) => union([boxAround(spot, timer), shifted(spot.tag, spot)]);
-
-/**
  * Return the largest radius at which all servers fit into a length along one axis; it is negative if they do not.
- * @param {{at: number, from: number, to: number}[]} items each server's direction, and its extent around its centre
+ * @param {Extent[]} items
  * @param {number} length
  */
 function maxRadius(items, length) {
@@ -118,12 +122,8 @@ function maxRadius(items, length) {
   return radius;
 }
 
-/**
- * Return the smallest distance between two of the points.
- * @param {Point[]} points
- */
-const minDistance = (points) =>
-  Math.min(...points.flatMap((point, i) => points.slice(i + 1).map((other) => distance(point, other))));
+/** @param {Spot[]} spots */
+const pairs = (spots) => spots.flatMap((a, i) => spots.slice(0, i).map((b) => [a, b]));
 
 /**
  * Return whether the link between two servers runs behind another one, or through a tag.
@@ -139,68 +139,115 @@ export const isObstructed = (a, b, spots, { body, lines }) =>
   );
 
 /**
- * @param {Spot[]} spots
+ * Return whether no server, tag, link or outline covers another, and the main side's caption has a place.
+ * @param {Spot[][]} sides
+ * @param {number} main the index of the side without an outline, or -1
+ * @param {Box} area
  * @param {Size} size
  * @param {Box[]} obstacles
  */
-function isClear(spots, size, obstacles) {
+function isClear(sides, main, area, size, obstacles) {
+  const spots = sides.flat();
   const tags = size.lines < 0 ? [] : spots.map((spot) => shifted(spot.tag, spot));
   const boxes = [...tags.map((tag) => grown(tag, 3)), ...obstacles];
-  return spots.every((spot) => boxes.every((box) => !touches(box, spot, size.timer - 0.1))) &&
-    tags.every((tag, i) => boxes.slice(i + 1).every((other) => !overlaps(tag, other, -0.1))) &&
-    // In the smallest size, a link behind a server is better than servers on top of each other.
-    (size.body < MIN_TIDY_BODY ||
-      spots.every((a, i) => spots.slice(i + 1).every((b) => !isObstructed(a, b, spots, size))));
+  if (spots.some((spot) => boxes.some((box) => touches(box, spot, size.timer - 0.1)))) return false;
+  if (tags.some((tag, i) => boxes.slice(i + 1).some((other) => overlaps(tag, other, -0.1)))) return false;
+  // In the smallest size, a link behind a server is better than servers on top of each other.
+  const links = size.body < MIN_TIDY_BODY ? [] : sides.flatMap(pairs);
+  if (links.some(([a, b]) => isObstructed(a, b, spots, size))) return false;
+  const outlines = sides.filter((_, i) => i !== main).map((side) => frameOf(side, size).outline);
+  const unframed = sides[main] ?? [];
+  const isCovering = (/** @type {Box} */ outline, /** @type {number} */ i) =>
+    outlines.slice(0, i).some((other) => overlaps(outline, other, 6)) ||
+    obstacles.some((obstacle) => overlaps(outline, obstacle)) ||
+    unframed.some((spot) => touches(outline, spot, size.timer + 2) || overlaps(outline, shifted(spot.tag, spot))) ||
+    pairs(unframed).some(([a, b]) => crosses(a, b, outline));
+  if (outlines.some(isCovering)) return false;
+  const needsCaption = main >= 0 && outlines.length > 0 && size.lines >= 0;
+  return !needsCaption || placeMainCaption(unframed, [...outlines, ...obstacles], area, size) !== null;
 }
 
 /**
- * Return the ways to put tags on servers with the given directions.
- * @param {(Point & {id: string})[]} directions a unit vector for each server, or a zero vector for a single one
+ * Return the ways to put tags on the servers.
+ * @param {Place[][]} sides
  * @param {Size} size
  */
-export function arrangementsOf(directions, size) {
-  const all = SIDE_RULES.map(([sideOf, weight]) => ({ sides: directions.map(sideOf), weight }))
-    .filter(({ sides }, i, rules) => rules.findIndex((rule) => String(rule.sides) === String(sides)) === i);
-  return all.slice(0, size.lines < 0 ? 1 : undefined).map(({ sides, weight }) => {
-    const tagged = directions.map((to, i) => {
-      const spot = { id: to.id, x: 0, y: 0, side: sides[i], tag: tagBox(sides[i], to, directions, size) };
-      return { to, spot, extent: extentOf(spot, size.timer) };
-    });
-    const across = tagged.map(({ to, extent }) => ({ at: to.x, from: extent.left, to: extent.right }));
-    const down = tagged.map(({ to, extent }) => ({ at: to.y, from: extent.top, to: extent.bottom }));
-    return { tagged, across, down, weight, spacing: minDistance(directions) };
+export function arrangementsOf(sides, size) {
+  const places = sides.flat();
+  const main = sides.findIndex((side) => isMainSide(side, sides));
+  const all = SIDE_RULES.map(([sideOf, weight]) => ({ tags: places.map(({ outwards }) => sideOf(outwards)), weight }))
+    .filter(({ tags }, i, rules) => rules.findIndex((rule) => String(rule.tags) === String(tags)) === i);
+  const above = all.slice(0, size.lines < 0 ? 1 : undefined).map((rule) => ({ ...rule, isBeside: false }));
+  // A flat stage has room for the captions only beside the servers.
+  const beside = sides.length > 1 && size.lines >= 0
+    ? above.map(({ tags, weight }) => ({ tags, weight: 0.9 * weight, isBeside: true }))
+    : [];
+  return [...above, ...beside].map(({ tags, weight, isBeside }) => {
+    const tagged = sides.map((linked, i) =>
+      linked.map((place) => {
+        const side = tags[places.indexOf(place)];
+        const caption = !isBeside ? "above" : centroid(linked).x < 0.05 ? "left" : "right";
+        /** @type {Spot} */
+        const spot = { id: place.id, x: 0, y: 0, side, caption, tag: tagBox(side, place, linked, size) };
+        return { place, spot, extent: i === main ? extentOf(spot, size.timer) : frameOf([spot], size).outline };
+      })
+    );
+    const across = tagged.flat().map(({ place, extent }) => ({ at: place.x, from: extent.left, to: extent.right }));
+    const down = tagged.flat().map(({ place, extent }) => ({ at: place.y, from: extent.top, to: extent.bottom }));
+    return { tagged, main, across, down, weight };
   });
 }
 
 /**
- * Return the seating of one arrangement in a box, or null if it does not fit.
+ * Return the position of the picture's origin along one axis.
+ * @param {Extent[]} items
+ * @param {number} radius
+ * @param {[start: number, end: number]} range
+ * @param {number} [wanted] the default puts the picture in the middle
+ */
+function originOf(items, radius, [start, end], wanted) {
+  const first = start - Math.min(...items.map(({ at, from }) => at * radius + from));
+  const last = end - Math.max(...items.map(({ at, to }) => at * radius + to));
+  return clamp(wanted ?? (first + last) / 2, first, last);
+}
+
+/**
+ * Return the seating of one arrangement in a box, or null if it does not fit or scores too low.
  * @param {ReturnType<typeof arrangementsOf>[number]} arrangement
  * @param {Box} box
  * @param {object} options
  * @param {Size} options.size
  * @param {Box[]} options.obstacles
- * @param {Point} [options.near] where the group should be if it does not fill the box; the default is the middle
+ * @param {Ellipse} [options.connected] the scale and position to keep, as far as they fit
+ * @param {number} [toBeat]
  * @returns {Seating|null}
  */
-export function seat({ tagged, across, down, weight, spacing }, box, { size, obstacles, near }) {
+export function seat({ tagged, main, across, down, weight }, box, { size, obstacles, connected }, toBeat = 0) {
   const { timer } = size;
   const [wide, high] = [maxRadius(across, box.right - box.left), maxRadius(down, box.bottom - box.top)];
-  if (wide < 0 || high < 0 || Math.max(wide, high) * spacing < 2 * timer + size.gap) return null;
-  const round = Math.min(wide, high, (tagged.length > 2 ? MAX_SPACING : MAX_PAIR_SPACING) * timer / spacing);
+  if (wide < 0 || high < 0) return null;
+  const [count, spacing] = [across.length, seatSpacing(across.length)];
+  const round = Math.min(wide, high, (count > 2 ? MAX_SPACING : MAX_PAIR_SPACING) * timer / spacing);
   const oval = size.isWide ? WIDE_STRETCH * round : clamp(ROUND_SPACING * timer / spacing, round, size.stretch * round);
-  const stretched = tagged.length > 2 ? oval : round;
+  const stretched = count > 2 ? oval : round;
   // In an oval, the links take other directions than the tags were placed for.
-  for (const reach of new Set([stretched, (stretched + round) / 2, round])) {
-    const [rx, ry] = [Math.min(wide, reach), Math.min(high, reach)];
-    const ring = tagged.map(({ to, spot }) => ({ ...spot, x: to.x * rx, y: to.y * ry }));
-    const gap = minDistance(ring) - 2 * timer;
-    if (gap < size.gap) return null;
-    const { left, right, top, bottom } = union(ring.map((spot) => extentOf(spot, timer)));
-    const x = clamp(near?.x ?? (box.left + box.right - left - right) / 2, box.left - left, box.right - right);
-    const y = clamp(near?.y ?? (box.top + box.bottom - top - bottom) / 2, box.top - top, box.bottom - bottom);
-    const spots = ring.map((spot) => ({ ...spot, x: spot.x + x, y: spot.y + y }));
-    const score = weight * (spots.length > 1 ? (gap + 2 * timer + round * spacing) / 2 : MAX_SPACING * timer);
-    if (isClear(spots, size, obstacles)) return { spots, score };
+  const tries = [stretched, (stretched + round) / 2, round].map((radius) => ({ rx: radius, ry: radius, bonus: 1 }));
+  if (connected) {
+    const limit = Math.max(size.stretch * round, stretched);
+    tries.unshift({ rx: Math.min(connected.rx, limit), ry: Math.min(connected.ry, limit), bonus: STAYING_BONUS });
+    tries.push({ rx: 1.5 * limit, ry: limit, bonus: 0.5 });
+  }
+  for (const { bonus, ...radii } of tries) {
+    const [rx, ry] = [Math.min(wide, radii.rx), Math.min(high, radii.ry)];
+    const x = originOf(across, rx, [box.left, box.right], connected?.x);
+    const y = originOf(down, ry, [box.top, box.bottom], connected?.y);
+    const sides = tagged.map((side) =>
+      side.map(({ place, spot }) => ({ ...spot, x: x + place.x * rx, y: y + place.y * ry }))
+    );
+    const nearest = Math.min(...sides.flatMap(pairs).map(([a, b]) => distance(a, b)));
+    const score = bonus * weight * (Math.min(nearest, Math.max(rx, ry) * spacing) + round * spacing);
+    if (nearest < 2 * timer + size.gap || score <= toBeat) continue;
+    if (isClear(sides, main, box, size, obstacles)) return { spots: sides.flat(), ellipse: { x, y, rx, ry }, score };
   }
   return null;
 }

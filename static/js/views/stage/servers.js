@@ -9,7 +9,7 @@
 import { ringedServers, wrongServers } from "../harm.js";
 import { subjectsOf } from "./subjects.js";
 import { createJoin } from "../keyed.js";
-import { changeInProgress, MANUAL_FAILOVER, membershipStatus } from "../../raft/members.js";
+import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { describeVotes, pickLook, votesFor } from "../../raft/picking.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
@@ -20,7 +20,8 @@ import { setAttribute, setText, svg } from "../../page/elements.js";
 import { termClass } from "../../page/term_hues.js";
 import { drawTag } from "./tag_drawing.js";
 import { countWordings, subjectWordings, tallyAt } from "./meter_model.js";
-import { describeStanding, tagOf } from "./tags.js";
+import { describeMembership, standingOf } from "./standing.js";
+import { tagOf } from "./tags.js";
 import { activeClients } from "./client_model.js";
 import { stripColumns } from "./strips.js";
 import { newestKey, valueTexts } from "./values.js";
@@ -257,8 +258,7 @@ const voteLabel = (who) => who ? t("voted {who}", { who }) : t("has not voted");
 function ariaLabel(id, server, state, vm) {
   const part = timerPart(server.timer, vm.time_us);
   const flying = state.messages.filter(({ from, to }) => from === id || to === id).length;
-  const standing = membershipStatus(state, id);
-  const learner = standing === "learner";
+  const learner = standingOf(id, state) === "learner";
   const tally = tallyAt(id, vm, state);
   const hasVotes = !state.settings.variant.includes(MANUAL_FAILOVER);
   return [
@@ -267,7 +267,7 @@ function ariaLabel(id, server, state, vm) {
       ? vm.viewpoint ? t("unknown") : t("not in the log")
       : (!server.up ? t("Down") : learner ? t("Learner") : ROLE_LABELS[server.role]).toLowerCase(),
     !isUnknown(server, "term") && t("term {term}", { term: server.term }),
-    !learner && describeStanding(standing),
+    !(learner && server.up) && describeMembership(id, state, vm.origin),
     hasVotes && !isUnknown(server, "vote") && voteLabel(server.voted_for),
     server.up && !isUnknown(server, "commit") && t("commit {index}", { index: server.commit_index }),
     server.up && !isUnknown(server, "commit") && t("applied {index}", { index: server.last_applied }),
@@ -341,12 +341,13 @@ export class Servers {
    * @param {ViewModel} vm
    * @param {State} state
    * @param {Ring} ring
+   * @param {boolean} hasTable whether the table of logs is on the screen
    */
-  update(vm, state, ring) {
+  update(vm, state, ring, hasTable) {
     const { selection, hover, names, picking, shown, awaitsAnswer } = vm;
     const subjects = subjectsOf(vm);
     /** @type {unknown[]} */
-    const now = [changeMarker(state.servers), state.links, state.settings, ring.fonts, selection, hover];
+    const now = [changeMarker(state.servers), state.links, state.settings, ring.fonts, selection, hover, hasTable];
     now.push(
       names,
       `${picking?.candidates} ${picking?.chosen}`,
@@ -364,7 +365,7 @@ export class Servers {
     this.#lastTick = tick;
     if (!same) {
       this.#join(Object.keys(state.servers));
-      this.#columns = ring.hasStrip && !subjects ? stripColumns(state, ring) : [];
+      this.#columns = ring.hasStrip && !subjects && !hasTable ? stripColumns(state, ring) : [];
     }
     for (const [id, drawn] of this.#all) {
       const [server, spot] = [state.servers[id], ring.spots.get(id)];
@@ -380,7 +381,7 @@ export class Servers {
         ? subjects.includes("clocks") || (subjects.includes("disk") && server.writes.length > 0)
         : vm.viewpoint || server.lease_until_us !== null;
       if (!same || (isTimed && hasTicked)) {
-        drawn.rows = drawTag(drawn.tag, tagOf(id, vm, state), this.#columns, spot, ring);
+        drawn.rows = drawTag(drawn.tag, tagOf(id, vm, state, hasTable), this.#columns, spot, ring);
         setVotes(drawn, ring, votesFor(vm.pickVotes, id));
       }
     }
@@ -401,11 +402,10 @@ export class Servers {
    */
   #updateServer(drawn, id, state, ring, vm) {
     const server = state.servers[id];
-    const standing = membershipStatus(state, id);
+    const standing = standingOf(id, state);
     const learner = standing === "learner";
     const role = learner ? "learner" : server.role === "pre_candidate" ? "precandidate" : server.role;
     const selected = vm.selection?.kind === "server" && vm.selection.id === id;
-    const change = changeInProgress(state, vm.origin);
     const classes = [
       "node",
       server.up ? role : "follower",
@@ -416,7 +416,6 @@ export class Servers {
       ringedServers(vm).includes(id) && "culprit",
       vm.viewpoint && vm.viewpoint !== id && "imagined",
       (vm.hover?.kind === "entry" ? vm.hover.server : vm.hover?.id) === id && "pointed",
-      change && [...change.added, ...change.removed].includes(id) && "changing",
       pickLook(vm.picking ?? null, id),
     ];
     setAttribute(drawn.node, "class", classes.filter(Boolean).join(" "));

@@ -140,4 +140,4 @@ export const captionLines = ({ lines }) => Math.min(2, lines + 1);
  * Return the width of that caption.
  * @param {Size} size
  */
-export const captionWidth = ({ tagWidth, fonts }) => Math.max(tagWidth, 6 * fonts.line);
+export const captionWidth = ({ tagWidth, fonts }) => clamp(tagWidth, 6 * fonts.line, 9.5 * fonts.line);

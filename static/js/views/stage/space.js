@@ -22,7 +22,6 @@ const SLIM_WIDTH = 490;
  */
 function clientForm(width, height) {
   if (isProjecting()) return height >= 600 ? "medium" : height >= 330 ? "small" : "strip";
-  if (width >= 820 && height >= 440) return "corner";
   if (height >= 700 && width >= 530) return "large";
   if (height >= 520) return "medium";
   return height >= (width < SLIM_WIDTH ? 290 : 400) ? "small" : "strip";
@@ -36,6 +35,9 @@ export class StageSpace {
    * @type {Box|null}
    */
   client = null;
+  /** Whether the table of logs is on the screen, which the style sheets decide. */
+  hasTable = false;
+  #table = document.getElementById("logs");
   #root;
   #observer;
   /** @type {WeakSet<Element>} */
@@ -55,12 +57,32 @@ export class StageSpace {
     this.#root = root;
     this.#observer = new ResizeObserver(() => this.measure() && changed());
     this.#observer.observe(root);
+    if (this.#table) this.#observer.observe(this.#table);
     new MutationObserver(() => this.measure() && changed()).observe(root, { childList: true });
   }
 
   /** Forget the boxes that the controls have had, so that the next measurement uses only their present ones. */
   reset() {
     this.#boxes.clear();
+  }
+
+  /**
+   * Return the box of the client's card, which grows upwards in the space that is kept for it.
+   * @param {Element} client
+   * @param {Box} space
+   * @param {number} zoom
+   */
+  #measureCard(client, space, zoom) {
+    const card = client.querySelector(".ccard");
+    if (!card) return space;
+    this.#observe(card);
+    return { ...space, top: space.bottom - Math.round(card.getBoundingClientRect().height / zoom) };
+  }
+
+  /** @param {Element} node */
+  #observe(node) {
+    if (!this.#observed.has(node)) this.#observer.observe(node);
+    this.#observed.add(node);
   }
 
   /** @returns {boolean} whether anything has changed */
@@ -70,7 +92,10 @@ export class StageSpace {
     this.#root.toggleAttribute("data-small", width < MIN_WIDTH || height < MIN_HEIGHT);
     this.#root.toggleAttribute("data-slim", width < SLIM_WIDTH * (isProjecting() ? 1.4 : 1));
     setAttribute(this.#root, "data-client-form", clientForm(width, height));
+    const others = () => `${this.hasTable} ${this.client?.top}`;
+    const othersBefore = others();
     this.client = null;
+    this.hasTable = Boolean(this.#table?.offsetHeight);
     const top = parseFloat(getComputedStyle(this.#root).getPropertyValue("--stage-top")) || 0;
     const before = this.current;
     if (width !== before.width || height !== before.height || top !== before.top) this.#boxes.clear();
@@ -80,18 +105,17 @@ export class StageSpace {
     const x = (/** @type {number} */ at) => Math.round((at - origin.left) / zoom);
     const y = (/** @type {number} */ at) => Math.round((at - origin.top) / zoom);
     const obstacles = [...this.#root.querySelectorAll("[data-keep-clear]")].flatMap((node) => {
-      if (!this.#observed.has(node)) this.#observer.observe(node);
-      this.#observed.add(node);
+      this.#observe(node);
       const { left, right, top, bottom } = node.getBoundingClientRect();
       if (right === left || bottom === top) return [];
       const now = { left: x(left), right: x(right), top: y(top), bottom: y(bottom) };
-      if (node.id === "client") this.client = now;
+      if (node.id === "client") this.client = this.#measureCard(node, now, zoom);
       const box = union([now, this.#boxes.get(node) ?? now]);
       this.#boxes.set(node, box);
       return [box];
     });
     const now = { width, height, top, obstacles };
-    if (JSON.stringify(now) === JSON.stringify(before)) return false;
+    if (JSON.stringify(now) === JSON.stringify(before)) return others() !== othersBefore;
     this.current = now;
     return true;
   }

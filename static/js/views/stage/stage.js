@@ -1,4 +1,4 @@
-// The cluster stage. Its layers, from bottom to top, are the partitions, majorities, clients' wires, links, messages, servers and labels.
+// The cluster stage. Its layers, from bottom to top, are the partitions, clients' wires, links, messages, servers and labels.
 
 /** @import { State } from "../../types/state.js" */
 /** @import { Anchor, Send, ViewModel } from "../../types/view.js" */
@@ -15,7 +15,6 @@ import { showNoRoom } from "../no_room.js";
 import { markTargets } from "../pointing.js";
 import { drawAttempt } from "./attempt.js";
 import { Clients } from "./clients.js";
-import { Configurations } from "./configurations.js";
 import { dropAt } from "./drag.js";
 import { createEmptySeat } from "./empty_seat.js";
 import { Flow } from "./flow.js";
@@ -24,13 +23,14 @@ import { Glide } from "./glide.js";
 import { createHeader } from "./header.js";
 import { Hint } from "./hint.js";
 import { shownEnd } from "../../state/other_run.js";
-import { ringLayout, withPlaces } from "./layout.js";
+import { placeAt, ringLayout, withPlaces } from "./layout.js";
 import { Links } from "./links.js";
 import { Losses } from "./losses.js";
 import { Messages } from "./messages.js";
 import { isFlow } from "./motion.js";
 import { createEmptyRun, createLoading } from "./placeholders.js";
 import { OneWayButton } from "./one_way.js";
+import { afterDrop } from "./places.js";
 import { Preview } from "./preview.js";
 import { Regions } from "./regions.js";
 import { Servers } from "./servers.js";
@@ -42,11 +42,9 @@ import { Zoom } from "./zoom.js";
 
 const LAYERS = /** @type {const} */ ([
   "regions",
-  "rivals",
   "clients",
   "links",
   "flows",
-  "groups",
   "oneway",
   "dots",
   "losses",
@@ -62,7 +60,6 @@ class Stage {
   #loading = createLoading();
   #description = el("p", { class: "vh" });
   #regions = new Regions(this.#layers.regions);
-  #configurations = new Configurations(this.#layers.rivals, this.#layers.groups);
   #links = new Links(this.#layers.links, this.#layers.labels);
   #flow = new Flow(this.#layers.flows);
   #messages = new Messages(this.#layers.dots, this.#layers.messages);
@@ -95,10 +92,7 @@ class Stage {
   #drawn = null;
   /** @type {{id: string, at: Point}|null} */
   #drag = null;
-  /**
-   * The places at which the user dropped servers that are cut off, as fractions of the stage's size.
-   * @type {Map<string, Point>}
-   */
+  /** @type {import("./places.js").Dropped} */
   #dropped = new Map();
   #tabStop = "";
   #frame = 0;
@@ -111,7 +105,7 @@ class Stage {
     this.#root = root;
     this.#send = send;
     this.#empty = createEmptyRun(send);
-    this.#header = createHeader(send, this.#configurations.key, () => this.#redraw());
+    this.#header = createHeader(send, () => this.#redraw());
     this.#seat = createEmptySeat(send);
     this.#oneWay = new OneWayButton(this.#layers.oneway, send);
     root.prepend(this.#drawing, this.#empty.node, this.#header.node, this.#seat.node, this.#loading, this.#description);
@@ -167,9 +161,12 @@ class Stage {
     if (!drag || !ring || !state) return;
     if (this.#drawn && !this.#last?.calm) this.#glide.start(this.#drawn.spots);
     if (!at) return;
-    const { script, isAlone } = dropAt(drag.id, drag.at, this.#preview.confirmed(state), ring);
-    if (isAlone) this.#dropped.set(drag.id, { x: drag.at.x / ring.width, y: drag.at.y / ring.height });
-    else if (script) this.#dropped.delete(drag.id);
+    const confirmed = this.#preview.confirmed(state);
+    const { script, isAlone } = dropAt(drag.id, drag.at, confirmed, ring);
+    if (script || isAlone) {
+      const sides = groupsOf(this.#preview.after(confirmed, script));
+      this.#dropped = afterDrop(this.#dropped, drag.id, placeAt(drag.at, ring), sides);
+    }
     if (script) this.#act(script, { ...at, radius: ring.timer });
   }
 
@@ -210,7 +207,6 @@ class Stage {
   #layOut(state, vm) {
     const ids = Object.keys(state.servers);
     const sides = groupsOf(state);
-    if (sides.length === 1) this.#dropped.clear();
     const [audience, needs, dropped] = [audienceOf(vm), tagNeeds(vm), this.#dropped];
     const key = JSON.stringify([sides, audience, needs, [...dropped]]);
     const before = this.#layout;
@@ -300,31 +296,28 @@ class Stage {
    */
   #draw(vm, state, ring, isMoving) {
     this.#links.update(vm, state, ring);
-    this.#servers.update(vm, state, ring);
-    this.#configurations.update(vm, state, ring);
+    this.#servers.update(vm, state, ring, this.#space.hasTable);
     this.#regions.update(vm, state, ring);
     drawAttempt(this.#layers.attempt, vm, ring);
     // Each layer keeps clear of those that were placed before it.
     const labels = [...ring.obstacles, ...this.#regions.labels, ...this.#links.labels];
     const tags = this.#servers.labels();
+    labels.push(...this.#oneWay.update(vm, state, ring, [...labels, ...tags]));
     if (isMoving) {
       this.#losses.clear();
       this.#clients.clear();
     } else {
       const reserved = ring.lines < 0 ? tags : [...ring.spots.values()].map((spot) => shifted(spot.tag, spot));
-      labels.push(...this.#configurations.label([...labels, ...reserved], ring));
       if (vm.figure && !vm.targets?.includes("losses")) this.#losses.clear();
       else this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
-      this.#clients.update(vm, state, ring, this.#space.client, {
-        reserved: [...labels, ...reserved, ...this.#losses.labels],
-        texts: [...labels, ...tags],
+      // A wire starts at the client's card, inside the space that is kept for it.
+      const { client } = this.#space;
+      const others = labels.filter((box) => !client || !overlaps(box, client));
+      this.#clients.update(vm, state, ring, client, {
+        reserved: [...others, ...reserved, ...this.#losses.labels],
+        texts: [...others, ...tags],
       });
     }
-    // The client's place may be empty, and its figure covers an outline anyway.
-    const { client } = this.#space;
-    const texts = labels.filter((box) => !client || !overlaps(box, client));
-    this.#configurations.avoid([...texts, ...tags, ...this.#losses.labels], ring);
-    this.#oneWay.update(vm, state, ring, [...labels, ...tags, ...this.#losses.labels]);
     const flow = isFlow(state, vm.playing, vm.speed);
     if (flow) this.#messages.clear();
     else this.#messages.update(vm, state, ring, [...labels, ...tags, ...this.#losses.labels]);
@@ -340,7 +333,7 @@ class Stage {
   #describe(vm, state) {
     // A round begins with a broken rule, which is no news until it does harm.
     const cluster = describe(vm.lesson?.sheet?.length ? { ...state, violations: [] } : state);
-    return [currentHarm(vm)?.says, cluster, this.#configurations.describe()].filter(Boolean).join(" ");
+    return [currentHarm(vm)?.says, cluster].filter(Boolean).join(" ");
   }
 
   /**

@@ -17,7 +17,7 @@ export const SUBJECTS = {
   disk: { label: tc("subject", "Disks"), room: 6.8 },
   copies: { label: tc("subject", "Copies"), room: 6.4 },
   values: { label: tc("subject", "Values"), room: 1.3 },
-  members: { label: tc("subject", "Members"), room: 2.7 },
+  members: { label: tc("subject", "Members"), room: 1.3 },
   snapshots: { label: tc("subject", "Snapshots"), room: 5.5 },
   clocks: { label: tc("subject", "Clocks"), room: 4.6 },
 };

@@ -68,8 +68,7 @@ function lineRows(lines, ring, free, side) {
     const left = free + ROUNDING - heightOf(rows);
     if (line.look === "meter") {
       if (left < heights.line && rows.length > 0) continue;
-      const wanted = heights.meter + (line.tally.circles.length - 1) * heights.line;
-      const height = ring.lines < 0 ? heights.meter : Math.min(wanted, left);
+      const height = ring.lines < 0 ? heights.meter : Math.min(heights.meter, left);
       rows.push({ height, ...drawMeter(line, ring, height) });
       continue;
     }
@@ -101,9 +100,15 @@ const heightOf = (rows) => rows.reduce((sum, { height }) => sum + height, 0);
  * @param {Ring} ring
  */
 function arrange(tag, columns, { id, side, tag: space }, ring) {
-  // Without reserved space, only the leader's name or a thin meter is shown, at the lower edge of the body.
+  // Without reserved space, one row is shown at the body's lower edge: the commit index, what the server did wrong, the
+  // leader's name or a thin meter.
   if (ring.lines < 0) {
-    const rows = tag.isLeader && !tag.lines.some((line) => line.look === "meter" && line.isNoted)
+    const isNoted = tag.lines.some((line) => line.look === "meter" && line.isNoted);
+    const urgent = tag.lines.filter(({ look }) => look === "commit" || look === "culprit");
+    const first = lineRows(isNoted ? [] : urgent, ring, rowHeights(ring).line, side);
+    const rows = first.length > 0
+      ? first
+      : tag.isLeader && !isNoted
       ? [roleRow({ ...tag, values: [] }, ring)]
       : lineRows(tag.lines, { ...ring, tagWidth: 2.2 * ring.timer }, 0, side);
     return { rows, top: 0.9 * ring.body };

@@ -2,21 +2,12 @@
 
 /** @import { Server, Settings, State } from "../../types/state.js" */
 /** @import { Subject, ViewModel } from "../../types/view.js" */
-/** @import { Membership } from "../../raft/members.js" */
 /** @import { Side } from "./seating.js" */
 /** @import { Row } from "./tag_drawing.js" */
 /** @import { Meter } from "./meter.js" */
 /** @import { Audience, Size } from "./sizes.js" */
 
-import {
-  changeInProgress,
-  isWorking,
-  leadersOf,
-  MANUAL_FAILOVER,
-  membershipStatus,
-  membersOf,
-  rivalConfigurations,
-} from "../../raft/members.js";
+import { hasOneMajority, isWorking, leadersOf, MANUAL_FAILOVER, membersOf } from "../../raft/members.js";
 import { onPhone } from "../../page/shell.js";
 import { isRemoved, shortReach } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
@@ -36,11 +27,11 @@ import { diskFigure, memoryFigures } from "./figures/disk.js";
 import { logFigure, remainderFigure } from "./figures/log.js";
 import { countWordings, pointsAtMeter, subjectWordings, tallyAt } from "./meter_model.js";
 import { refusedBy } from "./refusals.js";
+import { describeMembership, standingOf } from "./standing.js";
 import { followsRun, reservedRoom, subjectsOf } from "./subjects.js";
 import { newestKey, valueTexts } from "./values.js";
-import { beliefWordings } from "./voter_groups.js";
 
-/** @typedef {"fault"|"culprit"|"note"|"name"|"count"|"value"} Look */
+/** @typedef {"fault"|"culprit"|"note"|"name"|"count"|"value"|"commit"} Look */
 /** @typedef {{look: Look, wordings: string[]}|({look: "meter"} & Meter)|Figure} Line */
 
 /**
@@ -79,8 +70,8 @@ export const isBeginner = ({ shown }) => Boolean(shown && !shown.has("tools"));
  * @param {ViewModel} vm
  */
 export function tagNeeds(vm) {
-  // A beginner gets one picture of the logs at a time.
-  const hasTable = isBeginner(vm) && vm.lesson !== null && !vm.layout?.folded.includes("logs");
+  // On a phone, the table comes and goes with the tabs, and the servers must not move when it does.
+  const hasTable = !vm.layout?.folded.includes("logs") && !(onPhone() && vm.lesson !== null && !isBeginner(vm));
   return { lines: vm.full ? 3 : 2, hasStrip: vm.shown?.has("logs") !== false && !hasTable, room: reservedRoom(vm) };
 }
 
@@ -91,19 +82,6 @@ export function tagNeeds(vm) {
  * @returns {Line[]}
  */
 const line = (look, text, ...shorter) => text ? [{ look, wordings: [text, ...shorter] }] : [];
-
-/**
- * Describe a server's membership, unless it is an ordinary voter.
- * @param {Membership} membership
- */
-export const describeStanding = (membership) =>
-  ({
-    voter: "",
-    learner: t("cannot vote"),
-    joining: t("new only"),
-    leaving: t("old only"),
-    outside: t("not a member"),
-  })[membership];
 
 /**
  * Describe a leadership transfer, a snapshot download or a lease.
@@ -164,22 +142,24 @@ export function describeCounts([first, second]) {
 }
 
 /**
- * Return a server's meter, and its count in words. Two rows leave no room for those.
+ * Return a server's meter, and its count in words. While several configurations are in use, the table of logs has
+ * the counts.
  * @param {string} id
  * @param {ViewModel} vm
  * @param {State} state
+ * @param {boolean} hasTable
  */
-function meterLines(id, vm, state) {
+function meterLines(id, vm, state, hasTable) {
   const [tally, isAsked] = [tallyAt(id, vm, state), hidesCounts(vm)];
-  // In a round, the outlined majorities replace the counts that are decided.
-  const isOutlined = tally?.decided && isInventing(vm) && rivalConfigurations(state).length > 0;
-  if (!tally || isOutlined) return { meter: [], count: [], comesFirst: false };
+  if (!tally || (hasTable && !hasOneMajority(state, id))) return { meter: [], count: [], comesFirst: false };
   const isNoted = Boolean(vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.meter`)));
   /** @type {Line[]} */
-  const meter = [{ look: "meter", tally, subject: subjectWordings(tally, state), isAsked, isNoted }];
+  const meter = tally.circles.length > 1
+    ? []
+    : [{ look: "meter", tally, subject: subjectWordings(tally, state), isAsked, isNoted }];
   const wordings = countWordings(tally, isAsked || usesPlainWords(vm));
   /** @type {Line[]} */
-  const count = tally.circles.length > 1 ? [] : [{ look: tally.blocked && !isAsked ? "fault" : "count", wordings }];
+  const count = [{ look: tally.blocked && !isAsked ? "fault" : "count", wordings }];
   return { meter, count, isNoted, kind: tally.kind, comesFirst: !tally.decided || pointsAtMeter(id, vm) };
 }
 
@@ -226,19 +206,6 @@ function describeVote(id, { voted_for, term }, vm) {
   return refused.length > 0 ? t("refused {who}", { who: refused.join(", ") }) : null;
 }
 
-/**
- * Describe a server's part in the membership.
- * @param {string} id
- * @param {ViewModel} vm
- * @param {State} state
- */
-function describeMembership(id, vm, state) {
-  const [standing, change] = [membershipStatus(state, id), changeInProgress(state, vm.origin)];
-  if (standing === "joining" || standing === "leaving") return describeStanding(standing);
-  if (change?.added.includes(id)) return t("being added");
-  return change?.removed.includes(id) ? t("being removed") : describeStanding(standing);
-}
-
 /** @param {Server} server */
 function describeProgress({ up, commit_index: commit, last_applied: applied, durable_index: index }) {
   if (up) {
@@ -248,15 +215,27 @@ function describeProgress({ up, commit_index: commit, last_applied: applied, dur
 }
 
 /**
+ * Return the line with a server's part in the membership, unless its role says it.
+ * @param {string} id
+ * @param {ViewModel} vm
+ * @param {State} state
+ */
+function membershipLine(id, vm, state) {
+  const says = describeMembership(id, state, vm.origin);
+  return line("note", says !== roleWordings(id, vm, state)[0].toLowerCase() && says);
+}
+
+/**
  * Return the lines of an ordinary member.
  * @param {string} id
  * @param {ViewModel} vm
  * @param {State} state
  * @param {Line[]} value
+ * @param {boolean} hasTable
  */
-function memberLines(id, vm, state, value) {
+function memberLines(id, vm, state, value, hasTable) {
   const server = state.servers[id];
-  const { meter, count, comesFirst } = meterLines(id, vm, state);
+  const { meter, count, comesFirst } = meterLines(id, vm, state, hasTable);
   if (isBeginner(vm)) {
     return [
       ...comesFirst ? [...meter, ...count, ...value] : [...value, ...meter, ...count],
@@ -266,7 +245,7 @@ function memberLines(id, vm, state, value) {
   const isLeading = server.up && server.role === "leader";
   const notes = [
     ...line("fault", isLeading && !hidesCounts(vm) && !isUnknown(server, "quorum") && describeReach(id, state)),
-    ...line("note", describeMembership(id, vm, state)),
+    ...membershipLine(id, vm, state),
     ...line("note", server.up && activityOf(server, vm)),
     ...hardwareFaults(server, state.settings).flatMap((fault) => line("fault", fault)),
     ...line("note", !isLeading && describeTimeout(server)),
@@ -274,7 +253,7 @@ function memberLines(id, vm, state, value) {
   // In the sandbox, a vote is news only until the election is decided.
   const vote = describeVote(id, server, vm);
   const showsVote = !isUnknown(server, "vote") && meter.length === 0 && !isLeading &&
-    (vote !== null || membershipStatus(state, id) !== "learner") &&
+    (vote !== null || standingOf(id, state) !== "learner") &&
     (vm.full || (vm.lesson !== null && server.term > 0) || (server.up && !server.leader_id && vote !== null));
   const [progress, ...shorter] = describeProgress(server);
   return [
@@ -331,14 +310,17 @@ function voteLines(id, server, vm) {
 const omitsLabel = (id, vm) => omits(vm, new RegExp(`^${id}(\\.(label|timer|received))?$`));
 
 /**
- * Return the line with the voters that a server believes in, unless they are the leader's.
- * @param {string} id
- * @param {ViewModel} vm
- * @param {State} state
+ * Return a line of text in place of a server's figures, where the table of logs shows most of their contents. A disk is
+ * news only if it is all that is left of the server, or lacks something.
+ * @param {Line[]} figures
+ * @param {Subject[]} subjects
+ * @param {Server} server
+ * @returns {Line[]}
  */
-function beliefLine(id, vm, state) {
-  const [belief, ...shorter] = isAsking(vm) || omitsLabel(id, vm) ? [] : beliefWordings(id, state);
-  return line("fault", belief, ...shorter);
+function inWords(figures, subjects, server) {
+  if (subjects.includes("clocks")) return figures;
+  const news = subjects.includes("disk") && server.up ? figures.slice(1) : figures;
+  return news.flatMap((figure) => figure.look === "figure" ? { look: "note", wordings: figure.wordings } : []);
 }
 
 /**
@@ -348,11 +330,12 @@ function beliefLine(id, vm, state) {
  * @param {State} state
  * @param {Subject[]} subjects
  * @param {Line[]} value
+ * @param {boolean} hasTable
  */
-function subjectLines(id, vm, state, subjects, value) {
+function subjectLines(id, vm, state, subjects, value, hasTable) {
   const [server, hasTerms, isFree] = [state.servers[id], !usesPlainWords(vm), followsRun(vm)];
   const has = (/** @type {Subject} */ subject) => subjects.includes(subject);
-  const { meter, count, comesFirst, isNoted, kind = "" } = meterLines(id, vm, state);
+  const { meter, count, comesFirst, isNoted, kind = "" } = meterLines(id, vm, state, hasTable);
   const isCounted = kind.endsWith("vote")
     ? has("votes")
     : has("copies") || (kind === "read" && has("client") && !has("clocks"));
@@ -364,9 +347,8 @@ function subjectLines(id, vm, state, subjects, value) {
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
   const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
   const isAboutStrip = !isInventing(vm) && vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.label`));
-  const hasTable = isStepFigure(vm) && !isAboutStrip &&
-    (vm.evidence?.includes("logs") || (vm.layout?.folded.includes("logs") === false && !onPhone()));
-  const hasLog = !isUnknown(server, "log") && !has("disk") && !hasTable;
+  const isInTable = hasTable && (isFree || (isStepFigure(vm) && !isAboutStrip));
+  const hasLog = !isUnknown(server, "log") && !has("disk") && !isInTable;
   const keepsPromise = has("clocks") && !isAsking(vm) && isPromising(server, state.settings, vm.time_us);
   /** @type {Partial<Record<Subject, () => Line[]>>} */
   const figures = {
@@ -382,20 +364,25 @@ function subjectLines(id, vm, state, subjects, value) {
     isFree && isLeading && !isUnknown(server, "quorum") && describeReach(id, state),
     ...hardwareFaults(server, state.settings, has("clocks"), isStepFigure(vm) ? state.settings.latency[0] : -1),
   ];
+  const drawn = subjects.flatMap((subject) => figures[subject]?.() ?? []);
   // A tag drops its last lines if it lacks room, and a note needs its target.
   return [
     ...isNoted ? tally : [],
-    ...subjects.flatMap((subject) => figures[subject]?.() ?? []),
+    ...isFree && hasTable ? inWords(drawn, subjects, server) : drawn,
     ...comesFirst && !isNoted ? tally : [],
     ...isFree ? value : [],
-    ...line("note", (has("members") || isFree) && describeMembership(id, vm, state)),
-    ...has("members") ? beliefLine(id, vm, state) : [],
+    ...has("members") || isFree ? membershipLine(id, vm, state) : [],
     ...faults.flatMap((fault) => line("fault", fault)),
     ...line("note", keepsPromise && t("will not vote")),
     ...line("note", server.up && (server.transfer || (has("snapshots") && server.receiving)) && activityOf(server, vm)),
     ...comesFirst ? [] : tally,
-    ...has("votes") && tally.length === 0 && !(isLeading && isStepFigure(vm)) ? voteLines(id, server, vm) : [],
-    ...line("note", has("disk") && !server.up && !server.wiped && !isStepFigure(vm) && t("only its disk is left")),
+    ...has("votes") && tally.length === 0 && !(isLeading && (isStepFigure(vm) || isFree))
+      ? voteLines(id, server, vm)
+      : [],
+    ...line(
+      "note",
+      has("disk") && !server.up && !server.wiped && !isStepFigure(vm) && !isFree && t("only its disk is left"),
+    ),
     ...line("note", (has("votes") || has("clocks") || isFree) && !isLeading && describeTimeout(server)),
     ...line("name", !isBeginner(vm) && vm.names[id]),
     ...(has("votes") || isFree) && !isStepFigure(vm) ? ringLine(id, vm, state) : [],
@@ -430,17 +417,38 @@ function roleWordings(id, vm, state) {
   if (!up) return [t("Down")];
   if (usesPlainWords(vm) && role !== "leader" && Object.keys(state.servers).length === 1) return [t("Server")];
   if (role === "candidate" && state.settings.variant.includes(MANUAL_FAILOVER)) return [t("Named to lead"), t("Named")];
-  if (!isBeginner(vm) && membershipStatus(state, id) === "learner") return [t("Learner")];
+  if (!isBeginner(vm) && standingOf(id, state) === "learner") return [t("Learner")];
   return role === "pre_candidate" ? [ROLE_LABELS[role], t("Pre-vote")] : [ROLE_LABELS[role]];
+}
+
+/**
+ * Return the line with a running server's commit index, unless a lesson step has chosen what the stage shows.
+ * @param {Server} server
+ * @param {ViewModel} vm
+ */
+function commitLine(server, vm) {
+  const isChosen = isBeginner(vm) || isStepFigure(vm) || vm.full || Boolean(vm.subjects?.length);
+  const isKnown = server.up && !isUnknown(server, "commit");
+  return line("commit", isKnown && !isChosen && t("commit {index}", { index: server.commit_index }));
+}
+
+/**
+ * Keep only the first of the lines that tell no fault, no count and no value.
+ * @param {Line[]} lines
+ */
+function withOneNote(lines) {
+  const notes = lines.filter(({ look }, i) => look === "note" || (look === "count" && lines[i - 1]?.look !== "meter"));
+  return lines.filter((one) => notes.indexOf(one) <= 0);
 }
 
 /**
  * @param {string} id
  * @param {ViewModel} vm
  * @param {State} state
+ * @param {boolean} [hasTable] whether the table of logs is on the screen. If not, the tag has the commit index
  * @returns {Tag}
  */
-export function tagOf(id, vm, state) {
+export function tagOf(id, vm, state, hasTable = false) {
   const server = state.servers[id];
   const subjects = subjectsOf(vm)?.filter((each) => each !== "clocks" || !isStepFigure(vm) || usesClocks(state));
   const isBare = Boolean(vm.figure && isStepFigure(vm) && isAboutOthers(vm.figure, id));
@@ -449,20 +457,20 @@ export function tagOf(id, vm, state) {
   const isLeader = server.up && server.role === "leader";
   const tag = { isLeader, isPlain: false, values, log: subjects || isUnknown(server, "log") ? null : server };
   if (vm.viewpoint && vm.viewpoint !== id) {
-    const notes = [describeHeard(vm.heard?.[id], vm.time_us), describeStanding(membershipStatus(state, id))];
+    const notes = [describeHeard(vm.heard?.[id], vm.time_us), describeMembership(id, state)];
     return { ...tag, role: isLeader ? [t("Leader")] : [], lines: notes.flatMap((note) => line("note", note)) };
   }
   const name = line("name", vm.names[id]);
   if (isUnknown(server, "role")) return { ...tag, role: ["?"], lines: [...line("note", t("not in the log")), ...name] };
   const [wrong, ...shorter] = wrongServers(vm)[id] ?? [];
   const culprit = line("culprit", wrong, ...shorter);
+  const commit = hasTable ? [] : commitLine(server, vm);
   if (!isBeginner(vm) && server.role !== "leader" && !isUnknown(server, "members") && isShownAsRemoved(id, vm, state)) {
     const status = isWorking(server) && server.role !== "follower"
       ? line("fault", t("still asks for votes"))
       : line("note", !server.up ? t("down") : server.paused ? t("paused") : t("still running"));
     if (isBare) return { ...tag, role: [t("Removed")], lines: [] };
-    const belief = subjects?.includes("members") ? beliefLine(id, vm, state) : [];
-    return { ...tag, role: [t("Removed")], lines: [...culprit, ...status, ...belief, ...name] };
+    return { ...tag, role: [t("Removed")], lines: [...commit, ...culprit, ...status, ...name] };
   }
   const role = roleWordings(id, vm, state);
   // Beside a snapshot's data, the current values need a label.
@@ -475,14 +483,15 @@ export function tagOf(id, vm, state) {
   const lines = isBare
     ? []
     : subjects
-    ? subjectLines(id, vm, state, subjects, value)
-    : memberLines(id, vm, state, value);
+    ? subjectLines(id, vm, state, subjects, value, hasTable)
+    : memberLines(id, vm, state, value, hasTable);
   const isPlain = role[0] === ROLE_LABELS.follower;
   const [received, past] = [describeCauses, describePast].map((describe) =>
     isBare ? [] : describe(id, vm, state).flatMap(([text, ...shorter]) => line("note", text, ...shorter))
   );
   // A tag drops its last lines if it lacks room, so the named ones follow the meter and the drawings directly.
   const drawn = lines.findLastIndex(({ look }) => look === "meter" || look === "figure") + 1;
-  const all = [...culprit, ...lines.toSpliced(drawn, 0, ...received), ...past];
+  const chosen = followsRun(vm) ? withOneNote(lines) : lines.toSpliced(drawn, 0, ...received);
+  const all = [...commit, ...culprit, ...chosen, ...past];
   return { ...tag, role, isPlain, values: hasBlock ? [] : values, lines: all };
 }

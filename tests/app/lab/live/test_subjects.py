@@ -117,9 +117,12 @@ def test_a_reconnected_server_that_catches_up_is_the_headline():
     assert pictures(script)[-1]["first"] == "S3 is back, and has learned that x=2 is committed."
 
 
-def test_a_removed_server_names_the_voters_that_it_believes_in():
-    script = f"{THREE} timers=manual{WRITTEN}isolate S3; remove S3; settle"
-    assert "its voters: S1–S3" in pictures(script, pinned=["members"])[-1]["tags"]["S3"]
+def test_a_server_whose_vote_is_needed_is_not_called_a_learner():
+    change = "add S4 as=learner; run 2s; crash S4; reconfigure S2 S3 S4; run 1s; crash S1; timeout S2"
+    steps = pictures(f"{THREE}{WRITTEN}{change}", pinned=["members"])
+    tags = [tag for tag, _ in groupby(step["tags"]["S4"] for step in steps if step["tags"].get("S4"))]
+    assert tags[-2:] == [["learner"], ["being added"]]
+    assert steps[-1]["tags"]["S1"] == ["being removed"]
 
 
 def test_a_double_vote_names_both_candidates():

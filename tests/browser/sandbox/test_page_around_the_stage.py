@@ -130,7 +130,7 @@ def test_the_entries_kept_behind_a_snapshot_are_drawn(page: Page, server: Server
     lab = Lab(page).enter(server.url, script)
     row = lab.logs.get_by_role("row", name=re.compile("^S1, "))
     kept = row.get_by_role("gridcell", name=re.compile("kept behind the snapshot$"))
-    expect(kept).to_have_text([re.compile("x=1"), re.compile("x=2")])
+    expect(kept).to_have_text([re.compile("x = 1"), re.compile("x = 2")])
     expect(row.get_by_role("gridcell", name=re.compile("^snapshot of indices 1 to 3"))).to_be_visible()
 
 

@@ -49,7 +49,7 @@ const CHANGING = /\b(add|remove|promote|reconfigure)\b/g;
 const TERM_PX = 22;
 const MAX_TERM_PX = 48;
 /** The word "learner" may use a cell's padding, so that it costs no column. */
-const LEARNER_PADDING_PX = 5;
+const LEARNER_PADDING_PX = 3;
 
 /**
  * Return the height that a row needs for two lines in its header and its cells.

@@ -2,12 +2,14 @@
 // the row headers get the width that their texts need.
 
 import { setProperty } from "../../page/elements.js";
-import { TALL_ROW_PX, twoLinesPx } from "./cell_size.js";
+import { TALL_ROW_PX, TEXT_PX, twoLinesPx } from "./cell_size.js";
 
 /** The lowest row for text of the usual size, and relative to larger text. */
 const [MIN_ROW_PX, MIN_SCALED_ROW_PX] = [18, 14];
 /** Beside headers of one line, less room than this for the entries shortens "term 1" to "T1". */
 const MIN_ENTRIES_PX = 220;
+/** The room for the logs of the paper's Figure 7. To keep it, a low header takes two lines of small text. */
+const WHOLE_LOGS_PX = 275;
 
 /**
  * @param {Element} node
@@ -60,10 +62,13 @@ export function fitRows(root, wrap) {
   if (wrap.clientWidth === 0) return;
   const scale = numberOf(root, "--cell-scale") || 1;
   fitHeight(root, wrap, scale);
-  root.classList.remove("short-terms");
+  root.classList.remove("short-terms", "dense");
   fitHeaders(root, wrap);
-  if (!root.classList.contains("low") || wrap.clientWidth - numberOf(root, "--g") >= MIN_ENTRIES_PX * scale) return;
+  const keepsWhole = root.classList.contains("about-terms") && numberOf(wrap, "--row-h") >= 2 * TEXT_PX * scale;
+  const wanted = (keepsWhole ? WHOLE_LOGS_PX : MIN_ENTRIES_PX) * scale;
+  if (!root.classList.contains("low") || wrap.clientWidth - numberOf(root, "--g") >= wanted) return;
   root.classList.add("short-terms");
+  root.classList.toggle("dense", keepsWhole);
   fitHeaders(root, wrap);
 }
 
@@ -73,8 +78,11 @@ export function fitRows(root, wrap) {
  * @param {HTMLElement} matrix
  */
 export function contentKey(root, matrix) {
-  const lengths = [...matrix.querySelectorAll(".mx-g[data-server]")].map((node) => node.textContent?.length ?? 0);
-  return `${matrix.childElementCount} ${Math.max(...lengths)} ${root.style.getPropertyValue("--voter-columns")}`;
+  const lengths = (/** @type {string} */ selector) =>
+    [...root.querySelectorAll(selector)].map((node) => node.textContent?.length ?? 0);
+  const columns = root.style.getPropertyValue("--voter-columns");
+  const [header, paragraphs] = [Math.max(...lengths(".mx-g[data-server]")), lengths(":scope > p")];
+  return String([matrix.childElementCount, columns, root.classList.contains("about-terms"), header, paragraphs]);
 }
 
 /**

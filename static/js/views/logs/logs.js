@@ -257,9 +257,14 @@ class LogMatrix {
   }
 
   #measure() {
+    this.#fit();
+    this.#refit();
+  }
+
+  #fit() {
     fitRows(this.root, this.#wrap);
     this.#window.measure();
-    this.#draw();
+    this.#drawContents();
   }
 
   /** @param {Size} size */
@@ -296,7 +301,20 @@ class LogMatrix {
     this.#wrap.scrollLeft = this.#window.left + event.deltaY;
   }
 
+  /** Draw the table, and fit its rows again if that has changed what they need. */
   #draw() {
+    this.#drawContents();
+    this.#refit();
+  }
+
+  #refit() {
+    const contents = contentKey(this.root, this.#matrix);
+    if (contents === this.#fitted) return;
+    this.#fitted = contents;
+    this.#fit();
+  }
+
+  #drawContents() {
     const vm = this.#vm;
     if (!vm?.state) return;
     const { state } = vm;
@@ -343,10 +361,6 @@ class LogMatrix {
     this.#map.update(state, columns, overflows, [from, Math.min(to, columns.base + columns.count)]);
     setAttribute(this.#matrix, "aria-rowcount", String(rows + (columns.voters > 0 ? 2 : 1)));
     setAttribute(this.#matrix, "aria-colcount", String(columnOf(columns, columns.last)));
-    const contents = contentKey(this.root, this.#matrix);
-    if (contents === this.#fitted) return;
-    this.#fitted = contents;
-    this.#measure();
   }
 
   /**
@@ -400,6 +414,7 @@ class LogMatrix {
           ? Object.keys(state.servers).length > FEW_SERVERS
           : Object.values(vm.origin?.servers ?? {}).some(({ log }) => log.entries.length > 0)),
     };
+    this.root.classList.toggle("about-terms", wanted.prefersTerms);
     const measureRange = (/** @type {[number, number]} */ range) =>
       labelWidths(state, range, { least: MIN_WIDTHS, isFull: false, measure });
     const whole = cellSize(wanted);

@@ -3,6 +3,7 @@
 /** @import { Harm } from "../../raft/harm.js" */
 
 import { classes, html, mount, render } from "../../page/html.js";
+import { spaced } from "./spelling.js";
 
 /** Create the row. Screen readers get the same facts from the headline. */
 export function createTrace() {
@@ -16,7 +17,7 @@ export function createTrace() {
     update(matrix, trace, { base, whole: [first, last], fits }) {
       const indices = trace?.indices.filter((index) => index > base && index >= first && index <= last) ?? [];
       if (!trace || indices.length === 0) return node.remove();
-      const text = fits(trace.text) ? trace.text : "!";
+      const text = [spaced(trace.text), trace.text].find(fits) ?? "!";
       const cells = indices.map((index) =>
         html`<span class="${classes(trace.isLost && "lost")}" .style="--i: ${index - base - 1}">${text}</span>`
       );

@@ -33,7 +33,7 @@ export const MEANINGS = {
     snapshot: t("snapshot: it has replaced the entries up to an index"),
     noop: t("no-op: an empty entry. A new leader may begin with one."),
     term: t("the number in a box: the term in which the entry was written"),
-    frontier: t("the bracket, or commit index: this server knows that the entries up to here are committed"),
+    frontier: t("the black bar, or commit index: this server knows that the entries up to here are committed"),
     earlier: t("older entries are out of view. Scroll to see them."),
     counted: t("a voter whose vote or copy the leader or candidate has counted"),
     waiting: t("a voter that has not been counted yet. A server without a box is no voter in that column."),

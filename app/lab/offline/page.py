@@ -28,7 +28,11 @@ LIVE_ONLY: Final = frozenset({"views/side/rules.js", "views/side/setup.js", "vie
 """Panels that are imported on demand and never open in a recording, because they need a room."""
 LESSON_ONLY: Final = re.compile(r"views/pictures/(?!pictures\.js)")
 """The pictures, which `pictures.js` imports when a lesson step shows one."""
-WITHOUT_LESSON: Final = {"views/lesson/panel.js": "export const createLessonPanel = null;"}
+WITHOUT_LESSON: Final = {
+    "views/lesson/panel.js": "export const createLessonPanel = null;",
+    "views/question/registry.js": "export const kindOf = null;",
+    "input/move_menus.js": "export const moveMenu = null;",
+}
 """Replacements for the modules that are always imported, but only called for a lesson."""
 WITHOUT_ROOM: Final = {
     "views/suggestions/suggestions.js": """
@@ -36,6 +40,7 @@ WITHOUT_ROOM: Final = {
         export const areSuggestionsHidden = () => true;
         export const hideSuggestions = () => {};
     """,
+    "input/cluster_menus.js": "export const clusterMenu = () => null;",
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }
 """Replacements for the modules that are always imported, but show something only if the user can act."""

@@ -37,7 +37,7 @@ Deno.test("an election is labelled with its candidates, or with its term if they
   const candidacies = [[10, "S2", 1], [11, "S1", 1], [13, "S3", 2], [14, "S1", 3], [30, "S2", 4]]
     .map(([time_us, server, term]) => ({ time_us, server, term }));
   const labels = electionLabels({ x: (time_us) => time_us }, candidacies, (label) => label.length);
-  assert.deepEqual(labels.map(({ x, text }) => [x, text]), [[10, "S1 S2 T1"], [13, "T2"], [14, ""], [30, "S2 T4"]]);
+  assert.deepEqual(labels.map(({ x, text }) => [x, text]), [[10, "S1 S2 T1"], [13, "T2"], [14, ""], [30, "S2 term 4"]]);
 });
 
 /**

@@ -80,7 +80,7 @@ Deno.test("the news names a leader that has not heard of its successor", () => {
 
 Deno.test("a commit is news when the leader decides it, and not again for each follower", () => {
   const { says, position } = news([WINS, commits("S2", 2), commits("S3", 2)]);
-  assert.deepEqual([says, position], ["S2 committed x=3.", 2]);
+  assert.deepEqual([says, position], ["S2 committed x = 3.", 2]);
 });
 
 Deno.test("under a steady load, commits are routine", () => {
@@ -172,7 +172,7 @@ Deno.test("a retry is announced when a leader takes it", () => {
   const steps = [{ position: 1, cause: { kind: "client", says: "" }, events, delta: {} }];
   assert.equal(
     news([], undefined, { steps, position: 1 }).says,
-    "The client tries again, and sends x=3 to S2.",
+    "The client tries again, and sends x = 3 to S2.",
   );
   assert.equal(news([WINS, events[0]]).position, 1);
 });
@@ -183,7 +183,7 @@ Deno.test("the repeated elections of a candidate do not drown what the leader do
    * @returns {Event}
    */
   const stands = (term) => ({ kind: "ElectionStarted", server: "S5", term });
-  assert.equal(news([WINS, stands(3), stands(4), commits("S2", 2), stands(5)]).says, "S2 committed x=3.");
+  assert.equal(news([WINS, stands(3), stands(4), commits("S2", 2), stands(5)]).says, "S2 committed x = 3.");
   const later = cluster({ S2: LEADER, S5: { role: "candidate", term: 5 } });
   assert.equal(news([WINS, stands(3), stands(4), stands(5)], later).says, "S5 asks for votes again and again.");
   assert.equal(news([stands(3), stands(4), stands(5)]).says, "Nobody has won term 4. S5 asks for votes in term 5.");

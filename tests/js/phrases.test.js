@@ -21,7 +21,7 @@ Deno.test("templates are filled in, including nested sentences", () => {
       says: "put x 1 behind nothing at index 7",
       said: { key: "found.put", values: { entry: "put x 1", before: nothing } },
     }),
-    "nichts bei 7 vor put x 1",
+    "nichts bei 7 vor x = 1",
   );
 });
 

@@ -80,7 +80,9 @@ const onMessages = (key, adapt = (item) => item) => (vm, state) =>
   state.messages.flatMap((message) => {
     const { id, type, from, to, term, vote_granted, entries } = message;
     const name = type === "AppendEntries" && !entries?.length ? t("Heartbeat") : type;
-    const says = `${from} → ${to} ${name}, T${term}${voteNote(vote_granted)}${entriesNote(entries)}`;
+    const says = `${from} → ${to} ${name}, ${t("term {term}", { term })}${voteNote(vote_granted)}${
+      entriesNote(entries)
+    }`;
     return itemByShortcut(vm, { kind: "message", id: String(id) }, key, says).map((item) =>
       adapt(item, message, state)
     );

@@ -2,6 +2,7 @@
 
 /** @import { Server } from "../types/state.js" */
 
+import { t } from "../words/translate.js";
 import { classes, html, svg } from "./html.js";
 import { termClass } from "./term_hues.js";
 
@@ -18,7 +19,8 @@ export const logCell = (term, look, content = html`<b class="num">${term > 0 && 
  * Return a label in the colour of a term.
  * @param {number} term
  */
-export const termChip = (term, label = `T${term}`) => html`<span class="chip term ${termClass(term)}">${label}</span>`;
+export const termChip = (term, label = t("term {term}", { term })) =>
+  html`<span class="chip term ${termClass(term)}">${label}</span>`;
 
 /** @param {string} role */
 function roleShape(role) {

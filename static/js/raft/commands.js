@@ -2,7 +2,7 @@
 
 import { t, tc } from "../words/translate.js";
 
-/** @import { Command } from "../types/state.js" */
+/** @import { Command, Step } from "../types/state.js" */
 
 /**
  * The command of a log entry or a client operation.
@@ -46,3 +46,33 @@ export const SPOKEN_COMMANDS = {
   fence: FULL_COMMANDS.fence,
   get: (/** @type {Asked} */ c) => t("read {key}", { key: c.key }),
 };
+
+/**
+ * Spell a write for a sentence, as "x = 2". A script has "put x 2", a student's program "c1/2 put x 2", and a narrow
+ * cell "x=2". Any other text is returned as it is.
+ * @param {string} text
+ */
+export const spellWrite = (text) =>
+  text.replace(
+    /^(?:c\d+\/\d+ )?(put|append) (\S+) (\S+)$/,
+    (_, op, key, value) => `${key}${op === "put" ? "" : "+"}=${value}`,
+  )
+    .replace(/^([\w.-]+)(\+?=)(?=\S)/, "$1 $2 ");
+
+/**
+ * Spell the request of a step in one of the server's sentences, which the command line shares. A quoted line of script
+ * stays as it is.
+ * @param {string} says
+ * @param {Step|null} step
+ */
+export function respell(says, step) {
+  const request = step?.events.find((event) => event.kind === "ClientInvoked");
+  if (!request || says.includes(`client ${request.client} `)) return says;
+  return says.replace(request.words, spellWrite);
+}
+
+/**
+ * Keep a write such as "x = 5" on one line.
+ * @param {string} text
+ */
+export const unbroken = (text) => text.replaceAll(/ (\+?=) /g, "\u00a0$1\u00a0");

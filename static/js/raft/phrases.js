@@ -4,6 +4,7 @@
 
 import { counting } from "../words/numbers.js";
 import { fill } from "../words/translate.js";
+import { spellWrite } from "./commands.js";
 
 /** @typedef {{key: string, values: Record<string, string|number|Spoken>}} Said */
 /** @typedef {{says: string, said?: Said|null}} Spoken */
@@ -33,6 +34,12 @@ export function setPhrases(phrases, language = "en") {
 export const say = (key, values) => translate({ says: "", said: { key, values } });
 
 /**
+ * Format a value. The server spells writes as a script does, because the command line shares its sentences.
+ * @param {string} value
+ */
+const formatValue = (value) => /^(\S+ )?(put|append) /.test(value) ? spellWrite(value) : value;
+
+/**
  * Return a sentence in the page's language, falling back to English.
  * @param {Spoken} spoken
  * @returns {string}
@@ -42,6 +49,6 @@ export function translate({ says, said }) {
   if (!said || text === undefined) return says;
   return fill(text, said.values, counted, (name) => {
     const value = said.values[name];
-    return typeof value === "object" ? translate(value) : String(value);
+    return typeof value === "object" ? translate(value) : formatValue(String(value));
   });
 }

@@ -137,7 +137,7 @@ def test_the_stage_of_a_sandbox_changes_its_width_only_once_as_the_logs_grow(pag
 
 def test_the_timeline_labels_each_leadership_once(page, server):
     lab = Lab(page).enter(server.url, LEADING + "run 5s; isolate S1; timeout S2; run 9s; heal; run 9s")
-    expect(lab.time.locator(".band")).to_have_text(["S1 T1", "", "S2 T2", ""])
+    expect(lab.time.locator(".band")).to_have_text(["S1 term 1", "", "S2 term 2", ""])
 
 
 @pytest.mark.parametrize("then", ["", "settle"], ids=["proposed", "committed"])

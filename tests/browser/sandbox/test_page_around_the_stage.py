@@ -120,7 +120,7 @@ def test_a_repair_shows_the_old_entry_leave_and_the_new_one_arrive(
     page.evaluate(RECORD_CLASSES)
     lab.play.click()
     expect(lab.cell("S1", "no-op", "applied")).to_have_count(2)
-    expect(lab.headline).to_have_text("S1 yields to the newer term 2, and discards x=2.")
+    expect(lab.headline).to_have_text("S1 yields to the newer term 2, and discards x = 2.")
     assert "struck" in page.evaluate("[...added]")
     expect(page.locator(".struck")).to_have_count(0)
 

@@ -8,7 +8,14 @@ import { describeChange } from "../../raft/membership_sentences.js";
 import { confirming, election, holding, votersWho } from "../../raft/quorum.js";
 import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
+import { spellWrite } from "../../raft/commands.js";
 import { fullText } from "../logs/model.js";
+
+/**
+ * Name an entry in a sentence.
+ * @param {import("../../types/state.js").Entry} entry
+ */
+export const nameEntry = (entry) => spellWrite(fullText(entry));
 
 /** @param {Circle[]} circles */
 const isShort = (circles) => circles.some(({ yes, needed }) => yes < needed);
@@ -71,7 +78,7 @@ function countCopies(state, id) {
   const { circles, blocked } = holding(state, id, entry.index);
   const isWaiting = votersWho(circles, "yes").every((one) => one === id) && votersWho(circles, "wait").length > 0;
   if (circles.length === 0 || isWaiting) return null;
-  const what = entry.kind === "configuration" ? describeChange(state, id, entry.index) : fullText(entry);
+  const what = entry.kind === "configuration" ? describeChange(state, id, entry.index) : nameEntry(entry);
   if (blocked) {
     return isShort(circles) || entry.index <= committedIndex(state)
       ? null

@@ -11,12 +11,12 @@ import { list } from "../../words/punctuation.js";
 import { harmOf } from "../../raft/properties.js";
 import { t } from "../../words/translate.js";
 import { countUpTo, createFold, stepAt } from "../fold.js";
-import { entryAt, fullText, lastIndex } from "../logs/model.js";
+import { entryAt, lastIndex } from "../logs/model.js";
 import { describeSides } from "../../raft/link_sentences.js";
 import { describeChange } from "../../raft/membership_sentences.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts, isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
-import { describeCount } from "./counts.js";
+import { describeCount, nameEntry } from "./counts.js";
 import { beginIndex, takeStep } from "./news_index.js";
 import { describePrompt } from "./prompt.js";
 
@@ -161,13 +161,13 @@ function describe({ step, drag, followsFailure }, event, run) {
       return t("{id} proposes {change}.", { id, change: describeChange(state, id, event.index) });
     case "EntriesAppended": {
       const entry = commandsIn(state, id, event.first_index, event.last_index).at(-1);
-      return entry ? sentenceOf(event, { indices: fullText(entry) }) : null;
+      return entry ? sentenceOf(event, { indices: nameEntry(entry) }) : null;
     }
     case "CommitAdvanced": {
       if (state?.servers[id]?.role === "follower" && step.cause.message?.type === "AppendEntries") {
         const last = hasTerms && commandsIn(state, id, event.old + 1, event.new).at(-1);
         return last
-          ? t("{id} is back, and has learned that {command} is committed.", { id, command: fullText(last) })
+          ? t("{id} is back, and has learned that {command} is committed.", { id, command: nameEntry(last) })
           : null;
       }
       // A restarted leader also passes the entries that were committed before its crash.
@@ -182,11 +182,11 @@ function describe({ step, drag, followsFailure }, event, run) {
         return sentenceOf(event, { indices: what });
       }
       if (entries.length > 0 && !hasTerms) {
-        return t("{id} confirmed {what}.", { id, what: list(entries.map(fullText)) });
+        return t("{id} confirmed {what}.", { id, what: list(entries.map(nameEntry)) });
       }
       if (entries.length > 1) return sentenceOf(event, { indices: t("{n:command|commands}", { n: entries.length }) });
       if (entries.length > 0) {
-        const says = sentenceOf(event, { indices: fullText(entries[0]) });
+        const says = sentenceOf(event, { indices: nameEntry(entries[0]) });
         const committed = state && committedIn(state);
         const isVoid = committed && committedEntry(committed, entries[0].index)?.failed;
         return isVoid ? `${says} ${t("The condition is false, so nothing changes.")}` : says;
@@ -203,10 +203,10 @@ function describe({ step, drag, followsFailure }, event, run) {
       }
       const own = step.events.find((one) => one.kind === "SteppedDown");
       if (own && hasTerms) {
-        const values = { id, term: state?.servers[id].term ?? own.term, command: fullText(lost[0]) };
+        const values = { id, term: state?.servers[id].term ?? own.term, command: nameEntry(lost[0]) };
         return t("{id} yields to the newer term {term}, and discards {command}.", values);
       }
-      return sentenceOf(event, { indices: fullText(lost[0]) });
+      return sentenceOf(event, { indices: nameEntry(lost[0]) });
     }
     case "LinkCut":
     case "LinkHealed": {
@@ -228,7 +228,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       const entry = appended && commandsIn(state, appended.server, appended.first_index, appended.last_index).at(-1);
       if (!entry) return null;
       return t("The client tries again, and sends {command} to {id}.", {
-        command: fullText(entry),
+        command: nameEntry(entry),
         id: appended.server,
       });
     }

@@ -106,7 +106,7 @@ export function persistentBox(server, previous) {
   const last = lastIndex(server);
   const notes = [];
   if (snapshot.index > 0) {
-    notes.push(t("after snapshot {index}, T{term}", { index: count(snapshot.index), term: snapshot.term }));
+    notes.push(t("after snapshot {index}, term {term}", { index: count(snapshot.index), term: snapshot.term }));
   }
   if (server.durable_index < last) notes.push(durableLabel(server.durable_index));
   const none = t("none");
@@ -117,8 +117,8 @@ export function persistentBox(server, previous) {
     unknownRow(server, "term", "currentTerm") ?? row(
       "currentTerm",
       termChip(server.term),
-      was(server.term, previous?.term, (term) => `T${term}`),
-      server.durable_term === server.term ? "" : t("T{term} on disk", { term: server.durable_term }),
+      was(server.term, previous?.term, (term) => t("term {term}", { term })),
+      server.durable_term === server.term ? "" : t("term {term} on disk", { term: server.durable_term }),
     ),
     unknownRow(server, "vote", "votedFor") ?? row(
       "votedFor",
@@ -136,7 +136,7 @@ export function persistentBox(server, previous) {
 /** @param {{term: number, voted_for: string|null, last_index: number}} write */
 function describeWrite(write) {
   const vote = write.voted_for ?? t("none");
-  return t("T{term}, vote {vote}, to {index}", { term: write.term, vote, index: write.last_index });
+  return t("term {term}, vote {vote}, to {index}", { term: write.term, vote, index: write.last_index });
 }
 
 /** @param {number} left_us */
@@ -229,7 +229,7 @@ export function leaderBox(state, id, previous, time_us) {
     const before = previous?.role === "leader" ? previous.progress[follower] : undefined;
     const age = progress.heard_at_us === null ? null : Math.max(0, time_us - progress.heard_at_us);
     const heard = age === null
-      ? t("never in T{term}", { term: server.term })
+      ? t("never in term {term}", { term: server.term })
       : tc("state ago", "{seconds} s", { seconds: seconds(age, 2) });
     const { snapshot } = progress;
     const says = snapshot
@@ -297,7 +297,7 @@ export function practiceBox(server, time_us) {
     rows.push(
       row(
         t("snapshot"),
-        t("to index {index}, T{term}", { index: count(receiving.index), term: receiving.term }),
+        t("to index {index}, term {term}", { index: count(receiving.index), term: receiving.term }),
         null,
         t("from {id}, {offset:pair|pairs} so far", { id: receiving.from, offset: receiving.offset }),
       ),

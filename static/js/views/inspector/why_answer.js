@@ -1,6 +1,7 @@
 // The answer to a question about the run, and the moments that led there. Selecting a moment shows it as a figure.
 
 import { html } from "../../page/html.js";
+import { respell, unbroken } from "../../raft/commands.js";
 import { decisionOf, figureOf, isShown } from "../../state/answers.js";
 import { isSameChange, nameChange } from "../../state/other_run.js";
 import { isFreePlay } from "../../state/view_model.js";
@@ -14,12 +15,6 @@ import { stepAt } from "../fold.js";
  */
 
 const LAST_LINKS = 4;
-
-/**
- * Keep a write such as "x = 5" on one line.
- * @param {string} text
- */
-const unbroken = (text) => text.replaceAll(" = ", "\u00a0=\u00a0");
 
 /**
  * @param {CauseMoment} moment
@@ -115,6 +110,7 @@ export function drawChain({ chain, position }, vm, send) {
   const links = chain.filter((_, at) => at === 0 || at >= chain.length - LAST_LINKS);
   const moments = links.map((link) => ({
     ...link,
+    says: respell(link.says, stepAt(vm.steps, link.position)),
     kind: /** @type {CauseMoment["kind"]} */ (link.kind === "intervention" ? "action" : "event"),
     directive: "",
     targets: [stepAt(vm.steps, link.position)?.cause.server ?? []].flat(),

@@ -1,6 +1,7 @@
 // A figure of the latest write as a waterfall. It grows with the playhead, so it shows nothing that has not happened yet.
 
 import { html, render } from "../../page/html.js";
+import { spellWrite } from "../../raft/commands.js";
 import { describeOperation } from "../../raft/outcomes.js";
 import { t } from "../../words/translate.js";
 import { waterfallChart } from "./waterfall_chart.js";
@@ -32,7 +33,7 @@ export function createWaterfall(root) {
       // The axis has room for an ordinary write from the start, so that it rarely changes while the bars grow.
       const least_us = 2 * state.settings.latency[1] + state.settings.fsync[1] || undefined;
       const chart = write && waterfall &&
-        waterfallChart(waterfall, { servers, now_us, least_us, title: describeOperation(write.operation) });
+        waterfallChart(waterfall, { servers, now_us, least_us, title: spellWrite(describeOperation(write.operation)) });
       render(
         html`<div class="fall-figure">${
           chart ?? html`<p class="muted">${t("No client has written anything yet.")}</p>`

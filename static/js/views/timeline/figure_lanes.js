@@ -1,6 +1,7 @@
 // The timeline's extra marks in a figure. The stage shows only an election's winner, and not when each candidate started.
 
 import { termClass } from "../../page/term_hues.js";
+import { t } from "../../words/translate.js";
 
 /**
  * @import { Axis } from "./axis.js"
@@ -54,7 +55,8 @@ export function electionLabels(axis, candidacies, measure) {
   return terms.map(([term, ofTerm], i) => {
     const servers = ofTerm.map(({ server }) => server).sort().join(" ");
     const room = places[i] - Math.max(0, places[i - 1] ?? 0);
-    const label = [`${servers} T${term}`, `T${term}`].find((each) => measure(each) <= room) ?? "";
+    const wordings = [`${servers} ${t("term {term}", { term })}`, `${servers} T${term}`, `T${term}`];
+    const label = wordings.find((each) => measure(each) <= room) ?? "";
     return {
       key: `e${term}`,
       x: places[i],

@@ -1,7 +1,7 @@
 // Draws the lanes of the timeline. The number of elements is bounded by the width in pixels, not by the number of events.
 
 import { createJoin } from "../keyed.js";
-import { FULL_COMMANDS } from "../../raft/commands.js";
+import { FULL_COMMANDS, spellWrite } from "../../raft/commands.js";
 import { seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { el, setAttribute, setText, svg } from "../../page/elements.js";
@@ -120,7 +120,7 @@ const describeCall = ({ client, operation, from_us }) =>
   operation
     ? t("{client}: {operation}, since {seconds} s", {
       client,
-      operation: FULL_COMMANDS[operation.op](operation),
+      operation: spellWrite(FULL_COMMANDS[operation.op](operation)),
       seconds: seconds(from_us, 1),
     })
     : t("{client}, since {seconds} s", { client, seconds: seconds(from_us, 1) });
@@ -345,11 +345,12 @@ export function bands(axis, slices, measure) {
       const continues = after.some((other) => other.server === leader.server && other.term === leader.term);
       // A leadership is labelled once, in its first band that has room. Only its last band may leave out the term.
       const office = `${leader.server} T${leader.term}`;
+      const withTerm = [`${leader.server} ${t("term {term}", { term: leader.term })}`, office];
       const wordings = labelled.has(office) || slice.leaders.length > 2
         ? []
         : continues
-        ? [office]
-        : [office, leader.server];
+        ? withTerm
+        : [...withTerm, leader.server];
       const label = wordings.find((each) => x + measure(each) <= Math.min(end ?? Infinity, axis.width));
       if (label) labelled.add(office);
       drawn.push({
@@ -362,7 +363,7 @@ export function bands(axis, slices, measure) {
         title: t("{server} leads term {term}", { server: leader.server, term: leader.term }),
         position: null,
         strong: label ? leader.server : "",
-        text: label === office ? ` T${leader.term}` : "",
+        text: label?.slice(leader.server.length) ?? "",
         labelEnd: x + measure(label ?? ""),
         part,
         parts: slice.leaders.length,

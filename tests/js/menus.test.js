@@ -253,5 +253,25 @@ Deno.test("a lesson offers no request while its client waits for an answer", () 
 Deno.test("the menu of a move calls an empty AppendEntries a heartbeat", () => {
   const [message] = states.flatMap(({ messages }) => messages).filter(({ type }) => type === "AppendEntries");
   const [item] = moveItems("drop", model({ ...leading, messages: [{ ...message, entries: [] }] }));
-  assert.match(item.says, /^S5 → S\d Heartbeat, T\d$/);
+  assert.match(item.says, /^S5 → S\d Heartbeat, term \d$/);
+});
+
+Deno.test("removing a server that would disrupt the others warns, and offers to shut it down", () => {
+  const state = structuredClone(leading);
+  const removal = (/** @type {string} */ id, changes = {}, settings = {}) => {
+    const vm = { ...model({ ...state, settings: { ...state.settings, ...settings } }), role: "control", ...changes };
+    const menu = menuFor({ kind: "server", id }, /** @type {ViewModel} */ (vm));
+    const { script, prompt } = menu?.groups.flat().find(({ key }) => key === "⇧V") ?? {};
+    return prompt && "presets" in prompt ? prompt.presets.map((each) => each.script) : script;
+  };
+  state.servers.S1.up = false;
+  assert.deepEqual(removal("S2"), ["remove S2; crash S2", "remove S2"]);
+  assert.deepEqual([removal("S1"), removal("S5")], ["remove S1", "remove S5"]);
+  assert.equal(removal("S2", { lesson: {} }), "remove S2");
+  for (const settings of [{ pre_vote: true }, { leader_stickiness: true }, { timers: "manual" }]) {
+    assert.equal(removal("S2", {}, settings), "remove S2");
+  }
+  const list = seatItems({ ...model(state), role: "control" }).at(-1)?.prompt;
+  assert.ok(list && "boxes" in list);
+  assert.match(list.result(["S3", "S4", "S5"]).warning ?? "", /crash S2\./);
 });

@@ -4,7 +4,9 @@
 /** @import { ClusterMenu, ViewModel } from "../types/view.js" */
 /** @import { Checklist, Item, Menu } from "./menus.js" */
 
-import { freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
+import { disruptsIfRemoved, freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
+import { isFreePlay } from "../state/view_model.js";
+import { list } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
 import { allowedItems, itemByShortcut, whyNoReconfiguration } from "./menus.js";
 
@@ -13,10 +15,11 @@ const NEW_SERVERS = 2;
 
 /**
  * Return the prompt for the voters of the next configuration (6).
+ * @param {ViewModel} vm
  * @param {State} state
  * @returns {Checklist}
  */
-function voterChecklist(state) {
+function voterChecklist(vm, state) {
   const ids = Object.keys(state.servers);
   const { voters, learners } = state.servers[leaderToAsk(state)?.[0] ?? ids[0]].configuration;
   const free = freeNames(state);
@@ -35,7 +38,14 @@ function voterChecklist(state) {
       const script = `reconfigure ${ticked.toSorted().join(" ")}`;
       if (ticked.length === 0) return { script, why: t("A cluster needs at least one voter") };
       const isSame = ticked.length === voters.length && voters.every((id) => ticked.includes(id));
-      return { script, why: isSame ? t("These are the voters already") : undefined };
+      const why = isSame ? t("These are the voters already") : undefined;
+      const unaware = voters.filter((id) => isFreePlay(vm) && !ticked.includes(id) && disruptsIfRemoved(state, id));
+      if (unaware.length === 0) return { script, why };
+      // Stopping them at once could leave the old voters without the majority that the change needs.
+      const warning = t("Once the change is committed, crash {ids}. A removed server that runs deposes each leader.", {
+        ids: list(unaware),
+      });
+      return { script, warning };
     },
   };
 }
@@ -61,7 +71,7 @@ function seatMenu(vm, state) {
     says: t("Joint consensus: change several…"),
     key: "J",
     why,
-    prompt: voterChecklist(state),
+    prompt: voterChecklist(vm, state),
   };
   return {
     title: t("Add a server"),
@@ -69,6 +79,7 @@ function seatMenu(vm, state) {
     note: "",
     hint: additions.length === 0 ? t("There are already nine servers") : why ??
       t("A voter counts at once. A learner first catches up, without a vote, until you promote it (diss. 4.2.1)."),
+    tip: isFreePlay(vm) ? t("To remove a server, click it.") : "",
     groups: [additions, [joint]],
   };
 }

@@ -6,7 +6,7 @@
 /** @import { Pair } from "../raft/links.js" */
 
 import { groupsOf, pairsOf } from "../raft/links.js";
-import { configurationFor, leaderToAsk, membershipStatus } from "../raft/members.js";
+import { configurationFor, disruptsIfRemoved, leaderToAsk, membershipStatus } from "../raft/members.js";
 import { nextValue } from "../raft/outcomes.js";
 import { moveScript } from "../raft/partitions.js";
 import { isRemoved } from "../raft/status.js";
@@ -39,6 +39,11 @@ import { freeClient, requestScript } from "./next_request.js";
  */
 
 /**
+ * A prompt that offers only its presets.
+ * @typedef {Pick<Prompt, "title"|"note"|"presets">} Choice
+ */
+
+/**
  * A prompt for a set of servers, with a tick box for each.
  * @typedef {object} Checklist
  * @property {string} title
@@ -46,10 +51,10 @@ import { freeClient, requestScript } from "./next_request.js";
  * @property {string[]} ticked the servers that are ticked at first
  * @property {(ticked: string[]) => {id: string, note: string}[]} boxes
  * @property {string} submit the label of the button
- * @property {(ticked: string[]) => {script: string, why?: string}} result
+ * @property {(ticked: string[]) => {script: string, why?: string, warning?: string}} result
  */
 
-/** @typedef {Prompt|Checklist} AnyPrompt */
+/** @typedef {Prompt|Choice|Checklist} AnyPrompt */
 
 /**
  * @typedef {object} Menu
@@ -306,11 +311,26 @@ function maintenanceItems(id, server, state) {
 }
 
 /**
+ * Return the choice for a server that would disrupt the others once it is removed.
  * @param {string} id
+ * @returns {Choice}
+ */
+const removalChoice = (id) => ({
+  title: t("Remove {id}", { id }),
+  note: t("Nobody tells {id} of its removal. If it keeps running, it will time out and depose each leader.", { id }),
+  presets: [
+    { says: t("Remove it and shut it down"), script: `remove ${id}; crash ${id}` },
+    { says: t("Remove it and leave it running"), script: `remove ${id}` },
+  ],
+});
+
+/**
+ * @param {string} id
+ * @param {ViewModel} vm
  * @param {State} state
  * @returns {Item[]}
  */
-function membershipItems(id, state) {
+function membershipItems(id, vm, state) {
   const status = membershipStatus(state, id);
   const why = whyNoReconfiguration(state);
   const leader = leaderToAsk(state)?.[1];
@@ -339,9 +359,13 @@ function membershipItems(id, state) {
     : voters.length === 1 && voters[0] === id
     ? t("{id} is the last voter", { id })
     : undefined;
+  // A lesson may want the learner to discover the disruption.
+  const removal = isFreePlay(vm) && disruptsIfRemoved(state, id)
+    ? { says: t("Remove from the cluster…"), prompt: removalChoice(id) }
+    : { says: t("Remove from the cluster"), script: `remove ${id}` };
   return [
     own,
-    { icon: "cross", says: t("Remove from the cluster"), key: "⇧V", script: `remove ${id}`, why: whyStays ?? why },
+    { icon: "cross", key: "⇧V", ...removal, why: whyStays ?? why },
     {
       icon: "alert",
       says: t("Force a new cluster"),
@@ -401,7 +425,7 @@ function serverMenu(id, vm, state) {
     timerItems(id, server),
     maintenanceItems(id, server, state),
     [...moves, ...environmentItems(id, state)],
-    membershipItems(id, state),
+    membershipItems(id, vm, state),
     [...viewpointItems(id, vm), ...whyItems(vm)],
   ];
   const withKeys = (/** @type {string[]} */ keys) =>
@@ -633,7 +657,11 @@ function regionMenu(id, state) {
 
 /** @param {AnyPrompt} prompt */
 const exampleScript = (prompt) =>
-  "boxes" in prompt ? prompt.result(prompt.ticked).script : prompt.script(prompt.example);
+  "boxes" in prompt
+    ? prompt.result(prompt.ticked).script
+    : "example" in prompt
+    ? prompt.script(prompt.example)
+    : prompt.presets[0].script;
 
 /**
  * Remove the items that the recording, puzzle or lesson step does not offer.

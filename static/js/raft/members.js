@@ -144,6 +144,20 @@ export function membershipStatus(state, id) {
 }
 
 /**
+ * Return whether a server would force elections after its removal, of which nobody tells it (dissertation 4.2.3). A
+ * leader knows of its own removal. As in the engine's verdict, nothing is certain under a changed rule.
+ * @param {State} state
+ * @param {string} id
+ */
+export function disruptsIfRemoved(state, id) {
+  const { pre_vote, leader_stickiness, variant, timers } = state.settings;
+  const [server, leader] = [state.servers[id], leaderToAsk(state)?.[0]];
+  return !pre_vote && !leader_stickiness && variant.length === 0 && timers === "auto" && isWorking(server) &&
+    server.role !== "leader" && server.configuration.voters.includes(id) &&
+    groupsOf(state).some((side) => side.includes(id) && side.includes(leader ?? ""));
+}
+
+/**
  * Return the unused server names in ascending order.
  * @param {State} state
  */

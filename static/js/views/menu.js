@@ -2,7 +2,7 @@
 // them. The footer shows the script of the focused item, which teaches the script language.
 
 /** @import { Anchor, MenuTarget, Send, ViewModel } from "../types/view.js" */
-/** @import { AnyPrompt, Checklist, Item, Menu, Prompt } from "../input/menus.js" */
+/** @import { AnyPrompt, Checklist, Choice, Item, Menu, Prompt } from "../input/menus.js" */
 
 import { clusterMenu } from "../input/cluster_menus.js";
 import { matchesShortcut, menuFor } from "../input/menus.js";
@@ -11,7 +11,7 @@ import { onPhone } from "../page/shell.js";
 import { joinOneSide } from "../raft/partitions.js";
 import { isFreePlay } from "../state/view_model.js";
 import { t } from "../words/translate.js";
-import { html, icon, keyed, live, render } from "../page/html.js";
+import { classes, html, icon, keyed, live, render } from "../page/html.js";
 import { place } from "../page/placement.js";
 import { createPopup } from "../page/popup.js";
 import { boxOf, placeCard } from "./cards.js";
@@ -67,7 +67,8 @@ function messageFields(target, vm) {
 function footer(item, tip) {
   const preset = item?.prompt && "presets" in item.prompt ? item.prompt.presets[0] : undefined;
   const text = item?.why ?? item?.script ?? preset?.script;
-  if (!text) return html`<p class="menu-script">${tip || t("An action's script appears here.")}</p>`;
+  // An empty footer keeps its room, so that the menu does not grow under the pointer.
+  if (!text) return html`<p class="${classes("menu-script", !tip && "blank")}">${tip}</p>`;
   return html`<p class="menu-script ${item?.why ? "refused" : "mono"}">${text}</p>`;
 }
 
@@ -217,32 +218,36 @@ class ActionMenu {
   }
 
   /**
-   * @param {Prompt} prompt
+   * @param {Prompt|Choice} prompt
    * @param {Card} card
    */
   #prompt(prompt, { focused, typed }) {
+    const field = "example" in prompt && prompt;
     const presets = prompt.presets.map(({ says, script }, index) =>
       html`
         <li role="menuitem" tabindex="-1" @click="${() => this.#run(script)}" @focus="${() =>
           this.#draw({ focused: index })}">
-          <span class="mono">${says}</span>
+          <span class="${field && "mono"}">${says}</span>
         </li>
       `
     );
     const type = (/** @type {{target: HTMLInputElement}} */ { target: { value } }) =>
-      this.#draw({ focused: undefined, typed: value.trim() && prompt.script(value.trim()) });
+      this.#draw({ focused: undefined, typed: field && value.trim() ? field.script(value.trim()) : "" });
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
       if (typed) this.#run(typed);
     };
+    const other = field && html`
+      <form class="menu-other" @submit="${submit}">
+        <span>${t("Another value")}</span>
+        <input class="input mono" aria-label="${t("Another value")}" placeholder="${field.example}" @input="${type}">
+      </form>
+    `;
     return html`
       <p class="menu-h"><b>${prompt.title}</b></p>
       ${prompt.note ? html`<p class="menu-note">${prompt.note}</p>` : null}
       ${presets.length > 0 && html`<ul role="menu" aria-label="${prompt.title}">${presets}</ul>`}
-      <form class="menu-other" @submit="${submit}">
-        <span>${t("Another value")}</span>
-        <input class="input mono" aria-label="${t("Another value")}" placeholder="${prompt.example}" @input="${type}">
-      </form>
+      ${other}
       ${footer(prompt.presets[focused ?? -1] ?? { script: typed })}
     `;
   }
@@ -253,7 +258,7 @@ class ActionMenu {
    */
   #checklist(list, card) {
     const ticked = card.ticked ?? list.ticked;
-    const { script, why } = list.result(ticked);
+    const { script, why, warning } = list.result(ticked);
     const toggle = (/** @type {string} */ id) =>
       this.#draw({
         ticked: ticked.includes(id) ? ticked.filter((one) => one !== id) : [...ticked, id],
@@ -280,7 +285,10 @@ class ActionMenu {
         ${boxes}
         <input type="submit" class="btn primary" value="${list.submit}" aria-disabled="${why ? "true" : null}">
       </form>
-      <div role="status">${footer(card.refused ?? (why ? undefined : { script }), why)}</div>
+      <div role="status">
+        ${warning && html`<p class="menu-note">${warning}</p>`}
+        ${footer(card.refused ?? (why ? undefined : { script }), why)}
+      </div>
     `;
   }
 

@@ -1,6 +1,7 @@
 // The models behind the inspector and the lesson panel.
 
 import assert from "node:assert/strict";
+import { groupAlike } from "../../static/js/views/inspector/why_rules.js";
 import { subjectAt } from "../../static/js/state/answers.js";
 import { serverOf } from "../../static/js/views/inspector/state.js";
 import { ExplanationRequester, targetOf } from "../../static/js/views/inspector/why_target.js";
@@ -84,4 +85,12 @@ Deno.test("a goal's progress is parsed from its text", () => {
     null,
     null,
   ]);
+});
+
+Deno.test("a decision that is the same for several followers is shown once", () => {
+  const verdicts = [[4, "S2"], [4, "S3"], [2, "S4"], [4, "S5"]].map(([index, id]) => /** @type {any} */ ({
+    title: "What does S1 know?",
+    clauses: [{ question: "", says: `matchIndex stays ${index} until ${id} answers` }],
+  }));
+  assert.deepEqual(groupAlike(verdicts).map(({ others }) => others), [["S3", "S5"], []]);
 });

@@ -37,6 +37,18 @@ export function looksStalled(state, isPlaying) {
 }
 
 /**
+ * Return whether the cluster has more trouble than an ordinary election, or a write that is on its way.
+ * @param {State} state
+ */
+export function isStalled(state) {
+  const { availability, trouble } = statusOf(state);
+  if (!availability || !looksStalled(state, true)) return false;
+  if (availability.verdict === "stuck" || (trouble && trouble.kind !== "unaware")) return true;
+  const { up, role } = state.servers[availability.informed];
+  return availability.verdict === "unknown" && up && role === "leader";
+}
+
+/**
  * Return a running follower that is far behind its leader, or undefined.
  * @param {State} state
  */

@@ -30,7 +30,7 @@ def view_as(lab, name):
 )
 def test_second_line_says_whether_writes_can_commit(page, server, faults, says):
     lab = Lab(page).enter(server.url, WRITTEN + faults.replace("; ", "\n"))
-    expect(lab.situation).to_have_text(says if "5 of 5" in says else f"{says} Why no progress?")
+    expect(lab.situation).to_have_text(f"{says} Why no progress?" if "only" in says.lower() else says)
 
 
 def test_each_server_shows_its_value_and_a_stale_leader_keeps_the_old_one(page, server):

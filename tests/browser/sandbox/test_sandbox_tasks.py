@@ -128,7 +128,7 @@ def test_every_suggested_task_can_be_completed(page: Page, server: Server) -> No
     lab.pause.click()
     lab.expect_paused()
 
-    page.get_by_role("button", name="Why?", exact=True).click()
+    page.locator("#headline").get_by_role("button", name="Why").click()
     done(lab, "Ask why")
     expect(lab.inspector.get_by_role("heading", level=2).first).to_be_visible()
 

@@ -202,7 +202,7 @@ def test_a_violation_can_still_be_asked_about_after_the_first_line_has_moved_on(
 def test_why_beside_a_count_that_is_stuck_names_the_changed_rule(page, server):
     start = "cluster S1 S2 S3 seed=1 timing=classroom variant=waits_for_all; timeout S1; run 5s"
     lab = Lab(page).enter(server.url, f"{start}; crash S3; client c1 put x 1; run 20s")
-    page.get_by_role("button", name="Why?", exact=True).click()
+    lab.situation.get_by_role("button", name="Why no progress?").click()
     expect(lab.inspector).to_contain_text("S1 required 3 of 3 voters for a quorum")
     expect(lab.inspector).not_to_contain_text("would get only")
 

@@ -31,17 +31,6 @@ export function harmNews(vm) {
 }
 
 /**
- * Return the position of the last harmful violation in a sandbox once the first line has moved on, or else 0.
- * @param {ViewModel} vm
- * @param {News} news the first line
- */
-export function findEarlierViolation(vm, news) {
-  // Only the lab has room for the answer, and another run or a server's viewpoint has no position to ask about.
-  const mayAsk = isFreePlay(vm) && news.position > 0 && document.body.matches(".lab:not(#compact)");
-  return (mayAsk && !news.alarming && vm.state?.violations.findLast((each) => harmOf(each.property))?.position) || 0;
-}
-
-/**
  * Return the wordings of the property whose violation led to the harm.
  * @param {ViewModel} vm
  * @param {State} state

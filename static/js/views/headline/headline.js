@@ -4,18 +4,19 @@
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 /** @import { News } from "./news.js" */
 /** @import { Situation } from "./situation.js" */
+/** @import { WhyLink } from "./why_link.js" */
 
 import { html, render } from "../../page/html.js";
-import { statusOf } from "../../raft/status.js";
-import { findLaggard, looksStalled, mayDiagnose } from "../../state/diagnosis.js";
+import { unbroken } from "../../raft/commands.js";
 import { nameChange, shownEnd } from "../../state/other_run.js";
 import { changeMarker } from "../../state/unchanged.js";
-import { hidesCounts, isFreePlay } from "../../state/view_model.js";
+import { hidesCounts } from "../../state/view_model.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { describeAlarm, findEarlierViolation, harmNews } from "./alarm.js";
+import { describeAlarm, harmNews } from "./alarm.js";
 import { createNewsFinder } from "./news.js";
 import { describeSituation } from "./situation.js";
+import { chooseWhyLink, isBeaten } from "./why_link.js";
 
 /**
  * The sizes of the type, relative to the usual one, that are tried until both lines fit. The style sheet has a minimum.
@@ -31,9 +32,8 @@ const PROJECTOR_STAY_MS = 2000;
 const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted";
 
 /**
- * @typedef {Required<Situation> & {says: string, alarming: boolean, hasWhy: boolean, isOtherRun: boolean,
- *   viewpoint: string|null, brokenAt: number}} Lines `brokenAt` is the position of a violation that the first line is
- *   no longer about, or 0
+ * @typedef {Situation & {says: string, alarming: boolean, link: WhyLink|null, isOtherRun: boolean,
+ *   viewpoint: string|null}} Lines
  */
 
 /**
@@ -52,23 +52,20 @@ function askWhy(subject, send) {
  * @param {Send} send
  * @param {() => void} explain
  */
-function headline({ says, hasWhy, isOtherRun, viewpoint, verdict, question, brokenAt }, second, send, explain) {
+function headline({ says, link, isOtherRun, viewpoint, verdict }, second, send, explain) {
   const showAll = () => send({ type: "viewpoint", server: null });
   const goBack = () => send({ type: "other_run", change: null });
-  const diagnose = () => send({ type: "show_diagnosis", on: true });
-  const link = (/** @type {string} */ label, /** @type {() => void} */ act) =>
-    html`${" "}<button type="button" @click="${act}">${label}</button>`;
-  const followUps = [
-    question !== "" && link(question, diagnose),
-    brokenAt > 0 && link(t("Why is safety broken?"), () => askWhy({ position: brokenAt }, send)),
-  ];
+  const ask = () =>
+    link?.position ? askWhy({ position: link.position }, send) : send({ type: "show_diagnosis", on: true });
+  const followUp = link && link.about !== "news" &&
+    html`${" "}<button type="button" @click="${ask}">${link.label}</button>`;
   return html`
     <p>${says}</p>
-    <button type="button" ?hidden="${!hasWhy}" @click="${explain}">${t("Why?")}</button>
+    <button type="button" ?hidden="${link?.about !== "news"}" @click="${explain}">${t("Why?")}</button>
     <button type="button" ?hidden="${!viewpoint}" @click="${showAll}">${t("Show everything")}</button>
     ${isOtherRun && html`<button type="button" @click="${goBack}">${t("Back")}</button>`}
-    <div class="situation" data-verdict="${verdict}" ?hidden="${second === null}">
-      ${second}${followUps}
+    <div class="situation" data-verdict="${verdict}" ?hidden="${second === null && !followUp}">
+      ${second}${followUp}
     </div>
   `;
 }
@@ -109,13 +106,9 @@ export function createHeadline(root, send, announce) {
   let drawn = null;
   /** The position on the screen once an attack has beaten the learner's rule, or else 0. */
   let attackEnd = 0;
-  /** Whether the first line is a count that cannot reach a changed rule's quorum, which the diagnosis explains. */
-  let isCountStuck = false;
 
   function explain() {
     if (!shown) return;
-    // The last event of a count would explain only one reply.
-    if (isCountStuck) return send({ type: "show_diagnosis", on: true });
     if (attackEnd) send({ type: "show_inspector" });
     askWhy(shown.request ?? { position: attackEnd && !shown.alarming ? attackEnd : shown.position }, send);
   }
@@ -128,12 +121,10 @@ export function createHeadline(root, send, announce) {
     document.body.toggleAttribute("data-other-run", drawn.isOtherRun);
     if (drawn.viewpoint) document.body.dataset.viewpoint = drawn.viewpoint;
     else delete document.body.dataset.viewpoint;
-    const focused = root.querySelector(":focus");
     for (const second of [...drawn.wordings, null]) {
       render(headline(drawn, second, send, explain), root);
       if (shrinkToFit(root, second === null ? [...SCALES, ...LAST_SCALES] : SCALES)) break;
     }
-    if (focused?.getClientRects().length === 0) root.parentElement?.focus();
   }
 
   // A banner takes its space from the padding, which changes the observed box too.
@@ -189,18 +180,12 @@ export function createHeadline(root, send, announce) {
       vm.viewpoint,
       vm.shown,
       hidesCounts(vm),
-      mayDiagnose(vm),
-      vm.playing,
     ];
     if (situation && (vm.acting || now.every((one, i) => one === inputs[i]))) return situation;
     inputs = now;
     const next = describeSituation(vm, state);
     if (situation && isTrouble(situation) !== isTrouble(next) && next.verdict !== "unknown") announce(next.wordings[0]);
-    // A frame has no room for the answer.
-    const mayAsk = vm.position > 0 && !shownEnd(vm) && mayDiagnose(vm) && document.body.matches(".lab:not(#compact)");
-    if (mayAsk && looksStalled(state, vm.playing)) return { ...next, question: t("Why no progress?") };
-    const id = mayAsk && !vm.playing && findLaggard(state);
-    return id ? { ...next, question: t("Why is {id} behind?", { id }) } : next;
+    return next;
   }
 
   return {
@@ -208,26 +193,16 @@ export function createHeadline(root, send, announce) {
       if (!vm.state) return;
       shown = nextNews(vm);
       situation = nextSituation(vm, vm.state);
-      attackEnd = vm.question?.repair && vm.question.state === "wrong" && !vm.recorded ? vm.position : 0;
-      const { availability } = statusOf(vm.state);
-      const isBlocked = vm.state.settings.variant.length > 0 && availability?.verdict !== "elects" &&
-        !availability?.has_quorum;
-      isCountStuck = Boolean(shown.isCount && situation.question) && isBlocked;
+      attackEnd = isBeaten(vm) ? vm.position : 0;
       const alarm = describeAlarm(vm, vm.state, shown);
-      // An alarm takes the second line, but a sandbox in trouble still offers the diagnosis.
-      const question = (isFreePlay(vm) && isTrouble(situation) && situation.question) || "";
-      /** @type {Situation} */
-      const second = alarm ? { wordings: alarm, verdict: "unknown", question } : situation;
+      /** @type {Lines} */
       const lines = {
-        question: "",
-        ...second,
-        says: shown.isHarm ? shown.says.replaceAll(" = ", "\u00a0=\u00a0") : shown.says,
+        ...alarm ? { wordings: alarm, verdict: "unknown" } : situation,
+        says: unbroken(shown.says),
         alarming: shown.alarming,
-        // While the history arrives, the sentence is about some earlier event, and changes under the pointer.
-        hasWhy: shown.position > 0 && !vm.isLoading && (attackEnd > 0 || (vm.shown?.has("inspector") ?? true)),
+        link: chooseWhyLink(vm, vm.state, shown, document.body.matches(".lab:not(#compact)")),
         isOtherRun: Boolean(shownEnd(vm)),
         viewpoint: vm.viewpoint ?? null,
-        brokenAt: findEarlierViolation(vm, shown),
       };
       // Drawing measures the page, which is too slow for every frame.
       if (JSON.stringify(lines) === JSON.stringify(drawn)) return;

@@ -15,7 +15,6 @@ import { describeKnowledge } from "../viewpoint/knowledge.js";
  * @typedef {object} Situation
  * @property {string[]} wordings the longest first
  * @property {"commits"|"elects"|"stuck"|"disrupted"|"unknown"} verdict
- * @property {string} [question] the label of the button that opens the diagnosis
  */
 
 /**
@@ -47,6 +46,9 @@ export function describeSituation(vm, state) {
   const { trouble } = statusOf(state);
   if (!trouble) return { wordings: [says, brief], verdict };
   const [cause, disruption] = [describeTrouble(trouble), describeDisruption(trouble)];
-  if (disruption) return { wordings: [`${cause} ${disruption}`, cause], verdict: "disrupted" };
+  if (disruption) {
+    const outlook = t("Writes will be interrupted.");
+    return { wordings: [`${outlook} ${cause} ${disruption}`, `${outlook} ${cause}`, cause], verdict: "disrupted" };
+  }
   return { wordings: [`${verdict === "elects" ? brief : says} ${cause}`, `${brief} ${cause}`, cause], verdict };
 }

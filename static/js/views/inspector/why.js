@@ -6,6 +6,8 @@ import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { guard, html, render } from "../../page/html.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
+import { respell } from "../../raft/commands.js";
+import { looksStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { stepAt } from "../fold.js";
 import { createLazyView } from "../lazy.js";
 import { drawMessage } from "./message_card.js";
@@ -122,6 +124,7 @@ export class WhyTab {
   #explanation(asked, vm) {
     const why = { ...asked, ...vm.answer?.decided };
     const step = stepAt(vm.steps, why.position);
+    const headline = withoutFullStop(respell(why.headline, step));
     // A server does not decide what is done to it by hand, such as a crash.
     const isByHand = step?.cause.kind === "intervention" && !step.cause.message;
     const heading = why.server && !isByHand ? t("How {server} decided", { server: why.server }) : t("Rules applied");
@@ -144,7 +147,7 @@ export class WhyTab {
         ${drawAnswer(answer, vm, this.send)}
         <details class="why-rule" ?open="${Boolean(vm.lesson) && vm.selection?.kind === "event"}">
           <summary>${answer.decided ? t("The rules that decided") : t("What happened in this event")}</summary>
-          <h3>${withoutFullStop(why.headline)}</h3>
+          <h3>${headline}</h3>
           ${decision}${footer}
         </details>
       `;
@@ -152,7 +155,7 @@ export class WhyTab {
     const withChain = () =>
       html`
         ${why.is_withheld && answerFirst()}
-        <h2 class="why-t">${withoutFullStop(why.headline)}</h2>
+        <h2 class="why-t">${headline}</h2>
         ${decision}
         ${why.chain.length > 1 && !isBystander(why.server, step) && drawChain(why, vm, this.send)}
         ${footer}
@@ -168,7 +171,20 @@ export class WhyTab {
     return html`
       <div class="ev-h">${vm.cause ? button(t("Back to where I was"), goBack, { look: "sm" }) : place()}</div>
       ${vm.answer ? withAnswer(vm.answer) : withChain()}
+      ${this.#offerDiagnosis(vm)}
     `;
+  }
+
+  /**
+   * Offer the diagnosis, because the one link above the cluster may ask something else.
+   * @param {ViewModel} vm
+   */
+  #offerDiagnosis(vm) {
+    if (!vm.state || vm.cause || vm.otherRun || !mayDiagnose(vm) || !looksStalled(vm.state, vm.playing)) return null;
+    const diagnose = () => this.send({ type: "show_diagnosis", on: true });
+    return html`<p class="other-questions"><button type="button" @click="${diagnose}">${
+      t("Why no progress?")
+    }</button></p>`;
   }
 
   /**

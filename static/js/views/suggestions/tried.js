@@ -116,7 +116,7 @@ export function createTriedFinder() {
       // A run that the search has found opens before its rule is broken.
       if (position <= vm.position || activity === "break") met.add(activity);
     }
-    if (vm.selection?.kind === "event") met.add("why");
+    if (vm.selection?.kind === "event" || vm.isDiagnosing) met.add("why");
     if (vm.branches.length > 1) met.add("fork");
     if (vm.compare) met.add("compare");
     const { state } = vm;

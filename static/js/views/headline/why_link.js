@@ -1,0 +1,49 @@
+// Chooses the one question that is offered above the cluster.
+
+/** @import { State } from "../../types/state.js" */
+/** @import { ViewModel } from "../../types/view.js" */
+/** @import { News } from "./news.js" */
+
+import { harmOf } from "../../raft/properties.js";
+import { findLaggard, isStalled, mayDiagnose } from "../../state/diagnosis.js";
+import { shownEnd } from "../../state/other_run.js";
+import { isFreePlay } from "../../state/view_model.js";
+import { t } from "../../words/translate.js";
+
+/**
+ * @typedef {object} WhyLink
+ * @property {"news"|"diagnosis"|"violation"} about only a link about the news belongs to the first line
+ * @property {string} label
+ * @property {number} [position] the position of the violation
+ */
+
+/**
+ * Return whether an attack has beaten the learner's rule.
+ * @param {ViewModel} vm
+ */
+export const isBeaten = ({ question, recorded }) =>
+  Boolean(question?.repair && question.state === "wrong" && !recorded);
+
+/**
+ * Return the most urgent question, or null. The others can be asked in the inspector.
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @param {News} news the first line
+ * @param {boolean} hasRoom whether the page has room for a long answer, which a frame does not
+ * @returns {WhyLink|null}
+ */
+export function chooseWhyLink(vm, state, news, hasRoom) {
+  // While the history arrives, the sentence is about some earlier event, and changes under the pointer.
+  const hasEvent = news.position > 0 && !vm.isLoading && (isBeaten(vm) || (vm.shown?.has("inspector") ?? true));
+  /** @type {WhyLink|null} */
+  const aboutNews = hasEvent ? { about: "news", label: t("Why?") } : null;
+  // A user who steps through the events is interested in each of them.
+  if (!hasRoom || shownEnd(vm) || (aboutNews && (news.alarming || vm.stepping))) return aboutNews;
+  const mayAsk = vm.position > 0 && mayDiagnose(vm);
+  if (mayAsk && isStalled(state)) return { about: "diagnosis", label: t("Why no progress?") };
+  // A server's viewpoint has no position to ask about.
+  const violation = isFreePlay(vm) && news.position > 0 && state.violations.findLast((each) => harmOf(each.property));
+  if (violation) return { about: "violation", label: t("Why is safety broken?"), position: violation.position };
+  const id = mayAsk && !vm.playing && findLaggard(state);
+  return id ? { about: "diagnosis", label: t("Why is {id} behind?", { id }) } : aboutNews;
+}

@@ -112,7 +112,7 @@ class Pages(Texts):
     paper = Text("Terms and sections follow “In Search of an Understandable Consensus Algorithm”, extended version.")
     forget_progress = Text("Forget my progress")
     words_and_sources = Text("Words and sources")
-    frames_and_script = Text("Frames and script")
+    technical_reference = Text("Reference for programmers")
     no_account = Text("The class sees it. No account and no password are needed.")
     lab = Text("Lab")
     language = Text("Language")

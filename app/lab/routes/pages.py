@@ -36,8 +36,8 @@ class HomeTexts(Texts):
 
     in_english = Text("Some or all in English")
     core_path = Text(
-        "The core path takes about {hours:hour|hours}, not counting the problems and the project. Next follows it. "
-        "The rest is under Going deeper."
+        "The core path takes about {hours:hour|hours}, not counting the problems and the project. "
+        "Each of its scenarios leads on to the next. Optional ones are listed under “Going deeper”."
     )
     more_scenarios = Text("{n:scenario|scenarios}, {minutes} min")
     needs_first_lesson = Text("It needs only the first lesson, and you can stop after any round.")

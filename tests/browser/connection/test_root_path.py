@@ -39,7 +39,7 @@ def proxy(below: Server) -> Iterator[SubPath]:
 
 def test_links_keep_the_prefix(proxy: SubPath, page: Page) -> None:
     page.goto(f"{proxy.url}/")
-    page.get_by_role("link", name="Frames and script").click()
+    page.get_by_role("link", name="Reference for programmers").click()
     expect(page).to_have_url(f"{proxy.url}/reference")
     page.get_by_role("navigation", name="Main").get_by_role("link", name="Lessons").click()
     expect(page).to_have_url(f"{proxy.url}/")

@@ -56,6 +56,13 @@ function sceneIn(history, part = {}) {
   return { scale, lanes, scene };
 }
 
+Deno.test("a selected server keeps only the messages that it sends or receives", () => {
+  const { history } = election();
+  const routes = (/** @type {string} */ server) =>
+    sceneIn(history, { server }).scene.arrows.map(({ flight }) => `${flight.from}>${flight.to}`);
+  assert.deepEqual([routes("S2"), routes("S3")], [["S1>S2", "S2>S1"], ["S1>S3"]]);
+});
+
 Deno.test("a lifeline changes with role, term and crashes, and keeps its row", () => {
   const { story } = election();
   story.crash("S3", 2);
@@ -324,9 +331,7 @@ Deno.test("screen coordinates map back to the axis in both orientations", () => 
 
 Deno.test("a glyph's shape shows the RPC, and its mark shows a reply or heartbeat", () => {
   assert.deepEqual(
-    ["rv", "rv-ok", "rv-no", "ae", "ae-ok", "hb", "pv", "pv rv-ok", "is", "tn"].map((look) =>
-      glyphOf(look).mark !== null
-    ),
+    ["rv", "rv-ok", "rv-no", "ae", "ae-ok", "hb", "pv", "pv-ok", "is", "tn"].map((look) => glyphOf(look).mark !== null),
     [
       false,
       true,

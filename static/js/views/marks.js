@@ -6,38 +6,39 @@ import { place } from "../page/placement.js";
 import { t } from "../words/translate.js";
 import { MEANINGS } from "./picture_key.js";
 
-const { servers, logs } = MEANINGS;
+const { servers, network, messages, logs } = MEANINGS;
 
 /**
  * The selector and the meaning of each mark. A mark comes before the larger one that it lies on.
  * @type {[string, string][]}
  */
 const MARKS = [
-  [".meter[data-blocked]", t("enough copies, but the entry is from an older term, so it has to wait")],
-  [".meter-slot[data-stand='no']", t("a server that has refused")],
-  [".meter", t("the meter: one slot for each voter, filled by those who agree. A majority reaches the line.")],
+  [".meter[data-blocked]", servers.blocked],
+  [".meter-slot[data-stand='no']", servers.refused],
+  [".meter", servers.meter],
   [".strip-cell[data-look='writing']", logs.writing],
   [".strip-cell[data-look='committed'], .strip-commit", logs.committed],
   [".strip-cell[data-look='compacted']", logs.snapshot],
   [".strip-cell", logs.stored],
-  [".memory", t("only in memory: a crash would lose this")],
-  [".disk", t("the disk: what a crash would keep")],
-  [".own-clock", t("the server's clock, and what is left of its lease or promise by that clock")],
-  [".loss", t("messages that were lost here a moment ago")],
-  [".msg.unsent .shape", t("a reply that is sent once the disk has finished")],
-  [".msg.reply .shape", t("a reply, in the colour of its term")],
-  [".msg .shape", t("a request, in the colour of its term")],
+  [".memory", servers.memory],
+  [".disk", servers.disk],
+  [".own-clock", servers.clock],
+  [".loss", network.loss],
+  [".msg.unsent .shape", messages.unsent],
+  [".msg.reply .shape", messages.reply],
+  [".msg .shape", messages.request],
   [".node:is(.down, .disklost) > .body, .rg.down", servers.down],
-  [".node.learner > .body", t("a learner: it copies the log, but cannot vote")],
+  [".node.learner > .body", servers.learner],
   [".node.leader > .body, .rg.leader", servers.leader],
-  [".node:is(.candidate, .precandidate) > .body, .rg:is(.candidate, .pre_candidate)", servers.candidate],
+  [".node.precandidate > .body, .rg.pre_candidate", servers.precandidate],
+  [".node.candidate > .body, .rg.candidate", servers.candidate],
   [".node > .body, .rg", servers.follower],
-  [".node.culprit > .halo", t("the red ring: this server did the harm")],
-  [".node.leader > .timer-track:not(.none)", t("the ticked ring: the time until the leader's next heartbeat")],
+  [".node.culprit > .halo", servers.culprit],
+  [".node.leader > .timer-track:not(.none)", servers.beat],
   [".node > .timer-track:not(.none)", t("the ring: the time until this server starts an election")],
-  [".link:is(.cut, .oneway) .xmark", t("a cut link: messages do not get through")],
-  [".client-wire > :not(.wire)", t("the client's latest request, or its answer")],
-  [".region:not(.main) .region-edge", t("servers that can reach each other, but nobody outside")],
+  [".link:is(.cut, .oneway) .xmark", network.cut],
+  [".client-wire > :not(.wire)", network.wire],
+  [".region:not(.main) .region-edge", network.region],
   [".mx-row > .front", logs.frontier],
   [".mk.match", t("matchIndex: the leader knows that the logs agree up to here")],
   [".mk.next", t("nextIndex: the leader will send the entries from here on")],

@@ -2,10 +2,11 @@
 
 /** @import { Server } from "../types/state.js" */
 
-import { t } from "../words/translate.js";
-import { html } from "../page/html.js";
+import { t, tc } from "../words/translate.js";
+import { classes, html, icon, svg } from "../page/html.js";
 import { logCell, roleGlyph } from "../page/symbols.js";
 import { voterMark } from "./logs/voter_marks.js";
+import { MESSAGE_KINDS } from "./stage/shapes.js";
 
 export const MEANINGS = {
   servers: {
@@ -16,7 +17,31 @@ export const MEANINGS = {
     ring: t(
       "the ring around a server: how long it still waits. A follower whose ring runs out asks for votes; a leader sends a sign of life.",
     ),
-    heartbeat: t("a sign of life from the leader"),
+    beat: t("the ticked ring: the time until the leader's next heartbeat"),
+    learner: t("a learner: it copies the log, but cannot vote"),
+    precandidate: t("a pre-candidate: it asks whether it could win"),
+    paused: t("pale: paused"),
+    outside: t("faint and dotted: not a member"),
+    culprit: t("the red ring: this server did the harm"),
+    meter: t("the meter: one slot for each voter, filled by those who agree. A majority reaches the line."),
+    refused: t("a server that has refused"),
+    blocked: t("enough copies, but the entry is from an older term, so it has to wait"),
+    disk: t("the disk: what a crash would keep"),
+    memory: t("only in memory: a crash would lose this"),
+    clock: t("the server's clock, and what is left of its lease or promise by that clock"),
+  },
+  network: {
+    wire: t("the client's latest request, or its answer"),
+    cut: t("a cut link: messages do not get through"),
+    lossy: t("a link that loses some messages"),
+    region: t("servers that can reach each other, but nobody outside"),
+    loss: t("messages that were lost here a moment ago"),
+  },
+  messages: {
+    request: t("a request, in the colour of its term"),
+    reply: t("a reply, in the colour of its term"),
+    unsent: t("a reply that is sent once the disk has finished"),
+    dot: t("a message without room for its words, or the reply to a heartbeat"),
   },
   logs: {
     band: t(
@@ -45,6 +70,7 @@ export const MEANINGS = {
 
 /** The term whose colour the samples use. */
 const TERM = 3;
+const CROSS = "M-4,-4L4,4M4,-4L-4,4";
 
 /**
  * @param {string} role
@@ -56,21 +82,74 @@ const server = (role, up = true) =>
 /** @param {string} look */
 const box = (look) => logCell(TERM, `mini ${look}`, null);
 
-const heartbeat = () =>
+/**
+ * Wrap shapes that the stage's style sheet styles.
+ * @param {string|null} look
+ * @param {unknown} shapes
+ */
+const sample = (look, shapes) =>
   html`
-    <svg class="keymsg msg tk${TERM}" viewBox="-20 -20 40 40">
-      <circle class="shape" r="6" />
+    <svg class="keymsg" viewBox="-32 -20 64 40">
+      <g class="${look} tk${TERM}">${shapes}</g>
     </svg>
   `;
 
-/** Create an election timer ring with three quarters remaining. */
-const ring = () =>
-  html`
-    <svg class="keymsg" viewBox="-20 -20 40 40">
+/**
+ * Create a timer with three quarters remaining.
+ * @param {string} look
+ */
+const ring = (look) =>
+  sample(
+    look,
+    svg`
       <circle class="timer-track" r="16" />
       <path class="timer" d="M0,-16A16,16 0 1 1 -16,0" />
+    `,
+  );
+
+/** @param {string} look */
+const node = (look) =>
+  sample(
+    `node ${look}`,
+    svg`
+      <circle class="halo" r="17" />
+      <circle class="body" r="12" />
+    `,
+  );
+
+/**
+ * @param {string[]} stands
+ * @param {boolean} [isBlocked]
+ */
+function meter(stands, isBlocked) {
+  const slots = stands.map((stand, i) =>
+    svg`<g class="meter-slot" data-stand="${stand}" transform="translate(${20 * i - 20})">
+      <rect x="-8" y="-8" width="16" height="16" rx="3" />${stand === "no" && svg`<path d="${CROSS}" />`}
+    </g>`
+  );
+  return sample(
+    "",
+    svg`<g class="meter" ?data-blocked="${isBlocked}">${slots}<path class="meter-mark" d="M10,-13V13" /></g>`,
+  );
+}
+
+/**
+ * Create a message: a pill with words, or else a dot.
+ * @param {string} words
+ */
+function message(words, look = "") {
+  const shapes = words
+    ? svg`
+      <rect class="shape" x="-35" y="-10" width="70" height="20" rx="10" />
+      <text class="words" y="4">${words}</text>
+    `
+    : svg`<circle class="shape" r="4" />`;
+  return html`
+    <svg class="keymsg pill" viewBox="-36 -12 72 24">
+      <g class="${classes("msg", look)} tk${TERM}">${shapes}</g>
     </svg>
   `;
+}
 
 /** @returns {Record<keyof typeof MEANINGS.servers, unknown>} */
 const servers = () => ({
@@ -78,9 +157,62 @@ const servers = () => ({
   candidate: server("candidate"),
   leader: server("leader"),
   down: server("follower", false),
-  ring: ring(),
-  heartbeat: heartbeat(),
+  ring: ring(""),
+  beat: ring("leader"),
+  learner: node("learner"),
+  precandidate: sample("node precandidate", svg`<path class="body" d="M0,-15L15,0L0,15L-15,0Z" />`),
+  paused: node("paused"),
+  outside: node("outside"),
+  culprit: node("culprit"),
+  meter: meter(["yes", "", ""]),
+  refused: meter(["yes", "no", ""]),
+  blocked: meter(["yes", "yes", ""], true),
+  disk: icon("disk"),
+  memory: sample("memory", svg`<rect x="-24" y="-10" width="48" height="20" rx="4" />`),
+  clock: icon("clock"),
 });
+
+/** @returns {Record<keyof typeof MEANINGS.network, unknown>} */
+const network = () => ({
+  wire: sample(
+    "client-wire",
+    svg`
+      <path class="wire" d="M-28,0H18" />
+      <path d="M28,0L18,-5V5Z" />
+    `,
+  ),
+  cut: sample(
+    "link cut",
+    svg`
+      <path class="ln" d="M-30,0H30" />
+      <path class="xmark" d="${CROSS}" />
+    `,
+  ),
+  lossy: sample("link lossy", svg`<path class="ln" d="M-30,0H30" />`),
+  region: sample("region", svg`<ellipse class="region-edge" rx="28" ry="16" />`),
+  loss: sample(
+    "loss",
+    svg`
+      <path d="${CROSS}" transform="translate(-8)" />
+      <text x="2" y="4">2</text>
+    `,
+  ),
+});
+
+/** @returns {Record<keyof typeof MEANINGS.messages, unknown>} */
+const messages = () => ({
+  request: message(t("Vote?")),
+  reply: message(tc("message", "Yes"), "reply"),
+  unsent: message(tc("message", "Yes"), "unsent"),
+  dot: message("", "reply"),
+});
+
+/** Create the legend for the kinds of request. */
+const requests = () =>
+  list(
+    Object.fromEntries(MESSAGE_KINDS.map(({ look, words }) => [look, message(words)])),
+    Object.fromEntries(MESSAGE_KINDS.map(({ look, says }) => [look, says])),
+  );
 
 /** @returns {Record<keyof typeof MEANINGS.logs, unknown>} */
 const logs = () => ({
@@ -127,5 +259,7 @@ export const logKey = () => list(logs(), MEANINGS.logs);
 /** Create all sections of the legend. */
 export const pictureKey = () => [
   { title: t("Servers"), content: list(servers(), MEANINGS.servers) },
+  { title: t("Messages"), content: [list(messages(), MEANINGS.messages), requests()] },
+  { title: t("Network"), content: list(network(), MEANINGS.network) },
   { title: t("Logs"), content: logKey() },
 ];

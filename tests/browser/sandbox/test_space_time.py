@@ -96,7 +96,7 @@ def test_folds_open_individually_or_all_at_once(page: Page, server: Server) -> N
     expect(box).not_to_be_checked()
 
 
-def test_heartbeats_are_counted_and_can_be_shown(page: Page, server: Server) -> None:
+def test_messages_can_be_shown_filtered_and_looked_up(page: Page, server: Server) -> None:
     view = opened(page, server)
     box = view.tools.get_by_role("checkbox", name=re.compile(r"^Heartbeats \(\d+ hidden\)$"))
     expect(box).not_to_be_checked()
@@ -105,6 +105,17 @@ def test_heartbeats_are_counted_and_can_be_shown(page: Page, server: Server) -> 
     # Checking the box changes its name, so Playwright's check() might not find it again.
     box.click()
     expect(view.marks(".message-arrow.hb").first).to_be_attached()
+
+    others = view.marks(".message-arrow").count()
+    page.keyboard.press("3")
+    expect(view.stage.get_by_text("Only the messages of S3")).to_be_visible()
+    assert 0 < view.marks(".message-arrow").count() < others
+    view.stage.get_by_role("button", name="Show all").press("Enter")
+    expect(view.marks(".message-arrow")).to_have_count(others)
+    expect(view.stage.locator(".st-foot :focus")).to_have_count(1)
+    view.stage.get_by_role("button", name="Legend").click()
+    expect(view.stage.get_by_role("listitem").filter(has_text="RequestVote").locator(".arrow-glyph")).to_have_count(3)
+    expect(view.stage.locator(".st-legend .sign.restart > path")).to_have_css("display", "inline")
 
 
 def test_clicking_a_message_explains_it_and_highlights_its_causes(page: Page, server: Server) -> None:

@@ -33,11 +33,11 @@ function arrowClass({ flight, dim, lit, end }) {
 
 /** @param {Arrow} arrow */
 function newArrow({ flight }) {
-  const { shape, mark } = glyphOf(flight.look);
+  const { shape, mark, hollow } = glyphOf(flight.look);
   const glyph = svg(
     "g",
     { class: "arrow-glyph" },
-    svg("path", { class: "glyph-shape", d: shape }),
+    svg("path", { class: `glyph-shape${hollow ? " hollow" : ""}`, d: shape }),
     mark ? svg("path", { class: "glyph-mark", d: mark }) : null,
   );
   return svg(
@@ -113,8 +113,8 @@ function placeDisc(node, { term, dim, along, across }, frame) {
  */
 function newSign({ kind, index }, frame) {
   if (kind === "crash") return svg("g", {}, svg("path", { class: "fault-cross", d: CROSS }));
-  if (kind === "restart") return svg("g", {}, svg("path", { class: "tick", d: frame.turned ? "M-8,0H8" : "M0,-8V8" }));
-  const stem = svg("path", { class: "tick", d: frame.turned ? "M11,0H18" : "M0,11V18" });
+  if (kind === "restart") return svg("g", {}, svg("path", { class: "stem", d: frame.turned ? "M-8,0H8" : "M0,-8V8" }));
+  const stem = svg("path", { class: "stem", d: frame.turned ? "M11,0H18" : "M0,11V18" });
   return svg(
     "g",
     {},

@@ -80,6 +80,7 @@ const COMMITS_APART = 64;
  * @property {number} latency_us
  * @property {Cone|null} cone
  * @property {number|null} selected the ID of the selected message
+ * @property {string|null} [server] the only server whose messages are drawn
  * @property {number} [begins] nothing is drawn before this position along the axis
  * @property {number} [ends] nothing is drawn after this position
  * @property {string} [name] a prefix that keeps the keys of different parts distinct
@@ -101,13 +102,16 @@ export function sceneOf(history, scale, part) {
     drawLife(scene, life, across, scale, part);
     drawMarks(scene, life, across, scale, part);
   }
-  for (const flight of history.flights) if (flight.quiet && flight.sent.time_us <= part.until_us) scene.quiet++;
+  const isWanted = (/** @type {Flight} */ { from, to }) => !part.server || from === part.server || to === part.server;
+  for (const flight of history.flights) {
+    if (flight.quiet && flight.sent.time_us <= part.until_us && isWanted(flight)) scene.quiet++;
+  }
   const earliest = scale.time(part.from) - history.longest_us - LOST_PART * part.latency_us;
   const latest = Math.min(part.until_us, scale.time(part.to));
   for (let i = countUpTo(history.flights, earliest - 1, ({ sent }) => sent.time_us); i < history.flights.length; i++) {
     const flight = history.flights[i];
     if (flight.sent.time_us > latest) break;
-    const arrow = arrowOf(history, flight, scale, part);
+    const arrow = isWanted(flight) && arrowOf(history, flight, scale, part);
     if (arrow) scene.arrows.push(arrow);
   }
   return scene;

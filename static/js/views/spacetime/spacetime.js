@@ -79,7 +79,15 @@ export class SpaceTime {
   #retime = createRetimer();
   isByOrder = false;
   /** @type {Settings} */
-  settings = { follow: "causes", order: null, fold: true, heartbeats: false, table: false };
+  settings = {
+    follow: "causes",
+    order: null,
+    fold: true,
+    heartbeats: false,
+    table: false,
+    legend: false,
+    server: null,
+  };
   /** @type {Set<number>} the start times of the expanded folds */
   opened = new Set();
   zoom = 1;
@@ -133,6 +141,7 @@ export class SpaceTime {
       this.#empty,
       this.#table.node,
       this.#tools.foot,
+      this.#tools.legend,
     );
     new SpaceTimeTouch(this);
     new ResizeObserver(([{ contentRect }]) => this.#resize(contentRect)).observe(this.scroller);
@@ -159,6 +168,9 @@ export class SpaceTime {
   update(vm) {
     this.#vm = this.#timed.vm = vm;
     if (!vm.state || this.#box.width === 0) return;
+    // The filter stays while the user goes on to select events and messages.
+    const { selection } = vm;
+    if (!selection || selection.kind === "server") this.settings.server = selection?.id ?? null;
     const origin = vm.steps.length > 0 ? vm.steps[0].position : 0;
     const key = `${vm.branch} ${origin} ${vm.origin?.position}`;
     this.history = this.#timed.history = this.#timedFold.sync(key, vm.steps);
@@ -293,7 +305,6 @@ export class SpaceTime {
     const edge_us = compared ? Infinity : until_us;
     this.scene = scene;
     const body = sizeOf(scene) <= MAX_SVG_NODES;
-    const server = vm.selection?.kind === "server" ? vm.selection.id : null;
     this.picture.draw({
       frame,
       scale,
@@ -302,7 +313,7 @@ export class SpaceTime {
       until_us: edge_us,
       now_us: vm.time_us,
       chosen: this.#chosen(frame),
-      server,
+      server: this.settings.server,
       compared,
       branches: branchNames(vm),
     });
@@ -331,6 +342,7 @@ export class SpaceTime {
       latency_us: this.isByOrder ? 2 * STEP_US : latencyOf(vm),
       cone: this.#cone(),
       selected: null,
+      server: this.settings.server,
     };
   }
 
@@ -340,7 +352,9 @@ export class SpaceTime {
    */
   #drawTable(vm) {
     const visible = this.#visibleRange();
-    const found = activitiesIn(this.history, visible, this.settings.heartbeats)
+    const { heartbeats, server } = this.settings;
+    const found = activitiesIn(this.history, visible, heartbeats)
+      .filter(({ servers }) => !server || servers.includes(server))
       .flatMap(({ position }) => activityAt(this.#timed.history, position) ?? []);
     const range = this.isByOrder ? { from_us: found[0]?.time_us ?? 0, to_us: found.at(-1)?.time_us ?? 0 } : visible;
     this.#table.update(found, vm.steps, range, this.position);
@@ -477,7 +491,7 @@ export class SpaceTime {
       until_us: compared ? Infinity : until_us,
       now_us: null,
       chosen: this.#chosen(frame),
-      server: null,
+      server: this.settings.server,
       compared,
       branches: branchNames(vm),
     });

@@ -6,8 +6,8 @@ import { branchName } from "../timeline/branches.js";
 import { count } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
-import { guard, html, live, mount, render, svg } from "../../page/html.js";
-import { HALF } from "./scene.js";
+import { guard, html, live, mount, render } from "../../page/html.js";
+import { drawLegend } from "./legend.js";
 
 /**
  * @typedef {object} Settings
@@ -16,30 +16,11 @@ import { HALF } from "./scene.js";
  * @property {boolean} fold
  * @property {boolean} heartbeats
  * @property {boolean} table
+ * @property {boolean} legend
+ * @property {string|null} server the only server whose messages are shown
  */
 
-const LEGEND_LABELS = {
-  follower: t("follower"),
-  pre_candidate: t("pre-candidate"),
-  candidate: t("candidate"),
-  leader: t("leader"),
-  down: t("down"),
-};
-
 const FOLLOWS = /** @type {const} */ (["causes", "effects", "neither"]);
-const LEGEND = /** @type {const} */ (["follower", "candidate", "leader", "down"]);
-
-function legend() {
-  const items = LEGEND.map((look) => {
-    const mark = look === "down"
-      ? svg`<path class="life down" d="M0,10H26" />`
-      : svg`<rect class="life ${look} tk3" x="1" y="${10 - HALF[look] * .75}" width="24" height="${
-        1.5 * HALF[look]
-      }" rx="2" />`;
-    return html`<li><svg width="26" height="20" aria-hidden="true">${mark}</svg>${LEGEND_LABELS[look]}</li>`;
-  });
-  return html`<ul class="st-legend" aria-label="${t("Lifelines")}">${items}</ul>`;
-}
 
 /**
  * Return the selector for the branch to compare with.
@@ -74,6 +55,9 @@ function compareMenu({ branches, branch, compare }, send) {
 export function createTools(settings, changed, save, send) {
   const head = mount(html`<div class="st-tools" role="group" aria-label="${t("Space-time")}"></div>`);
   const foot = mount(html`<div class="st-foot"></div>`);
+  const legend = mount(
+    html`<div class="st-legend" role="group" aria-label="${t("Legend")}" tabindex="0" hidden></div>`,
+  );
 
   /** @param {Partial<Settings>} changes */
   function set(changes) {
@@ -108,6 +92,7 @@ export function createTools(settings, changed, save, send) {
   return {
     head,
     foot,
+    legend,
     /**
      * @param {ViewModel} vm
      * @param {number} hidden the number of hidden heartbeats
@@ -117,6 +102,8 @@ export function createTools(settings, changed, save, send) {
     update(vm, hidden, selected, isByOrder) {
       const back = () => send({ type: "view", view: "ring" });
       const toggleTable = () => set({ table: !settings.table });
+      const id = settings.server;
+      const showAll = () => send({ type: "select", selection: null });
       const above = html`
         <div class="seg sm" role="group" aria-label="${t("Follow")}" title="${!selected && t("Select an event first")}">
           ${FOLLOWS.map(followButton)}
@@ -126,7 +113,13 @@ export function createTools(settings, changed, save, send) {
         ${button(t("Back to the cluster"), back, { look: "sm", icon: "ring" })}
       `;
       const below = html`
-        ${guard([], legend)}
+        ${button(t("Legend"), () => set({ legend: !settings.legend }), {
+          look: "sm",
+          icon: "help",
+          "aria-expanded": String(settings.legend),
+        })}
+        <span class="st-filter" role="status">${id && t("Only the messages of {id}", { id })}</span>
+        ${id && button(t("Show all"), showAll, { look: "sm" })}
         <span class="spacer"></span>
         ${compareMenu(vm, send)}
         ${button(isByOrder ? t("Draw by time") : t("Draw by order"), () => set({ order: !isByOrder }), {
@@ -137,6 +130,8 @@ export function createTools(settings, changed, save, send) {
       `;
       render(above, head);
       render(below, foot);
+      legend.hidden = !settings.legend;
+      if (settings.legend) render(guard([], drawLegend), legend);
     },
   };
 }

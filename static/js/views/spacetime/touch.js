@@ -119,7 +119,12 @@ export class SpaceTimeTouch {
     if (!press || press.scrubs || Math.hypot(event.clientX - press.x, event.clientY - press.y) > MAX_CLICK_MOVE) return;
     const { view } = this;
     const server = this.#serverLabelAt(event);
-    if (server) return view.send({ type: "select", selection: { kind: "server", id: server } });
+    if (server) {
+      return view.send({
+        type: "select",
+        selection: server === view.settings.server ? null : { kind: "server", id: server },
+      });
+    }
     const found = this.#hitTest(event);
     if (found?.kind === "time") this.#seek(found.time_us);
     else if (found?.kind === "event") view.send({ type: "select", selection: eventSelection(found.mark.position) });

@@ -21,31 +21,38 @@ export function answerOf(message) {
   return message.vote_granted ?? message.success ?? message.installed ?? true;
 }
 
+/**
+ * The kinds of request, for the drawings and their legends. `look` is the CSS class, and `words` an example of the text
+ * on the ring. `answers` ends the classes of the replies.
+ * @type {{type: string, look: string, words: string, answers: string[], says: string}[]}
+ */
+export const MESSAGE_KINDS = [
+  ["RequestVote", "rv", t("Vote?"), t("RequestVote: a candidate asks for a vote")],
+  ["AppendEntries", "ae", "x = 1", t("AppendEntries: the leader sends entries")],
+  ["heartbeat", "hb", "", t("heartbeat: an AppendEntries without entries")],
+  ["InstallSnapshot", "is", tc("message", "Snapshot"), t("InstallSnapshot: the leader sends its snapshot")],
+  ["PreVote", "pv", t("Pre-vote?"), t("PreVote: a server asks whether it could win")],
+  ["TimeoutNow", "tn", t("Your turn"), t("TimeoutNow: the leader hands over")],
+  ["ReadIndex", "ri", t("Index?"), t("ReadIndex: a follower asks what is committed")],
+  ["other", "other", "…", t("a message of another kind")],
+].map(([type, look, words, says]) => {
+  // A heartbeat gets the reply of any AppendEntries.
+  return { type, look, words, says, answers: ["hb", "tn", "other"].includes(look) ? [] : ["ok", "no"] };
+});
+
+const LOOKS = new Map(MESSAGE_KINDS.map(({ type, look }) => [type, look]));
+
+/**
+ * Return the classes of a kind of request and of its replies.
+ * @param {typeof MESSAGE_KINDS[number]} kind
+ */
+export const looksOf = ({ look, answers }) => [look, ...answers.map((answer) => `${look}-${answer}`)];
+
 /** @param {Message} message */
 export function classOf(message) {
-  const answer = answerOf(message) === false ? "no" : "ok";
-  switch (message.type) {
-    case "PreVote":
-      return "pv";
-    case "PreVoteReply":
-      return `pv rv-${answer}`;
-    case "RequestVote":
-      return "rv";
-    case "RequestVoteReply":
-      return `rv-${answer}`;
-    case "AppendEntries":
-      return isHeartbeat(message) ? "hb" : "ae";
-    case "AppendEntriesReply":
-      return `ae-${answer}`;
-    case "InstallSnapshot":
-      return "is";
-    case "InstallSnapshotReply":
-      return `is-${answer}`;
-    case "ReadIndexReply":
-      return `ae-${answer}`;
-    default:
-      return "tn";
-  }
+  const look = LOOKS.get(isHeartbeat(message) ? "heartbeat" : message.type.replace(/Reply$/, "")) ?? "other";
+  const answer = answerOf(message);
+  return answer === null || look === "other" ? look : `${look}-${answer ? "ok" : "no"}`;
 }
 
 /**

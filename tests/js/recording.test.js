@@ -1,6 +1,7 @@
 // A recording as the lab's source: fully viewable, but read-only.
 
 import assert from "node:assert/strict";
+import { resolveStep } from "../../static/js/views/lesson/scenario.js";
 import { createSend } from "../../static/js/room/actions.js";
 import { menuFor } from "../../static/js/input/menus.js";
 import { placeIn } from "../../static/js/offline/main.js";
@@ -266,4 +267,15 @@ Deno.test("the URL fragment can name an event and a branch", () => {
   assert.deepEqual(placeIn("#event=12&step=split"), { branch: null, position: 12, step: "split" });
   assert.deepEqual(placeIn("#event=-1"), { branch: null, position: null, step: null });
   assert.deepEqual(placeIn("#event=<b>"), { branch: null, position: null, step: null });
+});
+
+Deno.test("an address names a step by its ID or by its number", () => {
+  const scenario = { steps: [{ id: "votes" }, { id: "1" }, { id: "split" }] };
+  assert.deepEqual(["3", "votes", "1", "0", "4"].map((name) => resolveStep(scenario, name)), [
+    "split",
+    "votes",
+    "1",
+    "0",
+    "4",
+  ]);
 });

@@ -10,6 +10,7 @@ import { Loop } from "../state/loop.js";
 import { Narrator } from "../views/narrator.js";
 import { withOtherRun } from "../state/other_run.js";
 import { Playhead } from "../state/playhead.js";
+import { keepFocus } from "../page/focus.js";
 import { fit, isProjecting } from "../page/projector.js";
 import { createBlameFinder } from "./blame.js";
 import { createOutlineFiller } from "../room/outlines.js";
@@ -43,6 +44,9 @@ import { createToasts } from "../views/toast.js";
 import { createTop } from "../views/top.js";
 import { createViewpointFilter } from "../views/viewpoint/viewpoint.js";
 import { createViewStrip } from "../views/view_strip.js";
+
+/** The parts of a lesson that can take a lost focus, the best one first. */
+const NEXT_IN_LESSON = [".act.next", ".lesson-nav > :is(.next.ready, .resume)", ".act:not(.done)", ".predict.locked"];
 
 /** @param {string} id */
 export function landmark(id) {
@@ -140,7 +144,7 @@ function createServiceViews(send, acts) {
   const overlay = landmark("overlay");
   return {
     toasts: createToasts(landmark("stage")),
-    narrator: new Narrator(landmark("polite"), landmark("assertive")),
+    narrator: new Narrator(landmark("polite"), landmark("spoken-lesson"), landmark("assertive")),
     menu: createMenu(overlay, send),
     help: createHelp(overlay, send, acts),
     palette: createPalette(overlay, send),
@@ -168,9 +172,10 @@ const inOtherRun = (view) => ({ update: (vm) => view.update(withOtherRun(vm)) })
  * @param {(view: View) => View} asSeen
  * @param {View} client
  * @param {EventTarget} actions
+ * @param {Narrator} narrator
  * @returns {View[]}
  */
-const makeViews = (send, asSeen, client, actions) => [
+const makeViews = (send, asSeen, client, actions, narrator) => [
   asSeen(createTermColours()),
   createTop(landmark("top"), send),
   createColumn(landmark("column")),
@@ -185,7 +190,7 @@ const makeViews = (send, asSeen, client, actions) => [
   asSeen(createLogs(landmark("logs"), send)),
   createTimeline(landmark("time"), send),
   createInspector(landmark("inspector"), send),
-  createLesson(landmark("lesson"), send, landmark("spoken-lesson")),
+  createLesson(landmark("lesson"), send, (says, isNewStep) => narrator.read(says, isNewStep)),
   createSide(landmark("lesson"), send),
   inOtherRun(createFigure(landmark("notes"))),
   createPhoneBar(landmark("panels"), send),
@@ -282,11 +287,12 @@ export function openLab(makeSource, recorded = null, more = []) {
   const fromViewpoint = createViewpointFilter();
   const asSeen = (/** @type {View} */ view) => inOtherRun(fromViewpoint(view));
   const services = [menu, palette, narrator, asSeen(headline), createOutlineFiller(lab), blame];
-  const loop = new Loop(lab, [...makeViews(send, asSeen, client, actions), ...services, ...more]);
+  const loop = new Loop(lab, [...makeViews(send, asSeen, client, actions, narrator), ...services, ...more]);
   lab.changed = () => loop.changed();
   lab.grown = () => loop.grown();
   const receive = createReceive(lab);
   listenToKeys(lab);
+  keepFocus(NEXT_IN_LESSON, landmark("stage"));
   explainMarks(["stage", "logs", "time"].map(landmark));
   watchScreen(lab);
   lab.source.connect();

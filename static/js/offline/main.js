@@ -3,6 +3,7 @@
 /** @import { Lab } from "../room/lab.js" */
 
 import { openLab } from "../lab/main.js";
+import { resolveStep, scenarioOf } from "../views/lesson/scenario.js";
 import { Recording } from "./recording.js";
 
 /**
@@ -31,7 +32,7 @@ export function open(text) {
  * @param {ReturnType<typeof placeIn>} place
  */
 function goTo(lab, { branch, position, step }) {
-  if (step) lab.send({ type: "read", step, turned: false });
+  if (step) lab.send({ type: "read", step: resolveStep(scenarioOf(lab.uiState.lesson), step), turned: false });
   if (branch && lab.store.branches.some(({ id }) => id === branch)) lab.send({ type: "branch", branch });
   const at = Math.min(position ?? 0, lab.playhead.edge.position);
   lab.send({ type: "seek", position: at });

@@ -1,4 +1,5 @@
 // Screen reader announcements: the headline at most every two seconds, and single events only while the user steps through them.
+// A lesson's texts and questions follow the events that led to them.
 
 /** @import { Step } from "../types/state.js" */
 /** @import { ViewModel } from "../types/view.js" */
@@ -28,6 +29,16 @@ export function passedSteps(vm, before) {
   return vm.steps.slice(upTo(before.position), upTo(vm.position));
 }
 
+/**
+ * Return whether playback has yet to show a position. The room reports goals and questions ahead of it.
+ * @param {ViewModel} vm
+ * @param {number|null} position
+ */
+const isAhead = (vm, position) => vm.live && (position ?? 0) > vm.position;
+
+/** @param {ViewModel} vm */
+const metGoals = (vm) => vm.goals.filter((goal) => goal.met && !isAhead(vm, goal.met_at_position));
+
 export class Narrator {
   /** @type {string[]} */
   #waiting = [];
@@ -37,19 +48,32 @@ export class Narrator {
   /** @type {ViewModel|null} */
   #last = null;
   #isStepping = false;
+  /** The ID of the last question that needs no further announcement. */
+  #question = "";
+  /**
+   * The texts of the current draw. The views draw in another order than the one in which things happened.
+   * @type {Record<"news"|"goals"|"lesson"|"question"|"alarm", string[]>|null}
+   */
+  #batch = null;
 
   /**
    * @param {HTMLElement} polite
+   * @param {HTMLElement} lesson a region of its own, so that news from the cluster does not replace a paragraph
    * @param {HTMLElement} assertive
    */
-  constructor(polite, assertive) {
+  constructor(polite, lesson, assertive) {
     this.polite = polite;
+    this.lesson = lesson;
     this.assertive = assertive;
   }
 
   /** @param {string} says */
   speak(says) {
     this.#waiting.push(says);
+    this.#flushInTurn();
+  }
+
+  #flushInTurn() {
     const wait_ms = this.#spoken_ms + INTERVAL_MS - performance.now();
     if (wait_ms <= 0) this.#flush();
     else this.#timer ??= setTimeout(() => this.#flush(), wait_ms);
@@ -60,7 +84,35 @@ export class Narrator {
    * @param {string} says
    */
   tell(says) {
-    if (!this.#isStepping) this.speak(says);
+    this.#collect().news.push(says);
+  }
+
+  /**
+   * Announce a text of the lesson.
+   * @param {string} says
+   * @param {boolean} isNewStep
+   */
+  read(says, isNewStep) {
+    if (isNewStep) this.lesson.replaceChildren();
+    this.#collect().lesson.push(says);
+  }
+
+  /** Return the batch that is announced once all views have drawn. */
+  #collect() {
+    if (this.#batch) return this.#batch;
+    const batch = this.#batch = { news: [], goals: [], lesson: [], question: [], alarm: [] };
+    queueMicrotask(() => {
+      this.#batch = null;
+      this.#waiting.push(...this.#isStepping ? [] : batch.news, ...batch.goals);
+      const texts = [...batch.lesson, ...batch.question];
+      // News that waits for its turn must not come after a text that refers to it.
+      if (texts.length + batch.alarm.length > 0) this.#flush();
+      else this.#flushInTurn();
+      // Append, so that a conclusion does not cut off the verdict before it.
+      if (texts.length > 0) this.lesson.append(`${texts.join(" ")} `);
+      if (batch.alarm.length > 0) this.assertive.textContent = batch.alarm.join(" ");
+    });
+    return this.#batch;
   }
 
   /**
@@ -89,7 +141,7 @@ export class Narrator {
     const before = this.#last;
     this.#last = vm;
     this.#isStepping = Boolean(vm.stepping);
-    if (!before || !vm.state || !before.state) return;
+    if (!before || !vm.state || !before.state) return void (this.#question = vm.question?.id ?? "");
     if (vm.stepping && vm.position !== before.position) this.#announceSteps(vm, before);
     this.#announceStatus(vm, before);
   }
@@ -109,26 +161,28 @@ export class Narrator {
    * @param {ViewModel} before
    */
   #announceStatus(vm, before) {
-    for (const goal of vm.goals) {
+    const [met, metBefore] = [metGoals(vm), metGoals(before)];
+    for (const goal of met) {
       const was = before.goals.find(({ id }) => id === goal.id);
-      if (!goal.met || !was || was.met) continue;
-      this.speak(
+      if (!was || metBefore.includes(was)) continue;
+      this.#collect().goals.push(
         t("Goal met: {title}. {met} of {of}.", {
           title: withoutFullStop(goal.title),
-          met: vm.goals.filter(({ met }) => met).length,
+          met: met.length,
           of: vm.goals.length,
         }),
       );
     }
     const { question } = vm;
-    if (question?.state === "open" && before.question?.id !== question.id) {
-      this.speak(kindOf(question).announce(question));
+    if ((question?.id ?? "") !== this.#question && !isAhead(vm, vm.edge.position)) {
+      this.#question = question?.id ?? "";
+      if (question?.state === "open") this.#collect().question.push(kindOf(question).announce(question));
     }
     if (vm.connection.state === "lost" && before.connection.state === "open") {
       this.speak(vm.connection.restarting ? t("The server is restarting. Reconnecting.") : t("Reconnecting."));
     }
     const news = vm.violations.at(before.violations.length);
     const says = news && (isInventing(vm) ? harmOf(news.property) : news.says);
-    if (says && !vm.awaitsAnswer) this.assertive.textContent = t("Safety broken: {says}", { says });
+    if (says && !vm.awaitsAnswer) this.#collect().alarm.push(t("Safety broken: {says}", { says }));
   }
 }

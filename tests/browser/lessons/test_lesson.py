@@ -20,8 +20,9 @@ def test_predictions_are_locked_and_then_judged(page: Page, server: Server) -> N
 
     expect(lab.lesson.get_by_text("Predict before you see it")).to_be_visible()
     lab.lesson.get_by_role("radio", name=re.compile("^Start an election")).check()
-    lab.lesson.get_by_role("button", name="Lock in answer").click()
+    lab.lesson.get_by_role("button", name="Lock in answer").press("Enter")
     expect(lab.lesson.get_by_text("Your answer is locked")).to_be_visible()
+    expect(lab.next_action).to_be_focused()
     following = lab.lesson.get_by_role("button", name="Next")
     expect(following).to_have_attribute("aria-disabled", "true")
     page.keyboard.press("4")

@@ -12,10 +12,10 @@ import { recordingPanel } from "./recording.js";
 /**
  * @param {HTMLElement} root
  * @param {Send} send
- * @param {HTMLElement} region the live region for the lesson's text
+ * @param {import("./speech.js").Read} read
  * @returns {View}
  */
-export function createLesson(root, send, region) {
+export function createLesson(root, send, read) {
   const rail = () => send({ type: "rail", side: "lesson" });
   const toggles = html`
     <button class="railbtn" type="button" aria-label="${t("Show the lesson")}" @click="${rail}">${icon("rail")}</button>
@@ -36,7 +36,7 @@ export function createLesson(root, send, region) {
         explainStep(vm.failedTest.position, send);
       }
       isFirst = false;
-      if (vm.lesson) (panel ??= createLessonPanel(root, draw, send, region)).update(vm);
+      if (vm.lesson) (panel ??= createLessonPanel(root, draw, send, read)).update(vm);
       else draw(vm.failedTest ? failedTestPanel(vm.failedTest, send) : recordingPanel(vm, send));
     },
   };

@@ -23,7 +23,7 @@ import { conclusionNotice, lateResultNotice, moveCount, openingNotice, skippedNo
 import { QuestionBox } from "./question.js";
 import { bringIntoView, hiddenBelow, keepLinesWhole, scrollTowards, toTop } from "./reading.js";
 import { Recall } from "./recall.js";
-import { areMet, goalsOf, hasRequired, questionOf, scenarioOf } from "./scenario.js";
+import { areMet, goalsOf, hasRequired, questionOf, resolveStep, scenarioOf } from "./scenario.js";
 import { LessonSheet } from "./sheet.js";
 import { LessonSpeech } from "./speech.js";
 import { blockingReason, isTextPast, offersRestart, statusOf } from "./status.js";
@@ -41,10 +41,10 @@ import { showTooltips } from "./words.js";
  * @param {HTMLElement} root
  * @param {(template: Template) => void} draw draws into `root`
  * @param {Send} send
- * @param {HTMLElement} region the live region for the lesson's text
+ * @param {import("./speech.js").Read} read
  * @returns {View}
  */
-export function createLessonPanel(root, draw, send, region) {
+export function createLessonPanel(root, draw, send, read) {
   const body = mount(html`<div class="lesson-body" tabindex="0"></div>`);
   const bookmark = new Bookmark(send);
   const recall = new Recall();
@@ -55,7 +55,7 @@ export function createLessonPanel(root, draw, send, region) {
   const disturbance = new Disturbance();
   const sheet = new LessonSheet();
   const collapse = new Collapse(body);
-  const speech = new LessonSpeech(region);
+  const speech = new LessonSpeech(read);
   const interventions = createFold(() => /** @type {number[]} */ ([]), (positions, { cause, position }) => {
     if (cause.kind === "intervention") positions.push(position);
   });
@@ -272,7 +272,7 @@ export function createLessonPanel(root, draw, send, region) {
   /** Open the step that the page's address names. A reload then stays where the learner is. */
   function openRequestedStep() {
     if (requested === null) return;
-    const [step, url] = [requested, new URL(location.href)];
+    const [step, url] = [resolveStep(status.scenario, requested), new URL(location.href)];
     [requested, isOpeningRequested] = [null, true];
     url.searchParams.delete("step");
     history.replaceState(history.state, "", url);

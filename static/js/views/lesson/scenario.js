@@ -82,3 +82,11 @@ export const firstIncomplete = ({ steps }, vm) => steps.findIndex((step) => !are
  * @param {{id: string}} question
  */
 export const stepAsking = ({ steps }, { id }) => steps.findIndex((step) => step.question === id);
+
+/**
+ * Return the ID of the step that an address names by its ID or its number. An unknown name is returned as it is.
+ * @param {{steps: {id: string}[]}|null|undefined} scenario
+ * @param {string} name
+ */
+export const resolveStep = (scenario, name) =>
+  scenario?.steps.some(({ id }) => id === name) ? name : scenario?.steps[Number(name) - 1]?.id ?? name;

@@ -1,10 +1,12 @@
 // Reads the lesson to screen readers: the text of a new step, and each explanation as it appears.
 
+/** @typedef {(says: string, isNewStep: boolean) => void} Read passes a text of the lesson to screen readers */
+
 /** @param {Element} node */
 const textOf = (node) => (node.textContent ?? "").replace(/\s+/g, " ").trim();
 
 export class LessonSpeech {
-  #region;
+  #speak;
   #step = "";
   /**
    * The explanations of this step that have been read.
@@ -12,11 +14,9 @@ export class LessonSpeech {
    */
   #read = new Set();
 
-  /**
-   * @param {HTMLElement} region a live region of its own, so that news from the cluster does not replace a paragraph
-   */
-  constructor(region) {
-    this.#region = region;
+  /** @param {Read} read */
+  constructor(read) {
+    this.#speak = read;
   }
 
   /**
@@ -35,8 +35,6 @@ export class LessonSpeech {
     for (const says of fresh) this.#read.add(says);
     // A screen reader reads a new page from its top anyway.
     if (isFirst || (!isNew && fresh.length === 0)) return;
-    if (isNew) this.#region.replaceChildren();
-    // Append, so that a conclusion does not cut off the verdict before it.
-    this.#region.append(`${(isNew ? [textOf(text), ...fresh] : fresh).join(" ")} `);
+    this.#speak((isNew ? [textOf(text), ...fresh] : fresh).join(" "), isNew);
   }
 }

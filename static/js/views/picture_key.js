@@ -167,7 +167,7 @@ const servers = () => ({
   meter: meter(["yes", "", ""]),
   refused: meter(["yes", "no", ""]),
   blocked: meter(["yes", "yes", ""], true),
-  disk: icon("disk"),
+  disk: icon("drive"),
   memory: sample("memory", svg`<rect x="-24" y="-10" width="48" height="20" rx="4" />`),
   clock: icon("clock"),
 });

@@ -129,8 +129,10 @@ def test_every_suggested_task_can_be_completed(page: Page, server: Server) -> No
     lab.expect_paused()
 
     page.locator("#headline").get_by_role("button", name="Why").click()
-    done(lab, "Ask why")
     expect(lab.inspector.get_by_role("heading", level=2).first).to_be_visible()
+    # The link may have opened the diagnosis, which hides the suggestions until it is closed.
+    page.keyboard.press("Escape")
+    done(lab, "Ask why")
 
     for _ in range(3):
         page.keyboard.press("ArrowLeft")

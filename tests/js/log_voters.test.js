@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { needsVoters } from "../../static/js/state/layout.js";
-import { spaced, spell } from "../../static/js/views/logs/spelling.js";
+import { spaced } from "../../static/js/raft/commands.js";
+import { spell } from "../../static/js/views/logs/spelling.js";
 import { describeMark } from "../../static/js/views/logs/voter_marks.js";
 import { voterTable } from "../../static/js/views/logs/voters_model.js";
 import { stateSeenBy } from "../../static/js/views/viewpoint/knowledge.js";

@@ -49,8 +49,8 @@ Deno.test("a message shows a single short entry, or else its number of entries",
   });
   const cargo = (/** @type {Entry[]} */ ...entries) =>
     wordingsOf({ ...message(1, "S1", "S2", 0, 1), type: "AppendEntries", entries }, initialState()).join(" | ");
-  assert.equal(cargo(put("x")), "Store x=5 | x=5");
-  assert.equal(cargo(put("altitude")), "Store altitude=5 | 1 entry");
+  assert.equal(cargo(put("x")), "Store x = 5 | x = 5");
+  assert.equal(cargo(put("altitude")), "Store altitude = 5 | 1 entry");
   assert.equal(cargo({ index: 1, term: 1, kind: "noop", data: null }), "Store no-op | no-op");
   assert.equal(cargo(put("x"), put("y")), "Store 2 entries | 2 entries");
   assert.equal(cargo(), "");

@@ -48,16 +48,24 @@ export const SPOKEN_COMMANDS = {
 };
 
 /**
+ * Put spaces around the operator of a write.
+ * @param {string} text
+ */
+export const spaced = (text) =>
+  text.replace(/^([^\s=+]+)(=|\+=?)(?=\S)/, (_, key, operator) => `${key} ${operator === "=" ? "=" : "+="} `);
+
+/**
  * Spell a write for a sentence, as "x = 2". A script has "put x 2", a student's program "c1/2 put x 2", and a narrow
  * cell "x=2". Any other text is returned as it is.
  * @param {string} text
  */
 export const spellWrite = (text) =>
-  text.replace(
-    /^(?:c\d+\/\d+ )?(put|append) (\S+) (\S+)$/,
-    (_, op, key, value) => `${key}${op === "put" ? "" : "+"}=${value}`,
-  )
-    .replace(/^([\w.-]+)(\+?=)(?=\S)/, "$1 $2 ");
+  spaced(
+    text.replace(
+      /^(?:c\d+\/\d+ )?(put|append) (\S+) (\S+)$/,
+      (_, op, key, value) => `${key}${op === "put" ? "" : "+"}=${value}`,
+    ),
+  );
 
 /**
  * Spell the request of a step in one of the server's sentences, which the command line shares. A quoted line of script

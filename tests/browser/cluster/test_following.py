@@ -56,7 +56,7 @@ def test_a_write_and_a_read_can_be_followed_in_the_picture_alone(page, server):
     leader, words = lab.stage.locator('[data-server="S1"] .tag'), lab.stage.locator(".msg .words")
     expect(leader).to_contain_text("S1 counts 1 of 5 copies")
     expect(lab.cell("S1", "x=2", "stored")).to_be_visible()
-    assert sorted(words.all_text_contents()) == ["Store x=2", "x=2", "x=2", "x=2"]
+    assert sorted(words.all_text_contents()) == ["Store x = 2", "x = 2", "x = 2", "x = 2"]
 
     for faults, count in (
         ("partition S1 S2 | S3 S4 S5", "2 of 5 confirm, needs 3"),

@@ -23,7 +23,7 @@ def test_the_sandbox_follows_the_run_on_a_still_stage_until_a_subject_is_pinned(
     Stage(lab).act("S3", "Crash")
     expect(lab.stage.locator(".tag", has_text="disk: ")).to_have_count(1)
     expect(lab.stage.locator(".disk, .strip-cell")).to_have_count(0)
-    assert "disk: term 1, voted S1, x=1" in lab.server("S3").get_attribute("aria-label")
+    assert "disk: term 1, voted S1, x = 1" in lab.server("S3").get_attribute("aria-label")
     assert places(lab) == before
 
     for name, figure in FIGURES.items():

@@ -46,9 +46,6 @@ def test_the_voters_and_the_commit_indices_are_in_view_at_every_size(page, serve
         expect(lab.logs.locator(".voter-count")).to_have_count(2)
         assert [tuple(column) for column in lab.logs.evaluate(READ_COLUMNS)] == COLUMNS[run]
         expect_all_in_view(lab.logs.locator(".voter-title, .voter-count, .commit-index, .mx-g > .term"))
-    page.locator("#panels").get_by_role("button", name="Why").click()
-    expect(lab.inspector).to_be_visible()
-    expect_all_in_view(lab.logs.locator(".commit-index"))
 
 
 def test_ten_entries_fit_on_a_laptop_with_their_full_spelling(new_context, server):

@@ -32,13 +32,15 @@ function fitHeight(root, wrap, scale) {
     root.classList.toggle("low", height < twoLinesPx(scale));
   };
   const overflow = () => wrap.scrollHeight - wrap.clientHeight;
-  root.classList.remove("cramped");
+  root.classList.remove("cramped", "overflowing");
   apply();
   if (overflow() <= 0 || rows === 0) return;
   // The overview of long logs gives way before the rows lose their second line.
   root.classList.toggle("cramped", height - overflow() / rows < twoLinesPx(scale));
   height = Math.max(least, height - Math.ceil(overflow() / rows));
   apply();
+  // If even the lowest rows are too high, the notes and controls below them have to be scrolled to.
+  root.classList.toggle("overflowing", overflow() > 0);
 }
 
 /**

@@ -51,10 +51,6 @@ import { hidesAnswer, hidesCounts, usesPlainWords } from "../../state/view_model
 
 /** After a jump over more steps than this, removed entries disappear without animation. */
 const MAX_ANIMATED_STEPS = 64;
-/** The panel of a sandbox has room for this many entries at first. */
-const SANDBOX_ENTRIES = 10;
-/** More entries than any panel can show. */
-const MAX_ENTRIES = 100;
 /** The size of the usual cluster. */
 const FEW_SERVERS = 5;
 
@@ -377,19 +373,17 @@ class LogMatrix {
   }
 
   /**
-   * Take the width that the logs will need, and leave the rest to the stage. The stage must not keep moving, so a
-   * scenario's panel grows only when a step begins, and that of a sandbox only once.
+   * Take the width that a scenario's logs will need, and leave the rest to the stage. The stage must not keep moving, so
+   * the panel grows only when a step begins.
    * @param {ViewModel} vm
    * @param {number} scale
    */
   #fitPanel({ lesson, lessonStep, origin }, scale) {
     const { last } = this.#columns;
-    if (lesson && lessonStep === this.#step && this.#entries > 0) return;
+    if (!lesson || (lessonStep === this.#step && this.#entries > 0)) return;
     this.#step = lessonStep;
     const given = Math.max(0, ...Object.values(origin?.servers ?? {}).map(lastIndex));
-    const planned = lesson ? given + plannedEntries(lesson) : SANDBOX_ENTRIES;
-    if (Math.max(planned, last) <= this.#entries) return;
-    this.#entries = lesson || last <= planned ? Math.max(planned, last) : MAX_ENTRIES;
+    this.#entries = Math.max(this.#entries, given + plannedEntries(lesson), last);
     setProperty(document.body, "--entries-w", `${neededWidth(this.#entries, MIN_WIDTHS, scale)}px`);
   }
 

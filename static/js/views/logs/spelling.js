@@ -3,6 +3,7 @@
 /** @import { Entry, State } from "../../types/state.js" */
 /** @import { Caption } from "./captions.js" */
 
+import { spaced } from "../../raft/commands.js";
 import { t } from "../../words/translate.js";
 
 /** The size of a wide cell's first line, relative to its other lines. */
@@ -18,13 +19,6 @@ const THREE_LINES_PX = 50;
  * @property {(text: string) => boolean} fitsFirstLine
  * @property {(text: string) => boolean} fitsDetail
  */
-
-/**
- * Put spaces around the operator of a write.
- * @param {string} text
- */
-export const spaced = (text) =>
-  text.replace(/^([^\s=+]+)(=|\+=?)(?=\S)/, (_, key, operator) => `${key} ${operator === "=" ? "=" : "+="} `);
 
 /**
  * Return whether an entry adds or removes a learner. Without that word, "+S6" would read as a new voter.

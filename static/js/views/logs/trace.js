@@ -3,7 +3,7 @@
 /** @import { Harm } from "../../raft/harm.js" */
 
 import { classes, html, mount, render } from "../../page/html.js";
-import { spaced } from "./spelling.js";
+import { spaced } from "../../raft/commands.js";
 
 /** Create the row. Screen readers get the same facts from the headline. */
 export function createTrace() {

@@ -33,7 +33,7 @@ import { sizesFor } from "./sizes.js";
 /** The minimum gap to the edge of the stage. */
 const MARGIN = 8;
 /** The share of the stage's width above which no server fits beside a control. */
-const FLOOR_SHARE = 0.6;
+const FLOOR_SHARE = 0.55;
 /** The ratio of width to height above which a projector's ring becomes a flat oval, as it does in a figure. */
 const WIDE_RATIO = 2.6;
 

@@ -4,6 +4,7 @@
 /** @import { Server, State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 
+import { spaced } from "../../raft/commands.js";
 import { committedIndex } from "../../raft/committed.js";
 import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { reachOf } from "../../raft/partitions.js";
@@ -159,7 +160,7 @@ export function subjectWordings({ kind, asker, index }, state) {
   if (kind === "read") return [tc("meter", "read")];
   const entry = entryAt(state.servers[asker], index);
   const text = entry && captionOf(state, state.servers[asker], entry).text;
-  return [...text ? [text] : [], t("entry {index}", { index })];
+  return [...text ? [spaced(text), text] : [], t("entry {index}", { index })];
 }
 
 /** @param {Circle} circle */

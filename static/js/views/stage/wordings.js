@@ -2,6 +2,7 @@
 
 /** @import { Message, State } from "../../types/state.js" */
 
+import { spaced } from "../../raft/commands.js";
 import { namedAuthor } from "../../raft/lamps.js";
 import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { refusalReason } from "../../raft/refusals.js";
@@ -51,7 +52,8 @@ function entriesWordings({ entries = [], from }, state) {
     : shortText(entry);
   const count = t("{n:entry|entries}", { n: entries.length });
   const command = (entries.length === 1 && text) || count;
-  const within = (/** @type {number} */ length) => command.length <= length ? command : count;
+  const within = (/** @type {number} */ most) =>
+    [spaced(command), command].find(({ length }) => length <= most) ?? count;
   const id = entries.length === 1 && entry.kind === "noop" && namedAuthor(state, entry.term);
   return [t("Store {what}", { what: id ? t("{id}’s entry", { id }) : within(MAX_LONG) }), within(MAX_SHORT)];
 }

@@ -133,7 +133,8 @@ export function createSuggestions(stage, send, actions) {
       ];
       if (now.some((one, i) => one !== drawn[i])) draw();
       drawn = now;
-      root.toggleAttribute("hidden", !fits || state.settings.timers === "manual" || Boolean(isStudying));
+      root.toggleAttribute("hidden", state.settings.timers === "manual");
+      root.classList.toggle("absent", !fits || Boolean(isStudying));
     },
   };
 }

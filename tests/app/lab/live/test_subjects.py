@@ -81,7 +81,10 @@ def test_a_stale_local_read_is_the_headline_until_the_next_move():
 
 @pytest.mark.parametrize(
     ("variant", "disk", "memory"),
-    [("none", "term 1, voted S1, x=1", "x=2"), ("forgets_term", "no term, not voted, x=1", "term 1, voted S1, x=2")],
+    [
+        ("none", "term 1, voted S1, x = 1", "x = 2"),
+        ("forgets_term", "no term, not voted, x = 1", "term 1, voted S1, x = 2"),
+    ],
 )
 def test_a_crash_leaves_what_the_disk_showed(variant, disk, memory):
     script = f"{THREE} variant={variant}{WRITTEN}disk S2 fsync=9s; client c1 put x 2; run 1s; crash S2"

@@ -5,6 +5,7 @@
 
 import { keyed, svg } from "../../../page/html.js";
 import { termClass } from "../../../page/term_hues.js";
+import { spaced } from "../../../raft/commands.js";
 import { t, tc } from "../../../words/translate.js";
 import { captionOf } from "../../logs/captions.js";
 import { entryAt, lastIndex } from "../../logs/model.js";
@@ -42,7 +43,7 @@ function ballotWordings({ term, voted_for: who }) {
  */
 function describeEntry(state, server, index) {
   const entry = entryAt(server, index);
-  return (entry && captionOf(state, server, entry).text) || t("entry {index}", { index });
+  return (entry && spaced(captionOf(state, server, entry).text)) || t("entry {index}", { index });
 }
 
 /**

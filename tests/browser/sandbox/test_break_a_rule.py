@@ -94,7 +94,7 @@ def test_a_broken_rule_loses_a_confirmed_write_on_a_timeline_that_fits(page: Pag
     found.get_by_role("button", name="Show the break").click()
     expect(lab.outcome("x = 3")).to_contain_text("lost")
     expect(lab.headline).to_contain_text("The client was told that x = 3 was stored. It is gone.")
-    expect(page.locator(".mx-trace .lost")).to_have_text("x=3")
+    expect(page.locator(".mx-trace .lost")).to_have_text("x = 3")
     lab.settle(lab.time)
     axis, playhead = (lab.time.locator(part).first.bounding_box() for part in ("[role=slider]", ".playhead"))
     assert playhead["x"] - axis["x"] > axis["width"] * 0.6

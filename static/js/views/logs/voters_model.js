@@ -5,7 +5,13 @@
 /** @import { Configuration, Quorum, Server, State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 
-import { hasOneMajority, informedOf, MANUAL_FAILOVER, rivalConfigurations } from "../../raft/members.js";
+import {
+  changeInProgress,
+  hasOneMajority,
+  informedOf,
+  MANUAL_FAILOVER,
+  rivalConfigurations,
+} from "../../raft/members.js";
 import { reachOf } from "../../raft/partitions.js";
 import { election, holding } from "../../raft/quorum.js";
 import { isRemoved } from "../../raft/status.js";
@@ -253,8 +259,8 @@ function describeObstacle(id, state) {
 }
 
 /**
- * Return the columns of voters. There are none while all servers use one configuration without learners, unless the
- * members are a subject.
+ * Return the columns of voters. There are none while all servers use one committed configuration without
+ * learners, unless the members are a subject.
  * @param {ViewModel} vm
  * @param {State} state
  * @returns {VoterTable}
@@ -264,7 +270,7 @@ export function voterTable(vm, state) {
   const owners = ownersOf(vm, state).filter((id) => knowsVoters(state.servers[id]));
   const isSpecial = (/** @type {string} */ id) =>
     !hasOneMajority(state, id) || state.servers[id].configuration.learners.length > 0;
-  if (!owners.some(isSpecial) && !subjectsOf(vm)?.includes("members")) return NO_VOTERS;
+  if (!owners.some(isSpecial) && !changeInProgress(state) && !subjectsOf(vm)?.includes("members")) return NO_VOTERS;
   const groups = groupsOf(owners, vm, state);
   if (groups.length === 0) return NO_VOTERS;
   const titles = titlesOf(groups, state);

@@ -122,8 +122,11 @@ Deno.test("without a leader or a candidate, the columns say who the voters are",
 Deno.test("the voters that only followers still use are on the left, and a note names those followers", () => {
   const grown = using(OLD, members("1234"));
   const state = cluster(grown, { S1: leading(2, "4"), S2: using(OLD), S3: using(OLD) });
-  assert.deepEqual(lines(state), ["Old voters vvv-- 3 voters needs 2", "New voters ✓??✓- 2 of 4 1 short"]);
-  assert.deepEqual(tableOf(state).notes, ["For S2 and S3, only the old voters count."]);
+  assert.deepEqual(lines(state), ["Old voters vvv-- 3 voters no count", "New voters ✓??✓- 2 of 4 1 short"]);
+  assert.deepEqual(tableOf(state).notes, [
+    "For S1, S4 and S5, only the new voters count.",
+    "For S2 and S3, only the old voters count.",
+  ]);
 });
 
 Deno.test("two leaders that disagree each have a column, the older configuration first", () => {
@@ -140,7 +143,7 @@ Deno.test("a note names the voters that keep a side from its majority", () => {
   const isLeft = (/** @type {string} */ id) => ids("23").includes(id);
   state.links = state.links.map((link) => ({ ...link, up: isLeft(link.from) === isLeft(link.to) }));
   assert.equal(tableOf(state).notes.at(-1), "S1 cannot reach S2 and S3.");
-  assert.equal(tableOf(state, { awaitsAnswer: true }).notes.length, 1);
+  assert.equal(tableOf(state, { awaitsAnswer: true }).notes.length, 2);
 });
 
 Deno.test("copies of an entry from an old term are never called enough", () => {
@@ -190,7 +193,7 @@ Deno.test("a write has spaces if they fit, and a learner's entry says so in any 
     "no-op",
   ]);
   const [entry] = using(OLD).log.entries;
-  const tight = { lines: 2, fitsFirstLine: () => false, fitsDetail: () => false };
+  const tight = { lines: 2, fitsFirstLine: () => false };
   assert.equal(spell({ ...entry, kind: "command" }, { text: "x=2", detail: "", meaning: "" }, tight).text, "x=2");
   assert.equal(spell(entry, { text: "+S6", detail: "learner", meaning: "" }, tight).detail, "learner");
   assert.equal(spell(entry, { text: "+S6", detail: "4 voters", meaning: "" }, tight).detail, "");

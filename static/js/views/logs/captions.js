@@ -97,7 +97,7 @@ export function describeChange(before, after) {
   const parts = [t("configuration with the voters {voters}", { voters: list(voters) })];
   if (learners.length > 0) parts.push(t("learning: {learners}", { learners: list(learners) }));
   return {
-    text: all.length === 1 ? all[0] : all.length > 1 ? t("new") : t("config"),
+    text: all.length === 1 ? all[0] : all.length > 1 ? "C-new" : t("config"),
     detail: ofLearners.length > 0 ? t("learner") : t("{count:voter|voters}", { count: voters.length }),
     meaning: parts.join(", "),
   };

@@ -17,7 +17,6 @@ const THREE_LINES_PX = 50;
  * @typedef {object} Spelling
  * @property {number} lines the number of lines that a cell has room for
  * @property {(text: string) => boolean} fitsFirstLine
- * @property {(text: string) => boolean} fitsDetail
  */
 
 /**
@@ -34,12 +33,11 @@ export const namesLearner = (entry, { detail }) => entry.kind === "configuration
  * @param {Spelling} spelling
  * @returns {{text: string, detail: string}}
  */
-export function spell(entry, caption, { lines, fitsFirstLine, fitsDetail }) {
+export function spell(entry, caption, { lines, fitsFirstLine }) {
   const { text, detail } = caption;
   if (entry.kind !== "configuration") return { text: fitsFirstLine(spaced(text)) ? spaced(text) : text, detail };
   // In a cell of two lines, a learner's term moves beside its name.
-  const hasRoom = namesLearner(entry, caption) ? lines > 1 : lines > 2 && fitsDetail(detail);
-  return { text, detail: hasRoom ? detail : "" };
+  return { text, detail: namesLearner(entry, caption) && lines > 1 ? detail : "" };
 }
 
 /** Create the holder of the current spelling. That keeps its identity until the cells change, so rows can compare it. */
@@ -47,7 +45,7 @@ export function createSpeller() {
   let key = "";
   return {
     /** @type {Spelling} */
-    current: { lines: 1, fitsFirstLine: () => false, fitsDetail: () => false },
+    current: { lines: 1, fitsFirstLine: () => false },
     /** Whether the cells have room for the word "term". */
     spellsTerms: false,
     /**
@@ -67,7 +65,6 @@ export function createSpeller() {
       this.current = {
         lines,
         fitsFirstLine: (text) => measure(text) <= first,
-        fitsDetail: (text) => measure(text) <= room,
       };
     },
   };

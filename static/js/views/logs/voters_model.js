@@ -197,37 +197,43 @@ function verdictOf(tally, { yes, needed }) {
 /**
  * @param {Group} group
  * @param {ViewModel} vm
+ * @param {boolean} isAnyCounted whether a leader or candidate counts some column
  * @returns {Pick<VoterColumn, "count"|"verdict"|"outcome">}
  */
-function footOf({ at, quorum: { voters, needed }, tally }, vm) {
+function footOf({ at, quorum: { voters, needed }, tally }, vm, isAnyCounted) {
   if (!tally) {
     const count = t("{count:voter|voters}", { count: voters.length });
-    return { count, verdict: hidesCounts(vm) ? "" : t("needs {needed}", { needed }), outcome: "open" };
+    // Beside a count, "needs 3" would read as a second majority that the leader has to reach.
+    const verdict = isAnyCounted ? tc("column", "no count") : t("needs {needed}", { needed });
+    return { count, verdict: hidesCounts(vm) ? "" : verdict, outcome: "open" };
   }
   const count = t("{yes} of {voters}", { yes: tally.circles[at].yes, voters: voters.length });
   if (hidesCounts(vm) || usesPlainWords(vm)) return { count, verdict: "", outcome: "open" };
   return { count, ...verdictOf(tally, tally.circles[at]) };
 }
 
-/** @param {Question} tally */
-const headingOf = ({ kind, asker: id, index }) =>
+/**
+ * @param {Question} tally
+ * @param {boolean} hasRival whether another server counts too, which may have another entry at the same index
+ */
+const headingOf = ({ kind, asker: id, index }, hasRival) =>
   ({
     vote: t("Votes counted by {id}", { id }),
     prevote: t("Pre-votes counted by {id}", { id }),
-    index: t("Copies of entry {index} counted by {id}", { id, index }),
+    index: hasRival
+      ? t("Copies of {id}’s entry {index} counted by {id}", { id, index })
+      : t("Copies of entry {index} counted by {id}", { id, index }),
     read: t("Replies for a read counted by {id}", { id }),
   })[kind];
 
 /**
- * Say which voters count for the servers that disagree with the main one.
- * @param {string} main
+ * Say which voters count for which servers, while they disagree.
  * @param {Group[]} groups
  * @param {State} state
  */
-function describeRivals(main, groups, state) {
+function describeRivals(groups, state) {
   const named = isOneChange(groups, state) ? groups.map(({ quorum }) => keyOf(quorum)) : [];
-  const rivals = rivalConfigurations(state)
-    .filter(({ holders, informed }) => !holders.includes(main) && knowsVoters(state.servers[informed]));
+  const rivals = rivalConfigurations(state).filter(({ informed }) => knowsVoters(state.servers[informed]));
   return rivals.map(({ holders, informed }) => {
     const [{ quorums }, ids] = [state.servers[informed], list(holders)];
     const places = quorums.map((quorum) => named.indexOf(keyOf(quorum))).join();
@@ -240,7 +246,7 @@ function describeRivals(main, groups, state) {
 }
 
 /**
- * Name the voters that keep a server from reaching a majority, if any do.
+ * Name the running voters that a server cannot reach, if it lacks a majority. The rows say which ones are down.
  * @param {string} id
  * @param {State} state
  */
@@ -248,13 +254,11 @@ function describeObstacle(id, state) {
   const reach = reachOf(state, id).filter((other) => state.servers[other].up);
   const missing = state.servers[id].quorums.flatMap(({ voters, needed }) => {
     const absent = voters.filter((voter) => !reach.includes(voter));
-    return voters.length - absent.length < needed ? absent : [];
+    return voters.length - absent.length < needed ? absent.filter((voter) => state.servers[voter]?.up) : [];
   });
   if (missing.length === 0) return [];
   const values = { id, ids: list([...new Set(missing)].sort()) };
-  const isHeard = state.links.some(({ from, to, up }) =>
-    up && from === id && missing.includes(to) && state.servers[to].up
-  );
+  const isHeard = state.links.some(({ from, to, up }) => up && from === id && missing.includes(to));
   return [isHeard ? t("{id} gets no replies from {ids}.", values) : t("{id} cannot reach {ids}.", values)];
 }
 
@@ -274,18 +278,19 @@ export function voterTable(vm, state) {
   const groups = groupsOf(owners, vm, state);
   if (groups.length === 0) return NO_VOTERS;
   const titles = titlesOf(groups, state);
+  const counters = groups.filter(({ at, tally }) => tally && at === 0);
   const columns = groups.map((group, i) => ({
     owner: group.owner,
     term: state.servers[group.owner].term,
     title: titles[i],
     marks: marksOf(group, state),
-    ...footOf(group, vm),
+    ...footOf(group, vm, counters.length > 0),
     replacesMeter: !hasOneMajority(state, group.owner),
   }));
-  const headings = groups.flatMap(({ owner, at, tally }) =>
-    tally && at === 0 ? [{ term: state.servers[owner].term, text: headingOf(tally) }] : []
+  const headings = counters.flatMap(({ owner, tally }) =>
+    tally ? [{ term: state.servers[owner].term, text: headingOf(tally, counters.length > 1) }] : []
   );
-  const rivals = isAsking(vm) ? [] : describeRivals(owners[0], groups, state);
+  const rivals = isAsking(vm) ? [] : describeRivals(groups, state);
   const showsObstacles = rivals.length > 0 && !hidesCounts(vm) && !vm.recorded?.imported;
   const shown = showsObstacles ? [...new Set(groups.map(({ owner }) => owner))] : [];
   return { columns, headings, notes: [...rivals, ...shown.flatMap((id) => describeObstacle(id, state))] };

@@ -154,9 +154,9 @@ Deno.test("a side stays where it was put, when a server joins it or leaves it an
     const at = { x, y: 500 };
     const [alone, joined, left] = [["S1"], ["S1", "S3"], ["S3"]]
       .map((side) => [ids.filter((id) => !side.includes(id)), side]);
-    let dropped = afterDrop(new Map(), "S1", placeAt(at, whole), alone);
-    dropped = afterDrop(dropped, "S3", { x: 0, y: 0 }, joined);
-    dropped = afterDrop(dropped, "S1", { x: 0, y: 0 }, left);
+    let dropped = afterDrop(new Map(), "S1", placeAt(at, whole), [ids], alone);
+    dropped = afterDrop(dropped, "S3", { x: 0, y: 0 }, alone, joined);
+    dropped = afterDrop(dropped, "S1", { x: 0, y: 0 }, joined, left);
     for (const sides of [alone, joined, left]) {
       const ring = ringLayout(ids, sides, { ...space, dropped });
       const middle = centroid(sides[1].map((id) => spotOf(ring, id)));
@@ -164,6 +164,12 @@ Deno.test("a side stays where it was put, when a server joins it or leaves it an
     }
     assert.deepEqual(ringLayout(ids, [ids], { ...space, dropped }), whole);
   }
+});
+
+Deno.test("the servers that stay behind do not jump to a place at which they once were a side", () => {
+  const [ids, at] = [names(3), { x: 1, y: 1 }];
+  const dropped = afterDrop(new Map([["S1,S2", { x: -2, y: 0 }]]), "S3", at, [ids], [["S1", "S2"], ["S3"]]);
+  assert.deepEqual([...dropped], [["S3", at]]);
 });
 
 Deno.test("a sideways offset is to the right of the direction of travel", () => {

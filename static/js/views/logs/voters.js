@@ -51,7 +51,7 @@ export class VoterColumns {
   /** The row below the logs, with the counts and the label of the commit brackets. */
   foot = el(
     "div",
-    { class: "mx-foot", role: "row" },
+    { class: "mx-foot", role: "row", "aria-hidden": "true" },
     el("span", { class: "mx-corner" }),
     this.#counts,
     mount(html`<span class="commit-key" aria-hidden="true"><span class="frontkey"></span>${t("commit index")}</span>`),

@@ -133,7 +133,10 @@ export function ringLayout(ids, sides, space) {
     if (seating) return ring(size, seating);
   }
   const smallest = sizes[sizes.length - 1];
-  return ring(smallest, squeeze(places.flat(), area, smallest));
+  const sizeOf = (/** @type {Box} */ box) => (box.right - box.left) * (box.bottom - box.top) ** 2;
+  const [free = area] = trimmings(area, obstacles).filter((box) => !obstacles.some((other) => overlaps(box, other)))
+    .sort((one, two) => sizeOf(two) - sizeOf(one));
+  return ring(smallest, squeeze(places.flat(), free, smallest));
 }
 
 /**

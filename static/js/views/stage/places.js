@@ -180,16 +180,19 @@ export function placesOf(ids, sides, dropped) {
  * @param {Dropped} dropped
  * @param {string} id
  * @param {Point} at
- * @param {string[][]} sides those after the move
+ * @param {string[][]} before the sides before the move
+ * @param {string[][]} after
  * @returns {Dropped}
  */
-export function afterDrop(dropped, id, at, sides) {
+export function afterDrop(dropped, id, at, before, after) {
   const next = new Map(dropped);
-  for (const side of sides) {
-    const others = side.filter((one) => one !== id);
-    const before = others.length < side.length ? others : [...side, id];
-    const middle = others.length === 0 ? at : dropped.get(sideKey(before));
+  for (const side of after) {
+    const other = side.find((one) => one !== id);
+    const earlier = before.find((each) => other && each.includes(other));
+    const middle = earlier ? dropped.get(sideKey(earlier)) : at;
+    // The same servers may have been a side before, at a place that would now be a surprise.
     if (middle) next.set(sideKey(side), middle);
+    else next.delete(sideKey(side));
   }
   return next;
 }

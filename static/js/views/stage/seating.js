@@ -152,16 +152,16 @@ function isClear(sides, main, area, size, obstacles) {
   const boxes = [...tags.map((tag) => grown(tag, 3)), ...obstacles];
   if (spots.some((spot) => boxes.some((box) => touches(box, spot, size.timer - 0.1)))) return false;
   if (tags.some((tag, i) => boxes.slice(i + 1).some((other) => overlaps(tag, other, -0.1)))) return false;
-  // In the smallest size, a link behind a server is better than servers on top of each other.
-  const links = size.body < MIN_TIDY_BODY ? [] : sides.flatMap(pairs);
-  if (links.some(([a, b]) => isObstructed(a, b, spots, size))) return false;
+  // In the smallest size, a link behind a server or an outline is better than servers on top of each other.
+  const isTidy = size.body >= MIN_TIDY_BODY;
+  if (isTidy && sides.flatMap(pairs).some(([a, b]) => isObstructed(a, b, spots, size))) return false;
   const outlines = sides.filter((_, i) => i !== main).map((side) => frameOf(side, size).outline);
   const unframed = sides[main] ?? [];
   const isCovering = (/** @type {Box} */ outline, /** @type {number} */ i) =>
     outlines.slice(0, i).some((other) => overlaps(outline, other, 6)) ||
     obstacles.some((obstacle) => overlaps(outline, obstacle)) ||
     unframed.some((spot) => touches(outline, spot, size.timer + 2) || overlaps(outline, shifted(spot.tag, spot))) ||
-    pairs(unframed).some(([a, b]) => crosses(a, b, outline));
+    (isTidy && pairs(unframed).some(([a, b]) => crosses(a, b, outline)));
   if (outlines.some(isCovering)) return false;
   const needsCaption = main >= 0 && outlines.length > 0 && size.lines >= 0;
   return !needsCaption || placeMainCaption(unframed, [...outlines, ...obstacles], area, size) !== null;

@@ -165,7 +165,7 @@ class Stage {
     const { script, isAlone } = dropAt(drag.id, drag.at, confirmed, ring);
     if (script || isAlone) {
       const sides = groupsOf(this.#preview.after(confirmed, script));
-      this.#dropped = afterDrop(this.#dropped, drag.id, placeAt(drag.at, ring), sides);
+      this.#dropped = afterDrop(this.#dropped, drag.id, placeAt(drag.at, ring), groupsOf(confirmed), sides);
     }
     if (script) this.#act(script, { ...at, radius: ring.timer });
   }

@@ -32,7 +32,11 @@ COUNT: Final = """() => {
     let count = 0;
     while (texts.nextNode()) {
       const { data, parentElement } = texts.currentNode;
-      if (parentElement && shown(parentElement)) count += (data.match(/[\\p{L}\\d]\\S*/gu) ?? []).length;
+      if (!parentElement || !shown(parentElement)) continue;
+      // These labels are one word each, whether they have room for "x = 1" and "term 1", or say "x=1" and "T1".
+      const isLabel = parentElement.closest(".cell > i, .mx-g > .term, .meter > .note, .band");
+      const text = isLabel ? data.replace(" = ", "=").replace(/term (?=\\d)/, "T") : data;
+      count += (text.match(/[\\p{L}\\d]\\S*/gu) ?? []).length;
     }
     return count;
   };

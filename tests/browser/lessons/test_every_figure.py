@@ -74,7 +74,10 @@ def test_every_note_points_at_something_visible_at_every_size(new_context, serve
 
 
 PLANTED = {
-    "lacks its target": "document.querySelector('.mx-removed').remove()",
+    "lacks its target": """{
+      document.querySelector('.mx-removed').style.display = 'none';
+      document.dispatchEvent(new Event('scroll'));
+    }""",
     "is out of view": "document.getElementById('logs').style.cssText = 'flex: none; height: 90px'",
     "is covered": """{
       const [note, target] = ['.figure-note.floats', '#logs [data-noted]'].map((each) => document.querySelector(each));

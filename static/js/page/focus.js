@@ -1,7 +1,8 @@
 // Keeps the keyboard's place when the focused control is removed, hidden or disabled. A browser would move the focus to
 // the body, and a screen reader would start again at the top of the page.
 
-const CONTROLS = "a[href], button, input, select, textarea, summary, [tabindex='0']";
+/** A word of the glossary is left out, because its tooltip would open over the text. */
+const CONTROLS = ":is(a[href], button, input, select, textarea, summary, [tabindex='0']):not([data-says])";
 const PANELS = "main, header, nav, aside, dialog, section[id]";
 
 /** @param {Element} node */

@@ -69,5 +69,6 @@ export function keepFocus(preferred, fallback) {
   });
   addEventListener("focusout", checkSoon);
   addEventListener("pointerdown", () => usesPointer = true, true);
-  addEventListener("keydown", () => usesPointer = false, true);
+  // A shortcut just after a click does not mean that the user navigates by keyboard.
+  addEventListener("keydown", ({ key }) => usesPointer &&= !["Tab", "Enter", "Escape"].includes(key), true);
 }

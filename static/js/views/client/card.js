@@ -59,7 +59,9 @@ class ClientCard {
       if (event.key !== "Escape" || !this.#isOpen) return;
       event.preventDefault();
       this.#setOpen(false);
-      if (this.#opener instanceof HTMLElement || this.#opener instanceof SVGElement) this.#opener.focus();
+      // After a shortcut, Space must still play and pause, rather than press the button that writes.
+      const opener = this.#opener === document.body ? root.parentElement : this.#opener;
+      if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
     });
     addEventListener("resize", () => this.#placeForm());
     // A press on the cluster may open a menu in the form's place.

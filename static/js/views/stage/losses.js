@@ -16,6 +16,7 @@ import { translateTo } from "./flying.js";
 import { boxAround, clamp, overlaps, touches } from "./geometry.js";
 import { textWidth } from "./measure.js";
 import { halfSizeOf } from "./shapes.js";
+import { isBeginner } from "./tags.js";
 import { along, exitPart, wayBetween } from "./ways.js";
 
 /** @typedef {Extract<Event, {kind: "MessageDropped"}> & {step: Step}} Loss */
@@ -135,7 +136,10 @@ export class Losses {
     this.#shown = now;
     const losses = recentLosses(vm.steps, state).filter(({ step }) => step.position > (vm.setUpEnd ?? 0));
     this.labels = [];
-    render(groupByPlace(losses, outlines).map((group) => this.#mark(group, ring, outlines, taken)), this.#marks);
+    render(
+      groupByPlace(losses, outlines).map((group) => this.#mark(group, ring, outlines, taken, isBeginner(vm))),
+      this.#marks,
+    );
     if (!before || !vm.playing || vm.calm || vm.speed > 2) return;
     for (const loss of losses) if (loss.step.position > before.state.position) this.#fly(loss, ring, outlines);
   }
@@ -146,8 +150,9 @@ export class Losses {
    * @param {Ring} ring
    * @param {Outlines} outlines
    * @param {Box[]} taken
+   * @param {boolean} isPlain whether a cross is enough beside a server that is down
    */
-  #mark(group, ring, outlines, taken) {
+  #mark(group, ring, outlines, taken, isPlain) {
     // The order of the names keeps the mark still while losses come and go.
     const loss = group.reduce((first, one) => endsOf(one) < endsOf(first) ? one : first);
     const way = wayBetween(ring, loss.message.from, loss.message.to);
@@ -158,7 +163,8 @@ export class Losses {
     const isAtEdge = outlines.get(loss.message.from) !== outlines.get(loss.message.to);
     // After the cross, a bare number would read as "x 1", which is how values are written.
     const long = isAtEdge ? t("{n:message|messages} just lost", { n }) : t("{n:message|messages} lost", { n });
-    for (const text of [long, t("{n:message|messages}", { n }), ""]) {
+    const wordings = isPlain && !isAtEdge && loss.reason === "down" ? [] : [long, t("{n:message|messages}", { n })];
+    for (const text of [...wordings, ""]) {
       const half = (text ? textWidth(text, size, 600) + 1.7 * size : 1.3 * size) / 2;
       const box = SHIFTS.map((by) =>
         boxAround(along(way, clamp(part + by / (way.length || 1), 0, 1)), half, 0.7 * size)

@@ -19,4 +19,4 @@ def test_a_failed_test_shows_the_clients_ok_and_the_leader_that_lacks_its_write(
     [[*_, end]] = told_of_frames([run], names={}, recorded={"imported": {}})
     assert end["answers"][0].endswith(": OK")
     assert end["second"] == "No client has noticed yet."
-    assert [server for server, texts in end["tags"].items() if "leads without y=2" in texts] == ["S3"]
+    assert [server for server, texts in end["tags"].items() if "leads without y = 2" in texts] == ["S3"]

@@ -3,6 +3,7 @@
 /** @import { Outcome } from "../raft/outcomes.js" */
 /** @import { ViewModel } from "../types/view.js" */
 
+import { spaced } from "../raft/commands.js";
 import { committedIn } from "../raft/committed.js";
 import { harmsIn, missedWrite } from "../raft/harm.js";
 import { outcomesOf } from "../raft/outcomes.js";
@@ -101,7 +102,7 @@ export function currentTrace(vm) {
 /** @param {string} write */
 const lackWordings = (write) =>
   write
-    ? [t("leads without {write}", { write }), t("lacks {write}", { write })]
+    ? [spaced(write), write].flatMap((write) => [t("leads without {write}", { write }), t("lacks {write}", { write })])
     : [t("lacks a committed entry"), t("lacks an entry")];
 
 /**

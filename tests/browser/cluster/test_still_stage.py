@@ -20,19 +20,20 @@ MOVES = 12
 PLACES = """(nodes) => nodes.map((node) => node.getAttribute("transform").match(/[-\\d.]+/g).map(Number))"""
 WITHOUT_COMMIT = """(hits) => hits.flatMap((hit) => {
   const [id, commit] = [hit.parentElement.dataset.server, hit.ariaLabel.match(/commit \\d+/)?.[0]];
-  const walker = (root) => [root, ...root.querySelectorAll("*")];
+  const partsOf = (root) => [root, ...root.querySelectorAll("*")];
   const isReadable = (node) => {
     const { left, right, top, bottom } = node.getBoundingClientRect();
     if (node.textContent.trim() !== commit || !node.checkVisibility({ visibilityProperty: true })) return false;
     for (let outer = node; outer; outer = outer.parentElement) {
       const edge = outer.getBoundingClientRect();
-      const isOutside = left < edge.left - 1 || right > edge.right + 1 || top < edge.top - 3 || bottom > edge.bottom + 3;
-      if (isOutside && getComputedStyle(outer).overflow !== "visible") return false;
+      // A line of text has air above and below its letters.
+      const hidden = Math.max(edge.left - left, right - edge.right, edge.top - top - 2, bottom - edge.bottom - 2);
+      if (hidden > 1 && getComputedStyle(outer).overflow !== "visible") return false;
     }
-    return right - left > 30 && node.scrollWidth <= node.clientWidth + 1 || node instanceof SVGElement;
+    return node instanceof SVGElement || (right - left > 30 && node.scrollWidth <= node.clientWidth + 1);
   };
   const places = [...document.querySelectorAll(`:is(#logs, #stage) [data-server="${id}"]`)];
-  return !commit || places.flatMap(walker).some(isReadable) ? [] : id;
+  return !commit || places.flatMap(partsOf).some(isReadable) ? [] : id;
 })"""
 """The running servers whose commit index, as their accessible names have it, cannot be read on the screen."""
 

@@ -107,7 +107,7 @@ def test_requests_of_the_same_instant_are_listed_in_the_order_in_which_they_were
 def test_a_loss_that_no_client_has_noticed_names_the_write():
     end = pictures(list_scripts()["counts_old_terms"].read_text(encoding="utf-8"))[-1]
     assert end["second"] == "No client has noticed yet."
-    assert end["tags"]["S5"][0] == "leads without x=1"
+    assert end["tags"]["S5"][0] == "leads without x = 1"
 
 
 def test_values_alone_are_drawn_as_state_machines():
@@ -117,11 +117,11 @@ def test_values_alone_are_drawn_as_state_machines():
 
 def test_a_reconnected_server_that_catches_up_is_the_headline():
     script = f"{THREE} timers=manual{WRITTEN}isolate S3; client c1 put x 2; settle; heal; heartbeat S1; settle"
-    assert pictures(script)[-1]["first"] == "S3 is back, and has learned that x=2 is committed."
+    assert pictures(script)[-1]["first"] == "S3 is back, and has learned that x = 2 is committed."
 
 
 def test_a_server_whose_vote_is_needed_is_not_called_a_learner():
-    change = "add S4 as=learner; run 2s; crash S4; reconfigure S2 S3 S4; run 1s; crash S1; timeout S2"
+    change = "add S4 as=learner; run 2s; crash S4; reconfigure S3 S4; run 1s; crash S1; timeout S2"
     steps = pictures(f"{THREE}{WRITTEN}{change}", pinned=["members"])
     tags = [tag for tag, _ in groupby(step["tags"]["S4"] for step in steps if step["tags"].get("S4"))]
     assert tags[-2:] == [["learner"], ["being added"]]

@@ -29,15 +29,15 @@ def test_the_first_line_counts_votes_copies_and_confirmations():
         "S1 asks for votes in term 1.",
         "S1 has 2 of the 3 votes that it needs.",
         "S1 won the election of term 1.",
-        "S1 added x=2 to its log.",
-        "2 of 5 have stored x=2, as far as S1 knows. It needs 3.",
-        "S1 committed x=2.",
+        "S1 added x = 2 to its log.",
+        "2 of 5 have stored x = 2, as far as S1 knows. It needs 3.",
+        "S1 committed x = 2.",
         "S1 has 1 of the 3 confirmations that it needs for the read.",
         "S1 has 2 of the 3 confirmations that it needs for the read.",
         "c1 got its answer from S1.",
         "S1 was cut off from all other servers.",
-        "S1 added x=3 to its log.",
-        "1 of 5 has stored x=3, as far as S1 knows. It needs 3.",
+        "S1 added x = 3 to its log.",
+        "1 of 5 has stored x = 3, as far as S1 knows. It needs 3.",
     ]
 
 
@@ -91,8 +91,8 @@ def test_a_membership_change_is_proposed_counted_and_committed():
 
 def test_a_removed_server_is_named_for_as_long_as_it_disrupts():
     assert lines(LED + "remove S2; run 2s", "second")[-2:] == [
-        "S2 was removed but does not know it. When it times out, it will force an election.",
-        "S2 was removed but does not know it. Its elections depose each leader.",
+        "Writes will be interrupted. S2 was removed but does not know it. When it times out, it will force an election.",
+        "Writes will be interrupted. S2 was removed but does not know it. Its elections depose each leader.",
     ]
 
 
@@ -160,7 +160,7 @@ def test_the_reason_for_a_refusal_goes_once_the_server_follows_that_candidate():
 
 
 def test_the_count_names_a_leaders_newest_write():
-    assert "x=3" in end_of("status/headline-wrong-write.raft")["first"]
+    assert "x = 3" in end_of("status/headline-wrong-write.raft")["first"]
 
 
 def test_a_missing_majority_comes_before_a_removed_server():

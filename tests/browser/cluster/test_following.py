@@ -95,6 +95,12 @@ def test_a_leader_whose_messages_arrive_is_not_said_to_reach_nobody(page, server
     expect(page.locator(".voters-notes")).to_contain_text("S1 gets no replies from S3 and S4.")
 
 
+def test_a_removed_server_names_the_voters_that_it_believes_in(page, server):
+    lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual; timeout S1; settle; remove S3; settle")
+    lab.view("Members")
+    expect(page.locator(".voters-notes")).to_have_text("S3 still believes that the voters are S1, S2 and S3.")
+
+
 def photograph_as_s1(lab, server, script):
     """Run a script, and return the second line for the whole cluster, and a screenshot of the page as S1 sees it."""
     page = lab.page

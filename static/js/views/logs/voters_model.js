@@ -246,6 +246,17 @@ function describeRivals(groups, state) {
 }
 
 /**
+ * Say which voters a removed server still believes in, because nobody has told it.
+ * @param {State} state
+ */
+const describeRemoved = (state) =>
+  Object.entries(state.servers).flatMap(([id, server]) => {
+    const { voters } = server.configuration;
+    const isUnaware = server.up && server.role !== "leader" && isRemoved(state, id) && voters.includes(id);
+    return isUnaware ? t("{id} still believes that the voters are {voters}.", { id, voters: list(voters) }) : [];
+  });
+
+/**
  * Name the running voters that a server cannot reach, if it lacks a majority. The rows say which ones are down.
  * @param {string} id
  * @param {State} state
@@ -291,7 +302,8 @@ export function voterTable(vm, state) {
     tally ? [{ term: state.servers[owner].term, text: headingOf(tally, counters.length > 1) }] : []
   );
   const rivals = isAsking(vm) ? [] : describeRivals(groups, state);
+  const removed = isAsking(vm) || vm.viewpoint ? [] : describeRemoved(state);
   const showsObstacles = rivals.length > 0 && !hidesCounts(vm) && !vm.recorded?.imported;
   const shown = showsObstacles ? [...new Set(groups.map(({ owner }) => owner))] : [];
-  return { columns, headings, notes: [...rivals, ...shown.flatMap((id) => describeObstacle(id, state))] };
+  return { columns, headings, notes: [...rivals, ...removed, ...shown.flatMap((id) => describeObstacle(id, state))] };
 }

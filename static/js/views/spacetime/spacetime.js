@@ -168,7 +168,7 @@ export class SpaceTime {
   update(vm) {
     this.#vm = this.#timed.vm = vm;
     if (!vm.state || this.#box.width === 0) return;
-    // The filter stays while the user goes on to select events and messages.
+    // The filter stays while the user selects events and messages.
     const { selection } = vm;
     if (!selection || selection.kind === "server") this.settings.server = selection?.id ?? null;
     const origin = vm.steps.length > 0 ? vm.steps[0].position : 0;

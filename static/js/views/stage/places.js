@@ -45,7 +45,7 @@ export const isMainSide = (side, sides) => sides.every((other) => other === side
 export const seatSpacing = (count) => 2 * Math.sin(Math.PI / Math.max(2, count));
 
 /**
- * Return evenly spaced points on the unit circle, clockwise from the top. A pair stands side by side.
+ * Return evenly spaced points on the unit circle, clockwise from the top. Two points are side by side.
  * @param {number} count
  * @returns {Point[]}
  */
@@ -104,7 +104,7 @@ function seatTogether(sides, seats) {
 function seatAround(side, middle, spacing) {
   const outwards = direction({ x: 0, y: 0 }, middle);
   const radius = spacing / seatSpacing(side.length);
-  // A pair stands along the edge of the picture, where it takes the least room.
+  // Two servers go along the edge of the picture, where they take the least room.
   const isUpright = side.length === 2 && Math.abs(middle.x) > Math.abs(middle.y);
   return circle(side.length).map(({ x, y }) => isUpright ? { x: y, y: x } : { x, y }).map((to, i) => ({
     id: side[i],

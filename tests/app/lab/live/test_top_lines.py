@@ -90,10 +90,10 @@ def test_a_membership_change_is_proposed_counted_and_committed():
 
 
 def test_a_removed_server_is_named_for_as_long_as_it_disrupts():
+    cause = "Writes will be interrupted. S2 was removed but does not know it."
     assert lines(LED + "remove S2; run 2s", "second")[-2:] == [
-        "Writes will be interrupted. S2 was removed but does not know it. "
-        "When it times out, it will force an election.",
-        "Writes will be interrupted. S2 was removed but does not know it. Its elections depose each leader.",
+        f"{cause} When it times out, it will force an election.",
+        f"{cause} Its elections depose each leader.",
     ]
 
 

@@ -51,6 +51,7 @@ from app.common.wire.fields import Shape
 from app.common.wire.schema import frame_type
 from app.learning.lessons.unexpected import HARMLESS_VERBS
 from raft_core.status import model as status
+from raft_core.status.severity import UNSAFE_PROPERTIES
 from tools.environment import ROOT
 
 FOLDER: Final = ROOT / "static" / "js"
@@ -241,6 +242,7 @@ def generate() -> dict[Path, str]:
     numbered = [frame_type(frame) for frame in browser.BROWSER_FRAMES if "request" in frame.model_fields]
     room.add_set("NUMBERED", "The types of the frames that need a `request` number, which the reply repeats.", numbered)
     room.add_set("HARMLESS_VERBS", "The verbs of Raft script that disturb no lesson and need no undo.", HARMLESS_VERBS)
+    room.add_set("UNSAFE_PROPERTIES", "The properties whose violation is harm.", sorted(UNSAFE_PROPERTIES))
     files["teaching/class/frames.js"].add_frames(
         "ClassFrame", "A frame from the server.", get_args(classroom.AnyClassFrame)
     )

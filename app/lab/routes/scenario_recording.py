@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any
 
 import orjson
 
@@ -19,9 +19,7 @@ from app.learning.lessons.questions.repair import Repair
 from raft_core.causes.harms import find_harm_at, find_latest_harm
 from raft_core.causes.run import Run
 from raft_core.explore.harm import find_deciders
-
-_HARMFUL: Final = ("election_safety", "leader_completeness", "state_machine_safety", "linearizability")
-"""The properties whose violation is a harm by itself. The others are rules that prevent these."""
+from raft_core.status.severity import UNSAFE_PROPERTIES
 
 
 @dataclass(slots=True, frozen=True)
@@ -115,7 +113,7 @@ def _find_figure(runs: list[tuple[str, LessonTrial]], scenario: Scenario, at: in
 def _find_culprits(trial: LessonTrial, figure: dict[str, Any]) -> dict[str, int]:
     """Return the servers that *Why* blames for a harm in a figure's step, each with its decision's position."""
     findings = trial.session.findings(trial.branch, figure["position"])
-    if not any(each.property in _HARMFUL and each.position > figure.get("start", 0) for each in findings):
+    if not any(each.property in UNSAFE_PROPERTIES and each.position > figure.get("start", 0) for each in findings):
         return {}
     run = Run.judge(trial.session, trial.branch)
     harm = find_latest_harm(run, figure["position"])

@@ -8,6 +8,7 @@ import { MANUAL_FAILOVER } from "./members.js";
 import { election } from "./quorum.js";
 import { describeTally } from "./quorum_sentences.js";
 import { list } from "../words/punctuation.js";
+import { isUnsafe } from "./properties.js";
 import { t } from "../words/translate.js";
 
 /**
@@ -50,7 +51,7 @@ export function describe(state) {
       : t("{id} leads, commit {commit}.", { id, commit: server.commit_index }))
   );
   return [
-    ...state.violations.slice(0, 1).map(() => t("Safety is broken.")),
+    ...state.violations.filter(isUnsafe).slice(0, 1).map(() => t("Safety is broken.")),
     t("Term {term}.", { term }),
     ...candidates,
     ...(leaders.length ? leaders : [t("Nobody leads.")]),

@@ -1,5 +1,8 @@
-// The names and summaries of the properties that the checkers verify.
+// The names and summaries of the properties that the checkers verify, and how serious each finding is.
 
+/** @import { Violation } from "../types/state.js" */
+
+import { UNSAFE_PROPERTIES } from "../types/frames.js";
 import { t } from "../words/translate.js";
 
 /** @type {Record<string, [name: string, sentence: string]>} */
@@ -33,7 +36,7 @@ const PROPERTY_TEXTS = {
 };
 
 /**
- * The harm of a violation in everyday words. The other properties are rules that prevent these.
+ * The harm of a violation in everyday words, for the properties that a beginner can see.
  * @type {Record<string, string>}
  */
 const HARMS = {
@@ -44,10 +47,63 @@ const HARMS = {
 };
 
 /**
- * Describe the harm that a violation of a property does, or return null if it does none by itself.
+ * Describe the harm that a violation of a property does, or return null if there are no everyday words for it.
  * @param {string} property
  */
 export const harmOf = (property) => HARMS[property] ?? null;
+
+/**
+ * Return whether a finding is harm. The others are a lack of progress, or a departure from Raft that may lead to harm.
+ * @param {{property: string}} finding
+ */
+export const isUnsafe = ({ property }) => UNSAFE_PROPERTIES.has(property);
+
+const RISK_OF_RIVALS = t("One term could now get two leaders.");
+const RISK_OF_LOSS = t("A confirmed write could now be lost.");
+const RISK_OF_DIVERGENCE = t("Two servers could now hold different values.");
+const RISK_OF_DELAY = t("This can delay writes, but it loses none.");
+
+/**
+ * What a departure from Raft puts at risk: by the key of its sentence, or else by its property.
+ * @type {Record<string, string>}
+ */
+const RISKS = {
+  "found.commit_index_too_low": RISK_OF_DELAY,
+  "found.match_index_went_back": RISK_OF_DELAY,
+  "found.next_index_not_beyond": RISK_OF_DELAY,
+  "found.commit_index_went_back": t("The server has forgotten that some entries are committed."),
+  "found.discarded_matching_log": RISK_OF_LOSS,
+  "found.entry_not_on_disk": t("A crash could now lose a confirmed write."),
+  one_vote_per_term: RISK_OF_RIVALS,
+  leader_term: RISK_OF_RIVALS,
+  monotonic_term: RISK_OF_RIVALS,
+  durability: t("After a crash, the server would not remember what it has promised."),
+  commit_backing: RISK_OF_LOSS,
+  own_term_commit: t("A later leader could still replace that entry."),
+  monotonic_commit: RISK_OF_LOSS,
+  monotonic_match: t("The leader could count a copy that does not exist."),
+  apply_order: RISK_OF_DIVERGENCE,
+  snapshot: RISK_OF_DIVERGENCE,
+  configuration: t("Without Raft’s rules for majorities, two groups could decide differently."),
+  lease_exclusion: t("A read could now return an old value."),
+};
+
+/**
+ * Say what a departure from Raft puts at risk, or return "" for any other finding.
+ * @param {Violation} finding
+ */
+export const riskOf = ({ property, said }) => RISKS[said?.key ?? ""] ?? RISKS[property] ?? "";
+
+/**
+ * Return a finding's sentence after the words that say how serious it is.
+ * @param {Violation} finding
+ */
+export function describeFinding({ property, says }) {
+  if (isUnsafe({ property })) return t("Safety broken: {says}", { says });
+  if (property === "liveness") return t("No progress. {says}", { says });
+  // A program that crashes or sends nonsense has made no decision.
+  return property === "program" ? says : t("Not as in Raft: {says}", { says });
+}
 
 /** @param {string} property */
 export const propertyName = (property) => PROPERTY_TEXTS[property]?.[0] ?? property.replaceAll("_", " ");

@@ -757,3 +757,6 @@ export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step"
 
 /** The verbs of Raft script that disturb no lesson and need no undo. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);
+
+/** The properties whose violation is harm. */
+export const UNSAFE_PROPERTIES = new Set(["election_safety", "exactly_once", "leader_append_only", "leader_completeness", "linearizability", "log_matching", "state_machine_safety"]);

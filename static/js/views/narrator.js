@@ -5,7 +5,7 @@
 /** @import { ViewModel } from "../types/view.js" */
 
 import { narrate } from "../raft/narrate.js";
-import { harmOf } from "../raft/properties.js";
+import { describeFinding, harmOf, isUnsafe, riskOf } from "../raft/properties.js";
 import { isInventing } from "../state/view_model.js";
 import { countUpTo } from "./fold.js";
 import { withoutFullStop } from "../words/punctuation.js";
@@ -181,8 +181,11 @@ export class Narrator {
     if (vm.connection.state === "lost" && before.connection.state === "open") {
       this.speak(vm.connection.restarting ? t("The server is restarting. Reconnecting.") : t("Reconnecting."));
     }
-    const news = vm.violations.at(before.violations.length);
+    const found = vm.awaitsAnswer ? [] : vm.violations.slice(before.violations.length);
+    const news = found.find(isUnsafe) ?? found[0];
     const says = news && (isInventing(vm) ? harmOf(news.property) : news.says);
-    if (says && !vm.awaitsAnswer) this.#collect().alarm.push(t("Safety broken: {says}", { says }));
+    if (!says) return;
+    if (isUnsafe(news)) this.#collect().alarm.push(describeFinding({ ...news, says }));
+    else this.tell(`${describeFinding(news)} ${riskOf(news)}`.trim());
   }
 }

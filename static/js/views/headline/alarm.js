@@ -1,4 +1,4 @@
-// The lines above the cluster once a client is harmed or a property is broken.
+// The lines above the cluster once a client is harmed, a property is broken, or a server has departed from Raft.
 
 /** @import { State } from "../../types/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
@@ -7,7 +7,7 @@
 import { harmsIn } from "../../raft/harm.js";
 import { leadersOf } from "../../raft/members.js";
 import { stepOf } from "../../raft/outcomes.js";
-import { harmOf, propertyName } from "../../raft/properties.js";
+import { harmOf, isUnsafe, propertyName, riskOf } from "../../raft/properties.js";
 import { isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { currentHarm } from "../harm.js";
@@ -25,7 +25,7 @@ export function harmNews(vm) {
   const before = rivalry && !isInventing(vm) && vm.stateAt?.(rivalry.position - 1);
   if (before && harmsIn(before).some(({ outcome }) => outcome.key === harm.outcome.key)) return null;
   const step = stepOf(harm.outcome, vm.steps);
-  const { position } = vm.violations.at(-1) ?? step ?? vm;
+  const { position } = vm.violations.findLast(isUnsafe) ?? step ?? vm;
   const request = step && { position: step.position, client: harm.outcome.client };
   return { says: harm.says, position, alarming: true, isHarm: true, request };
 }
@@ -37,7 +37,7 @@ export function harmNews(vm) {
  */
 function describeProperty(vm, { violations }) {
   const isPlain = isInventing(vm) || usesPlainWords(vm);
-  const violation = violations.find(({ property }) => harmOf(property)) ?? violations[0];
+  const violation = violations.find(({ property }) => harmOf(property)) ?? violations.find(isUnsafe);
   if (!violation) {
     const isLocal = currentHarm(vm)?.outcome.operation.read === "local";
     return isLocal && !isPlain
@@ -54,6 +54,18 @@ function describeProperty(vm, { violations }) {
 }
 
 /**
+ * Return the wordings of what a departure from Raft puts at risk, or null if nothing is known.
+ * @param {import("../../types/state.js").Violation} departure
+ * @param {State} state
+ */
+function describeRisk(departure, state) {
+  const risk = riskOf(departure);
+  if (!risk) return null;
+  const isHarmed = state.violations.some(isUnsafe) || harmsIn(state).length > 0;
+  return isHarmed ? [risk] : [`${t("No harm so far.")} ${risk}`, risk];
+}
+
+/**
  * Return the wordings of the second line, or null if it has nothing to say about safety.
  * @param {ViewModel} vm
  * @param {State} state
@@ -61,13 +73,14 @@ function describeProperty(vm, { violations }) {
  */
 export function describeAlarm(vm, state, news) {
   if (news.isHarm) return describeProperty(vm, state);
+  if (news.departure) return describeRisk(news.departure, state);
   const isBroken = news.alarming || (isInventing(vm) && state.violations.some(({ property }) => harmOf(property)));
   if (!isBroken || vm.awaitsAnswer || (vm.recorded?.imported && Object.keys(state.clients).length === 0)) return null;
   if (state.linearizable === "no" || harmsIn(state).length > 0) return null;
   const says = news.alarming ? t("No client has noticed yet.") : t("Safety is broken, but no client has noticed yet.");
   if (!isFreePlay(vm) && !(isInventing(vm) && vm.gestures?.includes("client"))) return [says];
-  const advice = leadersOf(state).length > 1
-    ? t("Write to one leader, and read from the other.")
-    : t("Make a read miss a confirmed write.");
-  return [`${says} ${advice}`, says];
+  const broken = state.violations.map(({ property }) => property);
+  if (leadersOf(state).length > 1) return [`${says} ${t("Write to one leader, and read from the other.")}`, says];
+  const isMissing = broken.includes("leader_completeness");
+  return isMissing ? [`${says} ${t("Make a read miss a confirmed write.")}`, says] : [says];
 }

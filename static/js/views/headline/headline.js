@@ -27,6 +27,8 @@ const LAST_SCALES = [0.6, 0.5];
 /** The minimum time that a sentence stays during playback, so that it can be read. */
 const STAY_MS = 700;
 const PROJECTOR_STAY_MS = 2000;
+/** A departure from Raft does not stop the run, and has two sentences. */
+const DEPARTURE_STAY_MS = 4000;
 
 /** @param {Situation} situation */
 const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted";
@@ -142,7 +144,8 @@ export function createHeadline(root, send, announce) {
     // The rest of a gesture is still on its way to the room.
     if (vm.acting) return true;
     const isByHand = news.position === vm.movedAt;
-    return vm.playing && !isByHand && performance.now() < since_ms + (vm.projector ? PROJECTOR_STAY_MS : STAY_MS);
+    const stay_ms = shown.departure ? DEPARTURE_STAY_MS : vm.projector ? PROJECTOR_STAY_MS : STAY_MS;
+    return vm.playing && !isByHand && performance.now() < since_ms + stay_ms;
   }
 
   /**
@@ -162,8 +165,9 @@ export function createHeadline(root, send, announce) {
     if (news.position !== shown?.position) since_ms = performance.now();
     const isNew = news.says !== shown?.says &&
       (vm.viewpoint || (news.position !== shown?.position && news.position > 0));
-    // The narrator raises the alarm for a violation itself.
-    if (shown && (news.isHarm ? news.says !== shown.says : isNew && !news.alarming)) announce(news.says);
+    // The narrator announces a finding itself.
+    const isFinding = news.alarming || news.departure;
+    if (shown && (news.isHarm ? news.says !== shown.says : isNew && !isFinding)) announce(news.says);
     return news;
   }
 
@@ -197,7 +201,7 @@ export function createHeadline(root, send, announce) {
       const alarm = describeAlarm(vm, vm.state, shown);
       /** @type {Lines} */
       const lines = {
-        ...alarm ? { wordings: alarm, verdict: "unknown" } : situation,
+        ...alarm ? { wordings: alarm, verdict: shown.departure ? "at_risk" : "unknown" } : situation,
         says: unbroken(shown.says),
         alarming: shown.alarming,
         link: chooseWhyLink(vm, vm.state, shown, document.body.matches(".lab:not(#compact)")),

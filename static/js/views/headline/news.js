@@ -8,7 +8,7 @@ import { committedEntry, committedIn, committedIndex } from "../../raft/committe
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { describeEvent, describeTraffic, narrate, sentenceOf } from "../../raft/narrate.js";
 import { list } from "../../words/punctuation.js";
-import { harmOf } from "../../raft/properties.js";
+import { describeFinding, harmOf, isUnsafe } from "../../raft/properties.js";
 import { t } from "../../words/translate.js";
 import { countUpTo, createFold, stepAt } from "../fold.js";
 import { entryAt, lastIndex } from "../logs/model.js";
@@ -24,7 +24,8 @@ import { describePrompt } from "./prompt.js";
  * @typedef {object} News
  * @property {string} says
  * @property {number} position the step that the sentence is about, or 0 if nothing has mattered yet
- * @property {boolean} alarming whether it reports a broken property
+ * @property {boolean} alarming whether it reports harm
+ * @property {import("../../types/state.js").Violation} [departure] the finding that it reports, if that is no harm
  * @property {{position: number, client: string}} [request] the step of the request that was harmed
  * @property {boolean} [isHarm] whether it reports harm to a client
  * @property {boolean} [isCount] whether it counts towards a majority
@@ -241,18 +242,24 @@ function describe({ step, drag, followsFailure }, event, run) {
 }
 
 /**
- * Describe what a step has broken, preferably a property that held until then.
+ * Return the finding of a step that matters most: harm before a departure, and a property that held until then.
  * @param {Item["step"]} step
  * @param {Run} run
  */
-function describeViolation({ position, delta: { violations = [] } }, run) {
-  if (isInventing(run)) {
-    const says = violations.map(({ property }) => harmOf(property)).find(Boolean);
-    return says ? t("Safety broken: {says}", { says }) : null;
-  }
+function mainFinding({ position, delta: { violations = [] } }, run) {
   const earlier = new Set(run.stateAt?.(position - 1)?.violations.map(({ property }) => property));
-  const violation = violations.find(({ property }) => !earlier.has(property)) ?? violations[0];
-  return t("Safety broken: {says}", { says: violation?.says ?? "" });
+  const worst = violations.some(isUnsafe) ? violations.filter(isUnsafe) : violations;
+  return worst.find(({ property }) => !earlier.has(property)) ?? worst[0];
+}
+
+/**
+ * @param {Item["step"]} step
+ * @param {Run} run
+ */
+function describeViolation(step, run) {
+  if (!isInventing(run)) return describeFinding(mainFinding(step, run));
+  const says = step.delta.violations?.map(({ property }) => harmOf(property)).find(Boolean);
+  return says ? t("Safety broken: {says}", { says }) : null;
 }
 
 /**
@@ -356,8 +363,13 @@ export function createNewsFinder() {
       const again = t("{id} asks for votes again and again.", { id: item.event.server });
       return { says: again, position: item.step.position, alarming: false };
     }
-    const stale = item.event && !run.awaitsAnswer ? describeStaleLeaders(item.event, run.state) : "";
-    return { says: `${says} ${stale}`.trim(), position: item.step.position, alarming: item.event === null };
+    const { position } = item.step;
+    if (item.event === null) {
+      const finding = mainFinding(item.step, run);
+      return { says, position, ...isUnsafe(finding) ? { alarming: true } : { alarming: false, departure: finding } };
+    }
+    const stale = run.awaitsAnswer ? "" : describeStaleLeaders(item.event, run.state);
+    return { says: `${says} ${stale}`.trim(), position, alarming: false };
   }
 
   /**
@@ -367,7 +379,8 @@ export function createNewsFinder() {
   return (run) => {
     const news = findNews(run);
     const isStart = news.position === 0 && run.state && leadersOf(run.state).length === 0;
-    const isWaiting = run.live && (run.playing || isStart) && isFreePlay(run) && !news.alarming;
+    const isWaiting = run.live && (run.playing || isStart) && isFreePlay(run) && !news.alarming &&
+      !news.departure;
     const prompt = isWaiting && run.state && describePrompt(run.state);
     return prompt ? { ...news, says: isStart ? prompt : `${news.says} ${prompt}` } : news;
   };

@@ -14,7 +14,7 @@ import { describeKnowledge } from "../viewpoint/knowledge.js";
 /**
  * @typedef {object} Situation
  * @property {string[]} wordings the longest first
- * @property {"commits"|"elects"|"stuck"|"disrupted"|"unknown"} verdict
+ * @property {"commits"|"elects"|"stuck"|"disrupted"|"at_risk"|"unknown"} verdict
  */
 
 /**

@@ -6,6 +6,7 @@ import { t } from "../../words/translate.js";
 import { iconButton } from "../../page/buttons.js";
 import { classes, guard, html, icon, render } from "../../page/html.js";
 import { setData } from "../../page/shell.js";
+import { isUnsafe } from "../../raft/properties.js";
 import { isStepFigure, shownViolations } from "../figure/contents.js";
 import { createLazyView } from "../lazy.js";
 import { SafetyTab } from "./safety.js";
@@ -26,8 +27,9 @@ const TAB_LABELS = {
 const TABS = /** @type {const} */ (["compare", "state", "why", "safety", "metrics"]);
 
 /**
- * Return the mark of the Safety tab: whether all properties hold, or null for no mark.
+ * Return the mark of the Safety tab, or null for none.
  * @param {ViewModel} vm
+ * @returns {Safety|null}
  */
 function safetyOf(vm) {
   const { violations, state, recorded } = vm;
@@ -40,18 +42,23 @@ function safetyOf(vm) {
   // In a failed test, a tick would suggest that the program is right.
   if (isSafe && (recorded?.imported?.failed || vm.failedTest?.branch === vm.branch)) return null;
   // Beside an open question, either mark could give the answer away.
-  return hidesAnswer(vm) ? null : isSafe;
+  if (hidesAnswer(vm)) return null;
+  return isSafe ? "holds" : violations.some(isUnsafe) || state?.linearizable === "no" ? "broken" : "warning";
 }
 
-/** @param {boolean} isSafe */
-const safetyMark = (isSafe) =>
+const SAFETY_LABELS = { holds: t("all hold"), warning: t("no harm, but a warning"), broken: t("broken") };
+
+/** @typedef {keyof typeof SAFETY_LABELS} Safety */
+
+/** @param {Safety} safety */
+const safetyMark = (safety) =>
   html`
-    <span class="${classes("tabok", !isSafe && "bad")}" role="img" aria-label="${isSafe ? t("all hold") : t("broken")}">
-      ${icon(isSafe ? "check" : "alert")}
+    <span class="${classes("tabok", safety)}" role="img" aria-label="${SAFETY_LABELS[safety]}">
+      ${icon({ holds: "check", warning: "flag", broken: "alert" }[safety])}
     </span>
   `;
 
-/** @typedef {{chosen: Tab, isOpen: boolean, isComparing?: boolean, isOnPhone?: boolean, isSafe: boolean|null}} Tabs */
+/** @typedef {{chosen: Tab, isOpen: boolean, isComparing?: boolean, isOnPhone?: boolean, safety: Safety|null}} Tabs */
 
 /**
  * Return whether a tab's panel is visible. A phone also shows the metrics under Safety.
@@ -70,7 +77,7 @@ const focusTab = (tab) => document.getElementById(`tab-of-${tab}`)?.focus();
  * @param {Send} send
  */
 function drawTabs(tabs, send) {
-  const { chosen, isOpen, isComparing, isSafe } = tabs;
+  const { chosen, isOpen, isComparing, safety } = tabs;
   const offered = TABS.filter((tab) => tab !== (isComparing ? "state" : "compare"));
 
   function close() {
@@ -100,7 +107,7 @@ function drawTabs(tabs, send) {
         aria-selected="${String(isSelected)}" tabindex="${tab === chosen ? 0 : -1}" @click="${click}" @keydown="${onKey(
           at,
         )}">
-        ${TAB_LABELS[tab]}${tab === "safety" && isSafe !== null && safetyMark(isSafe)}
+        ${TAB_LABELS[tab]}${tab === "safety" && safety && safetyMark(safety)}
       </button>
     `;
   });
@@ -133,7 +140,7 @@ export function createInspector(root, send) {
   const phone = matchMedia("(max-width: 640px)");
   const draw = (/** @type {Tabs} */ tabs) => render(guard(Object.values(tabs), () => drawTabs(tabs, send)), root);
   const panel = (/** @type {Tab} */ tab) => /** @type {HTMLElement} */ (root.querySelector(`#tab-${tab}`));
-  draw({ chosen: "state", isOpen: false, isSafe: null });
+  draw({ chosen: "state", isOpen: false, safety: null });
   const views = {
     compare: createLazyView(async () => (await import("./compare.js")).createCompareTab(panel("compare"), send)),
     state: createLazyView(async () => new (await import("./state.js")).StateTab(panel("state"), send)),
@@ -146,7 +153,7 @@ export function createInspector(root, send) {
       const isOnPhone = phone.matches;
       // A phone has its own tabs, which do not fold.
       const isOpen = isOnPhone || !vm.layout?.folded.includes("inspector");
-      const tabs = { chosen: vm.tab, isOpen, isComparing: Boolean(vm.compare), isOnPhone, isSafe: safetyOf(vm) };
+      const tabs = { chosen: vm.tab, isOpen, isComparing: Boolean(vm.compare), isOnPhone, safety: safetyOf(vm) };
       draw(tabs);
       // Closing an answer returns from the figure of its moment.
       if (vm.cause && !isOpen) queueMicrotask(() => send({ type: "show_cause", figure: null }));

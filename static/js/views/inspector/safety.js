@@ -1,9 +1,9 @@
 // The Safety tab: the properties that are checked after every event, and any violations.
 
-import { propertyName, propertySummary } from "../../raft/properties.js";
+import { isUnsafe, propertyName, propertySummary, riskOf } from "../../raft/properties.js";
 import { count, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { html, icon, render } from "../../page/html.js";
+import { classes, html, icon, render } from "../../page/html.js";
 import { shownViolations } from "../figure/contents.js";
 import { countUpTo, createFold } from "../fold.js";
 import { begin as beginWatch, closest, take as watchStep } from "./closest_model.js";
@@ -162,8 +162,9 @@ export class SafetyTab {
     if (state.linearizable === "no") broken.add("linearizability");
     const named = checkedProperties(vm, NAMED).map((name) => item(name, broken, amountOf(name, amounts, state)));
     const finer = checkedProperties(vm, FINER).map((name) => item(name, broken, ""));
-    // Newest first, so that earlier violations never push the current one out of view.
-    const blocks = shownViolations(vm).map((violation) => violationBlock(violation, this.send)).reverse();
+    // Harm first, and then the newest, so that lesser or earlier findings never push the current one out of view.
+    const blocks = shownViolations(vm).reverse().sort((one, two) => Number(isUnsafe(two)) - Number(isUnsafe(one)))
+      .map((violation) => violationBlock(violation, this.send));
     const content = html`
       <div class="viols">${blocks}</div>
       ${summary(vm, broken)}
@@ -227,7 +228,10 @@ function closeCall(call, send) {
  * @param {Violation} violation
  * @param {Send} send
  */
-function violationBlock({ property, says, position, time_us }, send) {
+function violationBlock(violation, send) {
+  const { property, says, position, time_us } = violation;
+  const [name, isHarm] = [propertyName(property), isUnsafe(violation)];
+  const warning = property === "liveness" ? t("No progress") : t("Not as in Raft: {says}", { says: name });
   const go = () => send({ type: "seek", position, evidence: true });
   const why = () => {
     go();
@@ -235,11 +239,11 @@ function violationBlock({ property, says, position, time_us }, send) {
   };
   const place = t("Go to {seconds} s, event {position}", { seconds: seconds(time_us), position: count(position) });
   return html`
-    <div class="violation">
-      ${icon("alert")}
+    <div class="${classes("violation", !isHarm && "warning")}">
+      ${icon(isHarm ? "alert" : "flag")}
       <div>
-        <b>${t("{name} broken", { name: propertyName(property) })}</b>
-        <p>${says}</p>
+        <b>${isHarm ? t("{name} broken", { name }) : warning}</b>
+        <p>${`${says} ${riskOf(violation)}`.trim()}</p>
         <div class="vf">
           <button type="button" @click="${go}">${place}</button>
           <button type="button" @click="${why}">${t("Why")}</button>
@@ -265,10 +269,10 @@ function checkedProperties({ recorded }, properties) {
  * @param {string} amount
  */
 function item(property, broken, amount) {
-  const holds = !broken.has(property);
+  const [holds, isHarm] = [!broken.has(property), isUnsafe({ property })];
   return html`
-    <li class="${!holds && "broken"}">
-      ${icon(holds ? "check" : "alert")}
+    <li class="${!holds && (isHarm ? "broken" : "warning")}">
+      ${icon(holds ? "check" : isHarm ? "alert" : "flag")}
       <div>
         <b>${propertyName(property)}<span class="vh">${holds ? t(", holds") : t(", broken")}</span></b>
         <span class="muted">${propertySummary(property)}</span>

@@ -1,5 +1,6 @@
 // The data of the timeline's lanes, built incrementally as steps arrive.
 
+import { isUnsafe } from "../../raft/properties.js";
 import { createFaults } from "./lane_faults.js";
 
 /**
@@ -19,7 +20,8 @@ import { createFaults } from "./lane_faults.js";
  * @typedef {object} Lanes
  * @property {number} unread_us steps before this time were not received
  * @property {Mark[]} interesting
- * @property {(Mark & {says: string})[]} violations
+ * @property {(Mark & {says: string})[]} violations the findings that are harm
+ * @property {(Mark & {says: string})[]} warnings the other findings
  * @property {Slice[]} slices
  * @property {Candidacy[]} candidacies
  * @property {Faults} faults
@@ -42,6 +44,7 @@ export function emptyLanes(servers, origin = null) {
     unread_us: origin && origin.position > 0 ? origin.time_us : 0,
     interesting: [],
     violations: [],
+    warnings: [],
     slices: [],
     candidacies: [],
     faults: createFaults(servers),
@@ -70,7 +73,8 @@ export function takeStep(lanes, step) {
     lanes.changes++;
   }
   for (const violation of step.delta.violations ?? []) {
-    lanes.violations.push({ time_us: step.time_us, position: step.position, says: violation.says });
+    const list = isUnsafe(violation) ? lanes.violations : lanes.warnings;
+    list.push({ time_us: step.time_us, position: step.position, says: violation.says });
     lanes.changes++;
   }
   for (const event of step.events) takeEvent(lanes, step, event);

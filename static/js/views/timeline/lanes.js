@@ -177,7 +177,10 @@ export class LaneDrawing {
   draw(axis, lanes, textPx) {
     /** @type {Measure} */
     const measure = (label) => textWidth(label, textPx, 700) + LABEL_PADDING_PX;
-    const flags = marks(axis, lanes.violations, (mark) => [`v${mark.position}`, "vflag", mark.says, mark.position]);
+    const flags = [
+      ...marks(axis, lanes.warnings, (mark) => [`w${mark.position}`, "vflag warning", mark.says, mark.position]),
+      ...marks(axis, lanes.violations, (mark) => [`v${mark.position}`, "vflag", mark.says, mark.position]),
+    ];
     this.#numbers.draw(rulerMarks(axis).filter((number) => !flags.some((flag) => covers(flag, number, measure))));
     this.#stars.draw(marks(axis, lanes.interesting, (mark) => [`s${mark.position}`, "star", "", mark.position]));
     this.#flags.draw(flags);

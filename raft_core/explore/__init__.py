@@ -5,7 +5,7 @@ strategies: crashing a server right after it votes, isolating a new leader, deli
 misses some bugs, so a search mixes them. Counterexamples are shrunk and written as Raft script.
 
 Read `search` first: it runs many instances of `schedule`, whose `adversary` uses the `strategies`. `shrink` shortens a
-counterexample.
+counterexample. Each variant also has a stored `demonstration`, from which its `challenge` is derived.
 """
 
 from raft_core.explore.case import Case, case_of, play, script_of

@@ -32,7 +32,7 @@ class Intervene(BrowserFrame):
     """Apply one line of Raft script to the cluster. Acting on a past position starts a branch there.
 
     `shown_us` is the time on the screen, if the room has merely run ahead of it. The line then applies at that time,
-    and the new branch replaces the old one.
+    and the new branch replaces the old one. A line that lets time pass stops at a violation, unless it `is_whole`.
     """
 
     type: Literal["intervene"]
@@ -41,6 +41,7 @@ class Intervene(BrowserFrame):
     branch: BranchId
     position: Position | None = Field(description=FieldValues.live_edge())
     shown_us: int | None = Field(default=None, ge=0)
+    is_whole: bool = False
 
 
 class Act(BrowserFrame):
@@ -246,6 +247,16 @@ class Diagnose(BrowserFrame):
     position: Position
 
 
+class JudgeGoal(BrowserFrame):
+    """Ask whether a run has reached the goal of a variant's challenge at a position."""
+
+    type: Literal["judge_goal"]
+    request: Request
+    branch: BranchId
+    position: Position
+    variant: str = Field(max_length=60)
+
+
 class Answer(BrowserFrame):
     """Answer the open question; null skips it. Choosing another design starts a branch where it was asked."""
 
@@ -306,6 +317,7 @@ AnyBrowserFrame: TypeAlias = (
     | Preview
     | WhatIf
     | Diagnose
+    | JudgeGoal
     | Answer
     | FindBreak
     | CancelSearch

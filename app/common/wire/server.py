@@ -326,6 +326,24 @@ class Diagnosis(ServerFrame):
     cures: list[Cure]
 
 
+class GoalVerdict(ServerFrame):
+    """The reply to `judge_goal`. `harm` is the kind of harm that a changed rule has done, or null if there is none.
+
+    *Why* explains it if asked about the step at `cause_position`, and about `client` if that is not empty. If it
+    `has_decision`, the answer offers a run with Raft's rule.
+    """
+
+    type: Literal["goal_verdict"] = "goal_verdict"
+    request: int
+    branch: str
+    position: int
+    variant: str
+    harm: str | None = None
+    cause_position: int = 0
+    client: str = ""
+    has_decision: bool = False
+
+
 class CauseMoment(Document):
     """One of the moments that led to something. `targets` are what it is about, as in a figure.
 
@@ -376,6 +394,7 @@ class Why(ServerFrame):
 
     If the request named a server, `arrivals` has the requests that are on their way to it. `answers` has up to three
     questions about the request's subject. That `is_withheld` if it could give away an open question or a hidden fault.
+    A round of *Invent Raft* then still names the `deciders`, the servers whose decision did the harm.
     """
 
     type: Literal["why"] = "why"
@@ -393,6 +412,7 @@ class Why(ServerFrame):
     arrivals: list[Arrival] | None = None
     answers: list[CauseAnswer] | None = None
     is_withheld: bool = OPTIONAL
+    deciders: list[str] | None = None
 
 
 class OtherRun(ServerFrame):
@@ -732,6 +752,7 @@ AnyServerFrame: TypeAlias = (
     | OtherRun
     | Alternative
     | Diagnosis
+    | GoalVerdict
     | Goals
     | Question
     | Viewers

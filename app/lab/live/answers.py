@@ -9,6 +9,7 @@ from app.learning.explain.causes import answer_documents, withholds_answers
 from raft_core.causes.answer import find_answers
 from raft_core.causes.model import Subject, WhyAnswer
 from raft_core.causes.run import Run
+from raft_core.ids import server_name
 from raft_core.sim.timeline import Branch
 
 
@@ -30,6 +31,15 @@ async def list_answers(room: Room, branch: Branch, subject: Subject) -> list[Why
     if is_withheld(room, branch, max(subject.position, subject.now)):
         return []
     return await room.answers.get((branch.id, subject), find_answers(run_of(room, branch), subject))
+
+
+async def name_deciders(room: Room, branch: Branch, subject: Subject) -> list[str]:
+    """Return the servers whose decision did the harm in a round of *Invent Raft*, which gives no rule away."""
+    if room.guide is None or not room.guide.scenario.is_round:
+        return []
+    answers = await room.answers.get((branch.id, subject), find_answers(run_of(room, branch), subject))
+    decisions = (moment for answer in answers for moment in answer.moments if moment.instead)
+    return next(([server_name(server) for server in moment.servers] for moment in decisions), [])
 
 
 async def describe_answers(room: Room, branch: Branch, subject: Subject, words: Words) -> list[CauseAnswer]:

@@ -18,6 +18,7 @@ from app.common.wire.browser import (
     Finish,
     Fork,
     Intervene,
+    JudgeGoal,
     NextInteresting,
     OpenStep,
     Pause,
@@ -36,7 +37,8 @@ from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Alternative, Refused, ServerFrame
 from app.lab.live import branching
 from app.lab.live.alternatives import keep_alternative, preview_frame
-from app.lab.live.answers import describe_answers, is_withheld
+from app.lab.live.answers import describe_answers, is_withheld, name_deciders
+from app.lab.live.challenges import goal_verdict
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
@@ -100,14 +102,16 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
     if viewer.role != "control" and not isinstance(frame, WATCHER_FRAMES):
         legal = [frame_type(kind) for kind in WATCHER_FRAMES]
         raise RequestError("watching", Errors.watching_only(), where="type", legal=legal)
-    if not isinstance(frame, WATCHER_FRAMES):
-        check_writable(room)
     if isinstance(frame, WATCHER_FRAMES):
         # These compute earlier steps again, and frames that have already arrived are read without yielding.
         await room.give_way()
+    else:
+        check_writable(room)
     if isinstance(frame, Asking):
         return await _answer_to(room, viewer, frame)
     match frame:
+        case JudgeGoal():
+            return await judge_goal(room, frame)
         case CancelSearch():
             cancel_search(room)
         case Play():
@@ -207,7 +211,11 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
                 branch = branching.fork(room, branch, position)
         elif branch is not room.branch:
             branching.activate(room, branch)
-        await run_directive(room, branch, action)
+        room.is_running_script = frame.is_whole
+        try:
+            await run_directive(room, branch, action)
+        finally:
+            room.is_running_script = False
         room.metrics.interventions.labels("accepted").inc()
         return Accepted(request=frame.request, branch=branch.id, position=branch.last_position)
 
@@ -416,7 +424,8 @@ async def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFram
     wrong_answers = room.broadcast.stream(branch.id).status.at(frame.position).wrong_answers
     why = explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words, wrong_answers)
     if is_withheld(room, branch, max(frame.position, frame.now)):
-        return why.model_copy(update={"is_withheld": True})
+        deciders = await name_deciders(room, branch, subject_of(frame))
+        return why.model_copy(update={"is_withheld": True, "deciders": deciders or None})
     answers = await describe_answers(room, branch, subject_of(frame), viewer.words)
     return why.model_copy(update={"answers": answers or None})
 
@@ -440,6 +449,14 @@ async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, frame.position)
     return await diagnosis_frame(room, branch, frame.position, frame.request, viewer.words)
+
+
+async def judge_goal(room: Room, frame: JudgeGoal) -> ServerFrame:
+    """Say whether a changed rule has done the harm that its challenge asks for."""
+    await room.give_way()
+    branch = room.broadcast.stream(frame.branch).branch
+    check_position(branch, frame.position)
+    return await goal_verdict(room, branch, frame)
 
 
 def check_position(branch: Branch, position: int) -> None:

@@ -10,8 +10,12 @@ from typing import Any, Final
 
 from app.common.languages import ENGLISH, Words
 from app.learning.explain.rulebook import source_words, variant_document
+from raft_core.explore.challenge import Challenge, derive_challenge
 from raft_core.explore.demonstration import list_scripts, run_demonstration
 from raft_core.phrase import Text, Texts
+from raft_core.script.format import format_script
+from raft_core.sim.settings import format_setting
+from raft_core.trace.document import settings_document
 from raft_core.variant import VARIANTS
 
 
@@ -211,7 +215,7 @@ def sheet_document(words: Words = ENGLISH) -> dict[str, Any]:
 
 @cache
 def demonstration_document(script: Path, words: Words = ENGLISH) -> dict[str, Any]:
-    """Return a variant's demonstration. A harm without a violation of safety is one of liveness."""
+    """Return a variant's demonstration and challenge. A harm without a violation of safety is one of liveness."""
     shown = run_demonstration(script)
     return {
         "script": shown.script,
@@ -220,6 +224,20 @@ def demonstration_document(script: Path, words: Words = ENGLISH) -> dict[str, An
         "says": shown.harm and words(shown.harm),
         "property": shown.finding.property if shown.finding else shown.harm and "liveness",
         "culprits": shown.culprits,
+        "challenge": challenge_document(derive_challenge(script)),
+    }
+
+
+def challenge_document(challenge: Challenge) -> dict[str, Any]:
+    """Return a challenge as data, which the browser puts into words."""
+    scenario = challenge.set_up.scenario
+    return {
+        "goal": challenge.goal,
+        "set_up": format_script(challenge.set_up),
+        "moves": [move.directive for move in challenge.moves],
+        "servers": len(scenario.servers) + len(scenario.learners),
+        "settings": settings_document(scenario.settings),
+        "needs": {key: format_setting(scenario.settings, key) for key in challenge.needs},
     }
 
 

@@ -5,6 +5,7 @@
 
 import { listenToDrops, pickFile } from "../input/files.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
+import { createChallengeJudge } from "../lab/challenge.js";
 import { createProgressSaver } from "../lab/save_progress.js";
 import { createWorkSaver } from "../lab/save_work.js";
 import { landmark, openLab } from "../lab/main.js";
@@ -160,7 +161,9 @@ async function start() {
     const startLogs = demonstration || attending
       ? null
       : createStartLogs(landmark("logs"), (action) => lab.send(action), watchRun);
-    const views = attending?.views ?? [demonstration, startLogs].filter((view) => view !== null);
+    const judge = demonstration ? null : createChallengeJudge(() => lab);
+    const views = attending?.views ?? [demonstration, startLogs, judge].filter((view) => view !== null);
+    /** @type {Lab} */
     const lab = openLab(roomOf(seat, attending), null, views);
     startLogs?.mount();
     demonstration?.begin(lab);

@@ -5,8 +5,9 @@
 /** @import { View, ViewModel } from "../types/view.js" */
 
 import { stepOf } from "../raft/outcomes.js";
-import { harmOf } from "../raft/properties.js";
+import { isUnsafe } from "../raft/properties.js";
 import { decisionOf, subjectAt } from "../state/answers.js";
+import { isFreePlay, isInventing } from "../state/view_model.js";
 import { isStepFigure, shownViolations } from "../views/figure/contents.js";
 import { currentHarm, harmedServers } from "../views/harm.js";
 
@@ -16,9 +17,12 @@ import { currentHarm, harmedServers } from "../views/harm.js";
  * @param {ViewModel} vm
  */
 function findSubject(vm) {
-  const violation = vm.violations.at(-1);
-  const isInFigure = isStepFigure(vm) && shownViolations(vm).some(({ property }) => harmOf(property));
-  if (!violation || !(isInFigure || Object.keys(harmedServers(vm)).length > 0)) return null;
+  const unsafe = vm.violations.findLast(isUnsafe);
+  const violation = unsafe ?? vm.violations.at(-1);
+  const isInFigure = isStepFigure(vm) && shownViolations(vm).some(isUnsafe);
+  // A broken property that no client has noticed is marked until the learner's next move.
+  const isNew = unsafe && (isInventing(vm) || (isFreePlay(vm) && unsafe.position >= (vm.movedAt ?? 0)));
+  if (!violation || !(isInFigure || isNew || Object.keys(harmedServers(vm)).length > 0)) return null;
   const outcome = currentHarm(vm)?.outcome;
   const step = outcome && stepOf(outcome, vm.steps);
   return step ? { ...subjectAt(step.position), client: outcome.client } : subjectAt(violation.position);
@@ -68,8 +72,9 @@ export function createBlameFinder(lab) {
       if (frame.type !== "why" && frame.type !== "error") return false;
       const isLatest = isSending || (request !== null && frame.request === request);
       if (!isSending && !pending.delete(frame.request)) return false;
-      const answer = frame.type === "why" ? frame.answers?.find(({ names_decision }) => names_decision) : null;
-      if (isLatest) setBlamed(decisionOf(answer ?? null)?.targets ?? []);
+      const why = frame.type === "why" ? frame : null;
+      const answer = why?.answers?.find(({ names_decision }) => names_decision);
+      if (isLatest) setBlamed(why?.deciders ?? decisionOf(answer ?? null)?.targets ?? []);
       return true;
     },
   };

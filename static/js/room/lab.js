@@ -59,6 +59,7 @@
  * @property {string} [branch] the branch on which it began
  * @property {number} [first] the position of the first line, once it is accepted
  * @property {Anchor} [at]
+ * @property {boolean} [isWhole] whether its time passes in full, even if safety breaks meanwhile
  * @property {(step: {branch: string, position: number}) => void} [accepted] called with the step of the last line
  * @property {() => void} [refused]
  * @property {boolean} [isHeldBack] whether it applies to a moment at which an open message has stopped the screen

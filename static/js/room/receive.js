@@ -335,7 +335,9 @@ export function createReceive(lab) {
       if (act) lab.dismiss(UNDO);
       if (act || lab.interventions.has(request)) lab.dismiss(REFUSAL);
       if (act) uiState.undoable = null;
-      if (lab.interventions.has(request)) uiState.movedAt = position;
+      // A line that lets time pass is no move, so it must not dismiss a harm that happens in that time.
+      const line = lab.interventions.get(request)?.text;
+      if (line && !/^(run|settle|step)\b[^;\n]*$/.test(line)) uiState.movedAt = position;
       continueIntervention(lab, { request, branch, position });
     },
     refused: (frame) => {
@@ -362,6 +364,7 @@ export function createReceive(lab) {
       if (uiState.comparesOtherRun) lab.deferred.push({ type: "compare", branch: original });
       sync(lab);
     },
+    goal_verdict: (frame) => void (uiState.goalVerdict = frame),
     diagnosis: (frame) => void (uiState.diagnosis = { ...frame, drawn: frame.attempts.length - 1 }),
     goals: (frame) => {
       const { opening, skipped, latest, shown_outcomes: shownOutcomes, locked_answers: lockedAnswers, unasked } = frame;

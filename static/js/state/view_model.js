@@ -50,6 +50,8 @@ import { speedAfter } from "./pacing.js";
  * @property {Side|null} side
  * @property {Search|null} search
  * @property {string[]|null} [blamed] the servers that Why blames for the harm on the screen; null until it has replied
+ * @property {import("../raft/challenges.js").Challenge|null} [challenge] that of the rule that was changed last
+ * @property {import("../types/frames.js").GoalVerdict} [goalVerdict] the room's latest verdict on that challenge
  * @property {Blame} [harm] the last run that a search found, or the one that this page demonstrates
  * @property {Replay|null} replay
  * @property {boolean} played
@@ -323,6 +325,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     search: uiState.search,
     culprits: decision && decision.position <= position ? decision.targets : culpritsAt(uiState.harm, branch, position),
     blamed: uiState.blamed,
+    challenge: uiState.challenge,
     replay: uiState.replay,
     played: uiState.played,
     failedTest: uiState.failedTest,

@@ -320,6 +320,22 @@
  */
 
 /**
+ * The reply to `judge_goal`. `harm` is the kind of harm that a changed rule has done, or null if there is none.
+ *
+ * *Why* explains it if asked about the step at `cause_position`, and about `client` if that is not empty. If it
+ * `has_decision`, the answer offers a run with Raft's rule.
+ * @typedef {object} GoalVerdict
+ * @property {number} request
+ * @property {string} branch
+ * @property {number} position
+ * @property {string} variant
+ * @property {string|null} harm
+ * @property {number} cause_position
+ * @property {string} client
+ * @property {boolean} has_decision
+ */
+
+/**
  * One of the moments that led to something. `targets` are what it is about, as in a figure.
  *
  * An action has its line of script as `directive`. An "event" follows from the moments before it. If it `has_why`,
@@ -367,6 +383,7 @@
  *
  * If the request named a server, `arrivals` has the requests that are on their way to it. `answers` has up to three
  * questions about the request's subject. That `is_withheld` if it could give away an open question or a hidden fault.
+ * A round of *Invent Raft* then still names the `deciders`, the servers whose decision did the harm.
  * @typedef {object} Why
  * @property {number} request
  * @property {string} branch
@@ -382,6 +399,7 @@
  * @property {Arrival[]|null} arrivals
  * @property {CauseAnswer[]|null} answers
  * @property {boolean} [is_withheld]
+ * @property {string[]|null} deciders
  * @property {boolean} [bare] the verdicts are omitted, as for most events of a long recording
  */
 
@@ -711,6 +729,7 @@
  *   ({type: "other_run"} & OtherRun) |
  *   ({type: "alternative"} & Alternative) |
  *   ({type: "diagnosis"} & Diagnosis) |
+ *   ({type: "goal_verdict"} & GoalVerdict) |
  *   ({type: "goals"} & Goals) |
  *   ({type: "question"} & Question) |
  *   ({type: "viewers"} & Viewers) |
@@ -720,12 +739,12 @@
  */
 
 /** The types of the frames that the server sends. */
-export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "other_run", "alternative", "diagnosis", "goals", "question", "viewers", "heartbeat", "search"]);
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "other_run", "alternative", "diagnosis", "goal_verdict", "goals", "question", "viewers", "heartbeat", "search"]);
 
 /**
  * A frame from the browser, before the socket adds `request`.
  * @typedef {(
- *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null} |
+ *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null, is_whole: boolean} |
  *   {type: "act", text: string, speed: number, branch: string, position: number|null, auto: boolean, pauses: boolean, began?: number, only_first?: boolean} |
  *   {type: "restart_step", step: number} |
  *   {type: "open_step", step: string} |
@@ -745,6 +764,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number, with_raft: boolean, type: "preview"} |
  *   {branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number, with_raft: boolean, type: "what_if", as_previewed: boolean} |
  *   {type: "diagnose", branch: string, position: number} |
+ *   {type: "judge_goal", branch: string, position: number, variant: string} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |
  *   {type: "cancel_search"} |
@@ -753,7 +773,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  */
 
 /** The types of the frames that need a `request` number, which the reply repeats. */
-export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "preview", "what_if", "diagnose", "answer", "find_break", "sync"]);
+export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "preview", "what_if", "diagnose", "judge_goal", "answer", "find_break", "sync"]);
 
 /** The verbs of Raft script that disturb no lesson and need no undo. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);

@@ -193,6 +193,7 @@
  * @property {Side|null} [side] the panel that replaces the lesson panel
  * @property {Search|null} [search]
  * @property {string[]|null} [blamed] the servers that Why blames for the harm on the screen; null until it has replied
+ * @property {import("../raft/challenges.js").Challenge|null} [challenge] that of the rule that was changed last
  * @property {string[]} [culprits] the servers that have acted on a broken rule by now, in a run of Break a rule
  * @property {Replay|null} [replay]
  * @property {boolean} [played] the servers are run by a student's program
@@ -279,7 +280,8 @@
  *   {type: "shows", parts: string[]|null, needs: Needs} | {type: "unfold", panel: string, open: boolean} |
  *   {type: "full", on: boolean} | {type: "pin", subject: Subject, on: boolean} |
  *   {type: "directive", text: string, at?: Anchor, accepted?: (step: {branch: string, position: number}) => void,
- *   refused?: () => void} | {type: "act", text: string, step: string, id: string, isOnce?: boolean} | {type: "show_end", step: string} |
+ *   refused?: () => void, isWhole?: boolean} |
+ *   {type: "act", text: string, step: string, id: string, isOnce?: boolean} | {type: "show_end", step: string} |
  *   {type: "open_step", step: string} | {type: "skip_question", question: string} | {type: "finish"} | {type: "latest"} |
  *   {type: "show_example", text: string} |
  *   {type: "act_by_hand", rest: string, id: string, from: number} |

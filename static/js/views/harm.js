@@ -146,7 +146,7 @@ const culpritsOf = ({ culprits, blamed }) => culprits?.length ? culprits : blame
  */
 export const wrongServers = (vm) => ({
   ...harmedServers(vm),
-  ...Object.fromEntries(culpritsOf(vm).map((id) => [id, [t("broke the rule")]])),
+  ...Object.fromEntries(culpritsOf(vm).map((id) => [id, [isInventing(vm) ? t("caused this") : t("broke the rule")]])),
 });
 
 /**

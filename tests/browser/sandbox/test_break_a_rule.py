@@ -47,6 +47,23 @@ def test_rules_unfold_to_their_variants_and_are_searchable(rules: Locator) -> No
     expect(rules.get_by_role("article").first).to_contain_text("A confirmed write is gone")
 
 
+def test_a_changed_rule_has_a_goal_whose_hints_lead_to_the_run_with_raft(lab: Lab, rules: Locator) -> None:
+    way(rules, "Commits an entry as soon as the leader has it", "commits_alone").get_by_text("Change it").click()
+    expect(rules.get_by_role("heading", name="Goal: Lose a confirmed write")).to_be_in_viewport()
+    expect(lab.suggestion).to_contain_text("Goal: Lose a confirmed write")
+    rules.get_by_role("button", name="Give me a hint").click()
+    expect(rules).to_contain_text("It takes a partition, a write, an election and a read.")
+    rules.get_by_role("button", name="Show the moves").click()
+    rules.get_by_role("button", name="Set up that cluster").click()
+    for move in ("Cut S1 off", "Write x = 1 to S1", "Time out S2", "Let all messages arrive"):
+        rules.locator("[aria-current=step]", has_text=move).click()
+    expect(rules.get_by_text("Goal reached. A confirmed write is gone.")).to_be_in_viewport()
+    expect(lab.headline).to_contain_text("The client was told that x = 1 was stored.")
+    expect(lab.stage.locator(".node.culprit")).to_have_attribute("data-server", "S1")
+    rules.get_by_role("button", name="Try the same moves against Raft").click()
+    expect(lab.page.locator("body")).to_have_attribute("data-other-run", "")
+
+
 def test_a_rule_can_be_changed_and_restored(lab: Lab, rules: Locator) -> None:
     change = way(rules, "Votes without comparing logs", "without comparing")
     change.get_by_role("button", name="Change it").click()

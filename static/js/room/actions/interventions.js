@@ -24,7 +24,7 @@ function isUndoable(script) {
  * @param {Lab} lab
  * @param {Extract<Action, {type: "directive"}>} action
  */
-export function intervene(lab, { text, at, accepted, refused }) {
+export function intervene(lab, { text, at, accepted, refused, isWhole }) {
   if (!mayAct(lab, at)) return refused?.();
   const { playhead } = lab;
   const { branch } = playhead;
@@ -33,7 +33,7 @@ export function intervene(lab, { text, at, accepted, refused }) {
   if (atEdge && !playhead.live) playhead.toEdge();
   sendLine(
     lab,
-    { text, lines: linesOf(text), at, accepted, refused, isHeldBack: playhead.isHeldBack },
+    { text, lines: linesOf(text), at, accepted, refused, isWhole, isHeldBack: playhead.isHeldBack },
     branch,
     atEdge ? null : playhead.target,
   );
@@ -48,7 +48,8 @@ export function intervene(lab, { text, at, accepted, refused }) {
 function sendLine(lab, intervention, branch, position) {
   const [directive, ...lines] = intervention.lines;
   const shown = position !== null && intervention.isHeldBack ? { shown_us: Math.floor(lab.playhead.time_us) } : {};
-  const request = lab.source.send({ type: "intervene", directive, branch, position, ...shown });
+  const whole = intervention.isWhole ? { is_whole: true } : {};
+  const request = lab.source.send({ type: "intervene", directive, branch, position, ...shown, ...whole });
   lab.uiState.acting = request !== null && intervention.first !== undefined;
   if (request !== null) {
     return void lab.interventions.set(request, { ...intervention, lines, branch: intervention.branch ?? branch });

@@ -1,27 +1,18 @@
 // The "Break a rule" panel: the sheet of rules, where each rule unfolds to the variants that can replace it on this branch.
 
 /** @import { Rule, Rulebook, Variant } from "../../raft/rulebook.js" */
-/** @import { Send, View } from "../../types/view.js" */
+/** @import { Send, View, ViewModel } from "../../types/view.js" */
 /** @import { SheetLine } from "../rule_sheet.js" */
 
+import { nameHarm } from "../../raft/challenges.js";
 import { rulebook, variantTitles } from "../../raft/rulebook.js";
 import { t } from "../../words/translate.js";
 import { guard, html, icon, render } from "../../page/html.js";
 import { button } from "../../page/buttons.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { ruleSheet } from "../rule_sheet.js";
+import { createChallengeCard } from "./challenge.js";
 import { searchBox } from "./search_box.js";
-
-/** @type {Record<string, string>} */
-const HARMS = {
-  lost_write: t("A confirmed write is gone"),
-  stale_read: t("A read is stale"),
-  different_values: t("Two servers hold different values"),
-  ran_twice: t("A command runs twice"),
-  false_failure: t("A rejected write takes effect"),
-  no_answer: t("Nobody answers"),
-  lost_leader: t("A working leader is deposed"),
-};
 
 /**
  * @typedef {{book: Rulebook, enabled: string[], terms: string[], send: Send}} Context `terms` are the words that the
@@ -39,7 +30,7 @@ const variantsOf = ({ variants, folded }) => [...variants, ...folded.flatMap((gr
  */
 function isFound(name, rule, { book, terms }) {
   const { title, story, harm } = book.variants[name];
-  const text = [name, title, story, HARMS[harm ?? ""], rule.says].join(" ").toLowerCase();
+  const text = [name, title, story, nameHarm(harm), rule.says].join(" ").toLowerCase();
   return terms.every((word) => text.includes(word));
 }
 
@@ -64,7 +55,7 @@ const watchButton = ({ name, harm }, send, look) =>
 function variantCard(variant, { enabled, send }) {
   const { name, title, story, violates } = variant;
   const isOn = enabled.includes(name);
-  const harm = HARMS[variant.harm ?? ""];
+  const harm = nameHarm(variant.harm);
   const change = () => setVariants(isOn ? enabled.filter((one) => one !== name) : [...enabled, name], send);
   const find = () => send({ type: "find_break", variant: name, seed: 1 });
   return html`
@@ -73,8 +64,8 @@ function variantCard(variant, { enabled, send }) {
       <p>${story}</p>
       <p class="${harm ? "way-harm" : "faint"}">${harm ? [icon("alert"), harm] : t("No harm to a client is known")}</p>
       <div class="sideacts">
-        ${watchButton(variant, send, "sm")}
         ${button(isOn ? t("Put it back") : t("Change it"), change, { look: "sm", "aria-pressed": String(isOn) })}
+        ${watchButton(variant, send, "sm")}
         ${violates.length > 0 && button(t("Find a break"), find, { look: "sm ghost" })}
       </div>
     </article>
@@ -109,8 +100,9 @@ function ruleLine(rule, context) {
 /**
  * Return a place to start, or what can be done with the rules that are changed.
  * @param {Context} context
+ * @param {unknown} challenge the card of the rule that was changed last, if it has one
  */
-function introduction({ book, enabled, send }) {
+function introduction({ book, enabled, send }, challenge) {
   if (enabled.length === 0) {
     const variant = book.variants[book.suggested];
     return html`
@@ -123,11 +115,10 @@ function introduction({ book, enabled, send }) {
   const find = () => send({ type: "find_break", variant: enabled.join(","), seed: 1 });
   const canBreak = enabled.some((name) => book.variants[name]?.violates.length > 0);
   return html`
-    <h2>${t("Changed on this branch")}</h2>
-    <p>${t("Attack the cluster yourself, or let the lab search for a run that breaks it.")}</p>
     <p><b>${variantTitles(enabled)}</b></p>
-    <div class="sideacts">
-      ${canBreak && button(t("Find a break"), find, { look: "sm primary", icon: "search" })}
+    ${challenge || html`<p>${t("Attack the cluster yourself, or let the lab search for a run that breaks it.")}</p>`}
+    <div class="sideacts rule-exits">
+      ${canBreak && button(t("Find a break"), find, { look: "sm", icon: "search" })}
       ${button(t("Put back"), () => setVariants([], send), { look: "sm" })}
     </div>
   `;
@@ -150,7 +141,10 @@ export function createRules(root, send) {
    * @type {string[]}
    */
   let enabled = [];
+  /** @type {ViewModel|null} */
+  let last = null;
   const styles = fetchSheet("rule_sheet");
+  const drawChallenge = createChallengeCard(send, draw);
 
   async function load() {
     [book] = await Promise.all([rulebook().catch(() => null), styles]);
@@ -178,7 +172,6 @@ export function createRules(root, send) {
       .filter(({ lines }) => lines.length > 0);
     const hint = t("vote, snapshot, lease …");
     return html`
-      <div class="rule-intro">${introduction(context)}</div>
       <input type="search" class="input field" aria-label="${t(
         "Find a rule",
       )}" placeholder="${hint}" @input="${setFilter}">
@@ -190,16 +183,32 @@ export function createRules(root, send) {
   function draw() {
     // The sheet is large, and the panel is updated with every frame.
     const list = guard([book, hasFailed, filter, ...enabled], panel);
-    render(html`<div class="rule-list">${list}</div>${search && searchBox(search, send)}`, root);
+    const challenge = last?.challenge && drawChallenge(last.challenge, last);
+    const intro = book &&
+      html`<div class="rule-intro" tabindex="-1">${introduction({ book, enabled, send, terms: [] }, challenge)}</div>`;
+    render(html`<div class="rule-list">${intro}${list}</div>${search && searchBox(search, send)}`, root);
+  }
+
+  /** Bring the goal into view, because the button that has changed the rule can be far below it. */
+  function showGoal() {
+    const intro = /** @type {HTMLElement|null} */ (root.querySelector(".rule-intro"));
+    if (root.contains(document.activeElement)) intro?.focus();
+    intro?.parentElement?.scrollTo(0, 0);
   }
 
   void load();
 
   return {
     update(vm) {
+      const [before, now] = [last?.challenge, vm.challenge];
+      last = vm;
       search = vm.search ?? null;
       enabled = vm.state?.settings.variant ?? [];
       draw();
+      if (now && now.variant !== before?.variant) showGoal();
+      else if (now?.success?.harm === now?.goal && now?.success !== before?.success) {
+        root.querySelector(".challenge-outcome")?.scrollIntoView({ block: "nearest" });
+      }
     },
   };
 }

@@ -1,10 +1,12 @@
 // One suggestion at a time in a corner of the sandbox. A click lists all of them, to pick another or to hide them.
+// While a rule is changed, the goal of its challenge takes that place.
 
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 
 import { classes, html, icon, mount, render } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";
 import { loadPreference, save } from "../../page/shell.js";
+import { nameGoal } from "../../raft/challenges.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t, tc } from "../../words/translate.js";
 import { instruction, SUGGESTIONS } from "./advice.js";
@@ -74,8 +76,20 @@ export function createSuggestions(stage, send, actions) {
   let fits = true;
   const isIgnoredAfter = createOwnActionCounter();
 
+  /** @param {import("../../raft/challenges.js").Challenge} challenge */
+  function drawGoal({ goal, success }) {
+    const says = success?.harm === goal
+      ? t("Goal reached: {goal}", { goal: nameGoal(goal) })
+      : t("Goal: {goal}", { goal: nameGoal(goal) });
+    [fits, shown, plays] = [true, "", false];
+    root.setAttribute("aria-haspopup", "false");
+    render(html`<span>${says}</span><span class="faint">${success ? t("What next?") : t("Hints")}</span>`, root);
+  }
+
   function draw() {
-    const { vm: { state, playing }, met, begun } = last;
+    const { vm: { state, playing, challenge }, met, begun } = last;
+    root.classList.toggle("goal", Boolean(challenge));
+    if (challenge) return drawGoal(challenge);
     const stays = picked.at >= 0 && (picked.tried === met.size || !met.has(SUGGESTIONS[picked.at].id));
     const next = stays ? SUGGESTIONS[picked.at] : SUGGESTIONS.find(({ id }) => !met.has(id));
     const says = next && state
@@ -107,11 +121,17 @@ export function createSuggestions(stage, send, actions) {
     popup.fill(t("Things to try"), menu(last.met, pick, hide));
   };
   actions.addEventListener("directive", (event) => {
-    if (!mayHide || !isIgnoredAfter(shown, /** @type {CustomEvent<string>} */ (event).detail)) return;
+    if (!mayHide || last?.vm.challenge || !isIgnoredAfter(shown, /** @type {CustomEvent<string>} */ (event).detail)) {
+      return;
+    }
     mayHide = false;
     root.classList.add("ignored");
   });
-  root.addEventListener("click", () => plays ? send({ type: "play" }) : popup.toggle());
+  root.addEventListener("click", () => {
+    if (last.vm.challenge) send({ type: "side", side: "rules" });
+    else if (plays) send({ type: "play" });
+    else popup.toggle();
+  });
 
   return {
     update(vm) {
@@ -128,12 +148,13 @@ export function createSuggestions(stage, send, actions) {
         state.settings,
         state.status,
         vm.playing,
+        vm.challenge,
         last.met.size,
         ...Object.values(last.begun),
       ];
       if (now.some((one, i) => one !== drawn[i])) draw();
       drawn = now;
-      root.toggleAttribute("hidden", state.settings.timers === "manual");
+      root.toggleAttribute("hidden", state.settings.timers === "manual" && !vm.challenge);
       root.classList.toggle("absent", !fits || Boolean(isStudying));
     },
   };

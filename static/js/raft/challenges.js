@@ -1,0 +1,169 @@
+// The challenge of a changed rule in words: its goal, the kinds of fault that it takes, and its moves.
+
+/** @import { State } from "../types/state.js" */
+
+import { formatDuration } from "../words/numbers.js";
+import { list } from "../words/punctuation.js";
+import { t } from "../words/translate.js";
+import { describeMove } from "./move_sentences.js";
+
+/**
+ * @typedef {object} Challenge
+ * @property {string} variant
+ * @property {string} goal a kind of harm, or "no_harm"
+ * @property {string} set_up the script of the cluster for which the moves are known
+ * @property {string[]} moves lines of script
+ * @property {number} servers the size of that cluster
+ * @property {Record<string, unknown>} settings its settings, as in a state
+ * @property {Record<string, string>} needs those settings without which the moves fail, in the syntax of scripts
+ * @property {import("../types/frames.js").GoalVerdict|null} success the verdict on the run, once a rule has done harm
+ */
+
+/** Most demonstrations have this many servers, and their faults work in a larger cluster too. */
+const USUAL_SIZE = 3;
+
+/**
+ * The goal for each kind of harm, and that harm once it is done.
+ * @type {Record<string, [goal: string, done: string]>}
+ */
+const HARMS = {
+  lost_write: [t("Lose a confirmed write"), t("A confirmed write is gone")],
+  stale_read: [t("Make a read return an old value"), t("A read is stale")],
+  different_values: [t("Make two servers hold different values"), t("Two servers hold different values")],
+  ran_twice: [t("Make one request run twice"), t("A command runs twice")],
+  false_failure: [t("Make a rejected write take effect"), t("A rejected write takes effect")],
+  no_answer: [t("Keep a request waiting that Raft would answer"), t("Nobody answers")],
+  lost_leader: [t("Depose a working leader without any fault"), t("A working leader is deposed")],
+};
+
+/** @param {string} harm */
+export const nameGoal = (harm) => HARMS[harm]?.[0] ?? t("Make a server decide otherwise than in Raft");
+
+/**
+ * Return a kind of harm in words, or undefined for "no_harm".
+ * @param {string|null} harm
+ */
+export const nameHarm = (harm) => HARMS[harm ?? ""]?.[1];
+
+/** @type {[RegExp, string][]} */
+const FAULTS = [
+  [/^(isolate|partition)/, t("a partition")],
+  [/^cut \w+-/, t("a cut link")],
+  [/^cut \w+>/, t("a link that works only one way")],
+  [/^crash/, t("a crash")],
+  [/^restart/, t("a restart")],
+  [/^drop/, t("a lost message")],
+  [/^delay/, t("a late message")],
+  [/^duplicate/, t("a duplicated message")],
+  [/^disk/, t("a slow disk")],
+  [/^clock/, t("a clock that runs at another speed")],
+  [/^snapshot/, t("a snapshot")],
+  [/^(add|remove|reconfigure)/, t("a change of the members")],
+  [/^transfer/, t("a transfer of the leadership")],
+  [/^timeout/, t("an election")],
+  [/^client \w+ put/, t("a write")],
+  [/^client \w+ append/, t("a request that appends")],
+  [/^client \w+ get \w+ read=(?!lease)/, t("a read")],
+  [/^client \w+ get \w+ read=lease/, t("a read under the lease")],
+];
+
+/**
+ * Say which kinds of fault and request the moves have, in the order in which they first appear.
+ * @param {Challenge} challenge
+ */
+export function describeFaults({ moves, goal }) {
+  const kinds = new Set(moves.flatMap((move) => FAULTS.find(([pattern]) => pattern.test(move))?.[1] ?? []));
+  if (goal === "no_answer") kinds.add(t("a long wait"));
+  return t("It takes {kinds}.", { kinds: list([...kinds]) });
+}
+
+/** @param {string} text a duration in the syntax of scripts */
+const duration = (text) => formatDuration(parseFloat(text) * (text.endsWith("ms") ? 1e3 : 1e6));
+
+/**
+ * The sentences that need more detail here than in a lesson, whose buttons have a text of their own.
+ * @type {[RegExp, (...parts: string[]) => string][]}
+ */
+const MOVES = [
+  [/^settle$/, () => t("Let all messages arrive")],
+  [/^run (\w+)$/, (time) => t("Let {time} pass", { time: duration(time) })],
+  [/^set timers=auto$/, () => t("Let the timers run")],
+  [/^set noop=off$/, () => t("Turn the no-op on election off")],
+  [/^client \w+ append (\w+) (\w+)/, (key, value) => t("Append {value} to {key}", { key, value })],
+  [/^client \w+ get (\w+) read=lease to=(\w+)/, (key, id) => t("Read {key} from {id}, under its lease", { key, id })],
+  [/^client \w+ get (\w+) read=log to=(\w+)/, (key, id) => t("Read {key} from {id}, through its log", { key, id })],
+  [/^cut (\w+)>(\w+)/, (a, b) => t("Cut only {a} to {b}", { a, b })],
+  [/^duplicate (\w+)>(\w+)/, (a, b) => t("Duplicate a message from {a} to {b}", { a, b })],
+  [/^drop (\w+)>(\w+) all/, (a, b) => t("Drop all messages from {a} to {b}", { a, b })],
+  [/^drop (\w+)>(\w+) (\w+)/, (a, b, type) => t("Drop the {type} from {a} to {b}", { a, b, type })],
+  [
+    /^delay (\w+)>(\w+) all (\w+)/,
+    (a, b, time) => t("Delay all messages from {a} to {b} by {time}", { a, b, time: duration(time) }),
+  ],
+  [
+    /^delay (\w+)>(\w+) .*?(\w+)$/,
+    (a, b, time) => t("Delay a message from {a} to {b} by {time}", { a, b, time: duration(time) }),
+  ],
+  [/^disk (\w+) fsync=([1-9]\w+)$/, (id, time) => t("Make the disk of {id} take {time}", { id, time: duration(time) })],
+  [/^clock (\w+) rate=(.+)/, (id, rate) => t("Run the clock of {id} at {rate} times its speed", { id, rate })],
+  [/^add (\w+)$/, (id) => t("Add {id} as a voter", { id })],
+  [/^remove (\w+) to=(\w+)/, (removed, id) => t("Ask {id} to remove {removed}", { id, removed })],
+  [/^reconfigure (.+)/, (ids) => t("Change the voters to {ids}", { ids: list(ids.split(" ")) })],
+  [/^transfer (\w+)/, (id) => t("Transfer the leadership to {id}", { id })],
+];
+
+/**
+ * Return one of a challenge's moves in words.
+ * @param {string} move
+ * @param {State|null} state
+ */
+export function describeChallengeMove(move, state) {
+  for (const [pattern, describe] of MOVES) {
+    const found = pattern.exec(move);
+    if (found) return describe(...found.slice(1));
+  }
+  return describeMove(move, state);
+}
+
+/** @type {Record<string, string>} */
+const SETTINGS = {
+  "noop=off": t("no no-op on election"),
+  "pre_vote=on": t("PreVote on"),
+  "leader_stickiness=on": t("leader stickiness"),
+  "parallel_disk=off": t("a leader that writes before it sends"),
+  "parallel_vote=on": t("a candidate that asks while it writes its vote"),
+  "max_inflight=1": t("only one AppendEntries in flight"),
+  "max_append_entries=1": t("only one entry in each AppendEntries"),
+  election_timeout: t("longer election timeouts"),
+  snapshot_chunk: t("snapshots that are sent in several parts"),
+};
+
+/**
+ * @param {Challenge} challenge
+ * @param {State} state
+ * @param {string} key
+ */
+const hasSetting = ({ settings }, state, key) =>
+  JSON.stringify(/** @type {Record<string, unknown>} */ (state.settings)[key]) === JSON.stringify(settings[key]);
+
+/**
+ * Return whether a run began with the cluster for which the moves are known.
+ * @param {Challenge} challenge
+ * @param {State} start
+ */
+export const isSetUp = (challenge, start) =>
+  Object.keys(start.servers).length === challenge.servers &&
+  Object.keys(challenge.settings).every((key) => hasSetting(challenge, start, key));
+
+/**
+ * List what the known way to the goal needs, and a cluster lacks.
+ * @param {Challenge} challenge
+ * @param {State} state
+ */
+export function listMissing(challenge, state) {
+  const size = Object.keys(state.servers).length;
+  const fits = size === challenge.servers || (challenge.servers === USUAL_SIZE && size > USUAL_SIZE);
+  const settings = Object.entries(challenge.needs).filter(([key]) => !hasSetting(challenge, state, key))
+    .map(([key, value]) => SETTINGS[`${key}=${value}`] ?? SETTINGS[key] ?? `${key}=${value}`);
+  return fits ? settings : [t("{n:server|servers}", { n: challenge.servers }), ...settings];
+}

@@ -37,9 +37,11 @@ export function harmNews(vm) {
  */
 function describeProperty(vm, { violations }) {
   const isPlain = isInventing(vm) || usesPlainWords(vm);
-  const violation = violations.find(({ property }) => harmOf(property)) ?? violations.find(isUnsafe);
+  const isLocal = currentHarm(vm)?.outcome.operation.read === "local";
+  // A departure from Raft can explain a harm, but a local read needs none to be stale.
+  const violation = violations.find(({ property }) => harmOf(property)) ?? violations.find(isUnsafe) ??
+    (isLocal ? null : violations[0]);
   if (!violation) {
-    const isLocal = currentHarm(vm)?.outcome.operation.read === "local";
     return isLocal && !isPlain
       ? [t("No property of Raft is broken: it promises nothing for local reads."), t("Local reads can be stale.")]
       : [""];

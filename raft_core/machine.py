@@ -3,6 +3,8 @@
 from dataclasses import dataclass, field
 from typing import Final, TypeAlias
 
+from raft_core.phrase import Phrases, Requests, Text
+
 Result: TypeAlias = "str | bool | None"
 
 WRITES: Final = frozenset({"put", "append", "delete", "cas", "fence"})
@@ -42,9 +44,35 @@ SIGNS: Final = {"put": "=", "append": "+="}
 
 
 def in_short(command: Command) -> str:
-    """Format a command as the lab shows it, such as "x = 1"."""
+    """Format the command of a log entry as the lab shows it, such as "x = 1"."""
     sign = SIGNS.get(command.op)
-    return command.words if command.text or sign is None else f"{command.key} {sign} {command.value}"
+    return name_request(command) if command.text or sign is None else f"{command.key} {sign} {command.value}"
+
+
+def describe_request(command: Command) -> str:
+    """Say what a client asks for, such as "write x = 1" or "read x"."""
+    if command.op not in WRITES | RETURNING:
+        return command.words
+    text: Text = getattr(Requests, command.op)
+    token, _, value = (command.value or "").partition(":") if command.op == "fence" else ("", "", command.value or "")
+    expected = Phrases.none() if command.expected is None else command.expected
+    values = {"key": command.key, "value": value, "token": token, "expected": expected}
+    return text(**{field: values[field] for field in text.fields})
+
+
+def name_request(command: Command) -> str:
+    """Return a request in quotation marks, for use as a noun. The command of an imported log keeps its own text."""
+    return command.text or Requests.quoted(describe_request(command))
+
+
+def parse_words(words: str) -> Command:
+    """Return the command whose `words` an event has recorded."""
+    op, _, rest = words.partition(" ")
+    if op not in WRITES | RETURNING:
+        return Command("other", "", text=words)
+    key, _, value = (rest, "", "") if op in ("get", "delete") else rest.partition(" ")
+    expected, _, value = value.rpartition(" ") if op == "cas" else ("", "", value)
+    return Command(op, key, value, expected or None)
 
 
 def token_of(value: str | None) -> int:

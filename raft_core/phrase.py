@@ -122,6 +122,19 @@ class Phrases(Texts):
     nothing_at = Text("nothing at index {index}")
 
 
+class Requests(Texts):
+    """Clients and their requests, as the lab's card names them. Each request must fit after "asked to"."""
+
+    sole_client = Text("the client")
+    put = Text("write {key} = {value}")
+    append = Text("append {value} to {key}")
+    delete = Text("delete {key}")
+    cas = Text("set {key} to {value} if it is {expected}")
+    fence = Text("write {key} = {value} with token {token}")
+    get = Text("read {key}")
+    quoted = Text("“{request}”")
+
+
 class Roles(Texts):
     """The names of the roles for use in sentences."""
 

@@ -17,16 +17,16 @@ from typing import Final
 from app.common.po import parse_po
 from raft_core.check.texts import Found
 from raft_core.descriptions.texts import Details, Events, Links
-from raft_core.phrase import Phrase, Phrases, Value, fill
+from raft_core.phrase import Phrase, Phrases, Requests, Value, fill
 from raft_core.protocol.reasons import Because
 from raft_core.rules.objections import Objections, ShortObjections
 
 ENGLISH_TAG: Final = "en"
 COOKIE: Final = "language"
 """The name of the cookie in which the language picker stores the selected tag."""
-IN_STEPS: Final = (Found, Because, Phrases)
+IN_STEPS: Final = (Found, Because, Phrases, Requests)
 """The texts that appear in steps. All viewers share the steps, so the browser translates these."""
-OF_EVENTS: Final = (Events, Details, Objections, ShortObjections, Links, Phrases)
+OF_EVENTS: Final = (Events, Details, Objections, ShortObjections, Links, Phrases, Requests)
 """The templates that the browser fills in from events, in every language including English."""
 NAME_KEY: Final = "language.name"
 """The key of the catalogue entry that contains the language's own name."""

@@ -7,4 +7,5 @@ Read `model` first, and then `answer`, which chooses among the questions of `eve
 `requests`. Their answers are traced by `elections`, `entries` and `faults`, which read the run through `history`.
 
 For a harm, read `decision`: it repeats the run (`other_run`) to find which of the `departures` from Raft was the cause.
+`alternative` plays the run that a reader asks for, with the help of `restoration` and `outcomes`.
 """

@@ -4,19 +4,18 @@ Most departures from Raft are harmless. So the run is repeated with Raft's rules
 with the latest. The decision is a departure at which that prevents the harm, while at the next one it is too late.
 """
 
-from collections.abc import Iterator
 from dataclasses import replace
 from itertools import chain
 from typing import Final
 
-from raft_core.causes.departures import Departure, describe_departures, find_departures
+from raft_core.causes.departures import Departure, describe_departures, find_departures, list_departures
 from raft_core.causes.harms import has_recurred, remains
 from raft_core.causes.model import Harm
 from raft_core.causes.other_run import OtherRun
 from raft_core.causes.run import Run
 from raft_core.causes.work import Work
 from raft_core.ids import ServerId
-from raft_core.sim.intervention import ChangeClock, ForceNewCluster, SetSetting, Wipe
+from raft_core.sim.intervention import ChangeClock, ForceNewCluster, Wipe
 from raft_core.sim.timeline import KEEP_EVERY, Recorded
 
 MAX_RUN_LENGTHS: Final = 4
@@ -35,7 +34,7 @@ class DecisionSearch:
 
     def find_decision(self) -> Work[Departure | None]:
         """Return the decision that caused the harm, or None if no departure from Raft was found to do so."""
-        positions, batches = list[int](), self._list_departures()
+        positions, batches = list[int](), list_departures(self._run, self._harm.position)
         # The distance doubles until a departure is early enough, and is then halved.
         late, early = -1, 0
         while True:
@@ -65,16 +64,6 @@ class DecisionSearch:
             if is_suspect and (yield from self._prevents(OtherRun.without(self._run, record.position))):
                 return record
         return None
-
-    def _list_departures(self) -> Iterator[list[int]]:
-        """Yield the positions of the departures in batches, the latest first."""
-        settings = (each.position for each in self._records if isinstance(each.intervention, SetSetting))
-        changed = next((at for at in (0, *settings) if self._run.world(at).settings.variant), None)
-        last = self._harm.position
-        while changed is not None and last >= max(1, changed):
-            first = last - (last - 1) % KEEP_EVERY
-            yield find_departures(self._run, first, last)[::-1]
-            last = first - 1
 
     def _choose_variant(self, position: int) -> Work[Departure]:
         """Return the departure that matters, if several variants have one in the same step."""

@@ -1,12 +1,12 @@
 """The sentences for a decision, and for what Raft would have done. They belong to rules, and not to variants."""
 
-from collections.abc import Callable, Mapping
-from typing import Any, Final, TypeAlias
+from collections.abc import Callable, Mapping, Sized
+from typing import Any, Final, TypeAlias, cast
 
 from raft_core.diagnosis.timing import format_time
 from raft_core.explain import Choice, Judgement, in_words
 from raft_core.ids import server_name
-from raft_core.machine import in_short
+from raft_core.machine import name_request
 from raft_core.messages import Message
 from raft_core.node import Node
 from raft_core.phrase import Phrase, Text, Texts, Value
@@ -72,37 +72,52 @@ class Decided(Texts):
     counted_pre_vote = Text("counted {sender}'s pre-vote")
     aborted_transfer = Text("aborted the transfer of leadership")
     kept_transfer = Text("kept waiting for its transfer of leadership")
-    trusted_commit_index = Text("used its commitIndex for a read")
+    trusted_commit_index = Text("started a read with what it knew to be committed")
     held_read = Text("made the read wait")
     counted_for_read = Text("counted {sender}'s reply as confirming a read")
-    confirmed_read = Text("treated its leadership as confirmed for a read")
+    confirmed_read = Text("let the read go ahead")
     served_read = Text("answered a read")
     used_lease = Text("relied on its lease for a read")
     asked_others = Text("asked the other servers first")
+
+    executed_again = Text("executed {command} again")
+    read_unconfirmed = Text("let a read go ahead before a majority had confirmed that it still leads")
+    read_too_early = Text("started a read before it knew which writes are committed")
+    read_unapplied = Text("answered a read before it had applied all committed writes")
 
     kept_state = Text("had term {term}, {vote} and {log} left after the crash")
     no_vote = Text("no vote")
     vote_for = Text("a vote for {server}")
     empty_log = Text("an empty log")
     log_until = Text("a log up to index {index}")
-    set_vote = Text("continued with votedFor = {value}")
+    set_vote = Text("kept its vote for {value}")
+    forgot_vote = Text("forgot whom it had voted for")
     merged_log = Text("kept the log up to index {index} and appended {entries:entry|entries} from {sender}")
-    set_commit_index = Text("set commitIndex to {value}")
-    acknowledged = Text("acknowledged index {value} to {sender}")
+    set_commit_index = Text("marked the log as committed up to index {value}")
+    acknowledged = Text("told {sender} that their logs match up to index {value}")
     applied_until = Text("applied the log up to index {value}")
     applied_next = Text("applied index {value} next")
-    dropped_sessions = Text("dropped {count:client session|client sessions}")
+    dropped_sessions = Text("forgot which requests it had executed for {count:client|clients}")
+    kept_sessions = Text("remembered the last request of every client")
     continued_in_term = Text("continued in term {value} after {sender}'s message")
-    entered_term = Text("entered the new term with votedFor = {value}")
+    entered_term = Text("kept its old vote for {value} in the new term")
+    entered_without_vote = Text("entered the new term without a vote")
     picked_timeout = Text("picked an election timeout between {shortest} and {longest}")
-    stood_with = Text("stood for election with votedFor = {value}")
-    required = Text("required {value} of {voters:voter|voters} for a quorum")
+    stood_with = Text("stood for election and voted for itself")
+    stood_without_vote = Text("stood for election without using up its own vote")
+    required = Text("waited for {value} of {voters:voter|voters} to agree")
+    required_fewer = Text("waited for only {value} of {voters:voter|voters} to agree")
+    won_with_few = Text("became leader with only {count} of {voters:vote|votes}")
+    confirmed_alone = Text("said OK while only it had the write")
+    confirmed_with_few = Text("said OK when it knew of the write on only {count} of {voters:voter|voters}")
+    committed_with_few = Text("committed index {index} when it knew of it on only {count} of {voters:voter|voters}")
+    read_with_few = Text("answered a read before a majority had confirmed that it still leads")
     led_with_log = Text("started to lead with the log up to index {value}")
-    led_with_match = Text("started to lead with a matchIndex of {value} for {follower}")
-    sent_heartbeat = Text("sent {follower} a heartbeat with prevLogIndex {value}")
-    assumed_match = Text("used a matchIndex of {value} for {receiver} before its reply")
-    set_match = Text("set {sender}'s matchIndex to {value}")
-    set_next = Text("set {sender}'s nextIndex to {value}")
+    led_with_match = Text("started to lead in the belief that {follower} had its log up to index {value}")
+    sent_heartbeat = Text("sent {follower} a heartbeat that checks index {value} of its log")
+    assumed_match = Text("assumed that {receiver} had the log up to index {value} before its reply")
+    set_match = Text("noted that {sender} has the log up to index {value} (matchIndex)")
+    set_next = Text("picked index {value} as the next entry for {sender} (nextIndex)")
     counted_own_log = Text("counted the leader's own copy up to index {value}")
     reported_failure = Text("told the client that {command} had failed")
     left_open = Text("left the outcome of {command} open")
@@ -110,13 +125,13 @@ class Decided(Texts):
     kept_members = Text("used the configuration {value} after deleting entries")
     required_majority = Text("required a majority of {value}")
     counted_servers = Text("counted {value} as voters")
-    appended_configuration = Text("appended the configuration {value}")
-    appended_joint = Text("appended a joint configuration of the old and the new voters first")
+    appended_configuration = Text("changed the members to {value} in one step")
+    appended_joint = Text("made the old and the new voters decide together first, in a joint configuration")
     made_snapshot = Text("made a snapshot up to index {value}")
     filled_snapshot = Text("saved {count:client session|client sessions} and the configuration {members} in a snapshot")
     used_round = Text("relied on round {value} of heartbeats for a read")
-    used_read_index = Text("started a read with the read index {value}")
-    asked_leader = Text("asked the leader for the read index")
+    used_read_index = Text("started a read that sees the log up to index {value}")
+    asked_leader = Text("asked the leader how far the log is committed")
     began_lease = Text("counted the lease from {time}")
     held_lease = Text("let the lease last for {value}")
 
@@ -142,7 +157,7 @@ class Purposes(Texts):
     vote_in_new_term = Text("Each term gives a server a new vote.")
     election_timeout = Text("Random timeouts let one server stand before the others, so that votes are rarely split.")
     candidate_vote = Text("A candidate's vote for itself is its only vote in that term.")
-    quorum = Text("Any two majorities share a server, and a majority is left when a minority fails.")
+    quorum = Text("A quorum is a majority: any two of them share a server, and one is left when a minority fails.")
     log_in_office = Text("A leader never deletes its entries. They may be committed without its knowledge.")
     match_index_in_office = Text("A follower's log may have changed since this server last led.")
     heartbeat_after = Text("A heartbeat names the last entry that was sent, so that the follower can report a loss.")
@@ -185,6 +200,7 @@ class Instead(Texts):
     )
     not_on_disk = Text("Until the term, vote or entries that the message confirms are on disk, a crash erases them.")
     unconfirmed = Text("No majority has confirmed that it still leads, so a newer leader may have changed the value.")
+    retry = Text("The client had only sent the same request again, which its serial number shows.")
     dissertation = Text("dissertation {section}")
 
 
@@ -261,10 +277,27 @@ CHOICES: Final[Mapping[str, Text]] = {
     "lease_end": Decided.held_lease,
 }
 
+FORBIDDEN: Final[Mapping[str, Text]] = {
+    "may_execute": Decided.executed_again,
+    "confirms_read": Decided.read_unconfirmed,
+    "knows_commit_index": Decided.read_too_early,
+    "may_serve_read": Decided.read_unapplied,
+}
+"""The texts for a yes where Raft says no, if the neutral one would not show what is wrong."""
+
+EMPTY_CHOICES: Final[Mapping[str, Text]] = {
+    "vote_under_leader": Decided.forgot_vote,
+    "vote_in_new_term": Decided.entered_without_vote,
+    "candidate_vote": Decided.stood_without_vote,
+    "forgets_sessions": Decided.kept_sessions,
+}
+"""The texts for the choice of no server or no client."""
+
 REFUSALS: Final[Mapping[str, Text]] = {
     "may_commit.own_term": Instead.older_term,
     "may_answer": Instead.not_on_disk,
     "confirms_read": Instead.unconfirmed,
+    "may_execute": Instead.retry,
 }
 """The reasons of the rules and clauses whose own sentences only compare numbers, which does not show the danger."""
 
@@ -273,7 +306,7 @@ FIELDS: Final[Mapping[str, Callable[[Any, Any], Value]]] = {
     "receiver": lambda message, _: server_name(message.target),
     "message": lambda message, _: message.type_name,
     "follower": lambda server, _: server_name(server),
-    "command": lambda command, _: in_short(command),
+    "command": lambda command, _: name_request(command),
     "number": lambda tally, _: tally.subject,
     "voters": lambda voters, _: len(voters),
     "term": lambda _, state: state.current_term,
@@ -290,12 +323,18 @@ FIELDS: Final[Mapping[str, Callable[[Any, Any], Value]]] = {
 """The values in the texts, from a rule's second argument and its result. `value` is the result itself."""
 
 
-def describe_decision(rule: Rule, node: Node, subject: object) -> Phrase:
-    """Say what a rule makes a server do, without the server's name."""
+def describe_decision(rule: Rule, node: Node, subject: object, *, is_changed: bool = False) -> Phrase:
+    """Say what a rule makes a server do, without the server's name. If it `is_changed`, Raft's decides otherwise."""
     if isinstance(rule, Judgement):
-        text = JUDGEMENTS[rule.name][not rule.holds(node, subject)]
+        holds = rule.holds(node, subject)
+        text = JUDGEMENTS[rule.name][not holds]
+        text = FORBIDDEN.get(rule.name, text) if holds and is_changed else text
         return text(**{name: FIELDS[name](subject, None) for name in text.fields})
     text, result = CHOICES[rule.name], rule.pick(node, subject)
+    if not result and rule.name in EMPTY_CHOICES:
+        return EMPTY_CHOICES[rule.name]()
+    if text is Decided.required and is_changed and result <= len(cast("Sized", subject)) // 2:
+        text = Decided.required_fewer
     if text is Decided.used_read_index and result < 0:
         return Decided.asked_leader()
     if text is Decided.appended_configuration and result.is_joint:
@@ -311,6 +350,8 @@ def describe_raft(changed: Rule, raft: Rule, node: Node, subject: object) -> Phr
     did = describe_decision(raft, node, subject)
     if isinstance(raft, Choice):
         section = _cite(_find_section(raft, node, did))
+        if describe_decision(changed, node, subject, is_changed=True).key == Decided.required.key:
+            did = Decided.required_fewer(value=did.values["value"], voters=did.values["voters"])
         return Instead.because(did=did, section=section, reason=getattr(Purposes, raft.name)())
     if (verdict := raft.explain(node, subject)).holds and isinstance(changed, Judgement):
         failed = changed.explain(node, subject).clauses[-1]

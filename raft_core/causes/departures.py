@@ -4,11 +4,12 @@ A step is replayed with rules that evaluate both versions on the same arguments.
 leaves no event, like the contents of a snapshot.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, fields, replace
 from typing import Any, TypeAlias
 
 from raft_core.causes.decision_texts import Rule, describe_decision, describe_raft
+from raft_core.causes.quorum_effects import describe_effect
 from raft_core.causes.run import Run
 from raft_core.configuration import Configuration
 from raft_core.explain import Judgement, in_words
@@ -16,6 +17,8 @@ from raft_core.ids import ServerId
 from raft_core.node import Node
 from raft_core.phrase import Phrase
 from raft_core.rules import Rules
+from raft_core.sim.intervention import SetSetting
+from raft_core.sim.timeline import KEEP_EVERY
 from raft_core.snapshot import Snapshot
 
 Report: TypeAlias = Callable[[Rule, Rule, Node, Any], None]
@@ -24,7 +27,7 @@ Report: TypeAlias = Callable[[Rule, Rule, Node, Any], None]
 
 @dataclass(slots=True, frozen=True)
 class Departure:
-    """A decision under some `variants`: what the server `did`, and what Raft would have done `instead`.
+    """A decision by a `rule` of some `variants`: what the server `did`, and what Raft would have done `instead`.
 
     `others` did the same later, in answer to the same round of messages.
     """
@@ -32,6 +35,7 @@ class Departure:
     position: int
     server: ServerId
     variants: tuple[str, ...]
+    rule: str
     did: Phrase
     instead: Phrase
     others: tuple[ServerId, ...] = ()
@@ -42,13 +46,26 @@ def find_departures(run: Run, first: int, last: int) -> list[int]:
     return _replay(run, first, last, lambda *_: None)
 
 
-def describe_departures(run: Run, position: int) -> list[Departure]:
-    """Return the first departure of each variant in one step."""
+def list_departures(run: Run, last: int) -> Iterator[list[int]]:
+    """Yield the positions of the departures up to a position in batches, the latest first."""
+    records = run.session.timeline.recorded(run.branch)
+    settings = (
+        each.position for each in records if each.position <= last and isinstance(each.intervention, SetSetting)
+    )
+    changed = next((at for at in (0, *settings) if run.world(at).settings.variant), None)
+    while changed is not None and last >= max(1, changed):
+        first = last - (last - 1) % KEEP_EVERY
+        yield find_departures(run, first, last)[::-1]
+        last = first - 1
+
+
+def describe_departures(run: Run, position: int, tried: tuple[str, ...] = ()) -> list[Departure]:
+    """Return the first departure of each variant in one step, or those that the `tried` variants would make there."""
     world, found = run.world(position), dict[tuple[str, ...], Departure]()
-    if not world.settings.variant:
+    if not (names := tried or world.settings.variant):
         return []
     plain = world.rules_for(())
-    alone = {name: world.rules_for((name,)) for name in world.settings.variant}
+    alone = {name: world.rules_for((name,)) for name in names}
 
     def describe(changed: Rule, raft: Rule, node: Node, subject: object) -> None:
         versions = {name: getattr(rules, raft.name) for name, rules in alone.items()}
@@ -56,14 +73,20 @@ def describe_departures(run: Run, position: int) -> list[Departure]:
         right = _comparable(_evaluate(raft, node, subject))
         sufficient = tuple(name for name in changers if _comparable(_evaluate(versions[name], node, subject)) != right)
         variants = sufficient or changers
-        did, instead = describe_decision(changed, node, subject), describe_raft(changed, raft, node, subject)
-        found.setdefault(variants, Departure(position, node.id, variants, did, instead))
+        did = describe_decision(changed, node, subject, is_changed=True)
+        instead = describe_raft(changed, raft, node, subject)
+        found.setdefault(variants, Departure(position, node.id, variants, raft.name, did, instead))
 
-    _replay(run, position, position, describe)
+    _replay(run, position, position, describe, tried)
+    for variants, each in found.items() if not tried else ():
+        did, instead = describe_effect(
+            world, run.step(position), world.server(each.server).node, each.did, each.instead
+        )
+        found[variants] = replace(each, did=did, instead=instead)
     return list(found.values())
 
 
-def _replay(run: Run, first: int, last: int, report: Report) -> list[int]:
+def _replay(run: Run, first: int, last: int, report: Report, tried: tuple[str, ...] = ()) -> list[int]:
     """Replay some steps, report each departure, and return the positions that have any."""
     world, positions = run.world(first - 1).copy(), list[int]()
     rules_for = world.rules_for
@@ -74,7 +97,7 @@ def _replay(run: Run, first: int, last: int, report: Report) -> list[int]:
         report(changed, raft, node, subject)
 
     world.rules_for = lambda names: _compare_rules(rules_for(names), rules_for(()), note)
-    world.rules = world.rules_for(world.settings.variant)
+    world.rules = world.rules_for(tried or world.settings.variant)
     for position in range(first, last + 1):
         record = run.branch.holder(position).recorded.get(position)
         # Raft may not even have allowed the action.

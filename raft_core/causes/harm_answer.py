@@ -12,7 +12,7 @@ from raft_core.causes.elections import find_transfer, trace_term, trace_variant
 from raft_core.causes.entries import list_holders, name_entry, trace_append, trace_lack
 from raft_core.causes.faults import find_cut, find_stop, find_stopped_disk
 from raft_core.causes.harm_texts import Causes, Harmed, HarmQuestions
-from raft_core.causes.harms import LOST, find_operation
+from raft_core.causes.harms import LOST, find_operation, harm_of
 from raft_core.causes.history import History, SearchLimitError
 from raft_core.causes.model import CausalMoment, Harm, WhyAnswer
 from raft_core.causes.moments import action_at, evidence_ends, explain_departure, moment_at, victory_of
@@ -20,9 +20,11 @@ from raft_core.causes.requests import find_origin
 from raft_core.causes.run import Run
 from raft_core.causes.texts import Moments, Questions
 from raft_core.causes.work import Work
+from raft_core.check import Finding
+from raft_core.check.texts import Found
 from raft_core.diagnosis.reach import count
 from raft_core.ids import ServerId, server_name, server_names, server_number
-from raft_core.machine import in_short
+from raft_core.machine import in_short, name_request
 from raft_core.node import Node
 from raft_core.phrase import Phrase, Phrases
 from raft_core.role import Leader
@@ -41,7 +43,9 @@ def explain_harm(run: Run, harm: Harm) -> Work[WhyAnswer | None]:
     """Explain a harm. Return None only for a stall that no changed rule has caused."""
     if harm in run.explained:
         return run.explained[harm]
-    history, search = History(run, harm.position), DecisionSearch(run, harm)
+    # A write that a leader lacks has the cause of that violation, so that both questions lead to one decision.
+    root = harm_of(run, harm.finding) if harm.finding and harm.is_confirmed_write else harm
+    history, search = History(run, harm.position), DecisionSearch(run, root)
     question, last = _describe_harm(history, harm)
     request = find_operation(history.world(harm.position), harm.wrong) if harm.wrong else None
     if request is not None and request.read == "local":
@@ -79,10 +83,9 @@ def _describe_harm(history: History, harm: Harm) -> tuple[Phrase, CausalMoment]:
     if harm.wrong is not None:
         return _describe_wrong_answer(history, harm.wrong)
     if finding := harm.finding:
-        question = getattr(HarmQuestions, finding.property)()
-        return question, moment_at(history, position, translatable(finding.says), *finding.servers)
+        return _describe_violation(history, harm, finding)
     if command is not None:
-        return Questions.waiting(in_short(command)), moment_at(
+        return Questions.waiting(name_request(command)), moment_at(
             history, position, Moments.still_waits(command.client_id)
         )
     committed = history.status.committed_index_at(position)
@@ -90,9 +93,22 @@ def _describe_harm(history: History, harm: Harm) -> tuple[Phrase, CausalMoment]:
     return Questions.stall(), moment_at(history, position, says)
 
 
+def _describe_violation(history: History, harm: Harm, finding: Finding) -> tuple[Phrase, CausalMoment]:
+    question, says, command = getattr(HarmQuestions, finding.property)(), translatable(finding.says), harm.command
+    if command is not None and harm.is_confirmed_write:
+        question, leader = Questions.write_lost(in_short(command)), server_name(finding.servers[0])
+        says = Harmed.lost(client=command.client_id, entry=in_short(command), servers=leader)
+    elif command is not None and finding.property == "linearizability":
+        question = HarmQuestions.impossible(client=command.client_id, request=name_request(command))
+    elif says.key == Found.commit_index_too_low.key:
+        question = HarmQuestions.late_commit(says.values["server"])
+    return question, moment_at(history, harm.position, says, *finding.servers)
+
+
 def _describe_wrong_answer(history: History, wrong: WrongAnswer) -> tuple[Phrase, CausalMoment]:
     request = find_operation(history.world(history.position), wrong)
     client, entry, servers = wrong.client, in_short(request.command), list(map(server_number, wrong.servers))
+    asked = name_request(request.command)
     if wrong.kind in LOST:
         members = history.world(history.position).members()
         servers = [each.id for each in members if each.node.name not in wrong.holders]
@@ -101,9 +117,12 @@ def _describe_wrong_answer(history: History, wrong: WrongAnswer) -> tuple[Phrase
             Harmed.lost(client=client, entry=entry, servers=server_names(servers)),
         )
     elif wrong.kind == "twice":
-        question, says = HarmQuestions.twice(entry), Harmed.twice(entry=entry, servers=server_names(servers))
+        question, says = HarmQuestions.twice(asked), Harmed.twice(request=asked, servers=server_names(servers))
     elif wrong.kind == "denied":
-        question, says = HarmQuestions.denied(entry), Harmed.denied(client=client, entry=entry, index=wrong.indices[0])
+        question, says = (
+            HarmQuestions.denied(asked),
+            Harmed.denied(client=client, request=asked, index=wrong.indices[0]),
+        )
     else:
         question = Questions.stale(client) if wrong.kind == "stale" else HarmQuestions.contradicted(request.command.key)
         value, servers = Phrases.none() if request.result is None else str(request.result), [request.server]

@@ -2,22 +2,26 @@
 
 from typing import Final
 
-from raft_core.causes.entries import command_at
-from raft_core.causes.history import History
+from raft_core.causes.entries import command_at, find_entry
+from raft_core.causes.history import History, find_event, leads
 from raft_core.causes.model import Harm
 from raft_core.causes.other_run import OtherRun
 from raft_core.causes.run import Run
 from raft_core.check import Finding
 from raft_core.check.finding import PROPERTIES
 from raft_core.diagnosis.reach import has_connected_majority, leaders_of
+from raft_core.event import ClientCompleted
 from raft_core.phrase import Phrase
 from raft_core.sim.client import Operation
 from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer
+from raft_core.status.writes import find_effect
 from raft_core.variant import find
 
 LOST: Final = ("gone", "disputed")
 ABOUT_LEADERS: Final = ("election_safety", "leader_completeness")
+SAFETY: Final = (*PROPERTIES[:5], "exactly_once", "linearizability")
+"""The paper's five safety properties, and those about clients. Any other finding is only a departure from Raft."""
 LONG_WAIT_TIMEOUTS: Final = 3
 ABOUT_COMMITS: Final = frozenset(
     {"leader_completeness", "state_machine_safety", "commit_backing", "own_term_commit", "monotonic_commit"}
@@ -46,11 +50,7 @@ def find_latest_harm(run: Run, position: int) -> Harm | None:
 def find_harm_to(run: Run, client: str, serial: int, last: int) -> Harm | None:
     """Return the harm to a request up to a position. A read that misses a lost write only shows that loss."""
     if (found := run.status.find_wrong_answer(client, serial, last)) is None:
-        # A write is not judged lost until it is replaced, which is some steps after the election that dooms it.
-        findings = run.session.findings(run.branch, last)
-        harms = (harm_of(run, each) for each in findings if each.property == "leader_completeness")
-        requests = {(each.command.client_id, each.command.serial_number): each for each in harms if each.command}
-        return requests.get((client, serial))
+        return _find_violation_about(run, client, serial, last)
     position, wrong = found
     if wrong.missed:
         loss = run.status.find_wrong_answer(wrong.missed.client, wrong.missed.serial, position)
@@ -60,8 +60,41 @@ def find_harm_to(run: Run, client: str, serial: int, last: int) -> Harm | None:
     return Harm(position, find_operation(run.world(position), wrong).command, index, wrong=wrong)
 
 
+def _find_violation_about(run: Run, client: str, serial: int, last: int) -> Harm | None:
+    """Return the harm to a request that only a checker has found so far."""
+    recent = run.world(last).clients[client].recent
+    request = next((each for each in recent if each.command.serial_number == serial), None)
+    if request is None:
+        return None
+    findings = reversed(run.session.findings(run.branch, last))
+    return next(filter(None, (_relate_to_request(History(run, last), each, request) for each in findings)), None)
+
+
+def _relate_to_request(history: History, finding: Finding, request: Operation) -> Harm | None:
+    """Return a violation as a harm to a request, if it is about its answer or about a newer leader that lacks it."""
+    command = request.command
+    if finding.property == "linearizability":
+        return harm if (harm := harm_of(history.run, finding)).command == command else None
+    if finding.property != "leader_completeness" or request.outcome != "ok" or command.op == "get":
+        return None
+    # A write is not judged lost until it is replaced, which may be long after the election that dooms it.
+    confirmed, index = (
+        history.find_end(command.client_id, command.serial_number),
+        find_effect(history.committed_log, request),
+    )
+    position, leader = max(finding.position, confirmed), finding.servers[0]
+    term = history.node(leader, finding.position).current_term
+    if not leads(history.world(position), leader, term) or term <= history.node(request.server, confirmed).current_term:
+        return None
+    logs = (history.node(leader, at).log for at in (position, history.position))
+    is_missing = all(index > log.base_index and not find_entry(log, lambda each: each == command) for log in logs)
+    return Harm(position, command, index, finding, is_confirmed_write=True) if is_missing else None
+
+
 def harm_of(run: Run, finding: Finding) -> Harm:
-    """Return a violation as a harm, with the committed entry that it is about, if any."""
+    """Return a violation as a harm, with the request or the committed entry that it is about, if any."""
+    if finding.property == "linearizability" and (ended := find_event(run.step(finding.position), ClientCompleted)):
+        return Harm(finding.position, run.world(finding.position).clients[ended.client].recent[0].command, 0, finding)
     values = finding.says.values if isinstance(finding.says, Phrase) and finding.property in ABOUT_COMMITS else {}
     entry = values.get("entry")
     index = int((entry.values if isinstance(entry, Phrase) else values).get("index", 0))
@@ -103,6 +136,11 @@ def remains(harm: Harm, other: OtherRun) -> bool:
     before, after = original.status.at(harm.position).availability, run.status.latest.availability
     is_freed = before is not None and after is not None and before.verdict == "stuck" != after.verdict
     return not is_freed and _count_progress(run.world()) <= _count_progress(original.world(harm.position))
+
+
+def list_unsafe(run: Run) -> list[Finding]:
+    """Return a run's violations of safety."""
+    return [each for each in run.checks.findings if each.property in SAFETY]
 
 
 def is_doomed(run: Run, index: int) -> bool:

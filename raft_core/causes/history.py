@@ -112,6 +112,15 @@ class History:
             first, last = (first, middle) if holds(self.world(middle)) else (middle, last)
         return last
 
+    def find_end(self, client: str, serial: int) -> int:
+        """Return the position at which a request ended, or 0 if it has not."""
+
+        def has_ended(world: World) -> bool:
+            recent = world.clients[client].recent if client in world.clients else ()
+            return bool(recent) and recent[0].command.serial_number >= serial
+
+        return self.find_start(has_ended, self.position) if has_ended(self.world(self.position)) else 0
+
     def find_action(self, kinds: Kinds, holds: Condition, last: int) -> int:
         """Return the position of the latest action of some kinds that made a condition true, or 0."""
         for record in reversed(self.records):

@@ -58,6 +58,7 @@ class Harm:
     """A `wrong` answer to a client, the `finding` of a checker, or else a stall.
 
     `command` is the request or the entry that it concerns, and `index` the place of a committed entry that is at risk.
+    If it `is_confirmed_write`, the leader of the finding lacks that request, which no entry has replaced yet.
     """
 
     position: int
@@ -65,6 +66,7 @@ class Harm:
     index: int = 0
     finding: Finding | None = field(default=None, hash=False)
     wrong: WrongAnswer | None = field(default=None, hash=False)
+    is_confirmed_write: bool = False
 
     @property
     def is_stall(self) -> bool:

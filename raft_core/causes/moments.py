@@ -14,8 +14,8 @@ from raft_core.causes.texts import Moments
 from raft_core.configuration import ADD_LEARNER, ADD_VOTER, PROMOTE, RECONFIGURE, REMOVE
 from raft_core.descriptions.steps import links_sentence, main_event
 from raft_core.descriptions.table import tell
-from raft_core.descriptions.texts import Events
-from raft_core.event import ClientInvoked, LinkChanged, LinkCut, LinkHealed
+from raft_core.descriptions.texts import Events, Links
+from raft_core.event import ClientInvoked, LinkChanged, LinkCut, LinkHealed, SettingChanged
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase, listed
 from raft_core.sim.intervention import (
@@ -25,8 +25,8 @@ from raft_core.sim.intervention import (
     ExpireElectionTimer,
     ForceNewCluster,
     HealEverything,
+    Isolate,
     Partition,
-    SetSetting,
     TransferLeadership,
 )
 from raft_core.sim.step import Step
@@ -58,7 +58,7 @@ def action_at(history: History, position: int, *servers: ServerId) -> CausalMome
     # The servers with the most changed links are the smaller side of a partition, and come first.
     ends = Counter(server for link in links for server in (link.source, link.target))
     shown = tuple(dict.fromkeys([*(server for server, _ in ends.most_common()), *servers]))
-    says = _describe_action(step, history.world(position).settings.variant)
+    says = _describe_action(step)
     return CausalMoment(position, step.time_us, "action", says, shown, directive=step.cause.directive)
 
 
@@ -87,13 +87,28 @@ def name_variants(names: Iterable[str]) -> str:
     return listed([Causes.title(translatable(title)) for title in dict.fromkeys(find(name).title for name in names)])
 
 
-def _describe_action(step: Step, variants: tuple[str, ...]) -> Phrase:
+def describe_links(step: Step) -> Phrase | None:
+    """Describe what a step did to the network. The links that it changed do not show which were cut before."""
+    action, says = step.cause.intervention, links_sentence(step.events)
+    if isinstance(action, Partition) and len(action.groups) == 2:
+        small, large = sorted(action.groups, key=len)
+        return Moments.separated(some=server_names(small), others=server_names(large))
+    if says is not None and says.key == Links.isolated.key and not isinstance(action, Isolate):
+        return Links.many_cut(len({frozenset((e.source, e.target)) for e in step.events if isinstance(e, LinkCut)}))
+    return says
+
+
+def describe_rule_change(step: Step) -> Phrase | None:
+    """Name the changed rules that a step has put in force, if it changed that setting."""
+    changes = (event for event in step.events if isinstance(event, SettingChanged) and event.key == "variant")
+    if (change := next(changes, None)) is None:
+        return None
+    names = [name for name in change.value.split(",") if name not in ("", "none")]
+    return Moments.rule_changed(name_variants(names)) if names else Moments.rules_restored()
+
+
+def _describe_action(step: Step) -> Phrase:
     match action := step.cause.intervention:
-        case Partition(groups=(first, second)):
-            small, large = sorted((first, second), key=len)
-            return Moments.separated(some=server_names(small), others=server_names(large))
-        case SetSetting(pairs=(("variant", _),)) if variants:
-            return Moments.rule_changed(name_variants(variants))
         case ChangeDisk():
             return Moments.disk_speed(server=server_name(action.server), time=format_range(action.fsync))
         case HealEverything():
@@ -111,4 +126,4 @@ def _describe_action(step: Step, variants: tuple[str, ...]) -> Phrase:
     event = find_event(step, ClientInvoked) or main_event(step.events)
     if step.cause.timer == "heartbeat":
         return Moments.heartbeat_by_hand(server_name(step.cause.server))
-    return links_sentence(step.events) or (tell(event) if event else None) or Moments.by_hand()
+    return describe_links(step) or describe_rule_change(step) or (tell(event) if event else None) or Moments.by_hand()

@@ -19,11 +19,10 @@ from raft_core.diagnosis.reach import has_connected_majority, most_up_to_date
 from raft_core.diagnosis.timing import format_time
 from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, ClientRetried
 from raft_core.ids import NOBODY, ServerId, server_name
-from raft_core.machine import in_short
+from raft_core.machine import name_request
 from raft_core.phrase import Phrase
 from raft_core.role import Leader
 from raft_core.sim.client import Operation
-from raft_core.sim.world import World
 
 
 def find_request(history: History, client: str) -> tuple[str, int] | None:
@@ -38,14 +37,9 @@ def find_request(history: History, client: str) -> tuple[str, int] | None:
 
 def explain_request(history: History, client: str, serial: int) -> Iterator[WhyAnswer | None]:
     """Yield the answers about a request at the end of a history, the most important first."""
-
-    def has_ended(world: World) -> bool:
-        recent = world.clients[client].recent if client in world.clients else ()
-        return bool(recent) and recent[0].command.serial_number >= serial
-
-    last = history.position
-    if has_ended(history.world(last)):
-        last = history.find_start(has_ended, last)
+    ended = history.find_end(client, serial)
+    last = ended or history.position
+    if ended:
         operation = history.world(last).clients[client].recent[0]
         for event in history.step(last).events:
             if isinstance(event, ClientCompleted) and event.client == client:
@@ -55,7 +49,7 @@ def explain_request(history: History, client: str, serial: int) -> Iterator[WhyA
         operation = pending
         says, moments = _trace_wait(history, operation, last)
         waits = moment_at(history, last, Moments.still_waits(client), *filter(None, [operation.server]))
-        yield WhyAnswer(Questions.waiting(in_short(operation.command)), says, [*moments, waits], operation)
+        yield WhyAnswer(Questions.waiting(name_request(operation.command)), says, [*moments, waits], operation)
     else:
         return
     yield _explain_write(history, operation, last)
@@ -76,7 +70,7 @@ def explain_end(history: History, event: ClientCompleted) -> WhyAnswer | None:
     operation = history.world(position).clients[event.client].recent[0]
     if server == NOBODY or history.find_node(server) is None:
         return None
-    name, request = server_name(server), in_short(operation.command)
+    name, request = server_name(server), name_request(operation.command)
     ended = moment_at(history, position, tell(event) or Answers.unknown(), server)
     if event.outcome == "timeout":
         says, moments = _trace_wait(history, operation, position)
@@ -99,7 +93,7 @@ def explain_redirect(history: History, event: ClientRedirected) -> WhyAnswer | N
         return None
     says, moments = _trace_leadership(history, operation, event.server)
     redirected = moment_at(history, history.position, tell(event) or says, event.server)
-    request, name = in_short(operation.command), server_name(event.server)
+    request, name = name_request(operation.command), server_name(event.server)
     question = Questions.redirected(request) if event.leader else Questions.turned_away(server=name, request=request)
     return WhyAnswer(question, says, [*moments, redirected], operation, history.position)
 
@@ -185,14 +179,14 @@ def _explain_value(history: History, read: Operation, server: ServerId, ended: C
 def _explain_duration(history: History, read: Operation, last: int) -> WhyAnswer | None:
     """Explain why a read had to wait for other servers, or did not."""
     if read.read == "local" and read.outcome == "ok" and read.completed_at_us == read.invoked_at_us:
-        question = Questions.quick_read(in_short(read.command))
+        question = Questions.quick_read(name_request(read.command))
         return WhyAnswer(question, Answers.read_locally(), [find_origin(history, read)], read)
     is_slow = read.command.op == "get" and read.outcome == "ok" and read.completed_at_us > read.invoked_at_us
     if not is_slow or read.read in ("local", "lease") or history.world(last).settings.variant:
         return None
     says = Answers.read_confirmed() if read.read == "index" else Answers.read_logged()
     ended = moment_at(history, last, Events.answered(client=read.command.client_id, server=server_name(read.server)))
-    return WhyAnswer(Questions.slow_read(in_short(read.command)), says, [find_origin(history, read), ended], read)
+    return WhyAnswer(Questions.slow_read(name_request(read.command)), says, [find_origin(history, read), ended], read)
 
 
 def _explain_write(history: History, operation: Operation, last: int) -> WhyAnswer | None:

@@ -184,7 +184,7 @@ class Answers(Texts):
     no_op = Text(
         "A new leader can commit older entries only together with one of its own term, so it adds an empty one."
     )
-    elected_without = Text("The client was told OK, and yet {leader} was elected without it.")
+    elected_without = Text("The client was told OK, but the newer leader {leader} does not have the write.")
     client_waits = Text("{reason} {client} waits {time} for an answer before it tries again.")
     no_leader_found = Text("{client} has found no leader.")
     leader_ended_first = Text("{leader} stopped leading before it could answer.")
@@ -228,6 +228,7 @@ class Moments(Texts):
     disk_speed = Text("From now on, each write to {server}'s disk takes {time}.")
     rule_changed = Text("A rule was changed: {variant}.")
     separated = Text("A partition separated {some} from {others}.")
+    rules_restored = Text("All rules are as in the paper again.")
     healed = Text("The network was healed.")
     timed_out_by_hand = Text("{server} was timed out by hand.")
     own_timeout = Text("{server} was given its own election timeout.")

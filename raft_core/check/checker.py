@@ -14,10 +14,11 @@ from typing import Any, TypeAlias
 from raft_core.check.finding import Findings
 from raft_core.check.shared_history import SharedHistory
 from raft_core.ids import ServerId
-from raft_core.log import Log
+from raft_core.log import Entry, Log
 from raft_core.machine import Command, in_short
 from raft_core.node import Node
-from raft_core.phrase import Phrases
+from raft_core.phrase import Phrases, Requests
+from raft_core.sim.load import LOAD_CLIENTS
 from raft_core.sim.world import World
 
 Watch: TypeAlias = Callable[[World, Any], None]
@@ -55,5 +56,16 @@ def entry_words(log: Log, index: int) -> str:
     if not log.base_index < index <= log.last_index:
         return Phrases.nothing_at(index)
     entry = log.entry(index)
-    words = in_short(entry.data) if isinstance(entry.data, Command) else entry.words
-    return Phrases.entry(entry=words, term=entry.term, index=index)
+    return Phrases.entry(entry=short_words(entry), term=entry.term, index=index)
+
+
+def short_words(entry: Entry) -> str:
+    """Format what an entry contains, such as "x = 1"."""
+    return in_short(entry.data) if isinstance(entry.data, Command) else entry.words
+
+
+def name_client(world: World, client: str) -> str:
+    """Return a client's name, or "the client" if there is no other. The lab then shows no name either."""
+    return (
+        Requests.sole_client() if [name for name in world.clients if name not in LOAD_CLIENTS] == [client] else client
+    )

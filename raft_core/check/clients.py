@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from raft_core.check.checker import Checker, Watch
+from raft_core.check.checker import Checker, Watch, name_client
 from raft_core.check.finding import Findings
 from raft_core.check.history import PENDING, Call
 from raft_core.check.linearizability_search import UNTOUCHED, LinearizabilitySearch
@@ -10,6 +10,7 @@ from raft_core.check.shared_history import SharedHistory
 from raft_core.check.texts import Found
 from raft_core.check.witness import follows_log
 from raft_core.event import ClientCompleted, ClientInvoked
+from raft_core.machine import name_request
 from raft_core.phrase import Phrases
 from raft_core.sim.world import World
 
@@ -105,12 +106,12 @@ class ClientHistory(Checker):
             self._report(world, event, call)
 
     def _report(self, world: World, event: ClientCompleted, call: Call) -> None:
-        words = call.command.words
+        words, client = name_request(call.command), name_client(world, event.client)
         if event.outcome == "refused":
-            says = Found.refused_yet_took_effect(client=event.client, operation=words)
+            says = Found.refused_yet_took_effect(client=client, operation=words)
         else:
-            result = "" if event.result is None and call.command.op != "get" else f" = {_result_words(event.result)}"
-            says = Found.no_order_explains(key=call.command.key, client=event.client, operation=words, result=result)
+            result = "OK" if event.result is None and call.command.op != "get" else _result_words(event.result)
+            says = Found.no_order_explains(key=call.command.key, client=client, operation=words, result=result)
         self.findings.report(world, "linearizability", (), says)
 
 

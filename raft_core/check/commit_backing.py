@@ -49,7 +49,6 @@ class CommitBacking(Checker):
                     server=SERVER_NAMES[event.server],
                     index=index,
                     holders=server_names(holders),
-                    count=len(holders),
                     needed=needed,
                 )
                 name = "commit_backing"
@@ -62,7 +61,6 @@ class CommitBacking(Checker):
                             server=SERVER_NAMES[event.server],
                             index=index,
                             holders=server_names(stores),
-                            count=len(stores),
                             needed=needed,
                         )
                 self.findings.report(world, name, (event.server,), says)

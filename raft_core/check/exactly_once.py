@@ -2,14 +2,14 @@
 
 from collections.abc import Mapping
 
-from raft_core.check.checker import Checker, Watch, node_of
+from raft_core.check.checker import Checker, Watch, name_client, node_of
 from raft_core.check.finding import Findings
 from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
 from raft_core.event import EntriesApplied
 from raft_core.ids import SERVER_NAMES
 from raft_core.log import Entry
-from raft_core.machine import Command
+from raft_core.machine import Command, name_request
 from raft_core.sim.world import World
 
 
@@ -81,11 +81,12 @@ class ExactlyOnce(Checker):
             if earlier != index:
                 says = Found.executed_twice(
                     server=SERVER_NAMES[event.server],
-                    client=command.client_id,
-                    serial=command.serial_number,
-                    operation=command.words,
+                    sender=name_client(world, command.client_id),
+                    operation=name_request(command),
                     earlier=earlier,
                     index=index,
                 )
+                # The status finds the request by these two values.
+                says.values = {**says.values, "client": command.client_id, "serial": command.serial_number}
                 self.findings.report(world, "exactly_once", (event.server,), says)
                 return

@@ -6,7 +6,7 @@ induction, so each appended entry is compared once and no log is searched.
 
 from collections.abc import Mapping
 
-from raft_core.check.checker import Checker, Watch, entry_words, node_of
+from raft_core.check.checker import Checker, Watch, entry_words, node_of, short_words
 from raft_core.check.finding import Findings
 from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
@@ -123,8 +123,8 @@ class LogMatching(Checker):
                     other=SERVER_NAMES[other.id],
                     term=term,
                     index=index,
-                    entry=own.full_words if look_alike else own.words,
-                    other_entry=its.full_words if look_alike else its.words,
+                    entry=own.full_words if look_alike else short_words(own),
+                    other_entry=its.full_words if look_alike else short_words(its),
                 )
             elif log.term_at(index - 1) != twin.term_at(index - 1):
                 says = Found.different_predecessors(

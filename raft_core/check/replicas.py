@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import TypeAlias
 
-from raft_core.check.checker import Checker, Watch, node_of
+from raft_core.check.checker import Checker, Watch, node_of, short_words
 from raft_core.check.finding import Findings
 from raft_core.check.shared_history import SharedHistory, log_reaching
 from raft_core.check.texts import Found
@@ -73,7 +73,7 @@ def _difference(one: Sample, other: Sample, entry: Entry) -> str:
     if one[1] != other[1]:
         return Found.sessions_differ(one=one[1], other=other[1])
     if not isinstance(entry.data, Command) or one[2] != other[2]:
-        return Found.values_differ(one=one[2] or "nothing", other=other[2] or "nothing", entry=entry.words)
+        return Found.values_differ(one=one[2] or "nothing", other=other[2] or "nothing", entry=short_words(entry))
     return Found.last_operation_differs(
         client=entry.data.client_id,
         serial=one[3],

@@ -15,13 +15,19 @@ class Found(Texts):
     keys_differ = Text("{one:key|keys} and {other:key|keys}")
     sessions_differ = Text("{one:client session|client sessions} and {other}")
     values_differ = Text("{one} and {other} after {entry}")
-    refused_yet_took_effect = Text("{client}'s {operation} was refused, but it took effect.")
-    no_order_explains = Text("No order of the operations on {key} explains {client}'s {operation}{result}.")
+    refused_yet_took_effect = Text(
+        "The request {operation} took effect, although {client} was told that it had failed."
+    )
+    no_order_explains = Text(
+        "The answer that {client} got to {operation} is impossible: no order of the requests on {key} gives {result}."
+    )
     committed_without_majority = Text(
-        "{server} committed index {index}, which is on the disk of {holders}: {count} of the {needed} needed."
+        "{server} committed index {index} too early. It was on the disk of {holders}, but a majority is "
+        "{needed:server|servers}."
     )
     committed_without_copies = Text(
-        "{server} committed index {index}. Among voters, it is in the log of {holders}: {count} of the {needed} needed."
+        "{server} committed index {index} too early. Among voters, it was in the log of {holders}, but a majority is "
+        "{needed:server|servers}."
     )
     committed_distant_configuration = Text(
         "{server} committed {new} at index {index}, right after {old}: two majorities might not share a server."
@@ -54,7 +60,7 @@ class Found(Texts):
     executed_it = Text("executed it")
     executed_differently = Text("At index {index}, {server} {did}, but the servers that applied it before did not.")
     executed_twice = Text(
-        "{server} executed {client}'s operation {serial} ({operation}) twice: at index {earlier} and at index {index}."
+        "{server} executed {operation} twice, at index {earlier} and at index {index}. It was one request by {sender}."
     )
     read_under_old_lease = Text(
         "{server} answered a read under its lease as leader of term {term}, while {other} leads term {led}."
@@ -74,11 +80,13 @@ class Found(Texts):
         "{server} and {other} hold different entries of term {term} at index {index}: {entry} and {other_entry}."
     )
     different_predecessors = Text(
-        "{server} and {other} both hold {entry}, but behind different entries: {before} and {other_before}."
+        "{server} and {other} both hold {entry}, but their logs differ before it. {server} has {before}, where {other} "
+        "has {other_before}."
     )
     match_index_went_back = Text("{whose} went back from {before} to {match}.")
     commit_index_too_low = Text(
-        "{server} leads term {term} and knows index {index} on {holders}, but its commitIndex is {commit}."
+        "{server} leads term {term} and knows that index {index} is on {holders}, but has not committed it. Its "
+        "commitIndex is {commit}."
     )
     next_index_not_beyond = Text("{whose} is {match}, but nextIndex {next} is not greater.")
     match_index_beyond_log = Text("{whose} is {match}, but its own log ends at {last}.")

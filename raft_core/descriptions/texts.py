@@ -43,12 +43,12 @@ class Events(Texts):
     )
     snapshot_installed = Text("{server} installed a snapshot up to index {index}.")
 
-    asked = Text("{client} requested {words}.")
+    asked = Text("{client} asked to {request}.")
     asked_again = Text("{client} tried again, now with {server}.")
     redirected = Text("{server} redirected {client} to {leader}.")
     knows_no_leader = Text("{server} did not take {client}'s request, and named no leader.")
     answered = Text("{client} got its answer from {server}.")
-    refused = Text("{server} refused {client}'s operation. It was not executed.")
+    refused = Text("{server} refused {client}'s request. It was not executed.")
     gave_up = Text("{client} gave up waiting for an answer.")
     read_registered = Text(
         "{server} will answer {client}'s read at index {index} or later, once round {round} confirms that it "

@@ -7,6 +7,7 @@ from raft_core.configuration import Configuration
 from raft_core.descriptions.texts import Events
 from raft_core.event import Event
 from raft_core.ids import SERVER_NAMES, ServerId, server_names
+from raft_core.machine import describe_request, parse_words
 from raft_core.messages import AppendEntries, Message
 from raft_core.phrase import Value, span
 from raft_core.units import told_duration
@@ -52,6 +53,7 @@ FOUND: Final[dict[str, Callable[[Any], Value]]] = {
     "members": lambda event: (
         Configuration(tuple(event.voters), tuple(event.outgoing_voters), tuple(event.learners)).words
     ),
+    "request": lambda event: describe_request(parse_words(event.words)),
     "delay": lambda event: told_duration(event.by_us),
     "reason": lambda event: event.reason,
     "plain_members": _plain_members,

@@ -160,15 +160,15 @@ MAY_EXECUTE: Final = Judgement[Node, Command](
         Clause(
             "new_serial_number",
             "8",
-            "Is the command new to the client's session?",
+            "Is this request new, and not a retry?",
             lambda node, command: not command.client_id or node.machine.answer_to(command) is None,
-            "{command.client_id} has not been answered serial number {command.serial_number} yet",
-            "{command.client_id}'s serial number {command.serial_number} was executed before; its answer is repeated",
+            "request number {command.serial_number} of {command.client_id} has not been executed yet",
+            "request number {command.serial_number} of {command.client_id} was executed, and gets the same answer",
             instead=(
                 (lambda node, command, new: not command.client_id, "it was in the log when the cluster began"),
                 (
                     lambda node, command, new: not new and _is_outdated(node, command),
-                    "{command.client_id} no longer waits for serial number {command.serial_number}",
+                    "{command.client_id} no longer waits for request number {command.serial_number}",
                 ),
             ),
         ),

@@ -4,12 +4,14 @@ import re
 
 import pytest
 
+from app.learning.explain.sentences import headline
 from raft_core import event as happened
+from raft_core.causes.model import CausalMoment
 from raft_core.configuration import ADD_LEARNER, ADD_VOTER, PROMOTE, RECONFIGURE, REMOVE
 from raft_core.diagnosis.timing import timing_of
 from raft_core.ids import server_number
 from raft_core.log import COMMAND
-from raft_core.machine import in_short
+from raft_core.machine import describe_request, in_short, name_request
 from raft_core.messages import AppendEntries
 from raft_core.role import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE
 from raft_core.units import format_range
@@ -73,7 +75,7 @@ class Claim:
     def has_named_entry(self, server, index):
         """Return whether a server's entry is the one that the sentence names."""
         log, name = server.node.log, self.values["entry"]
-        if hasattr(name, "key"):
+        if getattr(name, "key", "") == "moments.entry":
             return name.values["index"] == index <= log.last_index
         is_command = log.base_index < index <= log.last_index and log.entry(index).kind == COMMAND
         return index <= log.base_index or (is_command and in_short(log.entry(index).data) == name)
@@ -99,6 +101,16 @@ def check_moment(session, moment):
         pytest.fail(f"the claim of {claim.key} is not checked: {moment}")
 
 
+def check_title(session, step):
+    """Compare the title of an action on the network or on the rules with the world after it."""
+    says = headline(step)
+    claim = Claim(session, CausalMoment(step.position, step.time_us, "action", says))
+    assert "variant" not in says
+    assert not re.search(r"\b(put|get|append) [xy]\b", says)
+    if says.key.startswith(("links.", "moments.")) and says.key not in ("links.many_healed", "moments.by_hand"):
+        assert check_network(claim) is not NotImplemented or check_origin(claim) is not NotImplemented, says.key
+
+
 def check_event(claim):
     if claim.key in CHANGES:
         change = claim.step.cause.intervention.change
@@ -107,6 +119,10 @@ def check_event(claim):
         return None
     if claim.key not in EVENTS:
         return NotImplemented
+    if claim.key == "events.asked":
+        assert (
+            describe_request(claim.world.clients[claim.values["client"]].operation.command) == claim.values["request"]
+        )
     kind, fields = EVENTS[claim.key]
     assert any(isinstance(each, kind) and has_fields(each, fields, claim) for each in claim.step.events)
     return None
@@ -290,6 +306,8 @@ def check_origin(claim):
         case "moments.variant" | "moments.rule_changed":
             assert all(find(name).title in claim.moment.says for name in claim.world.settings.variant)
             assert claim.world.settings.variant
+        case "moments.rules_restored":
+            assert not claim.world.settings.variant
         case "moments.heartbeat_by_hand":
             assert claim.moment.directive == f"heartbeat {claim.server.node.name}"
         case "moments.set_up":
@@ -305,7 +323,7 @@ def check_harm(claim):
     values, index, position = claim.values, claim.moment.index, claim.moment.position
     checks = claim.session.checks(claim.session.main)
     recent = claim.world.clients[values["client"]].recent if values.get("client") in claim.world.clients else ()
-    named = [each for each in recent if in_short(each.command) == values.get("entry")]
+    named = [each for each in recent if {in_short(each.command), name_request(each.command)} & {*values.values()}]
     match claim.key:
         case key if key.startswith("found."):
             assert (position, claim.moment.says) in [(each.position, each.says) for each in checks.findings]
@@ -338,10 +356,25 @@ def check_harm(claim):
     return None
 
 
+def check_effect(claim, did):
+    """Compare what a server is said to have done with too small a quorum with the step and the other servers."""
+    node, events = claim.server.node, {type(each): each for each in claim.step.events}
+    holders = [each for each in claim.world.members() if each.node.log.shares_entry(node.log, node.commit_index)]
+    match did.key.removeprefix("decided."):
+        case "confirmed_alone" | "confirmed_with_few":
+            assert events[happened.ClientCompleted].outcome == "ok"
+            assert holders == [claim.server] if did.key.endswith("alone") else len(holders) >= did.values["count"]
+        case "committed_with_few":
+            assert events[happened.CommitAdvanced].new == did.values["index"]
+        case "won_with_few":
+            assert len(events[happened.BecameLeader].votes) == did.values["count"]
+
+
 def check_decision(claim):
     """Take the step again under Raft's rules. It must be refused, or the server must decide or end up otherwise."""
     assert claim.moment.instead.startswith("Raft would have ")
     assert claim.moment.instead.values["did"] != claim.values["did"]
+    check_effect(claim, claim.values["did"])
     timeline, world = claim.session.timeline, claim.before.copy()
     world.rules, world.verdicts = world.rules_for(()), []
     action = claim.step.cause.intervention

@@ -7,9 +7,10 @@ import pytest
 
 from raft_core import event as happened
 from raft_core.causes.alternative import play_alternative
+from raft_core.causes.harms import list_unsafe
 from raft_core.causes.work import finish
 from raft_core.descriptions.table import tell
-from raft_core.machine import Command, in_short
+from raft_core.machine import Command, in_short, name_request
 from raft_core.role import LEADER
 from tests.causes.claims import servers_in
 
@@ -149,7 +150,7 @@ def check_log(said):
 
 def list_facts(says):
     """Yield the parts of a "what if" that claim something."""
-    if says.key.removeprefix("outcomes.") in ("then", "also", "and_also", "with_raft", "without"):
+    if says.key.removeprefix("outcomes.") in ("then", "and_also", "with_raft", "without", "other_write"):
         for part in says.values.values():
             yield from list_facts(part)
     else:
@@ -169,7 +170,10 @@ def list_requests(run):
 
 def check_alternative(run, subject, answer, change):
     """Play a "what if", compare each part of its sentence with the end of that run, and return the run."""
-    other, says = finish(play_alternative(run, subject, answer, change))
+    played = finish(play_alternative(run, subject, answer, change))
+    other, says = played.run, played.summary
+    if change.with_raft:
+        check_restoration(played)
     for fact in list_facts(says):
         try:
             if check_cluster(other, fact) is NotImplemented and check_request(other, fact) is NotImplemented:
@@ -180,30 +184,56 @@ def check_alternative(run, subject, answer, change):
     return other
 
 
+def check_restoration(played):
+    """Raft breaks nothing unless one of its assumptions fails, and its decision is true of that step."""
+    other, decision = played.run, played.decision
+    actions = " ".join(each.directive for each in other.session.timeline.recorded(other.branch))
+    if not re.search(r"wipe|force|clock|read=local", actions):
+        assert not list_unsafe(other)
+        assert not other.status.latest.wrong_answers
+    assert other.world(decision.position).settings.variant == ()
+    step, node = other.step(decision.position), other.world(decision.position).server(decision.server).node
+    did = decision.says.values["did"]
+    events = {type(each) for each in step.events if getattr(each, "server", None) == node.id}
+    match did.key.removeprefix("decided."):
+        case "voted" | "refused_vote":
+            assert (happened.VoteGranted in events) == (did.key == "decided.voted")
+        case "accepted_entries" | "refused_entries":
+            assert (happened.EntriesRejected in events) == (did.key == "decided.refused_entries")
+        case "left_uncommitted" | "committed":
+            assert (node.commit_index >= did.values["number"]) == (did.key == "decided.committed")
+        case "set_commit_index":
+            assert node.commit_index == int(did.values["value"])
+
+
 def check_cluster(other, fact):
     world, values, findings = other.world(), fact.values, other.checks.findings
     server = next(iter(servers_in(world, values.get("server", ""))), None)
     leaders = [(each, each.node.current_term) for each in world.members() if each.up and each.node.role.kind == LEADER]
+    events = (each for _, each in list_events(other.session, other.branch))
+    won = [(each.server, each.term) for each in events if isinstance(each, happened.BecameLeader)]
     match fact.key.removeprefix("outcomes."):
         case "leads" | "still_leads":
             assert (server, values["term"]) in leaders
         case "no_leader":
             assert not leaders
-        case "not_elected":
-            won = [
-                each for _, each in list_events(other.session, other.branch) if isinstance(each, happened.BecameLeader)
-            ]
-            assert (values["server"], values["term"]) not in [(f"S{each.server}", each.term) for each in won]
+        case "not_elected" | "leads_later":
+            assert ((server.id, values["term"]) in won) == fact.key.endswith("leads_later")
+        case "one_winner" | "no_winner":
+            assert {each for each, term in won if term == values["term"]} <= ({server.id} if server else set())
+            assert not server or other.checks.leaders[values["term"]] == server.id
+        case key if key.startswith("upheld."):
+            assert key.removeprefix("upheld.") not in [each.property for each in findings]
+        case "restored_earlier":
+            assert other.world(other.branch.fork_position + 1).settings.variant == ()
         case "state":
             assert (server.node.current_term, server.node.log.last_index) == (values["term"], values["index"])
         case "is_down" | "is_paused":
             assert not server.runs
         case "committed_until" | "nothing_committed":
             assert other.checks.committed_index == values.get("index", 0)
-        case "safe":
-            assert not findings
-        case "unsafe" | "was_unsafe" | "too_late":
-            assert values["finding"] in [each.says for each in findings]
+        case "unsafe":
+            assert values["finding"] in [each.says for each in list_unsafe(other)]
         case "happens":
             later = (each for at, each in list_events(other.session, other.branch) if at > other.branch.fork_position)
             assert values["event"] in map(tell, later)
@@ -219,12 +249,21 @@ def check_request(other, fact):
     """Require one request with that text of which the whole fact is true."""
     key, values, committed = fact.key.removeprefix("outcomes."), fact.values, other.checks.committed_log
     name = values.get("request") or values.get("entry")
-    requests = [each for command, each in list_requests(other).items() if in_short(command) == name]
+    requests = [
+        each for command, each in list_requests(other).items() if name in (in_short(command), name_request(command))
+    ]
     outcomes = {"waits": "pending", "refused": "refused", "unanswered": "timeout", "confirmed": "ok", "runs_once": "ok"}
 
     def has(log, command):
         known = [*committed.entries(1, log.base_index), *log.entries(log.base_index + 1, log.last_index)]
         return any(entry.data == command for entry in known)
+
+    def has_copy(log, command):
+        """Of a committed request, only the committed entry counts, and not another one that a retry has left behind."""
+        places = [at for at in range(1, committed.last_index + 1) if committed.entry(at).data == command]
+        if not places or places[-1] <= log.base_index:
+            return has(log, command)
+        return log.term_at(places[-1]) == committed.term_at(places[-1]) and log.entry(places[-1]).data == command
 
     if not requests and key == "committed":
         # The entry is part of the starting state.
@@ -233,9 +272,15 @@ def check_request(other, fact):
         assert all(has(log, committed.entry(index).data) for log in logs)
     elif key in outcomes:
         assert outcomes[key] in [each.outcome for each in requests]
-    elif key == "returns":
-        assert values["value"] in [each.result or "none" for each in requests if each.outcome == "ok"]
-    elif key in ("committed", "lost", "uncommitted", "unconfirmed"):
+    elif key in ("returns", "finds_nothing"):
+        reads = (each for each in list_requests(other).values() if (each.command.op, each.outcome) == ("get", "ok"))
+        assert values.get("value") in [each.result for each in reads]
+    elif key == "confirmed_elsewhere":
+        ends = [(each.outcome, f"S{each.server}") for each in requests if each.retries and has(committed, each.command)]
+        assert ("ok", values["server"]) in ends
+    elif key == "unconfirmed":
+        assert any(each.outcome != "ok" and not has(committed, each.command) for each in requests)
+    elif key in ("committed", "lost", "uncommitted"):
         assert any(
             has(committed, each.command) == (key in ("committed", "lost"))
             and (
@@ -244,8 +289,7 @@ def check_request(other, fact):
                 or other.status.latest.wrong_answers
                 or other.checks.committed_at_wipe
             )
-            and (key != "unconfirmed" or each.outcome != "ok")
-            and [one for one in other.world().members() if has(one.node.log, each.command)]
+            and [one for one in other.world().members() if has_copy(one.node.log, each.command)]
             == servers_in(other.world(), values["servers"])
             for each in requests
         )

@@ -86,7 +86,11 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
             "get a snapshot",
             ["crash S3", "snapshot S1", "restart S3"],
         ),
-        ("crash S2; crash S3; client c1 put x 1 to=S1; run 2s", "was x = 1 not answered", ["crash S2", "crash S3"]),
+        (
+            "crash S2; crash S3; client c1 put x 1 to=S1; run 2s",
+            "was “write x = 1” not answered",
+            ["crash S2", "crash S3"],
+        ),
         (
             "isolate S3; client c1 put x 1; run 100ms; client c2 get x read=local to=S3",
             "old value",
@@ -218,7 +222,7 @@ def test_a_request_is_explained_as_of_the_latest_position(script, question, says
         ("committed", (0, 3), "Why does S3 not know that x = 1 is committed?", "not committed"),
         ("leader-deletes-confirmed-write", (24,), "S2 started to lead with the log up to index 1", "retry"),
         ("write-during-transfer", (24,), "S1 is handing its leadership over to S2", "knows no leader"),
-        ("write-runs-twice", (71,), "Why did x += a run twice?", "not committed"),
+        ("write-runs-twice", (71,), "Why did “append a to x” run twice?", "not committed"),
         ("one-way", (101,), "The link from S3 to S2 was cut.", "between S2 and S3"),
         ("members", (356, 2), "1 of 3 new voters (2 needed)", "one of the new"),
         ("members", (356, 2, 7), "Why does this change of members take two entries?", "enough"),

@@ -12,11 +12,13 @@ from raft_core.causes.answer import find_answers
 from raft_core.causes.decision_texts import CHOICES as CHOICE_TEXTS
 from raft_core.causes.decision_texts import JUDGEMENTS, Purposes
 from raft_core.causes.harm_texts import HarmQuestions
+from raft_core.causes.history import find_event
 from raft_core.causes.model import Harm, Subject
 from raft_core.causes.other_run import OtherRun
 from raft_core.causes.run import Run
 from raft_core.causes.work import finish
 from raft_core.check.finding import PROPERTIES
+from raft_core.event import ClientCompleted
 from raft_core.explore.demonstration import list_scripts
 from raft_core.rules import RAFT
 from raft_core.trace.events import event_document
@@ -81,7 +83,7 @@ def test_the_write_that_is_lost_without_the_election_restriction():
         "S3, which lacks x = 1, was elected.",
         "c1 was told OK, and x = 1 is now missing on S2 and S3.",
     ]
-    assert "S3 has not won term 2, and x = 1 is committed and is on S1 and S2." in describe_with_raft(run, ask(run))
+    assert "S3 does not win term 2, and x = 1 is committed and is on S1 and S2." in describe_with_raft(run, ask(run))
 
 
 @pytest.mark.parametrize("event", ["62", "78", "90"])
@@ -107,9 +109,9 @@ def test_only_the_harmful_one_of_two_changed_rules_is_named(variants):
 def test_a_stall_under_a_changed_rule_has_the_same_form():
     run = run_of(f"{LED}; set variant=waits_for_all; crash S3; client c1 put x 1; run 300ms")
     answer = ask(run, is_stall=True)
-    assert answer.says.startswith("S1 required 3 of 3 voters for a quorum")
-    assert "2 of 3 voters for a quorum (§5.3)" in " ".join(lines_of(answer))
-    assert "and x = 1 is confirmed by S1." in describe_with_raft(run, answer)
+    assert answer.says.startswith("S1 waited for 3 of 3 voters to agree")
+    assert "for only 2 of 3 voters to agree (§5.3)" in " ".join(lines_of(answer))
+    assert "S1 says OK to “write x = 1”." in describe_with_raft(run, answer)
     assert "crash S3" in [moment.directive for moment in answer.moments]
 
 
@@ -141,11 +143,45 @@ def test_rafts_rule_is_restored_at_the_first_of_a_series_of_decisions():
     assert "x = 2 is committed and is on S1, S2 and S3" in describe_with_raft(run, ask(run))
 
 
+def test_a_leader_that_commits_alone_never_says_ok_with_rafts_rule():
+    run = run_of(
+        f"{LED}; set variant=commits_alone; client c1 put x 1; run 50ms; isolate S1; client c1 put x 2; run 2s"
+    )
+    answer = ask(run)
+    played = finish(
+        play_alternative(
+            run, Subject(run.branch.last_position), answer, Counterfactual(answer.decided_at, with_raft=True)
+        )
+    )
+    assert answer.says.startswith("S1 said OK while only it had the write")
+    assert played.says.startswith("With Raft's rule, S1 never says OK, so c1 tries again, and S")
+    assert played.run.checks.findings == []
+    assert played.run.world(played.decision.position).time_us == run.world(answer.decided_at).time_us
+
+
+def test_the_other_run_of_an_impossible_read_ends_on_its_result():
+    run = run_of(SCRIPTS["forgets_sessions"].read_text(encoding="utf-8") + "client c9 get x; run 20s")
+    (finding,) = (each for each in run.checks.findings if each.property == "linearizability")
+    for answer in (ask(run, finding.position), ask(run, finding.position, client="c9")):
+        assert describe_with_raft(run, answer) == "With Raft's rule, the read returns a."
+
+
+def test_a_write_that_a_newer_leader_lacks_leads_to_the_decision_of_that_violation():
+    start = "cluster S1 S2 S3 S4 S5 timers=manual variant=changes_many_at_once; timeout S1; settle"
+    split = "partition S1 S2 | S3 S4 S5; reconfigure S1 S2; settle; timeout S3; settle"
+    run = run_of(f"{start}; {split}; client c1 put x 2 to=S1; settle")
+    steps = run.session.timeline.steps(run.branch)
+    confirmed = next(step.position for step in steps if find_event(step, ClientCompleted))
+    by_row, by_violation = ask(run, confirmed, client="c1"), ask(run, run.checks.findings[-1].position)
+    assert by_row.question == "Why was x = 2 lost?"
+    assert (by_row.says, by_row.decided_at) == (by_violation.says, by_violation.decided_at)
+
+
 def test_a_write_that_is_lost_in_the_other_run_too_is_called_lost():
     run = run_of(SCRIPTS["votes_for_any_log"])
     answer = ask(run)
     crash = next(each.position for each in answer.moments if each.directive == "crash S1")
-    _, says = finish(play_alternative(run, Subject(run.branch.last_position), answer, Counterfactual(crash)))
+    says = finish(play_alternative(run, Subject(run.branch.last_position), answer, Counterfactual(crash))).says
     assert "x = 1 is lost although it was committed" in says
 
 
@@ -161,8 +197,8 @@ def test_the_earlier_violation_of_a_second_changed_rule_is_offered_too():
     ("variant", "did", "instead"),
     [
         ("forgets_vote", "had term 1, no vote and an empty log left", "had term 1, a vote for S1 and an empty log"),
-        ("calls_unknown_refused", "told the client that x = 1 had failed", "left the outcome of x = 1 open"),
-        ("changes_many_at_once", "appended the configuration S1, S2, S3, S4 and S5", "the new voters first (§6)"),
+        ("calls_unknown_refused", "told the client that “write x = 1” had failed", "outcome of “write x = 1” open"),
+        ("changes_many_at_once", "to S1, S2, S3, S4 and S5 in one step", "in a joint configuration (§6)"),
     ],
 )
 def test_a_decision_and_rafts_differ_in_plain_words(variant, did, instead):

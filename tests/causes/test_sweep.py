@@ -9,7 +9,7 @@ from raft_core.causes.alternative import Counterfactual
 from raft_core.causes.model import MAX_MOMENTS, Harm
 from raft_core.causes.run import Run
 from raft_core.role import CANDIDATE, LEADER, PRE_CANDIDATE
-from tests.causes.claims import check_moment, servers_in
+from tests.causes.claims import check_moment, check_title, servers_in
 from tests.causes.random_runs import broken_script, list_answers, play, random_script
 from tests.causes.sentences import check_alternative, check_sentence
 
@@ -63,6 +63,9 @@ def check_state(session, subject, answer):
 def check_run(seed, write_script=random_script):
     session, seen, checked = play(write_script(seed)), Counter(), set()
     run, changes = Run.judge(session, session.main), {}
+    for step in session.timeline.steps(session.main):
+        if step.cause.intervention:
+            check_title(session, step)
     for subject, answer in list_answers(session):
         position = max(subject.position, subject.now)
         positions = [moment.position for moment in answer.moments]

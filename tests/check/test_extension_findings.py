@@ -52,7 +52,7 @@ def test_leader_that_fails_to_commit_is_reported() -> None:
     never = Clause[Node, Tally]("majority", "5.3", "", lambda node, tally: False, "", "")
     may_commit = with_clause(RAFT.may_commit, never)
     _, checks = play(replace(RAFT, may_commit=may_commit), InvokeClient("c1", "put", "x", "1"))
-    assert words(checks.findings, "commit_backing")[0].endswith("but its commitIndex is 0.")
+    assert words(checks.findings, "commit_backing")[0].endswith("has not committed it. Its commitIndex is 0.")
     assert not play(RAFT, InvokeClient("c1", "put", "x", "1"))[1].findings
 
 

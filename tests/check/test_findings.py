@@ -24,8 +24,8 @@ WORDS: Final = {
     "log_matching": (
         "checks_index_only",
         (
-            "S2 and S1 both hold y = 1 (term 3, index 2), but behind different entries: "
-            "x = 1 (term 1, index 1) and x = 2 (term 2, index 1)."
+            "S2 and S1 both hold y = 1 (term 3, index 2), but their logs differ before it. "
+            "S2 has x = 1 (term 1, index 1), where S1 has x = 2 (term 2, index 1)."
         ),
     ),
     "leader_completeness": (
@@ -41,7 +41,7 @@ WORDS: Final = {
     "durability": ("ack_before_fsync", "S2 acknowledged index 2 to S1 before the entry was on disk."),
     "commit_backing": (
         "match_when_sent",
-        "S1 committed index 1, which is on the disk of S1: 1 of the 2 needed.",
+        "S1 committed index 1 too early. It was on the disk of S1, but a majority is 2 servers.",
     ),
     "own_term_commit": ("counts_old_terms", "S1 leads term 3 and committed index 1 of term 1 by counting."),
     "monotonic_commit": ("commit_goes_back", "S1's commitIndex went back from 2 to 1."),
@@ -62,9 +62,12 @@ WORDS: Final = {
     ),
     "exactly_once": (
         "forgets_sessions",
-        "S2 executed c1's operation 1 (append x a) twice: at index 2 and at index 4.",
+        "S2 executed “append a to x” twice, at index 2 and at index 4. It was one request by the client.",
     ),
-    "linearizability": ("calls_unknown_refused", "No order of the operations on x explains c2's get x = 1."),
+    "linearizability": (
+        "calls_unknown_refused",
+        "The answer that c2 got to “read x” is impossible: no order of the requests on x gives 1.",
+    ),
 }
 """For each property, a variant whose script violates it, and the expected message."""
 

@@ -224,7 +224,7 @@ def test_configuration_takes_effect_when_appended() -> None:
     )
     run = observed(*ELECTED, *joins, {"node": "n1", "commit": 2})
     assert [finding.says for finding in run.findings] == [
-        "S1 committed index 2, which is on the disk of S1 and S2: 2 of the 3 needed."
+        "S1 committed index 2 too early. It was on the disk of S1 and S2, but a majority is 3 servers."
     ]
     assert run.end.server(4).node.configuration.voters == ()
 

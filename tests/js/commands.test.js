@@ -1,16 +1,10 @@
 // The spelling of writes in sentences.
 
 import assert from "node:assert/strict";
-import { respell, spellWrite } from "../../static/js/raft/commands.js";
+import { spellWrite } from "../../static/js/raft/commands.js";
 
 Deno.test("a write has one spelling, wherever it comes from", () => {
   assert.deepEqual(["x=2", "put x 2", "c1/4 put x 2", "x = 2"].map(spellWrite), Array(4).fill("x = 2"));
   assert.deepEqual(["x+=a", "append x a"].map(spellWrite), ["x += a", "x += a"]);
   for (const text of ["no-op", "get x", "S1 S2 S3"]) assert.equal(spellWrite(text), text);
-});
-
-Deno.test("a request is respelled in a sentence, but not in a line of script", () => {
-  const step = /** @type {any} */ ({ events: [{ kind: "ClientInvoked", client: "c1", words: "put x 2" }] });
-  assert.equal(respell("c1 requested put x 2.", step), "c1 requested x = 2.");
-  assert.equal(respell("By hand: client c1 put x 2.", step), "By hand: client c1 put x 2.");
 });

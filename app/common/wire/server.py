@@ -415,13 +415,24 @@ class Why(ServerFrame):
     deciders: list[str] | None = None
 
 
+class OtherRunPlayback(Document):
+    """The steps of a run with Raft's rule from its `start`, just before the `decision` that `says` describes."""
+
+    start: Keyframe
+    steps: list[Step]
+    decision: int
+    says: str
+
+
 class OtherRun(ServerFrame):
-    """The reply to `preview`: what happens instead, and the state at the `end` of that run."""
+    """The reply to `preview`: what happens instead, `notes` on other differences, and the state at the `end`."""
 
     type: Literal["other_run"] = "other_run"
     request: int
     says: str
     end: Keyframe
+    notes: str = OPTIONAL
+    playback: OtherRunPlayback = OPTIONAL
 
 
 class Alternative(ServerFrame):

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Hashable
+from dataclasses import replace
+from typing import Final
 
 import orjson
 
@@ -16,12 +18,19 @@ from app.lab.live.broadcast import keyframe_document
 from app.lab.live.commits import Commits
 from app.lab.live.directives import run_directive
 from app.lab.live.room import Room
-from app.learning.explain.causes import awaits_answer, subject_of
-from raft_core.causes.alternative import Counterfactual, find_last_repeated, play_alternative
+from app.lab.live.stream import Stream
+from app.learning.explain.causes import awaits_answer, subject_of, words_for
+from raft_core.causes.alternative import Alternative, Counterfactual, find_last_repeated, play_alternative
+from raft_core.causes.model import WhyAnswer
 from raft_core.causes.run import Run
+from raft_core.causes.work import Work
 from raft_core.phrase import Phrase
 from raft_core.script import Settle
 from raft_core.sim.timeline import Branch
+
+MAX_PLAYED_STEPS: Final = 250
+"""The number of steps that a browser plays before it jumps to the end. Every student of a lecture receives them."""
+STEPS_PER_SLICE: Final = 25
 
 
 async def preview_frame(room: Room, branch: Branch, frame: Preview, words: Words) -> str:
@@ -32,11 +41,41 @@ async def preview_frame(room: Room, branch: Branch, frame: Preview, words: Words
         raise RequestError("question_open", Errors.answer_before_other_run())
     # Playing on could show the outcome of a prediction that is still to come.
     looks_ahead = guide is None or all(guide.progress(branch).answer_to(each.id) for each in guide.scenario.questions)
-    _, other, says = await _play(room, branch, frame, looks_ahead=looks_ahead, is_whole=False)
-    checks = other.checks
-    end = keyframe_document("", other.world(), checks, [Commits.at_end(checks)], other.status, checks.linearizable)
-    end["time_us"] = other.branch.now_us
-    return orjson.dumps({"type": "other_run", "request": frame.request, "says": words(says), "end": end}).decode()
+    key, answer, other = await _play(room, branch, frame, looks_ahead=looks_ahead, is_whole=False)
+    t, last = words_for(run_of(room, branch), answer, words), other.run.branch.last_position
+    end = _keyframe(other.run, last) | {"time_us": other.run.branch.now_us}
+    notes = " ".join(map(t, other.notes))
+    reply = {"type": "other_run", "request": frame.request, "says": t(other.says), "notes": notes, "end": end}
+    if other.decision is not None:
+        playback = await room.answers.get((key, "playback"), _encode_playback(other.run, other.decision.position))
+        reply["playback"] = playback | {"says": t(other.decision.says)}
+    return orjson.dumps(reply).decode()
+
+
+def _keyframe(run: Run, position: int) -> dict[str, object]:
+    commits = [_list_commits(run, position)]
+    return keyframe_document("", run.world(position), run.checks, commits, run.status, run.checks.linearizable)
+
+
+def _list_commits(run: Run, first: int, last: int = 0) -> Commits:
+    """Return the commits at a position, and those from there up to `last`."""
+    commits = replace(Commits.at_end(run.checks), indices=[(first, run.status.committed_index_at(first))])
+    for position in range(first + 1, last + 1):
+        if (index := run.status.committed_index_at(position)) != commits.indices[-1][1]:
+            commits.indices.append((position, index))
+    return commits
+
+
+def _encode_playback(run: Run, decision: int) -> Work[dict[str, object]]:
+    """Serialize a run from just before a decision. Its start already has Raft's rules."""
+    start = max(decision - 1, run.branch.fork_position + 1)
+    last = min(run.branch.last_position, start + MAX_PLAYED_STEPS)
+    stream, parts = Stream(run.session, run.branch, run.status), []
+    stream.commits = _list_commits(run, start, last)
+    for first in range(start + 1, last + 1, STEPS_PER_SLICE):
+        parts.append(stream.describe(first, min(last, first + STEPS_PER_SLICE - 1)))
+        yield
+    return {"start": _keyframe(run, start), "steps": orjson.Fragment(f"[{','.join(parts)}]"), "decision": decision}
 
 
 async def keep_alternative(room: Room, branch: Branch, frame: WhatIf) -> Phrase:
@@ -44,8 +83,8 @@ async def keep_alternative(room: Room, branch: Branch, frame: WhatIf) -> Phrase:
     if room.guide is not None:
         # A lesson judges each new branch as the learner's own work.
         raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")
-    key, other, says = await _play(room, branch, frame, looks_ahead=frame.as_previewed, is_whole=not frame.as_previewed)
-    played = other.branch
+    key, _, other = await _play(room, branch, frame, looks_ahead=frame.as_previewed, is_whole=not frame.as_previewed)
+    played, says = other.run.branch, other.summary
     known = room.session.timeline.branches.get(room.answers.kept.get(key, ""))
     if known is not None and known.last_position == played.last_position:
         branching.activate(room, known)
@@ -63,8 +102,8 @@ async def keep_alternative(room: Room, branch: Branch, frame: WhatIf) -> Phrase:
 
 async def _play(
     room: Room, branch: Branch, frame: Preview | WhatIf, *, looks_ahead: bool, is_whole: bool
-) -> tuple[Hashable, Run, Phrase]:
-    """Return the other run with its key in the cache. Raises RequestError unless the answer names the change."""
+) -> tuple[Hashable, WhyAnswer, Alternative]:
+    """Return the other run with its cache key and its answer. Raises RequestError unless that names the change."""
     subject, change = subject_of(frame), Counterfactual(frame.action, frame.with_raft)
     answers = (await list_answers(room, branch, subject))[frame.answer :]
     if not answers or not change.fits(answers[0]):
@@ -74,7 +113,7 @@ async def _play(
     end = (branch.last_position, branch.now_us) if is_whole else last
     key = branch.id, subject, frame.answer, change, looks_ahead, end
     work = play_alternative(run, subject, answers[0], change, looks_ahead=looks_ahead, is_whole=is_whole)
-    return key, *await room.answers.get(key, work)
+    return key, answers[0], await room.answers.get(key, work)
 
 
 async def _advance(room: Room, position: int, time_us: int) -> None:

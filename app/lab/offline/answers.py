@@ -6,7 +6,7 @@ from dataclasses import asdict
 from typing import Any, Final
 
 from app.common.languages import Words
-from app.learning.explain.causes import answer_documents
+from app.learning.explain.causes import answer_documents, words_for
 from raft_core import event as happened
 from raft_core.causes.alternative import describe_with_raft
 from raft_core.causes.answer import find_answers
@@ -48,7 +48,8 @@ def answer_rows(
         documents = finish(answer_documents(run, answers, words))
         for number, answer in enumerate(answers):
             if tries_raft and isinstance(harm := answer.about, Harm):
-                outcomes[harm] = outcomes.get(harm) or words(describe_with_raft(run, answer) or "")
+                t = words_for(run, answer, words)
+                outcomes[harm] = outcomes.get(harm) or t(describe_with_raft(run, answer) or "")
                 documents[number] = documents[number].model_copy(update={"with_raft": outcomes[harm]})
         if answers:
             row = asdict(subject) | {"server": server_name(subject.server) if subject.server else None}

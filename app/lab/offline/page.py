@@ -41,6 +41,7 @@ WITHOUT_ROOM: Final = {
         export const hideSuggestions = () => {};
     """,
     "input/cluster_menus.js": "export const clusterMenu = () => null;",
+    "state/other_run_player.js": "export const createPlayer = null;",
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }
 """Replacements for the modules that are always imported, but show something only if the user can act."""

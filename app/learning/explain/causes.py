@@ -5,6 +5,7 @@ from __future__ import annotations
 from app.common.languages import Words
 from app.common.wire.browser import Explain, Preview, WhatIf
 from app.common.wire.server import CauseAnswer, CauseMoment, DecidingStep
+from app.learning.explain.client_words import ClientWords
 from app.learning.explain.why import account
 from app.learning.lessons import Progress
 from raft_core.causes.alternative import is_own_request
@@ -42,12 +43,13 @@ def awaits_answer(progress: Progress) -> bool:
     return question is not None and progress.answer_to(question.id) is None
 
 
-def answer_documents(run: Run, answers: list[WhyAnswer], t: Words) -> Work[list[CauseAnswer]]:
+def answer_documents(run: Run, answers: list[WhyAnswer], words: Words) -> Work[list[CauseAnswer]]:
     """Translate some answers, each with the rules of the step that decided it."""
     documents = []
     for answer in answers:
+        t = words_for(run, answer, words)
         moments = [_moment_document(run, answer, moment, t) for moment in answer.moments]
-        decided = _step_document(run, answer.decided_at, t) if answer.decided_at else None
+        decided = _step_document(run, answer.decided_at, words) if answer.decided_at else None
         documents.append(
             CauseAnswer(
                 question=t(answer.question),
@@ -59,6 +61,11 @@ def answer_documents(run: Run, answers: list[WhyAnswer], t: Words) -> Work[list[
         )
         yield
     return documents
+
+
+def words_for(run: Run, answer: WhyAnswer, words: Words) -> Words:
+    """Return a language that names the clients as the card does at the end of an answer."""
+    return ClientWords(words, run.world(answer.moments[-1].position))
 
 
 def _step_document(run: Run, position: int, t: Words) -> DecidingStep:

@@ -6,7 +6,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from raft_core import event as happened
-from raft_core.descriptions.steps import links_sentence, main_event
+from raft_core.causes.moments import describe_links, describe_rule_change
+from raft_core.causes.texts import Moments
+from raft_core.descriptions.steps import main_event
 from raft_core.descriptions.table import TABLE, filled, text_for
 from raft_core.descriptions.texts import Details, Events
 from raft_core.descriptions.values import is_heartbeat, message_name, opening
@@ -63,9 +65,8 @@ def about(step: Step, server: ServerId | None = None) -> Event | None:
 
 def headline(step: Step, server: ServerId | None = None) -> str:
     """Summarize a step, or one server's part in it, in one sentence."""
-    links = links_sentence(step.events)
-    if links is not None:
-        return links
+    if action := describe_links(step) or describe_rule_change(step):
+        return action
     event = about(step, server)
     return event_sentence(step, event) if event is not None else _sending(step, server) or cause_sentence(step)
 
@@ -161,6 +162,9 @@ def cause_sentence(step: Step) -> str:
     cause = step.cause
     flight = cause.flight
     if cause.kind == BY_INTERVENTION:
+        # The lab's buttons have other words for these than a script has.
+        if cause.directive.startswith(("client ", "set variant=")):
+            return Moments.by_hand()
         if flight is None or not cause.directive.startswith("deliver "):
             return Steps.by_hand(cause.directive)
         source, target = server_name(flight.message.source), server_name(flight.message.target)

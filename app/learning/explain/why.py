@@ -11,6 +11,7 @@ from app.common.languages import ENGLISH, Words
 from app.common.texts import Errors
 from app.common.wire.server import Arrival, ChainLink, Clause, Compared, Played, Verdict, Why
 from app.learning.explain.arrival import check_requests
+from app.learning.explain.client_words import ClientWords
 from app.learning.explain.deciding import Reason, reason
 from app.learning.explain.rulebook import source_words
 from app.learning.explain.sentences import Steps, about, cause_sentence, client_note, headline
@@ -102,7 +103,7 @@ def explain(
         text=told.text,
         source=told.source,
         verdicts=told.verdicts,
-        chain=_chain(session, branch, step, t),
+        chain=_chain(session, branch, step, ClientWords(t, world)),
         played=_played(session, branch, step, number, t),
         arrivals=[Arrival(message=message, verdict=verdict_document(check, t)) for message, check in checks.items()],
     )
@@ -140,7 +141,7 @@ def account(
     wrong_answers: Sequence[WrongAnswer] = (),
 ) -> StepAccount:
     """Explain the step that produced `world`, or one server's part in it, given all of the step's decisions."""
-    server = server_name(number) if number is not None else None
+    server, t = server_name(number) if number is not None else None, ClientWords(t, world)
     if number is not None and (step is None or number not in actors(step)):
         return StepAccount(
             server, t(Reasons.did_nothing(server_name(number))), t(_waits_for(world, world.server(number)))

@@ -1,8 +1,8 @@
 // Formats a client's command: abbreviated, in full, and for screen readers.
 
-import { t, tc } from "../words/translate.js";
+import { t } from "../words/translate.js";
 
-/** @import { Command, Step } from "../types/state.js" */
+/** @import { Command } from "../types/state.js" */
 
 /**
  * The command of a log entry or a client operation.
@@ -25,7 +25,7 @@ export const FULL_COMMANDS = {
     const [token, ...rest] = value(c).split(":");
     return t("{key}={value} (token {token})", { key: c.key, value: rest.join(":"), token });
   },
-  get: (/** @type {Asked} */ c) => tc("full get", "get {key}", { key: c.key }),
+  get: (/** @type {Asked} */ c) => t("read {key}", { key: c.key }),
 };
 
 export const SHORT_COMMANDS = {
@@ -66,18 +66,6 @@ export const spellWrite = (text) =>
       (_, op, key, value) => `${key}${op === "put" ? "" : "+"}=${value}`,
     ),
   );
-
-/**
- * Spell the request of a step in one of the server's sentences, which the command line shares. A quoted line of script
- * stays as it is.
- * @param {string} says
- * @param {Step|null} step
- */
-export function respell(says, step) {
-  const request = step?.events.find((event) => event.kind === "ClientInvoked");
-  if (!request || says.includes(`client ${request.client} `)) return says;
-  return says.replace(request.words, spellWrite);
-}
 
 /**
  * Keep a write such as "x = 5" on one line.

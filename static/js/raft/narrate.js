@@ -2,9 +2,10 @@
 
 /** @import { Event, MessageRef, State, Step } from "../types/state.js" */
 
-import { withoutFullStop } from "../words/punctuation.js";
+import { capital, withoutFullStop } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { describeSides } from "./link_sentences.js";
+import { foregroundClients } from "./outcomes.js";
 import { say } from "./phrases.js";
 import { describeSetting } from "./setting_sentences.js";
 
@@ -32,11 +33,16 @@ export function sentenceOf(event, values) {
 }
 
 /**
- * Return an event's sentence with its detail, such as the reason for a refusal.
+ * Return an event's sentence with its detail, such as the reason for a refusal. A state's only client has no name.
  * @param {Event} event
+ * @param {State|null} [state]
  */
-export const describeEvent = (event) =>
-  event.detail ? `${sentenceOf(event)} ${say(event.detail.key, event.detail.values)}` : sentenceOf(event);
+export function describeEvent(event, state) {
+  const clients = state ? foregroundClients(state) : [];
+  const isSole = "client" in event && clients.length === 1 && clients[0][0] === event.client;
+  const says = isSole ? capital(sentenceOf(event, { client: say("requests.sole_client", {}) })) : sentenceOf(event);
+  return event.detail ? `${says} ${say(event.detail.key, event.detail.values)}` : says;
+}
 
 /**
  * Return whether a step has ignored a reply to an election that its receiver has left behind.
@@ -130,7 +136,7 @@ export function narrate(step, state = null, previous = null) {
       return `${t("{id}'s election timer ran out.", { id: event.server })} ${describeEvent(event)}`;
     }
     const isLink = event.kind === "LinkCut" || event.kind === "LinkHealed";
-    return (isLink && previous && state && describeSides(previous, state)) || describeEvent(event);
+    return (isLink && previous && state && describeSides(previous, state)) || describeEvent(event, state);
   }
   const events = step.events.filter(({ sentence }) => sentence).sort((one, two) => weight(one) - weight(two));
   const notable = events.filter(({ kind }) => !MINOR.has(kind));

@@ -43,7 +43,7 @@ import {
   showView,
   showViewpoint,
 } from "./actions/page.js";
-import { keepOtherRun, showOtherRun } from "./actions/other_run.js";
+import { keepOtherRun, playOtherRun, showOtherRun } from "./actions/other_run.js";
 import { intervene } from "./actions/interventions.js";
 import { hold, interesting, pause, play, seek, seekTime, setSpeed, showCause, step } from "./actions/playback.js";
 import { explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
@@ -138,6 +138,7 @@ export function createSend(lab) {
     compare: ({ branch }) => compare(lab, branch),
     explain: ({ type: _, ...subject }) => explain(lab, { ...subjectAt(subject.position), ...subject }),
     other_run: ({ change }) => showOtherRun(lab, change),
+    play_other_run: ({ plays }) => playOtherRun(lab, plays),
     keep_other_run: ({ compares }) => keepOtherRun(lab, compares),
     show_inspector: () => showInspector(lab),
     ask_why: () => askAboutNewest(lab),

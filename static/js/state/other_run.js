@@ -18,7 +18,14 @@ import { t } from "../words/translate.js";
  * @property {import("../types/view.js").WhySubject & {answer: number}} asked that answer, as the room knows it
  * @property {number} request
  * @property {boolean} isShown whether the switch is on its side
- * @property {{says: string, state: State, time_us: number}} [end] its outcome, once that has arrived
+ * @property {Moment & {notes?: string}} [end] its outcome, once that has arrived
+ * @property {(passed_ms: number) => Moment|null} [player]
+ * @property {Moment|null} [playing] the moment on the screen while it plays
+ */
+
+/**
+ * A state of the other run, with the sentence about it if it has one.
+ * @typedef {{says: string, state: State, time_us: number, steps?: Step[], stateAt?: ViewModel["stateAt"]}} Moment
  */
 
 /** @type {Step[]} */
@@ -42,20 +49,20 @@ export const openOtherRun = ({ otherRun }, answer) =>
   otherRun && otherRun.answer.question === answer?.question && otherRun.answer.says === answer.says ? otherRun : null;
 
 /**
- * Return the end of the other run while it is on the screen.
+ * Return the moment of the other run that is on the screen, if any. It is the end, unless the run is playing.
  * @param {ViewModel} vm
  */
-export const shownEnd = ({ otherRun }) => otherRun?.isShown ? otherRun.end : undefined;
+export const shownEnd = ({ otherRun }) => otherRun?.isShown ? otherRun.playing ?? otherRun.end : undefined;
 
 /**
- * Return a view model with the end of the other run, which can only be looked at. If none is shown, return the same.
+ * Return a view model with the other run, which can only be looked at. If none is shown, return the same.
  * @param {ViewModel} vm
  * @returns {ViewModel}
  */
 export function withOtherRun(vm) {
   const end = shownEnd(vm);
   if (!end) return vm;
-  const { state, time_us } = end;
+  const { state, time_us, steps = NO_STEPS, stateAt = () => null } = end;
   return {
     ...vm,
     state,
@@ -66,9 +73,9 @@ export function withOtherRun(vm) {
     violations: state.violations,
     previous: null,
     origin: null,
-    stateAt: () => null,
+    stateAt,
     step: null,
-    steps: NO_STEPS,
+    steps,
     playing: false,
     rate: 0,
     role: "watch",

@@ -404,11 +404,22 @@
  */
 
 /**
- * The reply to `preview`: what happens instead, and the state at the `end` of that run.
+ * The steps of a run with Raft's rule from its `start`, just before the `decision` that `says` describes.
+ * @typedef {object} OtherRunPlayback
+ * @property {Keyframe} start
+ * @property {Step[]} steps
+ * @property {number} decision
+ * @property {string} says
+ */
+
+/**
+ * The reply to `preview`: what happens instead, `notes` on other differences, and the state at the `end`.
  * @typedef {object} OtherRun
  * @property {number} request
  * @property {string} says
  * @property {Keyframe} end
+ * @property {string} [notes]
+ * @property {OtherRunPlayback} [playback]
  */
 
 /**

@@ -313,6 +313,7 @@
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
  *   {type: "show_cause", figure: import("./frames.js").StepFigure|null} | {type: "show_inspector"} |
  *   {type: "other_run", change: import("../state/other_run.js").Change|null} | {type: "keep_other_run", compares: boolean} |
+ *   {type: "play_other_run", plays: boolean} |
  *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
  *   {type: "watch_again", from: number, to: number} |
  *   {type: "watch_harm", variant: string} | {type: "play_branch", branch: string, position: number} |

@@ -48,7 +48,7 @@ def test_a_message_shows_its_fields_and_whether_it_would_be_accepted(page, serve
     expect(card).to_contain_text("S3 has no entry there: its last index is 1.")
     expect(card).to_contain_text("If it arrived now, S3 would refuse it.")
     lab.inspector.get_by_role("button", name="Why was it sent?").click()
-    expect(lab.inspector.get_by_role("heading", name="c1 requested")).to_be_visible()
+    expect(lab.inspector.get_by_role("heading", name="The client asked to")).to_be_visible()
 
 
 ENTRY_BEHIND_HEARTBEAT = """

@@ -76,7 +76,7 @@ def test_servers_entries_and_requests_offer_their_own_questions(page, server):
     expect(question).to_have_text("Why is x = 2 not committed?")
     expect(moments).to_contain_text(re.compile("S5 was cut off.*S2 crashed.*S3 crashed", re.DOTALL))
     lab.client.get_by_role("button", name="waits for S1").click()
-    expect(question).to_have_text("Why has x = 2 not been answered?")
+    expect(question).to_have_text("Why has “write x = 2” not been answered?")
     why.get_by_role("button", name="Why is x = 2 not committed?").click()
     why.get_by_role("button", name="What if I had not? S3 crashed.").click()
     expect(why.get_by_role("status")).to_contain_text("Without that action, x = 2 is committed and is on")
@@ -168,7 +168,10 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     end, s3_leads = lab.event(), lab.stage.get_by_role("button", name=re.compile("^S3, leader, term 2"))
 
     why.get_by_role("button", name="Try it with Raft’s rule").press("Enter")
-    expect(why.get_by_role("status")).to_contain_text("S3 has not won term 2")
+    why.get_by_role("button", name="Play again").press("Enter")
+    expect(lab.headline).to_contain_text(re.compile(r"With Raft's rule, S\d refused to vote for S3"))
+    why.get_by_role("button", name="Skip to the end").press("Enter")
+    expect(why.get_by_role("status")).to_contain_text("S3 does not win term 2")
     expect(s3_leads).to_have_count(0)
     assert violations(page) == []
     page.keyboard.press("Escape")
@@ -180,7 +183,7 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     offline.expect_event(end)
     offline.page.get_by_role("button", name="Why?", exact=True).click()
     expect(offline.inspector.locator(".instead")).to_contain_text(
-        re.compile("Raft would have.*S3 has not won", re.DOTALL)
+        re.compile("Raft would have.*S3 does not win", re.DOTALL)
     )
     offline.server("S3").click()
     expect(offline.inspector).to_contain_text("Why does S3 lead?")
@@ -203,7 +206,7 @@ def test_why_beside_a_count_that_is_stuck_names_the_changed_rule(page, server):
     start = "cluster S1 S2 S3 seed=1 timing=classroom variant=waits_for_all; timeout S1; run 5s"
     lab = Lab(page).enter(server.url, f"{start}; crash S3; client c1 put x 1; run 20s")
     lab.situation.get_by_role("button", name="Why no progress?").click()
-    expect(lab.inspector).to_contain_text("S1 required 3 of 3 voters for a quorum")
+    expect(lab.inspector).to_contain_text("S1 waited for 3 of 3 voters to agree")
     expect(lab.inspector).not_to_contain_text("would get only")
 
 

@@ -6,9 +6,12 @@
 
 import { chosenAnswer, shownCause } from "../../state/answers.js";
 import { isSameChange, openOtherRun } from "../../state/other_run.js";
+import { createPlayer } from "../../state/other_run_player.js";
 import { stateOfKeyframe } from "../../state/store.js";
 import { mayAct, notifyUnavailable, sendOrNotify } from "./guards.js";
 import { pause, showCause } from "./playback.js";
+
+const FRAME_MS = 33;
 
 /**
  * Show the run with a change that the open answer names, or the user's own for null.
@@ -24,7 +27,9 @@ export function showOtherRun(lab, change) {
   if (change) uiState.view = "ring";
   uiState.followedAnswer &&= { ...uiState.followedAnswer, change };
   if (!change || isSameChange(known?.change, change)) {
-    uiState.otherRun = known && { ...known, isShown: change !== null };
+    // A presenter's choice arrives again and again, and must not interrupt the playback.
+    if (change && known?.isShown) return;
+    uiState.otherRun = known && { ...known, isShown: change !== null, playing: null };
   } else if (answer && uiState.answeredSubject) {
     const asked = { ...uiState.answeredSubject, answer: uiState.why?.answers?.indexOf(answer) ?? 0 };
     const request = lab.source.send({ type: "preview", branch: playhead.branch, ...asked, ...change });
@@ -48,10 +53,37 @@ export function followOtherRun(lab) {
  * @param {Lab} lab
  * @param {OtherRun} frame
  */
-export function receiveOtherRun({ uiState }, { request, says, end }) {
+export function receiveOtherRun(lab, { request, says, notes, end, playback }) {
+  const { uiState } = lab;
   if (uiState.otherRun?.request !== request) return;
   const state = stateOfKeyframe({ ...end.state, status: end.status }, end.committed, end.lamps);
-  uiState.otherRun = { ...uiState.otherRun, end: { says, state, time_us: end.time_us } };
+  const player = playback && createPlayer(playback);
+  uiState.otherRun = { ...uiState.otherRun, end: { says, notes, state, time_us: end.time_us }, player };
+  // With reduced motion, the run plays only on request.
+  playOtherRun(lab, !uiState.calm);
+}
+
+/**
+ * Play the other run from its start, or else show its end.
+ * @param {Lab} lab
+ * @param {boolean} plays
+ */
+export function playOtherRun(lab, plays) {
+  const { uiState } = lab;
+  const began_ms = performance.now();
+  /** @type {unknown} */
+  let shown = uiState.otherRun;
+
+  function advance() {
+    const other = uiState.otherRun;
+    // Any other change of the run ends this playback.
+    if (!other || other !== shown) return;
+    const playing = plays && other.isShown ? other.player?.(performance.now() - began_ms) : null;
+    shown = uiState.otherRun = { ...other, playing };
+    lab.changed();
+    if (playing) setTimeout(advance, FRAME_MS);
+  }
+  advance();
 }
 
 /**

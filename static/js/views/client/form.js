@@ -12,7 +12,7 @@ const KINDS = [
   ["cas", t("CAS"), t("Compare and set: write the new value only if the old one is as expected")],
   ["read", t("Read")],
 ];
-const WRITES = [["put", "="], ["append", "+="], ["delete", t("delete")]];
+const WRITES = [["put", t("set to")], ["append", t("append")], ["delete", t("delete")]];
 const READS = [["index", t("By read index")], ["lease", t("Under the lease")], ["log", t("Through the log")], [
   "local",
   t("Local, may be stale"),

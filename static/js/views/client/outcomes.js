@@ -17,6 +17,7 @@ const MAX_ROWS = 4;
 export function describeRequest(operation) {
   const key = abridged(operation.key);
   if (operation.op === "delete") return t("Delete {key}", { key });
+  if (operation.op === "append") return t("Append {value} to {key}", { key, value: abridged(operation.value ?? "") });
   if (operation.op === "cas") {
     const [expected, value] = [operation.expected ?? t("none"), operation.value ?? ""].map(abridged);
     return t("If {key} is {expected}, set {value}", { key, expected, value });

@@ -154,7 +154,8 @@ export function createHeadline(root, send, announce) {
    */
   function nextNews(vm) {
     if (vm.otherRun && shownEnd(vm)) {
-      const says = t("{run}, at {seconds} s", { run: nameChange(vm.otherRun.change), seconds: seconds(vm.time_us, 1) });
+      const says = (vm.otherRun.change.with_raft && shownEnd(vm)?.says) ||
+        t("{run}, at {seconds} s", { run: nameChange(vm.otherRun.change), seconds: seconds(vm.time_us, 1) });
       return { says, position: 0, alarming: false };
     }
     /** @type {News} */

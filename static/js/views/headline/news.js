@@ -238,7 +238,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       if (event.outcome === "ok" && state?.clients[event.client]?.recent[0]?.op !== "get") return null;
       if (isInventing(run)) return describeReply(event.outcome, id);
   }
-  return describeEvent(event);
+  return describeEvent(event, run.state);
 }
 
 /**

@@ -6,7 +6,6 @@ import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { guard, html, render } from "../../page/html.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
-import { respell } from "../../raft/commands.js";
 import { looksStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { stepAt } from "../fold.js";
 import { createLazyView } from "../lazy.js";
@@ -54,7 +53,8 @@ export class WhyTab {
   /** @param {ViewModel} vm */
   update(vm) {
     this.#draw(vm);
-    const end = vm.otherRun?.end;
+    // The outcome appears only after the playback, and needs more room.
+    const end = vm.otherRun?.playing ? vm.otherRun.player : vm.otherRun?.end;
     if (end && end !== this.#otherEnd) this.node.querySelector("[data-tried]")?.scrollIntoView({ block: "nearest" });
     this.#otherEnd = end;
   }
@@ -124,7 +124,7 @@ export class WhyTab {
   #explanation(asked, vm) {
     const why = { ...asked, ...vm.answer?.decided };
     const step = stepAt(vm.steps, why.position);
-    const headline = withoutFullStop(respell(why.headline, step));
+    const headline = withoutFullStop(why.headline);
     // A server does not decide what is done to it by hand, such as a crash.
     const isByHand = step?.cause.kind === "intervention" && !step.cause.message;
     const heading = why.server && !isByHand ? t("How {server} decided", { server: why.server }) : t("Rules applied");

@@ -1,7 +1,7 @@
 // The answer to a question about the run, and the moments that led there. Selecting a moment shows it as a figure.
 
 import { html } from "../../page/html.js";
-import { respell, unbroken } from "../../raft/commands.js";
+import { unbroken } from "../../raft/commands.js";
 import { decisionOf, figureOf, isShown } from "../../state/answers.js";
 import { isSameChange, nameChange } from "../../state/other_run.js";
 import { isFreePlay } from "../../state/view_model.js";
@@ -67,6 +67,9 @@ function drawOtherRun(change, vm, send) {
     const act = () => send({ type: "keep_other_run", compares });
     return html`<button type="button" class="cause-link" @click="${act}">${label}</button>`;
   };
+  const isPlaying = Boolean(other?.playing);
+  const play = () => send({ type: "play_other_run", plays: !isPlaying });
+  const end = isPlaying ? null : other?.end;
   // A lesson would judge a new branch as the learner's own work.
   const mayKeep = Boolean(other?.end) && isFreePlay(vm);
   return html`
@@ -74,7 +77,13 @@ function drawOtherRun(change, vm, send) {
       <div class="seg" role="group" aria-label="${t("Run on the screen")}">
         ${side(t("What happened"), false)}${side(other ? nameChange(change) : t("Try it with Raft’s rule"), true)}
       </div>
-      <p role="status">${other && unbroken(other.end?.says ?? t("Playing the other run…"))}</p>
+      <p role="status">${other && unbroken(end?.says ?? t("Playing the other run…"))}</p>
+      ${end?.notes ? html`<small>${unbroken(end.notes)}</small>` : null}
+      ${other?.player && other.isShown && html`
+        <button type="button" class="cause-link" @click="${play}">${isPlaying
+          ? t("Skip to the end")
+          : t("Play again")}</button>
+      `}
       ${mayKeep && [keep(t("Continue in that run"), false), keep(t("Compare"), true)]}
     </div>
   `;
@@ -107,10 +116,11 @@ export function drawDecision(answer, vm, send) {
  * @param {Send} send
  */
 export function drawChain({ chain, position }, vm, send) {
-  const links = chain.filter((_, at) => at === 0 || at >= chain.length - LAST_LINKS);
+  // Each heartbeat is caused by the one before it.
+  const distinct = chain.filter(({ says }, at) => says !== chain[at + 1]?.says);
+  const links = distinct.filter((_, at) => at === 0 || at >= distinct.length - LAST_LINKS);
   const moments = links.map((link) => ({
     ...link,
-    says: respell(link.says, stepAt(vm.steps, link.position)),
     kind: /** @type {CauseMoment["kind"]} */ (link.kind === "intervention" ? "action" : "event"),
     directive: "",
     targets: [stepAt(vm.steps, link.position)?.cause.server ?? []].flat(),

@@ -80,9 +80,9 @@ def directives_of(room):
             "isolate S1",
             "x = 1 is committed and is on S1, S2 and",
         ),
-        (f"isolate S1; {WRITE}", "not been answered", None, "isolate S1", "x = 1 is confirmed by S1."),
-        (f"cut S1-S2; isolate S1; {WRITE}", "not been answered", None, "cut S1-S2", "x = 1 still waits"),
-        (f"isolate S3; {WRITE}; {READ}", "old value", None, "isolate S3", "get x returns 1"),
+        (f"isolate S1; {WRITE}", "not been answered", None, "isolate S1", "S1 says OK to “write x = 1”."),
+        (f"cut S1-S2; isolate S1; {WRITE}", "not been answered", None, "cut S1-S2", "“write x = 1” still waits"),
+        (f"isolate S3; {WRITE}; {READ}", "old value", None, "isolate S3", "the read returns 1"),
     ],
 )
 @story
@@ -110,7 +110,11 @@ async def test_a_watcher_previews_the_other_run_without_changing_the_room(make_s
     room, viewer, _ = await open_room(make_settings, LOSS)
     asked, steps = await find_decision(room, viewer), room.steps_taken
     reply = await ask(room, room.enter("watch"), type="preview", **asked)
-    assert "S3 has not won term 2, S2 leads term" in reply["says"]
+    assert reply["says"].startswith("With Raft's rule, S3 does not win term 2, and x = 1 is committed")
+    playback = reply["playback"]
+    assert playback["says"] == "With Raft's rule, S2 refused to vote for S3."
+    assert playback["steps"][0]["position"] == playback["decision"] == playback["start"]["position"] + 1
+    assert "VoteRefused" in [event["kind"] for event in playback["steps"][0]["events"]]
     assert (reply["end"]["state"]["servers"]["S2"]["role"], reply["end"]["state"]["violations"]) == ("leader", [])
     assert (room.steps_taken, list(room.session.timeline.branches)) == (steps, ["main"])
 
@@ -153,7 +157,7 @@ async def test_an_earlier_write_of_the_same_value_is_not_taken_for_the_one_in_qu
     room, viewer, _ = await open_room(make_settings, f"{WRITE}; crash S2; isolate S2; crash S3; {WRITE}")
     asked, actions = await find_answer(room, viewer, "x = 1 not committed", "S1:3")
     reply = await ask(room, viewer, type="preview", **asked, action=actions["crash S2"])
-    assert "x = 1 is neither committed nor confirmed to the client (it is on S1)" in reply["says"]
+    assert "x = 1 is neither committed nor confirmed to the client" in reply["says"]
 
 
 @story
@@ -222,7 +226,7 @@ async def test_the_other_run_waits_for_the_prediction_that_it_would_give_away(ma
     with pytest.raises(RequestError, match="next question first"):
         await ask(room, viewer, type="preview", **asked)
     await player.follow(1)
-    assert "S4 has not won term 3" in (await ask(room, viewer, type="preview", **asked))["says"]
+    assert "S4 does not win term 3" in (await ask(room, viewer, type="preview", **asked))["says"]
 
 
 @pytest.mark.slow

@@ -34,7 +34,7 @@ def test_the_first_line_counts_votes_copies_and_confirmations():
         "S1 committed x = 2.",
         "S1 has 1 of the 3 confirmations that it needs for the read.",
         "S1 has 2 of the 3 confirmations that it needs for the read.",
-        "c1 got its answer from S1.",
+        "The client got its answer from S1.",
         "S1 was cut off from all other servers.",
         "S1 added x = 3 to its log.",
         "1 of 5 has stored x = 3, as far as S1 knows. It needs 3.",

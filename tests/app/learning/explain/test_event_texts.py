@@ -7,7 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from app.common.languages import ENGLISH
 from app.lab.offline.imported_log import recording_of_log
+from app.learning.explain.client_words import ClientWords
 from app.learning.explain.deciding import reason_for
 from app.learning.explain.sentences import about, event_sentence
 from raft_core import event as happened
@@ -136,7 +138,8 @@ def test_the_browser_words_each_event_as_why_does():
             everything += [narration, said["first"]]
             if event is None or isinstance(event, own):
                 continue
-            if as_the_browser_spells(event_sentence(step, event)) in narration:
+            world = session.timeline.world(session.main, step.position)
+            if ClientWords(ENGLISH, world)(event_sentence(step, event)) in narration:
                 kinds.add(type(event))
             else:
                 assert isinstance(event, minor), narration
@@ -144,13 +147,6 @@ def test_the_browser_words_each_event_as_why_does():
     assert not [text for text in everything if re.search(r"undefined|null|NaN|[{\[]", text)]
     for detail in ("The votes came from S1 and S2.", "That is 2 of the 3 needed.", "is stale", "write's outcome"):
         assert any(detail in text for text in everything)
-
-
-def as_the_browser_spells(sentence):
-    """Spell a request as "x = 2", as the narration and the Why tab both do."""
-    operators = {"put": "=", "append": "+="}
-    request = re.compile(r"(?<=requested )(put|append) (\S+) (\S+)$")
-    return request.sub(lambda found: f"{found[2]} {operators[found[1]]} {found[3]}", sentence)
 
 
 def test_an_imported_log_gives_no_reason():

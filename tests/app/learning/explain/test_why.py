@@ -115,11 +115,13 @@ def test_position_zero_is_explained(make_settings: MakeSettings) -> None:
         (("isolate S2",), "S2 was cut off from all other servers."),
         (("cut S1-S2",), "The link between S1 and S2 was cut."),
         (("cut S1>S2",), "The link from S1 to S2 was cut."),
-        (("partition S1 S2 | S3 S4",), "4 links were cut."),
+        (("partition S1 S2 | S3 S4",), "A partition separated S1 and S2 from S3 and S4."),
+        (("isolate S4", "partition S2 S3 | S1 S4"), "A partition separated S2 and S3 from S1 and S4."),
         (("cut S1>S2", "heal"), "The link from S1 to S2 was healed."),
         (("crash S1",), "S1 crashed."),
         (("crash S1", "restart S1"), "S1 restarted from its disk."),
-        (("client c1 put x 1",), "c1 requested put x 1."),
+        (("client c1 put x 1",), "The client asked to write x = 1."),
+        (("set variant=votes_for_any_log",), "A rule was changed: “Votes without comparing logs”."),
         (("set loss=10%",), "The setting loss is now 10%."),
         (("timeout S4",), "S4 asks for votes in term 1."),
     ],
@@ -129,7 +131,8 @@ def test_intervention_has_a_headline(make_settings: MakeSettings, directives: tu
         room = await played(make_settings, "cluster S1 S2 S3 S4", *directives)
         told = why(room, len(directives))
         assert told.headline == said
-        assert directives[-1] in told.text
+        # The lab has its own words for requests and rules.
+        assert (directives[-1] in told.text) != directives[-1].startswith(("client", "set variant"))
         assert [link.kind for link in told.chain] == ["intervention"]
 
     asyncio.run(story())

@@ -171,7 +171,11 @@ def check_network(claim):
         case "links.cut" | "links.cut_both_ways":
             assert all(network.is_cut(*each) and not claim.before.network.is_cut(*each) for each in directions)
         case "links.healed" | "links.healed_both_ways":
-            assert all(claim.before.network.is_cut(*each) and not network.is_cut(*each) for each in directions)
+            # Healing also removes a link's own latency and loss.
+            before = claim.before.network
+            assert all(
+                (before.is_cut(*each) or before.link(*each)) and not network.is_cut(*each) for each in directions
+            )
         case "links.changed" | "links.changed_both_ways":
             assert all(network.link(*each) is not claim.before.network.link(*each) for each in directions)
         case "links.isolated":

@@ -150,7 +150,7 @@ Deno.test("a server's card shows the few actions that fit its state", () => {
     "Read here",
     "Cut off",
     "Take a snapshot",
-    "Remove from the cluster",
+    "Remove this server",
     "As S5 sees it",
   ]);
   assert.deepEqual(quick("S2"), [
@@ -159,10 +159,10 @@ Deno.test("a server's card shows the few actions that fit its state", () => {
     "Write here",
     "Read here",
     "Cut off",
-    "Remove from the cluster",
+    "Remove this server",
     "As S2 sees it",
   ]);
-  assert.deepEqual(quick("S1"), ["Restart", "Lose disk", "Cut off", "Remove from the cluster", "As S1 sees it"]);
+  assert.deepEqual(quick("S1"), ["Restart", "Lose disk", "Cut off", "Remove this server", "As S1 sees it"]);
 });
 
 Deno.test("a lesson step offers only its kinds of action", () => {

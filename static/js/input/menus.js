@@ -361,8 +361,8 @@ function membershipItems(id, vm, state) {
     : undefined;
   // A lesson may want the learner to discover the disruption.
   const removal = isFreePlay(vm) && disruptsIfRemoved(state, id)
-    ? { says: t("Remove from the cluster…"), prompt: removalChoice(id) }
-    : { says: t("Remove from the cluster"), script: `remove ${id}` };
+    ? { says: t("Remove this server…"), prompt: removalChoice(id) }
+    : { says: t("Remove this server"), script: `remove ${id}` };
   return [
     own,
     { icon: "cross", key: "⇧V", ...removal, why: whyStays ?? why },

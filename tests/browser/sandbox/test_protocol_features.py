@@ -71,7 +71,7 @@ def test_a_server_joins_as_a_learner_is_promoted_and_removed(lab: Lab) -> None:
     press_on(lab, "S6", "v")
     says(lab, "S6", "follower")
 
-    choose(lab, "S6", "Remove from the cluster…")
+    choose(lab, "S6", "Remove this server…")
     lab.page.get_by_role("menuitem", name="Remove it and leave it running").click()
     says(lab, "S6", "not a member")
 

@@ -16,12 +16,11 @@ from raft_core.sim.client import Operation
 from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer
 from raft_core.status.writes import find_effect
+from raft_core.status.severity import UNSAFE_PROPERTIES
 from raft_core.variant import find
 
 LOST: Final = ("gone", "disputed")
 ABOUT_LEADERS: Final = ("election_safety", "leader_completeness")
-SAFETY: Final = (*PROPERTIES[:5], "exactly_once", "linearizability")
-"""The paper's five safety properties, and those about clients. Any other finding is only a departure from Raft."""
 LONG_WAIT_TIMEOUTS: Final = 3
 ABOUT_COMMITS: Final = frozenset(
     {"leader_completeness", "state_machine_safety", "commit_backing", "own_term_commit", "monotonic_commit"}
@@ -140,7 +139,7 @@ def remains(harm: Harm, other: OtherRun) -> bool:
 
 def list_unsafe(run: Run) -> list[Finding]:
     """Return a run's violations of safety."""
-    return [each for each in run.checks.findings if each.property in SAFETY]
+    return [each for each in run.checks.findings if each.property in UNSAFE_PROPERTIES]
 
 
 def is_doomed(run: Run, index: int) -> bool:

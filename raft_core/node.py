@@ -114,7 +114,7 @@ class Node:
         self.commit_index = disk.snapshot.index
         self.last_applied = disk.snapshot.index
         self.machine = disk.snapshot.machine()
-        self.configurations = _configurations(disk)
+        self.configurations = configurations_in(disk.snapshot, disk.log)
         self.configuration = self.configurations[-1][1]
         # Volatile state that depends on the role (on leaders: nextIndex and matchIndex).
         self.role: Role = Follower()
@@ -257,11 +257,10 @@ class Node:
         return table
 
 
-def _configurations(disk: Durable) -> tuple[tuple[int, Configuration], ...]:
+def configurations_in(snapshot: Snapshot, log: Log) -> tuple[tuple[int, Configuration], ...]:
     """Return the configurations of the snapshot and of later entries, each with its index."""
-    found = [(disk.snapshot.index, disk.snapshot.configuration)]
-    log = disk.log
-    for index, entry in enumerate(log.entries(disk.snapshot.index + 1, log.last_index), disk.snapshot.index + 1):
+    found = [(snapshot.index, snapshot.configuration)]
+    for index, entry in enumerate(log.entries(snapshot.index + 1, log.last_index), snapshot.index + 1):
         if entry.kind == CONFIGURATION and isinstance(entry.data, Configuration):
             found.append((index, entry.data))
     return tuple(found)

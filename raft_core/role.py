@@ -134,7 +134,8 @@ class Leader:
 
     `round` numbers the heartbeat rounds, and `round_starts` has (round, start time) for those still needed. `reads`
     wait for a confirmed round. `transfer_to` is the target of a leadership transfer, and `leases_void` is set once a
-    transfer was attempted in this term.
+    transfer was attempted in this term. `removed_in_round` has the round in which each former peer was last removed,
+    and is replaced on a change.
     """
 
     __slots__ = (
@@ -143,6 +144,7 @@ class Leader:
         "pending",
         "progress",
         "reads",
+        "removed_in_round",
         "round",
         "round_starts",
         "since_us",
@@ -163,6 +165,7 @@ class Leader:
         self.transfer_to: ServerId = NOBODY
         self.timeout_sent = False
         self.leases_void = False
+        self.removed_in_round: dict[ServerId, int] = {}
         self._own = set(progress)
 
     def copy(self) -> "Leader":
@@ -178,6 +181,7 @@ class Leader:
         twin.transfer_to = self.transfer_to
         twin.timeout_sent = self.timeout_sent
         twin.leases_void = self.leases_void
+        twin.removed_in_round = self.removed_in_round
         twin._own = set()
         return twin
 
@@ -194,6 +198,7 @@ class Leader:
         for peer in [peer for peer in self.progress if peer not in peers]:
             del self.progress[peer]
             self._own.discard(peer)
+            self.removed_in_round = {**self.removed_in_round, peer: self.round}
         for peer in peers:
             if peer not in self.progress:
                 self.progress[peer] = PeerProgress(next_index, 0)

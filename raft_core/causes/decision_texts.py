@@ -10,7 +10,7 @@ from raft_core.machine import name_request
 from raft_core.messages import Message
 from raft_core.node import Node
 from raft_core.phrase import Phrase, Text, Texts, Value
-from raft_core.role import LEADER
+from raft_core.role import Leader
 from raft_core.rules.pre_vote import Approach
 from raft_core.rules.reads import Acknowledgement
 from raft_core.snapshot import Snapshot
@@ -374,7 +374,11 @@ def _find_section(rule: Choice[Node, Any, Any], node: Node, did: Phrase) -> str:
     """Return the section of a choice. Two choices also serve a purpose that another section describes."""
     if did.key == Decided.appended_joint.key:
         return "6"
-    return "5.3" if did.key == Decided.required.key and node.role.kind == LEADER else rule.citation
+    if did.key != Decided.required.key or not isinstance(node.role, Leader):
+        return rule.citation
+    # A leader that has no copies to count is counting the replies that confirm its reads.
+    is_idle = node.commit_index >= node.log.last_index
+    return "8" if is_idle or (node.role.reads and max(node.match_table(0)) <= node.commit_index) else "5.3"
 
 
 def _cite(section: str) -> str:

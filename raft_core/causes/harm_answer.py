@@ -102,6 +102,9 @@ def _describe_violation(history: History, harm: Harm, finding: Finding) -> tuple
         question = HarmQuestions.impossible(client=command.client_id, request=name_request(command))
     elif says.key == Found.commit_index_too_low.key:
         question = HarmQuestions.late_commit(says.values["server"])
+    elif finding.property == "election_safety" and len(finding.servers) == 1:
+        # A leader without a majority violates Election Safety even if it has no rival.
+        question = HarmQuestions.leader_term()
     return question, moment_at(history, harm.position, says, *finding.servers)
 
 

@@ -83,13 +83,14 @@ class Checks:
         self._history = SharedHistory.beginning(start)
         shared = self._history, self._findings
         self._clients = ClientHistory.beginning(start, *shared)
+        commit_and_apply: Any = replaced.get(CommitAndApply, CommitAndApply)
         self._checkers: list[Checker] = [
             ElectionSafety(*shared),
             LeaderAppendOnly(*shared),
             LogMatching.beginning(start, *shared),
             LeaderCompleteness(*shared),
             StateMachineSafety.beginning(start, *shared),
-            CommitAndApply.beginning(start, *shared),
+            commit_and_apply.beginning(start, *shared),
             Term.beginning(start, *shared),
             Match(*shared),
             OneVotePerTerm(*shared),

@@ -33,7 +33,8 @@ class Membership(Checker):
     """Checker for `configuration`.
 
     A server uses a configuration from its log, and a leader appends one safe change at a time. An elected server is a
-    voter and has the votes of a majority (of both voter sets during joint consensus).
+    voter and has the votes of a majority (of both voter sets during joint consensus). If a missing majority has nothing
+    to do with membership, it is reported as `election_safety`.
     """
 
     __slots__ = ("_committed", "_until")
@@ -135,6 +136,15 @@ class Membership(Checker):
             configuration for _, configuration in before
         ]
 
+    def property_of_majority(self, world: World, event: BecameLeader) -> str:
+        """Return the property that a leader without a majority violates, by whether it counted the right servers.
+
+        An external program does not reveal which configuration it has used.
+        """
+        configuration = node_of(world, event.server).configuration
+        has_right_voters = not configuration.is_joint and all(configuration.is_voter(voter) for voter in event.votes)
+        return "election_safety" if has_right_voters and world.external is None else "configuration"
+
     def _on_leader(self, world: World, event: BecameLeader) -> None:
         node, name = node_of(world, event.server), SERVER_NAMES[event.server]
         if not any(configuration.is_voter(event.server) for configuration in self.electing(node)):
@@ -152,7 +162,7 @@ class Membership(Checker):
                     needed=majority(len(voters)),
                     voters=server_names(voters),
                 )
-                self.findings.report(world, "configuration", (event.server,), says)
+                self.findings.report(world, self.property_of_majority(world, event), (event.server,), says)
 
 
 def written(node: Node, places: list[int]) -> list[Placed]:

@@ -158,4 +158,4 @@ class FastPath:
 
 
 def _one(kind: type[C], checkers: Sequence[Checker]) -> C:
-    return next(checker for checker in checkers if type(checker) is kind)
+    return next(checker for checker in checkers if isinstance(checker, kind))

@@ -22,6 +22,7 @@ from raft_core.event import (
     WriteCompleted,
 )
 from raft_core.ids import SERVER_NAMES
+from raft_core.node import Node
 from raft_core.role import Leader
 from raft_core.sim.world import World
 
@@ -46,7 +47,7 @@ class CommitAndApply(Checker):
         return checker
 
     def copy(self, shared_history: SharedHistory, findings: Findings) -> "CommitAndApply":
-        twin = CommitAndApply(shared_history, findings)
+        twin = type(self)(shared_history, findings)
         twin.commit_index = self.commit_index[:]
         twin.last_applied = self.last_applied[:]
         return twin
@@ -62,6 +63,10 @@ class CommitAndApply(Checker):
             DiskWiped: self._on_stopped,
         }
 
+    def term_of_commit(self, node: Node) -> int:
+        """Return the term in which a leader has committed. It may have stepped down later in the same step."""
+        return node.current_term if isinstance(node.role, Leader) else self.shared_history.leading[node.id]
+
     def _on_commit(self, world: World, event: CommitAdvanced) -> None:
         server, name = event.server, SERVER_NAMES[event.server]
         if event.new < self.commit_index[server]:
@@ -73,9 +78,9 @@ class CommitAndApply(Checker):
         if event.new > log.last_index:
             says = Found.commit_index_beyond_log(server=name, commit=event.new, last=log.last_index)
             self.findings.report(world, "monotonic_commit", (server,), says)
-        if self.shared_history.leading[server] and log.term_at(event.new) != node.current_term:
+        if self.shared_history.leading[server] and log.term_at(event.new) != (term := self.term_of_commit(node)):
             says = Found.committed_old_term_by_counting(
-                server=name, term=node.current_term, index=event.new, entry_term=log.term_at(event.new)
+                server=name, term=term, index=event.new, entry_term=log.term_at(event.new)
             )
             self.findings.report(world, "own_term_commit", (server,), says)
 

@@ -3,7 +3,7 @@
 The newest edition is the code itself. An earlier one lists the rules, variants and checkers that have been corrected
 since. A saved document records its edition; the default is 1.
 
-Read `base` first, which defines an edition, and then `one`.
+Read `base` first, which defines an edition, and then `two`.
 """
 
 from collections.abc import Mapping
@@ -12,7 +12,7 @@ from types import MappingProxyType
 from typing import Final
 
 from raft_core.check import Checks
-from raft_core.edition import one
+from raft_core.edition import one, two
 from raft_core.edition.base import Edition
 from raft_core.rules import RAFT, Rules
 from raft_core.sim.players import Players
@@ -26,7 +26,7 @@ __all__ = ["EARLIER", "EDITION", "FIRST", "Edition", "checks_of", "first_world",
 FIRST: Final = 1
 """The edition of every document that does not name one."""
 
-EARLIER: Final[Mapping[int, Edition]] = MappingProxyType({1: one.EDITION})
+EARLIER: Final[Mapping[int, Edition]] = MappingProxyType({1: one.EDITION, 2: two.EDITION})
 """The earlier editions by number, each described by its differences from the next."""
 
 

@@ -1,14 +1,13 @@
 """Edition 1, as of commit 695e81e."""
 
-from collections.abc import Callable
 from dataclasses import replace
-from typing import Final, TypeVar
+from typing import Final
 
 from raft_core.check.configuration import Membership, written
 from raft_core.check.liveness import Liveness
 from raft_core.configuration import Configuration
-from raft_core.edition.base import Edition
-from raft_core.explain import Judgement, with_clause
+from raft_core.edition.base import Edition, with_condition
+from raft_core.edition.two import MembershipOfTwo
 from raft_core.ids import ServerId
 from raft_core.node import Node
 from raft_core.rules import RAFT, Rules
@@ -16,8 +15,6 @@ from raft_core.sim.server import Server
 from raft_core.sim.settings import Settings
 from raft_core.variant import VARIANTS
 from raft_core.variant.base import Variant
-
-B = TypeVar("B")
 
 
 def _may_stand(node: Node, trigger: str) -> bool:
@@ -27,7 +24,7 @@ def _may_stand(node: Node, trigger: str) -> bool:
     return node.configuration_index > node.commit_index and node.committed_configuration.is_voter(node.id)
 
 
-class _Membership(Membership):
+class _Membership(MembershipOfTwo):
     """The membership checker with the same assumption as `_may_stand`."""
 
     __slots__ = ()
@@ -56,15 +53,9 @@ def _waits_for_its_disk(node: Node, peer: ServerId) -> bool:
 def _rules(rules: Rules) -> Rules:
     return replace(
         rules,
-        may_campaign=_asking(rules.may_campaign, "voter", _may_stand),
-        sends_heartbeat_first=_asking(rules.sends_heartbeat_first, "term_written", _waits_for_its_disk),
+        may_campaign=with_condition(rules.may_campaign, "voter", _may_stand),
+        sends_heartbeat_first=with_condition(rules.sends_heartbeat_first, "term_written", _waits_for_its_disk),
     )
-
-
-def _asking(rule: Judgement[Node, B], name: str, condition: Callable[[Node, B], bool]) -> Judgement[Node, B]:
-    """Return the rule with the condition of one clause replaced."""
-    now = next(clause for clause in rule.clauses if clause.name == name)
-    return with_clause(rule, now.deciding_by(condition))
 
 
 def _truncates_on_entries_only(rules: Rules) -> Rules:

@@ -93,7 +93,7 @@ PLOTS: Final = {
 }
 """Scripts for a cluster of any size, the simplest first. `_parts` names the servers."""
 _FIRST_WINS: Final = "set noop=off; partition {majority} | {others}; timeout {first}; settle"
-_LAST_WINS: Final = "partition {minority} | {rest}; timeout {last}; run until violated.election_safety"
+_LAST_WINS: Final = "partition {minority} | {rest}; timeout {last}; run until leaders > 1"
 ELECTION_PLOTS: Final = {
     "a voter that changes sides": (_FIRST_WINS, _LAST_WINS),
     "a voter that restarts": (_FIRST_WINS, "crash {middle}; restart {middle}", _LAST_WINS),

@@ -5,11 +5,12 @@ from raft_core.event import TermChanged
 from raft_core.ids import NOBODY
 from raft_core.log import CONFIGURATION, Entry
 from raft_core.protocol.commit import advance_commit
+from raft_core.protocol.leadership import begin_round
 from raft_core.protocol.reasons import Because
 from raft_core.protocol.replication import append_as_leader, broadcast
 from raft_core.reaction import Reaction
 from raft_core.role import Leader
-from raft_core.rules.membership import Placed
+from raft_core.rules.membership import AnsweredRound, Placed
 
 
 def on_change(reaction: Reaction, change: Change) -> None:
@@ -50,8 +51,19 @@ def finish_change(reaction: Reaction) -> None:
 
 def _append(reaction: Reaction, configuration: Configuration) -> None:
     append_as_leader(reaction, Entry(reaction.node.current_term, CONFIGURATION, configuration))
+    _begin_round_if_returned(reaction)
     broadcast(reaction)
     advance_commit(reaction)
+
+
+def _begin_round_if_returned(reaction: Reaction) -> None:
+    """Start a round if a peer returns in the round of its removal, so that its new replies differ from its old ones."""
+    node, role = reaction.node, reaction.node.role
+    if not isinstance(role, Leader):
+        return
+    for peer in role.progress:
+        if not reaction.quiet_rules.trusts_returned_member.holds(node, AnsweredRound(peer, role.round)):
+            begin_round(reaction, role, role.round + 1)
 
 
 def _last_joint(reaction: Reaction) -> Placed | None:

@@ -3,7 +3,7 @@
 from raft_core.event import EntriesAppended, EntriesRejected, EntriesTruncated, MatchAdvanced
 from raft_core.ids import ServerId
 from raft_core.log import CONFIGURATION, Entry
-from raft_core.messages import AppendEntries, AppendEntriesReply, InstallSnapshot
+from raft_core.messages import AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply
 from raft_core.protocol.commit import advance_commit, commit_until
 from raft_core.protocol.configurations import forget_entries, note_entry
 from raft_core.protocol.reasons import Because
@@ -12,6 +12,7 @@ from raft_core.protocol.terms import observe_term
 from raft_core.reaction import Reaction
 from raft_core.role import PROBE, REPLICATE, SNAPSHOT, Follower, Leader, PeerProgress
 from raft_core.rules.leaders import FollowerRefusal
+from raft_core.rules.membership import AnsweredRound
 
 
 def append_as_leader(reaction: Reaction, entry: Entry) -> int:
@@ -188,6 +189,8 @@ def on_append_entries_reply(reaction: Reaction, reply: AppendEntriesReply) -> No
     node = reaction.node
     if reply.term > node.current_term:
         observe_term(reaction, reply)
+    if is_from_before_removal(reaction, reply):
+        return
     role = node.role
     counts = reaction.rules.counts_as_match.holds(node, reply)
     if not isinstance(role, Leader) or reply.source not in role.progress:
@@ -199,6 +202,16 @@ def on_append_entries_reply(reaction: Reaction, reply: AppendEntriesReply) -> No
         _advance_match(reaction, role, progress, reply)
     elif reply.term == node.current_term and not reply.success:
         _go_back(reaction, role, progress, reply)
+
+
+def is_from_before_removal(reaction: Reaction, reply: AppendEntriesReply | InstallSnapshotReply) -> bool:
+    """Return whether a leader ignores a reply, because it has removed and added its sender since the request."""
+    node, role = reaction.node, reaction.node.role
+    if not isinstance(role, Leader) or reply.source not in role.removed_in_round:
+        return False
+    if reply.source not in role.progress or reply.term != node.current_term:
+        return False
+    return not reaction.rules.trusts_returned_member.holds(node, AnsweredRound(reply.source, reply.round))
 
 
 def note_acknowledgement(reaction: Reaction, progress: PeerProgress, round_: int) -> None:

@@ -6,7 +6,7 @@ from raft_core.messages import InstallSnapshot, InstallSnapshotReply
 from raft_core.node import Node
 from raft_core.protocol.commit import advance_commit
 from raft_core.protocol.configurations import adopt, announce_restored
-from raft_core.protocol.replication import follow, note_acknowledgement, send_what_is_due
+from raft_core.protocol.replication import follow, is_from_before_removal, note_acknowledgement, send_what_is_due
 from raft_core.protocol.sending_snapshots import send_snapshot
 from raft_core.protocol.terms import observe_term
 from raft_core.reaction import Reaction
@@ -78,6 +78,8 @@ def on_install_snapshot_reply(reaction: Reaction, reply: InstallSnapshotReply) -
         observe_term(reaction, reply)
     role = node.role
     if not isinstance(role, Leader) or reply.source not in role.progress or reply.term != node.current_term:
+        return
+    if is_from_before_removal(reaction, reply):
         return
     progress = role.change(reply.source)
     note_acknowledgement(reaction, progress, reply.round)

@@ -7,7 +7,7 @@ Read `request_vote` first, and then `append_entries`.
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 from typing import Any, Final
 
 from raft_core.configuration import Change, Configuration
@@ -46,7 +46,7 @@ from raft_core.rules.all_servers import ApplyProgress
 from raft_core.rules.append_entries import Merge
 from raft_core.rules.handover import Target, Waiting
 from raft_core.rules.leaders import FollowerRefusal
-from raft_core.rules.membership import Placed
+from raft_core.rules.membership import AnsweredRound, Placed
 from raft_core.rules.pre_vote import Approach
 from raft_core.rules.reads import Acknowledgement, Lease, LeaseTerms
 from raft_core.snapshot import Snapshot
@@ -112,6 +112,10 @@ class Rules:
     next_configuration: Choice[Node, Change, Configuration] = membership.NEXT_CONFIGURATION
     leaves_joint: Judgement[Node, Placed] = membership.LEAVES_JOINT
     leaves_office: Judgement[Node, Placed] = membership.LEAVES_OFFICE
+    # Keyword-only, so that the later fields keep their released positions.
+    trusts_returned_member: Judgement[Node, AnsweredRound] = field(
+        default=membership.TRUSTS_RETURNED_MEMBER, kw_only=True
+    )
     # InstallSnapshot RPC, Figure 13, and compaction (7, dissertation 5).
     snapshot_due: Judgement[Node, int] = snapshots.SNAPSHOT_DUE
     snapshot_index: Choice[Node, None, int] = snapshots.SNAPSHOT_INDEX
@@ -148,7 +152,7 @@ def _earlier_arguments(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[st
     if len(args) < 6 or not isinstance(args[5], Choice):
         return None
     added = ("compares_log", "sends_heartbeat_first", "heeds_refusal")
-    names = [field.name for field in fields(Rules) if field.name not in added]
+    names = [each.name for each in fields(Rules) if each.name not in added and not each.kw_only]
     return dict(zip(names[: len(args)], args, strict=True), **kwargs)
 
 
@@ -159,4 +163,4 @@ RAFT: Final = Rules()
 
 def telling(rules: Rules, tell: Callable[[Verdict], None]) -> Rules:
     """Return a copy of the rules that passes each verdict to `tell`."""
-    return Rules(**{field.name: getattr(rules, field.name).telling(tell) for field in fields(rules)})
+    return Rules(**{each.name: getattr(rules, each.name).telling(tell) for each in fields(rules)})

@@ -30,10 +30,12 @@ class FollowerRefusal(NamedTuple):
 
     @property
     def is_news(self) -> bool:
-        """Whether the refusal is current. In replicate mode, several requests are in flight."""
-        if self.progress.mode == REPLICATE:
-            return not self.is_contradicted
-        return self.reply.prev_log_index == self.progress.next_index - 1
+        """Whether the refusal is current, and lets nextIndex decrease. In replicate mode, several can be current.
+
+        A retry from the same index would be refused again, and each heartbeat would start another chain of retries.
+        """
+        is_current = self.progress.mode == REPLICATE or self.reply.prev_log_index == self.progress.next_index - 1
+        return is_current and not self.is_contradicted
 
 
 ACCEPTS_COMMAND: Final = Judgement[Node, Command](
@@ -170,6 +172,10 @@ HEEDS_REFUSAL: Final = Judgement[Node, FollowerRefusal](
             "{refused.follower} does not have the leader's entry at index {refused.reply.prev_log_index}",
             "{node.name} has asked {refused.follower} after another index since, and waits for that answer",
             instead=(
+                (
+                    lambda node, refused, news: not news and refused.reply.prev_log_index == 0,
+                    "{refused.follower} refused the very first entries, and there is no earlier index to try",
+                ),
                 (
                     lambda node, refused, news: not news and refused.is_contradicted,
                     DISK_LOST,

@@ -1,11 +1,11 @@
 """Cluster membership: one server at a time, or any set through joint consensus (6, dissertation 4)."""
 
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 from raft_core.configuration import PROMOTE, Change, Configuration
 from raft_core.explain import Choice, Clause, Judgement
-from raft_core.ids import NOBODY, ServerId, server_names
+from raft_core.ids import NOBODY, SERVER_NAMES, ServerId, server_names
 from raft_core.node import Node
 from raft_core.phrase import Phrases
 from raft_core.role import Leader
@@ -17,6 +17,18 @@ class Placed:
 
     index: int
     configuration: Configuration
+
+
+class AnsweredRound(NamedTuple):
+    """The sender of a reply, and the heartbeat round of the request."""
+
+    peer: ServerId
+    round: int
+
+    @property
+    def peer_name(self) -> str:
+        """The sender's name."""
+        return SERVER_NAMES[self.peer]
 
 
 def next_configuration(node: Node, change: Change) -> Configuration:
@@ -250,3 +262,25 @@ def may_stand(node: Node, trigger: str) -> bool:
     if node.configuration_index <= node.commit_index or len(node.configurations) < 2:
         return False
     return node.configurations[-2][1].is_voter(node.id)
+
+
+def _follows_removal(node: Node, answered: AnsweredRound) -> bool:
+    return not isinstance(node.role, Leader) or answered.round > node.role.removed_in_round.get(answered.peer, 0)
+
+
+TRUSTS_RETURNED_MEMBER: Final = Judgement[Node, AnsweredRound](
+    "trusts_returned_member",
+    "Does {node.name} trust this reply from a server that it has removed and added again?",
+    "dissertation 4.1",
+    ("node", "answered"),
+    (
+        Clause(
+            "later_round",
+            "diss. 4.1",
+            "Does it answer a round of heartbeats that began after the removal?",
+            _follows_removal,
+            "round {answered.round} began after {answered.peer_name} was removed",
+            "round {answered.round} began before {answered.peer_name} was removed, and it may have lost its log since",
+        ),
+    ),
+)

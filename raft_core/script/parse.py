@@ -27,7 +27,7 @@ from raft_core.script.predicate import Predicate, PredicateReader
 from raft_core.script.start import ScenarioReader
 from raft_core.script.texts import Diagnostics, Expected, Problems, WordKinds
 from raft_core.script.words import END, Statement, Word, check_size, statements
-from raft_core.sim.settings import EDITION
+from raft_core.sim.settings import EDITION, LESSON_EDITION
 from raft_core.text import TextError, text_of
 
 T = TypeVar("T")
@@ -88,6 +88,11 @@ def _script(found: list[Statement], edition: int) -> Script:
             raise ScriptError(word.place, shown(statement.text), legal, Problems.late_setup())
         directives.append(Directive(_action(statement, names), word.place))
     return Script(start.scenario, tuple(directives))
+
+
+def parse_for_lesson(text: str, file: str = "<script>") -> Script:
+    """Parse a script of a lesson or a practice problem, which has `LESSON_EDITION` unless it names an edition."""
+    return parse(text, file, LESSON_EDITION)
 
 
 def parse_directive(text: str, file: str = "<directive>") -> Action:

@@ -132,13 +132,13 @@ class ScenarioReader:
         return server
 
 
-def format_scenario(scenario: Scenario) -> str:
-    """Format a scenario's set-up lines. The edition is omitted if it is the newest, which is the default."""
+def format_scenario(scenario: Scenario, edition: int = EDITION) -> str:
+    """Format a scenario's set-up lines. Its edition is omitted if it is `edition`, the default of their reader."""
     members = " ".join(SERVER_NAMES[server] for server in scenario.servers)
     learners = ",".join(SERVER_NAMES[server] for server in scenario.learners)
     words = [f"learners={learners}"] if learners else []
     words += differing(scenario.settings)
-    words += [f"edition={scenario.edition}"] if scenario.edition != EDITION else []
+    words += [f"edition={scenario.edition}"] if scenario.edition != edition else []
     lines = [" ".join(["cluster", members, *words])]
     lines += [_server_line(start) for start in scenario.starts]
     lines += [_client_line(start) for start in scenario.clients]

@@ -7,8 +7,11 @@ from raft_core.ids import ServerId
 from raft_core.reaction import Options
 from raft_core.units import format_duration, format_percent, format_range, parse_duration, parse_percent, parse_range
 
-EDITION: Final = 2
-"""The edition of the rules that new runs use. `raft_core.edition` has the rules of earlier editions."""
+EDITION: Final = 3
+"""The edition of the rules that the sandbox and new scripts use. `raft_core.edition` has the earlier editions."""
+
+LESSON_EDITION: Final = 2
+"""The edition that lessons and practice problems use, because released autograders refuse traces of a later one."""
 
 Range: TypeAlias = tuple[int, int]
 """A minimum and a maximum, in microseconds."""

@@ -136,7 +136,7 @@ def trace_parts(
     for record in timeline.recorded(branch):
         records.setdefault((record.position - 1) // SLICE_STEPS, []).append(record)
     # Omit the edition, so that programs that predate editions can parse the script.
-    script = format_scenario(replace(timeline.scenario, edition=EDITION))
+    script = format_scenario(timeline.scenario, timeline.scenario.edition)
     yield encode(header_line(header, script, timeline.scenario.edition)) + "\n"
     digest, final = Digest(), last // SLICE_STEPS
     key = f"{timeline.scenario.edition} {script}".encode()

@@ -33,7 +33,7 @@ VARIANT: Final = Variant(
     story=(
         "A leader accepts no commands during a transfer. If the target is unreachable, the leader must abort the "
         "transfer after about an election timeout. This one waits forever, so the cluster has a leader but accepts no "
-        "writes. Restoring the rule does not end a transfer whose timeout has already passed."
+        "writes."
     ),
     citation="diss. 3.10",
     violates=("liveness",),

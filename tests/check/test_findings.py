@@ -19,7 +19,7 @@ from raft_core.variant import VARIANTS, rules_for
 from tests.variants.scripts import SCRIPTS
 
 WORDS: Final = {
-    "election_safety": ("half_is_enough", "S1 and S2 both lead term 1."),
+    "election_safety": ("votes_twice", "S1 and S3 both lead term 1."),
     "leader_append_only": ("leader_drops_its_tail", "S2 leads term 2 and removed index 2 from its own log."),
     "log_matching": (
         "checks_index_only",

@@ -10,9 +10,11 @@ import pytest
 
 from raft_core import edition
 from raft_core.edition import EARLIER, EDITION, Edition, rules_of
+from raft_core.event import EntriesRejected
 from raft_core.rules import RAFT
 from raft_core.script import format_scenario, parse, run
 from raft_core.script.run import run_silently
+from raft_core.sim.settings import LESSON_EDITION
 from raft_core.trace.read import TraceError, read_trace
 from raft_core.trace.record import Header, write_trace
 from raft_core.trace.verify import verify
@@ -87,10 +89,65 @@ def test_an_earlier_edition_reproduces_a_corrected_bug():
     assert not run_silently(parse(text, edition=1)).passed
 
 
+@pytest.mark.parametrize(
+    "name",
+    [
+        "transfer_ends_with_restored_rule",
+        "configuration_follows_restored_rule",
+        "commit_and_step_down_at_once",
+        "reply_from_before_a_removal",
+        "half_elect_a_leader",
+    ],
+)
+def test_edition_3_corrects_a_fault_that_edition_2_keeps(name):
+    text = (Path("tests/scenarios") / f"{name}.raft").read_text(encoding="utf-8")
+    assert run_silently(parse(text)).passed
+    assert not run_silently(parse(text, edition=2)).passed
+
+
+WIPED = "cluster S1 S2 S3; timeout S1; run 200ms; crash S3; wipe S3; client c1 put x 1; run 100ms; restart S3"
+
+
+def refusals_per_200ms(number):
+    steps = run_silently(parse(f"{WIPED}; run 600ms", edition=number)).branch.steps[:]
+    times = [step.time_us for step in steps for event in step.events if isinstance(event, EntriesRejected)]
+    return [sum(start <= time < start + 200_000 for time in times) for start in (500_000, 700_000)]
+
+
+def test_a_wiped_follower_refuses_once_per_heartbeat_since_edition_3():
+    assert refusals_per_200ms(3) == [4, 4]
+    first, second = refusals_per_200ms(2)
+    assert 4 < first < second
+
+
+def test_repeated_refusals_share_a_line_of_the_transcript():
+    lines = [line for line in run(parse(f"{WIPED}; run 2s")).transcript if "refus" in line]
+    assert len(lines) == 3
+    assert lines[-1].strip().startswith("S3 repeated its refusal of entries 39 more times, until 2.2")
+
+
+def test_a_late_snapshot_reply_of_a_returned_member_is_ignored():
+    script = """
+        cluster S1 S2 S3 network=manual timers=manual fsync=0us
+        crash S3; timeout S1; settle; client c1 put x 1 to=S1; settle; snapshot S1
+        restart S3; heartbeat S1; deliver S1>S3 all; deliver S1>S2 all; deliver S2>S1 all
+        expect S3.commit = 2
+        remove S3; deliver S1>S2 all; deliver S2>S1 all
+        crash S3; wipe S3; restart S3; add S3; deliver S3>S1 all
+    """
+    outcomes = [run_silently(parse(script, edition=number)) for number in (2, 3)]
+    leaders = [each.session.world(each.branch).server(1).node.role for each in outcomes]
+    assert [leader.progress[3].match_index for leader in leaders] == [2, 0]
+
+
+def test_the_browser_knows_the_edition_of_lessons():
+    assert f"LESSON_EDITION = {LESSON_EDITION};" in Path("static/js/raft/editions.js").read_text(encoding="utf-8")
+
+
 @pytest.mark.plain
 def test_an_earlier_edition_uses_its_own_variants(monkeypatch):
     then = VARIANTS["votes_twice"]
-    monkeypatch.setattr(edition, "EARLIER", {1: Edition(lambda rules: rules, {"forgets_vote": then})})
+    monkeypatch.setattr(edition, "EARLIER", {**EARLIER, 1: Edition(lambda rules: rules, {"forgets_vote": then})})
     assert rules_of(("forgets_vote",), 1).may_grant_vote is not RAFT.may_grant_vote
     assert rules_of(("forgets_vote",), 1).survives_restart is RAFT.survives_restart
     assert rules_of(("forgets_vote",)).survives_restart is not RAFT.survives_restart

@@ -31,6 +31,7 @@ from app.learning.lessons.model import is_private
 from raft_core.edition import rules_in
 from raft_core.phrase import Phrases
 from raft_core.script import Script, ScriptError, parse
+from raft_core.script.parse import parse_for_lesson
 from raft_core.script.words import MAX_BYTES
 from raft_core.sim.settings import EDITION, Scenario
 from raft_core.sim.timeline import Timeline
@@ -181,7 +182,7 @@ def look_up_scenario(catalogue: Catalogue, name: str, chosen: str | None = None)
 
 def _from_lesson(name: str, chosen: str | None, builder: _Builder) -> Room:
     lesson, scenario = look_up_scenario(builder.catalogue, name, chosen)
-    setup = parse(scenario.setup, f"{lesson.id}/{scenario.id}/setup.raft").scenario
+    setup = parse_for_lesson(scenario.setup, f"{lesson.id}/{scenario.id}/setup.raft").scenario
     return builder.room(setup, scenario.title, (lesson, scenario))
 
 

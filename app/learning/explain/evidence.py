@@ -20,7 +20,6 @@ from raft_core.event import Event
 from raft_core.explain import Verdict
 from raft_core.ids import NOBODY, ServerId, server_number
 from raft_core.phrase import Text, Texts
-from raft_core.rules import RAFT
 from raft_core.script import Name, Predicate, View, parse_directive
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention
@@ -177,7 +176,7 @@ class _Run:
         The search ends where the variants were last changed.
         """
         world = self._timeline.world(self._branch, position)
-        variant, rules = world.settings.variant, world.rules
+        variant, rules, raft = world.settings.variant, world.rules, world.rules_for(())
         replaced: tuple[Step, Verdict] | None = None
         for step in self._steps_back(position) if variant else ():
             if self._timeline.world(self._branch, step.position).settings.variant != variant:
@@ -185,7 +184,7 @@ class _Run:
             for verdict in reversed(self._timeline.explain(self._branch, step.position)):
                 if _overrules_raft(verdict):
                     return step, verdict
-                is_replaced = getattr(rules, verdict.rule, None) is not getattr(RAFT, verdict.rule, None)
+                is_replaced = getattr(rules, verdict.rule, None) is not getattr(raft, verdict.rule, None)
                 if replaced is None and is_replaced and not any(clause.left_out for clause in verdict.clauses):
                     replaced = step, verdict
         return replaced

@@ -19,7 +19,9 @@ from app.learning.judging.rubric import Rubric, read_rubric
 from app.learning.lessons.model import Scenario, Step
 from app.learning.lessons.questions.registry import KINDS
 from app.learning.lessons.revision import NOT_JUDGED, Revision, scenario_fingerprint
-from raft_core.script import format_scenario, parse
+from raft_core.script import format_scenario
+from raft_core.script.parse import parse_for_lesson
+from raft_core.sim.settings import LESSON_EDITION
 from raft_core.sim.settings import Scenario as Setup
 
 FORMAT: Final = "orbital-raft-assignment"
@@ -113,7 +115,7 @@ class GradedLesson:
 @lru_cache(maxsize=256)
 def setup_of(text: str) -> Setup:
     """Parse a setup script into the scenario's initial cluster."""
-    return parse(text, "setup.raft").scenario
+    return parse_for_lesson(text, "setup.raft").scenario
 
 
 def _ids(scenario: Scenario) -> tuple[str, ...]:
@@ -211,7 +213,7 @@ def _restore_detours(scenario: Scenario) -> Scenario:
     """
     if not scenario.fingerprint:
         return scenario
-    setup = format_scenario(setup_of(scenario.setup))
+    setup = format_scenario(setup_of(scenario.setup), LESSON_EDITION)
     ungraded = [step.id for step in scenario.steps[:-1] if not (step.goals or (step.question and step.question.points))]
     sets = chain.from_iterable(combinations(ungraded, size) for size in range(len(ungraded) + 1))
     for detours in islice(sets, MAX_DETOUR_SETS):

@@ -16,7 +16,8 @@ from app.learning.lessons.progress import Progress
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.repair_attacks import attack_on
-from raft_core.script import Outcome, Script, View, parse
+from raft_core.script import Outcome, Script, View
+from raft_core.script.parse import parse_for_lesson
 from raft_core.script.run import run_silently
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -184,13 +185,13 @@ def _go_on(trial: LessonTrial, until_us: int, stop: Callable[[Step], bool]) -> N
 
 def setup_script(scenario: Scenario) -> Script:
     """Parse a scenario's set-up. Raises ScriptError."""
-    return parse(scenario.setup, "setup.raft")
+    return parse_for_lesson(scenario.setup, "setup.raft")
 
 
 def solution_script(scenario: Scenario) -> Script:
     """Parse the set-up and solution as one script. Raises ScriptError with the line in solution.raft."""
     try:
-        return parse(f"{scenario.setup}\n{scenario.solution}", "solution.raft")
+        return parse_for_lesson(f"{scenario.setup}\n{scenario.solution}", "solution.raft")
     except ScriptError as error:
         raise type(error)(solution_place(scenario, error.place), error.found, error.legal, error.problem) from None
 

@@ -26,8 +26,10 @@ from app.learning.lessons.render import html_of
 from app.learning.lessons.revision import Revision, revision_id, scenario_fingerprint
 from app.learning.lessons.translation import Document, check_texts_only, notes_of, read_notes, translated
 from raft_core.ids import ServerId, server_name
-from raft_core.script import Script, format_scenario, parse
+from raft_core.script import Script, format_scenario
+from raft_core.script.parse import parse_for_lesson
 from raft_core.sim.intervention import ChangeMembership
+from raft_core.sim.settings import LESSON_EDITION
 
 LESSON_FILE: Final = "lesson.md"
 SCENARIO_FILE: Final = "scenario.md"
@@ -56,7 +58,7 @@ TRANSLATION: Final = re.compile(
 CACHED_FILES: Final = 256
 """The revisions and translations of a lesson share most of their files."""
 
-_parse_setup: Final = lru_cache(maxsize=CACHED_FILES)(parse)
+_parse_setup: Final = lru_cache(maxsize=CACHED_FILES)(parse_for_lesson)
 
 
 def load(folder: Path, *more: Path, only: Container[str] | None = None) -> Catalogue:
@@ -227,7 +229,7 @@ def with_answers(scenario: Scenario, *, is_fixed: bool) -> Scenario:
         replace(step, question=_with_answer(step.question, is_fixed=is_fixed)) if step.question is not None else step
         for step in scenario.steps
     )
-    setup = format_scenario(_parse_setup(scenario.setup, SETUP_FILE).scenario)
+    setup = format_scenario(_parse_setup(scenario.setup, SETUP_FILE).scenario, LESSON_EDITION)
     return replace(scenario, steps=steps, fingerprint=scenario_fingerprint(setup, steps))
 
 
@@ -246,7 +248,7 @@ def _members(setup: Script, whole: str) -> tuple[str, ...]:
 def _servers_in_changes(script: str) -> frozenset[ServerId]:
     """Return the servers that the membership changes of a script name."""
     try:
-        actions = [directive.action for directive in parse(script, SOLUTION_FILE).directives]
+        actions = [directive.action for directive in parse_for_lesson(script, SOLUTION_FILE).directives]
     except ScriptError:
         actions = []  # `lessons check` reports errors in the solution.
     return frozenset(server for each in actions if isinstance(each, ChangeMembership) for server in each.change.servers)

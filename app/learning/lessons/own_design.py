@@ -18,10 +18,11 @@ from raft_core.explore.case import case_of, play, script_of
 from raft_core.explore.schedule import Outcome
 from raft_core.explore.search import schedule_seed
 from raft_core.phrase import Text, Texts
-from raft_core.script import parse, parse_directive
+from raft_core.script import parse_directive
+from raft_core.script.parse import parse_for_lesson
 from raft_core.script.run import run_silently
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, SetSetting
-from raft_core.sim.settings import changed
+from raft_core.sim.settings import LESSON_EDITION, changed
 
 SEED: Final = 1
 SERVERS: Final = (3, 5)
@@ -107,7 +108,9 @@ def _decide(scenario: Scenario, repair: Repair, choice: str | None) -> RuleInFor
     option = repair.accepted[choice] if choice is not None else start
     acts = map(parse_directive, option.do if option is not None else ())
     pairs = tuple(pair for act in acts if isinstance(act, SetSetting) for pair in act.pairs)
-    settings = changed(parse(scenario.setup, scenario.id).scenario.settings, pairs if choice is not None else ())
+    settings = changed(
+        parse_for_lesson(scenario.setup, scenario.id).scenario.settings, pairs if choice is not None else ()
+    )
     others = tuple(pair for pair in pairs if pair[0] != "variant")
     moves = moves_under(scenario, repair, option) if option is not None else []
     decides_reads = any(move.startswith("read=") for part in repair.parts for move in part.moves)
@@ -162,7 +165,7 @@ def _at_new_leader(design: Sequence[RuleInForce], request: str, served: str) -> 
 
 
 def _fails(script_for: Callable[[Sequence[RuleInForce]], str], design: Sequence[RuleInForce]) -> bool:
-    return not run_silently(parse(script_for(design), "a new leader")).passed
+    return not run_silently(parse_for_lesson(script_for(design), "a new leader")).passed
 
 
 def _find_clash(
@@ -206,6 +209,7 @@ def _schedule(design: Sequence[RuleInForce], number: int) -> Outcome:
         _variants(design),
         *SERVERS,
         converge=True,
+        edition=LESSON_EDITION,
         spares=partial(_is_ruled_out, design),
         adapt=lambda drawn: replace(drawn, settings=changed(drawn.settings, pairs)),
     )

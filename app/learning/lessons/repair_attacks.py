@@ -18,7 +18,8 @@ from app.learning.lessons.questions.repair_answer import RepairAnswer
 from raft_core.check import Checks
 from raft_core.edition import first_world
 from raft_core.role import LEADER
-from raft_core.script import RunFor, View, parse, parse_directive
+from raft_core.script import RunFor, View, parse_directive
+from raft_core.script.parse import parse_for_lesson
 from raft_core.script.predicate.outlook import is_idle
 from raft_core.sim.intervention import InvokeClient
 from raft_core.sim.step import Step
@@ -63,7 +64,7 @@ def attack_script(scenario: Scenario, repair: Repair, rule: str) -> str | None:
     scene = [line for step in scenario.steps[: repair.first_step] for act in step.acts for line in act.lines]
     if any("{" in line for line in scene):
         return None
-    world = first_world(parse(scenario.setup, scenario.id).scenario)
+    world = first_world(parse_for_lesson(scenario.setup, scenario.id).scenario)
     _, attack = attack_on(repair, RepairAnswer(rule, "attack"), (), world)
     lines = [scenario.setup.rstrip()]
     for line, following in pairwise([*scene, *attack, ""]):

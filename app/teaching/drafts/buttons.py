@@ -11,9 +11,11 @@ from app.common.wire.material import MAX_BUTTONS, MAX_WAIT_MS, Draft
 from app.teaching.drafts.playing import play, solution_of
 from app.teaching.drafts.texts import DraftErrors, DraftLabels
 from app.teaching.drafts.waits import shorten_waits
-from raft_core.script import format_scenario, parse
+from raft_core.script import format_scenario
+from raft_core.script.parse import parse_for_lesson
 from raft_core.script.run import run_silently
 from raft_core.sim.intervention import Intervention, InvokeClient
+from raft_core.sim.settings import LESSON_EDITION
 
 LAST_WAIT_MS: Final = 5_000
 """The time after the last action if the run ends with it, so that students see its effect."""
@@ -64,7 +66,7 @@ def record(draft: Draft, script: str) -> dict[str, object]:
             groups.append((time_ms, [action]))
     end_ms = new.end_ms + (LAST_WAIT_MS if actions and actions[-1][0] == new.end_ms else 0)
     times_ms, pressed = [*(time_ms for time_ms, _ in groups), end_ms], [group for _, group in groups]
-    session = run_silently(parse(earlier if continues else new.setup, "script")).session
+    session = run_silently(parse_for_lesson(earlier if continues else new.setup, "script")).session
     totals_ms = shorten_waits(session, pressed, [until_ms - time_ms for time_ms, until_ms in pairwise(times_ms)])
     buttons = []
     for group, total_ms in zip(pressed, totals_ms, strict=True):
@@ -80,11 +82,11 @@ def record(draft: Draft, script: str) -> dict[str, object]:
 
 
 def _read_run(text: str) -> _Run:
-    script = parse(text, "script")
+    script = parse_for_lesson(text, "script")
     outcome = run_silently(script)
     records = outcome.session.timeline.recorded(outcome.branch)
     actions = [(_to_ms(each.time_us), each.intervention) for each in records if each.intervention is not None]
-    return _Run(format_scenario(script.scenario), actions, _to_ms(outcome.branch.now_us))
+    return _Run(format_scenario(script.scenario, LESSON_EDITION), actions, _to_ms(outcome.branch.now_us))
 
 
 def _to_ms(time_us: int) -> int:

@@ -12,9 +12,11 @@ from app.learning.lessons.conditions import predicate
 from app.learning.lessons.questions.prediction import OTHERWISE
 from app.teaching.drafts.texts import DraftLabels, DraftProblems
 from raft_core.ids import server_name
-from raft_core.script import ScriptError, View, format_scenario, parse, parse_directive
+from raft_core.script import ScriptError, View, format_scenario, parse_directive
+from raft_core.script.parse import parse_for_lesson
 from raft_core.session import Session
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, Refusal
+from raft_core.sim.settings import LESSON_EDITION
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
 from raft_core.units import format_duration, quoted
@@ -105,7 +107,7 @@ def solution_of(draft: Draft, played: DraftRun) -> str:
 @lru_cache(maxsize=16)
 def _play(setup: str, presses: tuple[tuple[Press, ...], ...], typed: frozenset[str]) -> DraftRun:
     """Simulate the run. It is cached, because most edits change only texts."""
-    scenario = parse(setup, "setup.raft").scenario
+    scenario = parse_for_lesson(setup, "setup.raft").scenario
     actions = [action for step in presses for script, _ in step for action in _valid_actions(script)]
     added = [server for action in actions if isinstance(action, ChangeMembership) for server in action.change.servers]
     servers = [server_name(server) for server in sorted({*scenario.servers, *scenario.learners, *added})]
@@ -119,7 +121,7 @@ def _play(setup: str, presses: tuple[tuple[Press, ...], ...], typed: frozenset[s
     conditions = {*offered, *(text for text in typed if not condition_problem(text, servers))}
     session = Session(scenario)
     steps = [_play_step(session, step, conditions) for step in presses]
-    return DraftRun(format_scenario(scenario), servers, writes, offered, steps)
+    return DraftRun(format_scenario(scenario, LESSON_EDITION), servers, writes, offered, steps)
 
 
 def _valid_actions(script: str) -> list[Intervention]:

@@ -7,8 +7,9 @@ from typing import Final
 
 from raft_core.check import Checks, Finding
 from raft_core.role import NEVER
-from raft_core.script import RunFor, Settle, parse, parse_directive
+from raft_core.script import RunFor, Settle, parse_directive
 from raft_core.script.directive import StepOn
+from raft_core.script.parse import parse_for_lesson
 from raft_core.script.run import run_silently
 from raft_core.sim.intervention import Intervention, carry_out
 from raft_core.sim.step import Step, happen, settle_one
@@ -65,7 +66,7 @@ def set_up(setup: str) -> tuple[World, int]:
 
 @lru_cache(maxsize=64)
 def _run_setup(setup: str) -> tuple[World, int, Checks]:
-    outcome = run_silently(parse(setup))
+    outcome = run_silently(parse_for_lesson(setup))
     return outcome.session.world(outcome.branch), outcome.branch.now_us, outcome.session.checks(outcome.branch)
 
 

@@ -8,6 +8,7 @@ from raft_core.role import LEADER, NEVER
 from raft_core.sim.intervention.base import Intervention, Refusal
 from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.load import restart_load
+from raft_core.sim.rule_change import update_derived_state
 from raft_core.sim.settings import changed, format_setting
 from raft_core.sim.starting import start_timers
 from raft_core.sim.step import release_inputs
@@ -34,6 +35,8 @@ class SetSetting(Intervention):
         world.change_settings(changed(before, self.pairs))
         for key, _ in self.pairs:
             world.events.append(SettingChanged(key, format_setting(world.settings, key)))
+        if before.variant != world.settings.variant and world.updates_derived_state:
+            update_derived_state(world)
         if before.load != world.settings.load:
             restart_load(world)
         if before.network != world.settings.network:

@@ -9,6 +9,7 @@ import { clauses } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { button } from "../page/buttons.js";
 import { createRenderer, guard, html, icon, mount, render } from "../page/html.js";
+import { LESSON_EDITION } from "../raft/editions.js";
 import { isInventing } from "../state/view_model.js";
 import { createShareMenu } from "./share_menu.js";
 import { createViewMenu } from "./view_menu.js";
@@ -140,7 +141,8 @@ function drawStatus(vm) {
     "An earlier version saved this run. It keeps the rules of that version; new runs use edition {newest}.",
     { newest },
   );
-  const edition = own !== newest &&
+  // New runs of lessons and problems also have an earlier edition, which needs no notice.
+  const edition = own !== newest && own < LESSON_EDITION &&
     html`<span class="chip" title="${why}">${t("Edition {edition}", { edition: own })}</span>`;
   const verified = vm.replay?.verified && html`
     <span class="chip ok" title="${describeReplay(vm.replay)}">${icon("check")}<span>${t(

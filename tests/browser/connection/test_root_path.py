@@ -67,7 +67,7 @@ def test_a_room_can_be_played_shared_and_saved(proxy: SubPath, new_context: NewC
     page.get_by_role("menuitem", name="Copy a link to this moment").click()
     expect(lab.notices.get_by_text(re.compile("Link copied"))).to_be_visible()
     link = page.evaluate("navigator.clipboard.readText()")
-    assert link.startswith(f"{proxy.url}/lab#edition=2&open=1.")
+    assert link.startswith(f"{proxy.url}/lab#edition=3&open=1.")
     assert Lab(new_context().new_page()).open(link).leader() == leader
     page.get_by_role("button", name="Save or share").click()
     with page.expect_download() as coming:

@@ -98,7 +98,7 @@ def test_a_shared_link_opens_the_same_position(lab: Lab, new_context: NewContext
     page.get_by_role("menuitem", name="Copy a link to this moment").click()
     expect(lab.notices.get_by_text(re.compile("Link copied"))).to_be_visible()
     link = page.evaluate("navigator.clipboard.readText()")
-    assert link.startswith(f"{server.url}/lab#edition=2&open=1.")
+    assert link.startswith(f"{server.url}/lab#edition=3&open=1.")
     other = Lab(new_context().new_page()).open(link)
     other.expect_event(at)
     assert "open=" not in other.page.url

@@ -17,6 +17,7 @@ from app.teaching.classroom.asked import grades_problems
 from app.teaching.classroom.classes import Classes
 from app.teaching.context import Context
 from app.teaching.routes.classes.requests import NO_STORE, Body, ClassAuth, EmptyRequest
+from raft_core.sim.settings import LESSON_EDITION
 
 
 class ProblemRequest(Body):
@@ -100,7 +101,7 @@ def demonstrations_router(context: Context, classes: Classes) -> APIRouter:
         session, member = auth.member(request, identity, *PRESENTING)
         words = context.words(request)
         found = await problems.find_demonstration(session, context.practice, question, body.group, body.number)
-        wanted = OpenRoomRequest(script=str(found["script"]))
+        wanted = OpenRoomRequest(script=str(found["script"]), edition=LESSON_EDITION)
         room = await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)
         title, caption = str(words(found["title"])), str(words(found["caption"]))
         shown = Demonstration(room=room.id, title=title, caption=caption, start=found["start"])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 
 import httpx
 import pytest
@@ -83,3 +84,12 @@ def test_trace_cannot_be_resumed_if_its_lesson_changed(make_settings: MakeSettin
         workers.close()
 
     asyncio.run(story())
+
+
+def test_a_lesson_keeps_the_edition_that_released_autograders_accept(make_settings: MakeSettings) -> None:
+    async def edition_of(**wanted) -> int:
+        room = await open_room(OpenRoomRequest(**wanted), load(KINDS), make_settings(), Metrics(), Workers(0))
+        return json.loads(write_trace(room.session, room.branch, header_of(room)).partition("\n")[0])["edition"]
+
+    assert asyncio.run(edition_of(lesson="every-kind")) == 2
+    assert asyncio.run(edition_of()) == asyncio.run(edition_of(script="cluster S1")) == 3

@@ -1,0 +1,2 @@
+/** The edition of the rules that lessons and practice problems use, as in `raft_core.sim.settings`. */
+export const LESSON_EDITION = 2;

@@ -102,7 +102,7 @@ TABLE: Final[dict[type[Any], Telling]] = {
     ),
     happened.ConfigurationRestored: Telling(
         Events.configuration_restored,
-        line=Text("{server} is back to configuration {members}."),
+        line=Text("{server} uses configuration {members} now."),
     ),
     happened.ServerAdded: Telling(
         Events.added,

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 
 from raft_core.diagnosis.grouping import group_sentences
-from raft_core.diagnosis.reach import count, describe_count, leaders_of, reach_of
+from raft_core.diagnosis.reach import count, counted_voters, describe_count, leaders_of, reach_of
 from raft_core.diagnosis.texts import Stalls, cite
 from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.messages import RequestVote
@@ -48,11 +48,12 @@ def find_chance(world: World, server: Server, *, recovers: bool) -> Chance:
     candidate.role = Follower()
     if count(world, candidate, now).is_reached:
         return Chance(node.id, voters, now, True, _why_not_yet(world, node, now, recovers=recovers))
-    asked = [voter for voter in reach if voter in node.configuration.electors and voter not in voters]
+    counted = counted_voters(world, candidate)
+    asked = [voter for voter in reach if voter in counted and voter not in voters]
     refusing = {voter: why for voter in asked if (why := _objection(world, node, voter))}
     if refusing and count(world, candidate, reach).is_reached:
         says = Stalls.is_refused(server=node.name, servers=server_names(list(refusing)), reason=refusing[min(refusing)])
-    elif others := [other for other in reach if other != node.id and node.configuration.is_voter(other)]:
+    elif others := [other for other in reach if other != node.id and other in counted]:
         votes = describe_count(count(world, candidate, now))
         says = Stalls.reaches_too_few(server=node.name, servers=server_names(others), count=votes)
     elif others := [other for other in reach if other != node.id]:
@@ -64,7 +65,7 @@ def find_chance(world: World, server: Server, *, recovers: bool) -> Chance:
 
 def list_voters(world: World, node: Node) -> list[ServerId]:
     """Return the voters that would accept a server's log in a new term, whether or not it reaches them."""
-    electors = [voter for voter in node.configuration.electors if world.servers[voter] is not None]
+    electors = [voter for voter in counted_voters(world, node) if world.servers[voter] is not None]
     return [voter for voter in electors if voter == node.id or _objection(world, node, voter) is None]
 
 

@@ -10,6 +10,7 @@ from raft_core.diagnosis.removal import removed_servers
 from raft_core.diagnosis.texts import Cures
 from raft_core.diagnosis.timing import fsync_us, timing_of
 from raft_core.ids import ServerId, server_name
+from raft_core.node import Node, configurations_in
 from raft_core.phrase import Phrase
 from raft_core.sim.intervention import (
     ChangeClock,
@@ -103,9 +104,20 @@ def list_settings(case: DiagnosedWorld) -> Iterator[SuggestedChange]:
 
 
 def list_reboots(world: World) -> Iterator[SuggestedChange]:
-    """Yield a restart of each leader, which makes it forget what a wiped follower once acknowledged."""
-    for leader in leaders_of(world):
-        yield SuggestedChange(Cures.reboot(leader.node.name), Crash(leader.id), Restart(leader.id))
+    """Yield a restart of each leader, and of each server that does not use the latest configuration in its log.
+
+    A leader then forgets what a wiped follower once acknowledged, and the others read their configuration again.
+    """
+    leaders = leaders_of(world)
+    outdated = [
+        server for server in world.members() if server.up and server not in leaders and _is_outdated(server.node)
+    ]
+    for server in (*leaders, *outdated):
+        yield SuggestedChange(Cures.reboot(server.node.name), Crash(server.id), Restart(server.id))
+
+
+def _is_outdated(node: Node) -> bool:
+    return node.configuration != configurations_in(node.snapshot, node.log)[-1][1]
 
 
 def list_outsiders(world: World) -> list[ServerId]:
@@ -134,7 +146,9 @@ def list_last_resorts(case: DiagnosedWorld) -> Iterator[SuggestedChange]:
     # The first configuration is in no entry, so a wiped server can get the whole log back and still lack it.
     has_changed = any(node.configuration_index or not node.configuration.members for node in nodes)
     if not case.followers and (case.wiped or has_changed):
-        newest = most_up_to_date(case.world.members())
+        # Of servers with equal logs, one that was not removed comes first.
+        removed = removed_servers(case.world)
+        newest = most_up_to_date(sorted(case.world.members(), key=lambda server: server.id in removed))
         yield SuggestedChange(Cures.force(newest.name), ForceNewCluster(newest.id))
 
 

@@ -16,7 +16,7 @@ from raft_core.diagnosis.exchange import (
     unanswered,
     unheard,
 )
-from raft_core.diagnosis.reach import count, describe_count
+from raft_core.diagnosis.reach import count, counted_voters, describe_count
 from raft_core.diagnosis.texts import Attempts
 from raft_core.diagnosis.timing import format_time
 from raft_core.event import BecameLeader, ElectionStarted, PreVoteStarted
@@ -72,7 +72,7 @@ class Elections:
         """Describe the attempt that a step began. The server's next one begins at the position `end`."""
         world = self._timeline.world(self._branch, step.position)
         node, is_pre_vote = world.server(start.server).node, isinstance(start, PreVoteStarted)
-        asked = [voter for voter in node.configuration.electors if voter != node.id]
+        asked = [voter for voter in counted_voters(world, node) if voter != node.id]
         requests: dict[ServerId, Transmission] = {}
         for each in self._sent_since(step, node.id, PreVote if is_pre_vote else RequestVote):
             if each.message.term == start.term:

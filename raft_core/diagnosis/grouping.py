@@ -17,6 +17,7 @@ _PLURALS: Final = {
     Stalls.follows.key: Stalls.all_follow,
     Stalls.waits.key: Stalls.all_wait,
     Stalls.could_win.key: Stalls.all_could_win,
+    Stalls.counts_votes.key: Stalls.all_count_votes,
     Stalls.follower_cut_off.key: Stalls.all_cut_off,
     Attempts.down.key: Attempts.all_down,
     Attempts.paused.key: Attempts.all_paused,

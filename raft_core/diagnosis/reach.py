@@ -31,6 +31,12 @@ def count(world: World, node: Node, supporters: Iterable[ServerId]) -> Tally:
     return tally
 
 
+def counted_voters(world: World, node: Node) -> tuple[ServerId, ...]:
+    """Return the servers that count in a server's quorums. A changed rule may count others than its voters."""
+    groups = world.rules.majorities.pick(node, node.configuration)
+    return tuple(sorted({voter for voters in groups for voter in world.rules.counted_servers.pick(node, voters)}))
+
+
 def describe_count(tally: Tally) -> str:
     """Return a count as a phrase, which tells the new voters from the old during joint consensus."""
     if len(tally.counts) != 2:

@@ -12,7 +12,7 @@ from raft_core.diagnosis.exchange import (
     unanswered,
     unheard,
 )
-from raft_core.diagnosis.reach import count, describe_count
+from raft_core.diagnosis.reach import count, counted_voters, describe_count
 from raft_core.diagnosis.texts import Attempts, cite
 from raft_core.diagnosis.trial import AUTOMATIC, MAX_TRIAL_STEPS, CureTrial
 from raft_core.event import MatchAdvanced
@@ -37,7 +37,7 @@ def try_write(case: DiagnosedWorld, leader: ServerId) -> RequestRound:
             leader, Attempts.no_writes(server=node.name, reason=clause.says, citation=cite(clause.citation)), (), ()
         )
     write = _Write(case, leader)
-    responses = [write.response_of(voter) for voter in node.configuration.electors if voter != leader]
+    responses = [write.response_of(voter) for voter in counted_voters(case.world, node) if voter != leader]
     holders = [each.servers[0] for each in responses if each.result == "agreed"]
     notes = list_notes(node, write.steps)
     if write.world.server(leader).node.durable_index >= write.index:

@@ -7,6 +7,7 @@ from raft_core.diagnosis.chances import Chance, describe_fault
 from raft_core.diagnosis.grouping import merge_sentences
 from raft_core.diagnosis.reach import (
     count,
+    counted_voters,
     has_working_quorum,
     leaders_of,
     most_up_to_date,
@@ -87,23 +88,41 @@ def _variants(world: World) -> Iterator[Phrase]:
 
 
 def _describe_voters(case: DiagnosedWorld) -> Iterator[Phrase]:
-    """Name the servers that were removed, the voters that remain, and those of them that have lost their disks."""
-    newest, checks = most_up_to_date(case.world.members()), case.checks
-    is_changing = newest.configuration_index > checks.committed_index
-    voters = (newest.configuration if is_changing else checks.committed_configuration).electors
-    if removed := removed_servers(case.world):
+    """Name the removed servers, the voters that the others count, and those voters that have lost their disks."""
+    world, removed = case.world, removed_servers(case.world)
+    others = [server for server in world.members() if server.id not in removed and server.node.configuration.voters]
+    counted = {server.id: counted_voters(world, server.node) for server in others if server.up}
+    if removed:
         yield Stalls.all_removed(server_names(removed)) if removed[1:] else Stalls.removed(server_name(removed[0]))
-        yield Stalls.voters(server_names(voters))
-    yield from (Stalls.wiped(server_name(server)) for server in case.wiped if server in voters)
+        groups = set(counted.values())
+        if len(groups) == 1 and not any(server in voters for server in removed for voters in groups):
+            yield Stalls.voters(server_names(groups.pop()))
+        else:
+            yield from merge_sentences(
+                {
+                    server: Stalls.counts_votes(server=server_name(server), servers=server_names(voters))
+                    for server, voters in counted.items()
+                }
+            )
+    voters = counted_voters(world, most_up_to_date(others)) if others else case.checks.committed_configuration.electors
+    yield from (
+        Stalls.wiped(server_name(server)) for server in case.wiped if server in voters and server not in removed
+    )
 
 
 def _raised_majority(case: DiagnosedWorld) -> Iterator[Phrase]:
     """Name an uncommitted change of members that needs more voters than the committed configuration did."""
-    node = most_up_to_date(leaders_of(case.world) or case.world.members())
+    world = case.world
+    node = most_up_to_date(leaders_of(world) or world.members())
     old, new = case.checks.committed_configuration.voters, node.configuration.voters
-    if node.configuration_index > case.checks.committed_index and majority(len(new)) > majority(len(old)):
+    needed = majority(len(new))
+    if node.configuration_index <= case.checks.committed_index or needed <= majority(len(old)):
+        return
+    # The sentence is true only if the rules count a plain majority, and allow one change at a time.
+    is_exclusive = not any(clause.left_out for clause in world.rules.may_change_membership.clauses)
+    if is_exclusive and count(world, node, ()).needed[0] == needed:
         added = server_names([voter for voter in new if voter not in old])
-        yield Stalls.raised_majority(servers=added, old=majority(len(old)), new=majority(len(new)))
+        yield Stalls.raised_majority(servers=added, old=majority(len(old)), new=needed)
 
 
 def _quorum_faults(world: World, chances: Sequence[Chance]) -> Iterator[Phrase]:
@@ -132,11 +151,11 @@ def _describe_too_few(world: World, servers: Sequence[Server]) -> Phrase:
     informed = [server for server in servers if server.id in working and server.node.configuration.voters]
     node = most_up_to_date(informed or world.members())
     tally = count(world, node, working)
-    if node.configuration.is_joint:
+    if len(tally.counts) > 1:
         return Stalls.too_few_joint()
     if tally.is_reached or not tally.counts:
         return Stalls.no_informed_voter()
-    return Stalls.too_few(working=tally.counts[0], voters=len(node.configuration.voters), needed=tally.needed[0])
+    return Stalls.too_few(working=tally.counts[0], voters=len(counted_voters(world, node)), needed=tally.needed[0])
 
 
 def _timing_faults(world: World) -> Iterator[Phrase]:

@@ -36,6 +36,7 @@ class Stalls(Texts):
     removed = Text("{server} was removed from the cluster.")
     all_removed = Text("{servers} were removed from the cluster.")
     voters = Text("Only the votes of {servers} count.")
+    counts_votes = Text("{server} counts the votes of {servers}.")
 
     disrupted = Text("Leaders do not last.")
     step_downs = Text("On a copy of the cluster, a leader stepped down {count:time|times} in {time}.")
@@ -76,6 +77,7 @@ class Stalls(Texts):
     all_follow = Text("{group} could win, but start no election while they hear {leader}.")
     all_wait = Text("{group} could win, but their timers have not run out.")
     all_could_win = Text("Any of {group} would win if it got the votes of {servers} in time, before a rival did.")
+    all_count_votes = Text("{group} count the votes of {servers}.")
     all_cut_off = Text("{group} cannot exchange messages with {leader} in both directions.")
 
 

@@ -20,6 +20,7 @@ from raft_core.script.directive import (
 from raft_core.script.disk_notes import notes_on_state, notes_on_step
 from raft_core.script.error import Place
 from raft_core.script.predicate import View, operands
+from raft_core.script.repeats import RepeatedRefusals
 from raft_core.script.show import show_cluster, show_server
 from raft_core.script.stalls import StallReporter
 from raft_core.script.telling import ToldStep, clock, told_briefly, told_fully, told_with_cause
@@ -145,6 +146,7 @@ class _Run:
         self._explains_stalls = explains_stalls
         self._directive: Directive | None = None
         self._stalls = StallReporter(session, self.branch)
+        self._refusals = RepeatedRefusals()
 
     def to_the_end(self, expand: Expander | None) -> Outcome:
         """Run every directive and return the outcome."""
@@ -153,10 +155,12 @@ class _Run:
             for written in self.script.directives:
                 for directive in (written,) if expand is None else expand(written):
                     self._carry_out(directive)
+                    self._say_indented(self._refusals.finish())
                 if self._explains_stalls and isinstance(written.action, (RunFor, Settle)):
                     self._say_indented(self._stalls.after_waiting())
         except _Failed as failed:
             self.outcome.failure = failed.failure
+            self._say_indented(self._refusals.finish())
         else:
             self.outcome.held += len(self.monitors)
         self._summarize()
@@ -252,7 +256,9 @@ class _Run:
         told = teller(ToldStep(step, world, lambda: timeline.explain(branch, step.position)))
         notes = notes_on_step(step, world, lambda: timeline.world(branch, step.position - 1))
         told = " ".join([told, *notes]).lstrip()
-        if told:
+        summaries, is_new = self._refusals.filter(step, told) if teller is told_briefly else ([], True)
+        self._say_indented(summaries)
+        if told and is_new:
             self._say(f"{step.position:>8}  {clock(step.time_us)}  {told}")
         self._say_indented(self._stalls.after_step(step))
 

@@ -77,7 +77,19 @@ def _line(event: Event, moment: ToldStep) -> str:
     text = text_for(telling.line, event) if telling is not None else None
     if text is None:
         return ""
+    if isinstance(event, happened.ConfigurationAppended) and (unused := _unused_configuration(event, moment)):
+        return unused
     return text(**{field: _value(event, field, moment) for field in text.fields})
+
+
+def _unused_configuration(event: happened.ConfigurationAppended, moment: ToldStep) -> str:
+    """Describe a configuration that a later entry of the same step replaces, or that a changed rule ignores."""
+    node, members = moment.node(event.server), value_of(event, "members")
+    if members == node.configuration.words:
+        return ""
+    says = f"{node.name} has configuration {members} in its log (index {event.index})"
+    is_replaced = any(index > event.index and each is node.configuration for index, each in node.configurations)
+    return f"{says}." if is_replaced else f"{says}, but still uses {node.configuration.words}."
 
 
 def _value(event: Event, field: str, moment: ToldStep) -> Value:

@@ -1,0 +1,128 @@
+"""Under changed rules, sentences about configurations match the servers' state, and cures are safe if they can be."""
+
+import re
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from raft_core import parse, run
+from raft_core.diagnosis.texts import Stalls
+from raft_core.ids import server_names
+from raft_core.node import configurations_in
+from raft_core.protocol.quorums import groups
+from raft_core.reaction import Reaction
+from raft_core.script import parse_directive
+from raft_core.script.run import run_silently
+from raft_core.script.stalls import format_diagnosis
+from raft_core.script.telling import ToldStep, told_briefly
+from tests.diagnosis.test_safe_cures import diagnose_end, follow, random_stall
+
+CLUSTERS_PER_CASE = 11
+RULES = (
+    "none",
+    "etcd_configuration",
+    "keeps_truncated_configuration",
+    "learners_count",
+    "joint_union",
+    "elects_the_removed",
+    "removed_leader_counts_itself",
+    "overlapping_changes",
+    "half_is_enough",
+    "waits_for_all",
+    "leaves_before_commit",
+)
+"""The changes of the rules that decide who counts."""
+RESTORED = Path(__file__).parents[1] / "scenarios" / "configuration_follows_restored_rule.raft"
+
+
+@pytest.mark.parametrize(("edition", "cure"), [(3, "set variant=none"), (2, "set variant=none; crash S2; restart S2")])
+def test_a_server_that_ignores_its_latest_configuration_is_described_and_cured(edition, cure):
+    outcome = run(parse(RESTORED.read_text(encoding="utf-8").partition("set variant")[0], edition=edition))
+    assert "S2 has configuration S2 in its log (index 2), but still uses S1 and S2." in "\n".join(outcome.transcript)
+    diagnosis = diagnose_end(outcome.session)
+    assert "S1 was removed from the cluster. S2 counts the votes of S1 and S2." in next(format_diagnosis(diagnosis))
+    assert [(each.script, each.harm) for each in diagnosis.cures] == [(cure, None)]
+
+
+def quorums(world, server):
+    """Return the groups of voters with the number needed from each, as the protocol itself computes them."""
+    return groups(Reaction(server.node, world.rules, world.options, 0, 0, [], [], None))
+
+
+def counted(world, server):
+    return sorted({voter for voters, _ in quorums(world, server) for voter in voters})
+
+
+def check_transcript(session, _):
+    """Compare the sentences about the latest step with the configurations that the servers use after it."""
+    if step := session.timeline.step(session.main, session.main.last_position):
+        world = session.world(session.main)
+        says = told_briefly(ToldStep(step, world, list))
+        for number, used in re.findall(r"S(\d) (?:uses configuration|has [^.]* still uses) ([^.]*?)(?: now|\.)", says):
+            assert used == world.server(int(number)).node.configuration.words, says
+
+
+def check_sentence(world, says, removed):
+    """Compare a sentence of a diagnosis with the servers' quorums. Return whether it is about them."""
+    values, servers = says.values, world.members()
+    if says.key == Stalls.voters.key:
+        informed = [each for each in servers if each.up and each.node.configuration.voters]
+        members = [each for each in informed if each.node.name not in removed]
+        assert {server_names(counted(world, each)) for each in members} == {values["servers"]}
+    elif says.key in (Stalls.counts_votes.key, Stalls.all_count_votes.key):
+        named = [each for each in servers if each.node.name in values.get("group", values.get("server"))]
+        assert {server_names(counted(world, each)) for each in named} == {values["servers"]}
+    elif says.key == Stalls.too_few.key:
+        sizes = [[(len(voters), needed) for voters, needed in quorums(world, each)] for each in servers]
+        assert [(values["voters"], values["needed"])] in sizes
+    elif says.key == Stalls.too_few_joint.key:
+        assert any(len(quorums(world, each)) == 2 for each in servers)
+    elif says.key == Stalls.raised_majority.key:
+        assert any(quorums(world, each)[0][1] == values["new"] for each in servers)
+        assert "overlapping_changes" not in world.settings.variant
+    elif says.key == Stalls.wiped.key:
+        assert any(values["server"] in server_names(counted(world, each)) for each in servers)
+    else:
+        return False
+    return True
+
+
+def plain_repairs(world):
+    """Yield scripts that restore the rules and repair every fault, with and without a restart of all servers."""
+    names = [server.node.name for server in world.members()]
+    repairs = ["set variant=none", "heal", "set latency=5ms"]
+    repairs += [form.format(name) for form in ("resume {}", "disk {} fsync=1ms") for name in names]
+    for forms in (("restart {}",), ("crash {}", "restart {}")):
+        yield "; ".join([*repairs, *(form.format(name) for name in names for form in forms)])
+
+
+def check_stall(seed):
+    """Check a random cluster under a changed rule, and count the sentences and cures that were checked."""
+    text = random_stall(seed).replace("run 300ms", "run 300ms; add S7 as=learner; run 100ms", seed % 2)
+    script = parse(text.replace(" seed=", f" variant={RULES[seed % len(RULES)]} seed=", 1))
+    session = run_silently(script, check_transcript).session
+    world, diagnosis = session.world(session.main), diagnose_end(session)
+    removed = " ".join(says for says in diagnosis.summary if "removed from the cluster" in says)
+    seen = Counter(sentences=sum(check_sentence(world, says, removed) for says in diagnosis.summary))
+    if all(finding.property == "liveness" for finding in session.checks(session.main).findings):
+        for cure in diagnosis.cures:
+            if cure.harm is None and "force" not in cure.script:
+                assert follow(session, cure.script)[1], cure.says
+            else:
+                for repair in plain_repairs(world):
+                    outcomes = (follow(session, repair, seed=draw)[:2] for draw in range(8))
+                    assert not all(outcome == (True, True) for outcome in outcomes), (cure.says, repair)
+            seen["cures"] += 1
+    session.intervene(session.main, parse_directive("set variant=none"))
+    for server in session.world(session.main).members():
+        assert server.node.configuration == configurations_in(server.node.snapshot, server.node.log)[-1][1]
+    return seen
+
+
+@pytest.mark.slow
+@pytest.mark.ci_sample("0")
+@pytest.mark.parametrize("first", range(0, 660, CLUSTERS_PER_CASE))
+def test_claims_about_configurations_and_cures_are_true(first):
+    seen = sum(map(check_stall, range(first, first + CLUSTERS_PER_CASE)), Counter())
+    assert seen["sentences"] + seen["cures"] > 0

@@ -270,3 +270,16 @@ def test_the_first_violation_of_an_untidy_run_leads_to_its_decision():
     broken = (Run.judge(each, each.main) for each in sessions if each.checks(each.main).findings)
     named = [names_the_decision(run, run.checks.findings[0].position) for run in islice(broken, 200)]
     assert sum(named) >= 0.95 * len(named)
+
+
+def test_a_quorum_that_confirms_a_read_cites_the_section_on_reads():
+    run = run_of(
+        "cluster S1 S2 S3 S4 variant=half_is_enough; timeout S1; run 100ms; partition S1 S2 | S3 S4; timeout S3; "
+        "run 100ms; client c1 put x 1 to=S3; run 100ms; client c2 get x to=S1; run until c2.last = ok"
+    )
+    assert "3 of 4 voters for a quorum (§8)" in " ".join(lines_of(ask(run)))
+
+
+def test_a_leader_without_a_majority_is_not_called_one_of_two():
+    run = run_of("cluster S1 S2 S3 S4 variant=half_is_enough; timeout S1; run until leader = S1")
+    assert ask(run).question == HarmQuestions.leader_term()

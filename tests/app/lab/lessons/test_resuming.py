@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import json
 
 import httpx
 import pytest
@@ -14,6 +13,7 @@ from app.common.workers import Workers
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.recording import header_of
 from app.learning.lessons import load
+from raft_core.trace.read import read_trace
 from raft_core.trace.record import write_trace
 from tests.app.conftest import MakeSettings, Serve
 from tests.app.lesson_rooms import choose, room_at_the_choice
@@ -88,8 +88,10 @@ def test_trace_cannot_be_resumed_if_its_lesson_changed(make_settings: MakeSettin
 
 def test_a_lesson_keeps_the_edition_that_released_autograders_accept(make_settings: MakeSettings) -> None:
     async def edition_of(**wanted) -> int:
-        room = await open_room(OpenRoomRequest(**wanted), load(KINDS), make_settings(), Metrics(), Workers(0))
-        return json.loads(write_trace(room.session, room.branch, header_of(room)).partition("\n")[0])["edition"]
+        workers = Workers()
+        room = await open_room(OpenRoomRequest(**wanted), load(KINDS), make_settings(), Metrics(), workers)
+        workers.close()
+        return read_trace(write_trace(room.session, room.branch, header_of(room.id, ""))).scenario.edition
 
     assert asyncio.run(edition_of(lesson="every-kind")) == 2
     assert asyncio.run(edition_of()) == asyncio.run(edition_of(script="cluster S1")) == 3

@@ -31,6 +31,7 @@ from raft_core.role import Leader
 from raft_core.sim.intervention import ChangeClock, ChangeDisk, DelayMessage, DuplicateMessage, ForceNewCluster, Wipe
 from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer
+from raft_core.status.severity import is_unsafe
 
 MAX_ACTIONS: Final = 4
 MAX_EVENTS: Final = 3
@@ -102,7 +103,7 @@ def _describe_violation(history: History, harm: Harm, finding: Finding) -> tuple
         question = HarmQuestions.impossible(client=command.client_id, request=name_request(command))
     elif says.key == Found.commit_index_too_low.key:
         question = HarmQuestions.late_commit(says.values["server"])
-    elif finding.property == "election_safety" and len(finding.servers) == 1:
+    elif finding.property == "election_safety" and not is_unsafe(finding):
         # A leader without a majority violates Election Safety even if it has no rival.
         question = HarmQuestions.leader_term()
     return question, moment_at(history, harm.position, says, *finding.servers)

@@ -16,7 +16,7 @@ from raft_core.sim.client import Operation
 from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer
 from raft_core.status.writes import find_effect
-from raft_core.status.severity import UNSAFE_PROPERTIES
+from raft_core.status.severity import is_unsafe
 from raft_core.variant import find
 
 LOST: Final = ("gone", "disputed")
@@ -139,7 +139,7 @@ def remains(harm: Harm, other: OtherRun) -> bool:
 
 def list_unsafe(run: Run) -> list[Finding]:
     """Return a run's violations of safety."""
-    return [each for each in run.checks.findings if each.property in UNSAFE_PROPERTIES]
+    return [each for each in run.checks.findings if is_unsafe(each)]
 
 
 def is_doomed(run: Run, index: int) -> bool:

@@ -2,6 +2,8 @@
 
 from typing import Final
 
+from raft_core.check import Finding
+
 UNSAFE_PROPERTIES: Final = frozenset(
     {
         "election_safety",
@@ -18,3 +20,9 @@ UNSAFE_PROPERTIES: Final = frozenset(
 A finding of `liveness` is a lack of progress. Any other finding shows that a server has departed from Raft, which may
 or may not lead to harm.
 """
+
+
+def is_unsafe(finding: Finding) -> bool:
+    """Return whether a finding is harm. A leader that lacks votes does none until its term has a second leader."""
+    is_lone_leader = finding.property == "election_safety" and len(finding.servers) == 1
+    return finding.property in UNSAFE_PROPERTIES and not is_lone_leader

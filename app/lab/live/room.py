@@ -59,7 +59,7 @@ from raft_core.sim.settings import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.status.model import is_reported_stale
-from raft_core.status.severity import UNSAFE_PROPERTIES
+from raft_core.status.severity import is_unsafe
 from raft_core.trace.record import Extras, Header
 
 SLICE_S: Final = 0.004
@@ -396,10 +396,9 @@ class Room:
 
     def _breaks_something_new(self, step: Step) -> bool:
         findings = self.session.checks(self.branch).findings
-        broken = {finding.property for finding in findings if finding.position == step.position} if findings else set()
+        new = [finding for finding in findings if finding.position == step.position] if findings else ()
         # Any finding fails the test of a student's program, so its author wants to see each one.
-        if self.processes is None:
-            broken &= UNSAFE_PROPERTIES
+        broken = {finding.property for finding in new if is_unsafe(finding) or self.processes is not None}
         # A stale local read harms its client without violating a property. Lessons choose their own stopping points.
         if self.guide is None and self._returns_stale_local_read(step):
             broken.add("stale_local_read")

@@ -19,7 +19,7 @@ from app.learning.lessons.questions.repair import Repair
 from raft_core.causes.harms import find_harm_at, find_latest_harm
 from raft_core.causes.run import Run
 from raft_core.explore.harm import find_deciders
-from raft_core.status.severity import UNSAFE_PROPERTIES
+from raft_core.status.severity import is_unsafe
 
 
 @dataclass(slots=True, frozen=True)
@@ -113,7 +113,7 @@ def _find_figure(runs: list[tuple[str, LessonTrial]], scenario: Scenario, at: in
 def _find_culprits(trial: LessonTrial, figure: dict[str, Any]) -> dict[str, int]:
     """Return the servers that *Why* blames for a harm in a figure's step, each with its decision's position."""
     findings = trial.session.findings(trial.branch, figure["position"])
-    if not any(each.property in UNSAFE_PROPERTIES and each.position > figure.get("start", 0) for each in findings):
+    if not any(is_unsafe(each) and each.position > figure.get("start", 0) for each in findings):
         return {}
     run = Run.judge(trial.session, trial.branch)
     harm = find_latest_harm(run, figure["position"])

@@ -47,16 +47,18 @@ const HARMS = {
 };
 
 /**
- * Describe the harm that a violation of a property does, or return null if there are no everyday words for it.
- * @param {string} property
+ * Describe the harm that a finding is, or return null if it is none, or there are no everyday words for it.
+ * @param {Violation} finding
  */
-export const harmOf = (property) => HARMS[property] ?? null;
+export const harmOf = (finding) => isUnsafe(finding) ? HARMS[finding.property] ?? null : null;
 
 /**
  * Return whether a finding is harm. The others are a lack of progress, or a departure from Raft that may lead to harm.
- * @param {{property: string}} finding
+ * A leader that lacks votes does none until its term has a second leader.
+ * @param {Violation} finding
  */
-export const isUnsafe = ({ property }) => UNSAFE_PROPERTIES.has(property);
+export const isUnsafe = ({ property, servers }) =>
+  UNSAFE_PROPERTIES.has(property) && !(property === "election_safety" && servers.length === 1);
 
 const RISK_OF_RIVALS = t("One term could now get two leaders.");
 const RISK_OF_LOSS = t("A confirmed write could now be lost.");
@@ -74,6 +76,7 @@ const RISKS = {
   "found.commit_index_went_back": t("The server has forgotten that some entries are committed."),
   "found.discarded_matching_log": RISK_OF_LOSS,
   "found.entry_not_on_disk": t("A crash could now lose a confirmed write."),
+  election_safety: RISK_OF_RIVALS,
   one_vote_per_term: RISK_OF_RIVALS,
   leader_term: RISK_OF_RIVALS,
   monotonic_term: RISK_OF_RIVALS,
@@ -92,14 +95,16 @@ const RISKS = {
  * Say what a departure from Raft puts at risk, or return "" for any other finding.
  * @param {Violation} finding
  */
-export const riskOf = ({ property, said }) => RISKS[said?.key ?? ""] ?? RISKS[property] ?? "";
+export const riskOf = (finding) =>
+  isUnsafe(finding) ? "" : RISKS[finding.said?.key ?? ""] ?? RISKS[finding.property] ?? "";
 
 /**
  * Return a finding's sentence after the words that say how serious it is.
  * @param {Violation} finding
  */
-export function describeFinding({ property, says }) {
-  if (isUnsafe({ property })) return t("Safety broken: {says}", { says });
+export function describeFinding(finding) {
+  const { property, says } = finding;
+  if (isUnsafe(finding)) return t("Safety broken: {says}", { says });
   if (property === "liveness") return t("No progress. {says}", { says });
   // A program that crashes or sends nonsense has made no decision.
   return property === "program" ? says : t("Not as in Raft: {says}", { says });

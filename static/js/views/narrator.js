@@ -183,7 +183,7 @@ export class Narrator {
     }
     const found = vm.awaitsAnswer ? [] : vm.violations.slice(before.violations.length);
     const news = found.find(isUnsafe) ?? found[0];
-    const says = news && (isInventing(vm) ? harmOf(news.property) : news.says);
+    const says = news && (isInventing(vm) ? harmOf(news) : news.says);
     if (!says) return;
     if (isUnsafe(news)) this.#collect().alarm.push(describeFinding({ ...news, says }));
     else this.tell(`${describeFinding(news)} ${riskOf(news)}`.trim());

@@ -21,7 +21,7 @@ export function harmNews(vm) {
   const harm = currentHarm(vm);
   if (!harm || (vm.stepping && vm.previous && harmsIn(vm.previous)[0]?.says === harm.says)) return null;
   // An earlier harm must not hide that a term has two leaders.
-  const rivalry = vm.state?.violations.findLast(({ property }) => property === "election_safety");
+  const rivalry = vm.state?.violations.findLast((each) => each.property === "election_safety" && isUnsafe(each));
   const before = rivalry && !isInventing(vm) && vm.stateAt?.(rivalry.position - 1);
   if (before && harmsIn(before).some(({ outcome }) => outcome.key === harm.outcome.key)) return null;
   const step = stepOf(harm.outcome, vm.steps);
@@ -39,14 +39,14 @@ function describeProperty(vm, { violations }) {
   const isPlain = isInventing(vm) || usesPlainWords(vm);
   const isLocal = currentHarm(vm)?.outcome.operation.read === "local";
   // A departure from Raft can explain a harm, but a local read needs none to be stale.
-  const violation = violations.find(({ property }) => harmOf(property)) ?? violations.find(isUnsafe) ??
+  const violation = violations.find(harmOf) ?? violations.find(isUnsafe) ??
     (isLocal ? null : violations[0]);
   if (!violation) {
     return isLocal && !isPlain
       ? [t("No property of Raft is broken: it promises nothing for local reads."), t("Local reads can be stale.")]
       : [""];
   }
-  const [plain, property] = [harmOf(violation.property), propertyName(violation.property)];
+  const [plain, property] = [harmOf(violation), propertyName(violation.property)];
   if (usesPlainWords(vm)) return [""];
   if (isPlain) return [t("Safety broken: {says}", { says: plain ?? t("a committed entry did not last.") })];
   return [
@@ -76,7 +76,7 @@ function describeRisk(departure, state) {
 export function describeAlarm(vm, state, news) {
   if (news.isHarm) return describeProperty(vm, state);
   if (news.departure) return describeRisk(news.departure, state);
-  const isBroken = news.alarming || (isInventing(vm) && state.violations.some(({ property }) => harmOf(property)));
+  const isBroken = news.alarming || (isInventing(vm) && state.violations.some(harmOf));
   if (!isBroken || vm.awaitsAnswer || (vm.recorded?.imported && Object.keys(state.clients).length === 0)) return null;
   if (state.linearizable === "no" || harmsIn(state).length > 0) return null;
   const says = news.alarming ? t("No client has noticed yet.") : t("Safety is broken, but no client has noticed yet.");

@@ -258,7 +258,7 @@ function mainFinding({ position, delta: { violations = [] } }, run) {
  */
 function describeViolation(step, run) {
   if (!isInventing(run)) return describeFinding(mainFinding(step, run));
-  const says = step.delta.violations?.map(({ property }) => harmOf(property)).find(Boolean);
+  const says = step.delta.violations?.map(harmOf).find(Boolean);
   return says ? t("Safety broken: {says}", { says }) : null;
 }
 

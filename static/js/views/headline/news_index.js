@@ -4,6 +4,7 @@
 
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { isLateVote } from "../../raft/narrate.js";
+import { isUnsafe } from "../../raft/properties.js";
 import { continuesDrag, GESTURE_US } from "../../raft/link_sentences.js";
 
 /**
@@ -234,7 +235,9 @@ export function takeStep(index, step) {
   if (event) index.items.push(itemByShortcut(index, step, event));
   // That a named leader lacks votes is the rule that was changed, and not its consequence.
   const isExpected = index.namesLeaders && event?.kind === "BecameLeader" &&
-    step.delta.violations?.every(({ property }) => property === "configuration");
+    step.delta.violations?.every((each) =>
+      ["configuration", "election_safety"].includes(each.property) && !isUnsafe(each)
+    );
   if (step.delta.violations?.length && !isExpected) index.items.push({ step, event: null });
   for (const one of step.events) remember(index, step, one);
   const load = step.delta.settings?.load;

@@ -11,6 +11,7 @@ import { begin as beginWatch, closest, take as watchStep } from "./closest_model
 /**
  * @import { State, Step, Violation } from "../../types/state.js"
  * @import { Send, ViewModel } from "../../types/view.js"
+ * @typedef {Map<string, "warning"|"broken">} Verdicts the properties that have findings
  */
 
 /**
@@ -158,8 +159,10 @@ export class SafetyTab {
     const list = this.#fold.sync(vm.branch, vm.steps);
     const amounts = list[Math.max(0, countUpTo(list, vm.position, (each) => each.position) - 1)];
     const call = closest(this.#watch.sync(`${vm.branch} ${vm.origin?.position}`, vm.steps), vm.position);
-    const broken = new Set(vm.violations.map((violation) => violation.property));
-    if (state.linearizable === "no") broken.add("linearizability");
+    /** @type {Verdicts} */
+    const broken = new Map(vm.violations.map(({ property }) => [property, "warning"]));
+    for (const { property } of vm.violations.filter(isUnsafe)) broken.set(property, "broken");
+    if (state.linearizable === "no") broken.set("linearizability", "broken");
     const named = checkedProperties(vm, NAMED).map((name) => item(name, broken, amountOf(name, amounts, state)));
     const finer = checkedProperties(vm, FINER).map((name) => item(name, broken, ""));
     // Harm first, and then the newest, so that lesser or earlier findings never push the current one out of view.
@@ -191,11 +194,11 @@ const selectEvent = (position, send) =>
 
 /**
  * @param {ViewModel} vm
- * @param {Set<string>} broken
+ * @param {Verdicts} broken
  */
 function summary(vm, broken) {
   const of = checkedProperties(vm, NAMED).length;
-  const holding = of - NAMED.filter((property) => broken.has(property)).length;
+  const holding = of - NAMED.filter((property) => broken.get(property) === "broken").length;
   const whole = broken.size === 0
     ? t("All {number} properties hold", { number: NUMBER_WORDS[of] ?? of })
     : t("The {number} main properties hold, a stricter check failed", { number: NUMBER_WORDS[of] ?? of });
@@ -265,16 +268,17 @@ function checkedProperties({ recorded }, properties) {
 
 /**
  * @param {string} property
- * @param {Set<string>} broken
+ * @param {Verdicts} broken
  * @param {string} amount
  */
 function item(property, broken, amount) {
-  const [holds, isHarm] = [!broken.has(property), isUnsafe({ property })];
+  const verdict = broken.get(property);
+  const spoken = { holds: t(", holds"), warning: t(", no harm, but a warning"), broken: t(", broken") };
   return html`
-    <li class="${!holds && (isHarm ? "broken" : "warning")}">
-      ${icon(holds ? "check" : isHarm ? "alert" : "flag")}
+    <li class="${verdict}">
+      ${icon({ holds: "check", warning: "flag", broken: "alert" }[verdict ?? "holds"])}
       <div>
-        <b>${propertyName(property)}<span class="vh">${holds ? t(", holds") : t(", broken")}</span></b>
+        <b>${propertyName(property)}<span class="vh">${spoken[verdict ?? "holds"]}</span></b>
         <span class="muted">${propertySummary(property)}</span>
       </div>
       ${amount && html`<span class="num faint">${amount}</span>`}

@@ -134,6 +134,7 @@ def test_a_run_without_faults_is_red_only_if_something_has_suffered():
     [
         (f"{SANDBOX} variant=waits_for_all\nrun 9s", False),
         (f"{SANDBOX} variant=commits_alone\nrun 9s", False),
+        ("cluster S1 S2 S3 S4 timing=classroom variant=half_is_enough\ntimeout S1; run 2s", False),
         (f"{SANDBOX} variant=votes_twice\ntimeout S1; timeout S3; run 2s", True),
     ],
 )

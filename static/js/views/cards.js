@@ -18,6 +18,9 @@ const COSTS = {
   "#top, #time, #stage [data-keep-clear], #logs [role=grid]": 0.001,
 };
 
+/** The room that a card can leave beside its server, which is enough for a neighbour with its label. */
+const SIDESTEP_PX = 90;
+
 /** The controls with which a learner follows the advice of a notice. */
 const CONTROLS = "#lesson button, #time button, #stage button";
 
@@ -52,14 +55,28 @@ export const boxOf = ({ x, y, radius = 0 }) => ({
  * @param {HTMLElement} card
  * @param {Box} subject
  * @param {string[]} [servers] those that the card describes, which stay visible even if others cannot
+ * @param {boolean} [maySidestep] whether it may move past a neighbour that it would cover, as in a ring of nine
  */
-export function placeCard(card, subject, servers = []) {
+export function placeCard(card, subject, servers = [], maySidestep = false) {
   const described = servers.flatMap((id) =>
     measure(`#stage .node[data-server="${CSS.escape(id)}"]`, SUBJECT_COST, card)
   );
   const others = obstacles(card);
-  if (described.length === 1) place(card, described[0].box, others, true);
-  else place(card, subject, [...others, ...described]);
+  if (described.length !== 1) return place(card, subject, [...others, ...described]);
+  const [{ box }] = described;
+  place(card, box, others, true);
+  if (!maySidestep || !coversServer(card)) return;
+  const { top, bottom } = box;
+  place(card, { top, bottom, left: box.left - SIDESTEP_PX, right: box.right + SIDESTEP_PX }, others, true);
+  if (coversServer(card)) place(card, box, others, true);
+}
+
+/** @param {HTMLElement} card */
+function coversServer(card) {
+  const { left, top, right, bottom } = card.getBoundingClientRect();
+  return measure("#stage .node", 0, card).some(({ box }) =>
+    left < box.right && box.left < right && top < box.bottom && box.top < bottom
+  );
 }
 
 /**

@@ -129,7 +129,7 @@ class ActionMenu {
     this.#popup.open(focusesItem);
     // A puzzle's list of moves stays at its button.
     if (card.target.kind === "move") place(this.#popup.node, boxOf(card.at));
-    else placeCard(this.#popup.node, boxOf(card.at), serversOf(card.target, this.#last));
+    else placeCard(this.#popup.node, boxOf(card.at), serversOf(card.target, this.#last), !card.isFull);
   }
 
   /**

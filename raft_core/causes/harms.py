@@ -15,8 +15,8 @@ from raft_core.phrase import Phrase
 from raft_core.sim.client import Operation
 from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer
-from raft_core.status.writes import find_effect
 from raft_core.status.severity import is_unsafe
+from raft_core.status.writes import find_effect
 from raft_core.variant import find
 
 LOST: Final = ("gone", "disputed")

@@ -27,7 +27,7 @@ ROUNDING_US: Final = 100_000
 
 
 @dataclass(slots=True, frozen=True)
-class Challenge:
+class RuleChallenge:
     """The `moves` that lead from the end of the script `set_up` to a goal, which is a key of `HARMS` or "no_harm".
 
     `needs` names the settings without which these moves fail.
@@ -55,21 +55,21 @@ class Challenge:
 
 
 @cache
-def derive_challenge(path: Path) -> Challenge:
+def derive_challenge(path: Path) -> RuleChallenge:
     """Return the challenge for the demonstration in a file."""
     text = path.read_text(encoding="utf-8")
     script, preparation = parse(text, path.name), parse(text.partition(START)[0], path.name).doings
     verbs = [action.directive.split()[0] for action in preparation]
     count = next((at for at, verb in enumerate(verbs) if verb not in PREPARING_VERBS), len(verbs))
     set_up = replace(script, directives=script.directives[:count])
-    challenge = Challenge(path.parent.name, set_up, ())
+    challenge = RuleChallenge(path.parent.name, set_up, ())
     for move in script.doings[count:]:
         challenge = _add_move(challenge, move)
     challenge = _simplify_waits(challenge)
     return replace(challenge, needs=tuple(_find_needs(challenge)))
 
 
-def _add_move(challenge: Challenge, move: Action) -> Challenge:
+def _add_move(challenge: RuleChallenge, move: Action) -> RuleChallenge:
     """Append a move. A wait for a condition becomes a wait for the time that it takes, which needs no explanation."""
     longer = replace(challenge, moves=(*challenge.moves, move))
     if not isinstance(move, RunUntil):
@@ -78,7 +78,7 @@ def _add_move(challenge: Challenge, move: Action) -> Challenge:
     return replace(challenge, moves=(*challenge.moves, RunFor(max(1, -(-waited_us // ROUNDING_US)) * ROUNDING_US)))
 
 
-def _simplify_waits(challenge: Challenge) -> Challenge:
+def _simplify_waits(challenge: RuleChallenge) -> RuleChallenge:
     """Leave out the waits that only pace the demonstration, and avoid exact times where they do not matter."""
     unpaced = replace(challenge, moves=tuple(move for move in challenge.moves if move != PAUSE))
     challenge = unpaced if unpaced.is_solved() else challenge
@@ -87,15 +87,16 @@ def _simplify_waits(challenge: Challenge) -> Challenge:
         if isinstance(move, RunFor) and move.duration_us < LONG_WAIT_US and challenge.goal in HARMS:
             may_go = move == PAUSE or Settle() in challenge.moves[at + 1 : at + 2]
             others = [(), (Settle(),)] if may_go else [(Settle(),)]
-            challenge = next(filter(Challenge.is_solved, (_splice(challenge, at, each) for each in others)), challenge)
+            simpler = (_splice(challenge, at, each) for each in others)
+            challenge = next(filter(RuleChallenge.is_solved, simpler), challenge)
     return challenge
 
 
-def _splice(challenge: Challenge, at: int, instead: Sequence[Action]) -> Challenge:
+def _splice(challenge: RuleChallenge, at: int, instead: Sequence[Action]) -> RuleChallenge:
     return replace(challenge, moves=(*challenge.moves[:at], *instead, *challenge.moves[at + 1 :]))
 
 
-def _find_needs(challenge: Challenge) -> Iterator[str]:
+def _find_needs(challenge: RuleChallenge) -> Iterator[str]:
     scenario = challenge.set_up.scenario
     usual = changed(Settings(), (("timing", scenario.settings.timing),))
     for key in SETTING_KINDS:

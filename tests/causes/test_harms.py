@@ -277,7 +277,7 @@ def test_a_quorum_that_confirms_a_read_cites_the_section_on_reads():
         "cluster S1 S2 S3 S4 variant=half_is_enough; timeout S1; run 100ms; partition S1 S2 | S3 S4; timeout S3; "
         "run 100ms; client c1 put x 1 to=S3; run 100ms; client c2 get x to=S1; run until c2.last = ok"
     )
-    assert "3 of 4 voters for a quorum (§8)" in " ".join(lines_of(ask(run)))
+    assert "3 of 4 voters to agree (§8)" in " ".join(lines_of(ask(run)))
 
 
 def test_a_leader_without_a_majority_is_not_called_one_of_two():

@@ -8,7 +8,7 @@ import { electionStory } from "./fixtures/cluster_story.js";
 /** @import { State } from "../../static/js/types/state.js" */
 
 const IDS = ["S1", "S2", "S3", "S4", "S5"];
-const VIOLATION = { property: "election_safety", position: 3 };
+const VIOLATION = { property: "election_safety", position: 3, servers: ["S1", "S2"] };
 
 /**
  * Return a cluster that S5 leads.

@@ -80,7 +80,7 @@ Deno.test("describe summarizes the whole cluster", () => {
     describe(end),
     "Term 2. S2 is a candidate (votes: 0 of 5, need 3). S5 still leads term 1. S1 is down. S3 is paused. S4 is cut off.",
   );
-  end.violations = [{ ...end.violations[0], property: "election_safety", says: "two leaders" }];
+  end.violations = [{ ...end.violations[0], property: "election_safety", servers: ["S2", "S5"], says: "two leaders" }];
   assert.ok(describe(end).startsWith("Safety is broken. Term 2."));
 });
 

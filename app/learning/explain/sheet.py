@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from app.common.languages import ENGLISH, Words
 from app.learning.explain.rulebook import source_words, variant_document
-from raft_core.explore.challenge import Challenge, derive_challenge
+from raft_core.explore.challenge import RuleChallenge, derive_challenge
 from raft_core.explore.demonstration import list_scripts, run_demonstration
 from raft_core.phrase import Text, Texts
 from raft_core.script.format import format_script
@@ -228,7 +228,7 @@ def demonstration_document(script: Path, words: Words = ENGLISH) -> dict[str, An
     }
 
 
-def challenge_document(challenge: Challenge) -> dict[str, Any]:
+def challenge_document(challenge: RuleChallenge) -> dict[str, Any]:
     """Return a challenge as data, which the browser puts into words."""
     scenario = challenge.set_up.scenario
     return {

@@ -23,9 +23,10 @@ LIMIT = 4_096
 
 CHANGE = {"answer": 0, "action": 1, "with_raft": False}
 SUBJECT = {"server": None, "index": 0, "now": 0, "is_stall": False, "client": ""}
+INTERVENTION = {"type": "intervene", "request": 1, "directive": "cut S1-S2"}
 LEGAL: list[dict[str, Any]] = [
-    {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "main", "position": None, "shown_us": None},
-    {"type": "intervene", "request": 1, "directive": "cut S1-S2", "branch": "A", "position": 12, "shown_us": 1_500},
+    {**INTERVENTION, "branch": "main", "position": None, "shown_us": None, "is_whole": False},
+    {**INTERVENTION, "branch": "A", "position": 12, "shown_us": 1_500, "is_whole": True},
     {
         "type": "act",
         "request": 1,
@@ -56,6 +57,7 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "preview", "request": 5, "branch": "main", "position": 3, **SUBJECT, **CHANGE},
     {"type": "what_if", "request": 5, "branch": "main", "position": 3, **SUBJECT, **CHANGE, "as_previewed": False},
     {"type": "diagnose", "request": 5, "branch": "main", "position": 3},
+    {"type": "judge_goal", "request": 5, "branch": "main", "position": 3, "variant": "votes_twice"},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT, "server": "S4", "index": 2},
     {"type": "answer", "request": 6, "question": "who", "choice": "a"},

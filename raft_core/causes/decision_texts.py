@@ -43,8 +43,8 @@ class Decided(Texts):
     stood = Text("started an election")
     did_not_stand = Text("started no election")
     counted_own_vote = Text("counted its own vote")
-    counted_vote = Text("counted {sender}'s reply as a vote")
-    ignored_reply = Text("left {sender}'s reply out of the count")
+    counted_vote = Text("counted this reply from {sender} as one more vote")
+    ignored_reply = Text("left this reply from {sender} out of the count")
     won = Text("declared itself the winner of term {number}")
     waited_for_votes = Text("waited for more votes")
     counted_copy = Text("counted {sender}'s reply as proof of a copy")
@@ -56,7 +56,7 @@ class Decided(Texts):
     kept_configuration = Text("appended no configuration")
     led_on = Text("continued to lead")
     sent_snapshot = Text("sent the snapshot")
-    sent_no_snapshot = Text("sent entries instead of its snapshot")
+    sent_no_snapshot = Text("sent an AppendEntries instead of its snapshot")
     stored_chunk = Text("stored a chunk of {sender}'s snapshot")
     refused_chunk = Text("refused the chunk")
     installed = Text("installed {sender}'s snapshot")
@@ -85,7 +85,7 @@ class Decided(Texts):
     read_too_early = Text("started a read before it knew which writes are committed")
     read_unapplied = Text("answered a read before it had applied all committed writes")
 
-    kept_state = Text("had term {term}, {vote} and {log} left after the crash")
+    kept_state = Text("kept term {term}, {vote} and {log} through the crash")
     no_vote = Text("no vote")
     vote_for = Text("a vote for {server}")
     empty_log = Text("an empty log")
@@ -157,7 +157,7 @@ class Purposes(Texts):
     vote_in_new_term = Text("Each term gives a server a new vote.")
     election_timeout = Text("Random timeouts let one server stand before the others, so that votes are rarely split.")
     candidate_vote = Text("A candidate's vote for itself is its only vote in that term.")
-    quorum = Text("A quorum is a majority: any two of them share a server, and one is left when a minority fails.")
+    quorum = Text("Any two majorities share a server, and a majority still works when a minority has failed.")
     log_in_office = Text("A leader never deletes its entries. They may be committed without its knowledge.")
     match_index_in_office = Text("A follower's log may have changed since this server last led.")
     heartbeat_after = Text("A heartbeat names the last entry that was sent, so that the follower can report a loss.")
@@ -200,6 +200,7 @@ class Instead(Texts):
     )
     not_on_disk = Text("Until the term, vote or entries that the message confirms are on disk, a crash erases them.")
     unconfirmed = Text("No majority has confirmed that it still leads, so a newer leader may have changed the value.")
+    counted_before = Text("It is a second copy of a reply whose vote was already counted.")
     retry = Text("The client had only sent the same request again, which its serial number shows.")
     dissertation = Text("dissertation {section}")
 
@@ -296,6 +297,7 @@ EMPTY_CHOICES: Final[Mapping[str, Text]] = {
 REFUSALS: Final[Mapping[str, Text]] = {
     "may_commit.own_term": Instead.older_term,
     "may_answer": Instead.not_on_disk,
+    "counts_vote.once": Instead.counted_before,
     "confirms_read": Instead.unconfirmed,
     "may_execute": Instead.retry,
 }

@@ -103,9 +103,9 @@ class Outcomes(Texts):
 
     happens = Text("Without that action, it happens anyway, at {time}: {event}")
     other_write = Text("In that run, {facts}.")
-    restored_earlier = Text("Raft's rule applies from {time} on, because the changed rule had already gone wrong then.")
+    restored_earlier = Text("The changed rule had also gone wrong earlier, so this run uses Raft's from {time} on.")
     unsafe = Text("Safety is broken in that run too: {finding}")
-    impossible = Text("These later actions are no longer possible: {actions}.")
+    impossible = Text("These later lines of the script are no longer possible: {actions}.")
 
 
 class Upheld(Texts):

@@ -147,13 +147,21 @@ class OtherRun:
     def _add(self, step: Step) -> Step:
         self.run.status.add(self.run.world(), step, self.run.checks)
         if find_event(step, ClientInvoked) or find_event(step, ClientCompleted):
-            self._note_requests()
+            self._note_requests(step)
         return step
 
-    def _note_requests(self) -> None:
-        for client in self.run.world().clients.values():
+    def _note_requests(self, step: Step | None = None) -> None:
+        clients = self.run.world().clients
+        for client in clients.values():
             for operation in filter(None, (*client.recent, client.pending)):
-                self._requests[client.name, operation.command.serial_number] = operation
+                key = client.name, operation.command.serial_number
+                if key not in self._requests or self._requests[key].outcome == "pending":
+                    self._requests[key] = operation.copy()
+        # A recent operation names the server that was asked last, but an earlier one may have answered.
+        for event in step.events if step else ():
+            if isinstance(event, ClientCompleted):
+                serial = clients[event.client].recent[0].command.serial_number
+                self._requests[event.client, serial].server = event.server
 
 
 def _without_variant(record: Recorded) -> Recorded | None:

@@ -162,7 +162,7 @@ class Answers(Texts):
     )
     leader_lacks = Text("The newest leader, {leader}, does not have it.")
     only_own_term = Text("{leader} counts the copies only of entries from its own term, and has no such entry yet.")
-    confirmations_missing = Text("{leader} has counted stored copies on {share} so far.")
+    confirmations_missing = Text("As far as {leader} knows, the entry is stored on {share}.")
     needs_quorum = Text("Before it answers, {leader} must hear from {quorum}.")
     commit_not_inherited = Text(
         "It is committed, but a new leader learns that only when it commits an entry of its own term."

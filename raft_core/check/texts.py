@@ -19,7 +19,8 @@ class Found(Texts):
         "The request {operation} took effect, although {client} was told that it had failed."
     )
     no_order_explains = Text(
-        "The answer that {client} got to {operation} is impossible: no order of the requests on {key} gives {result}."
+        "The answer that {client} got to {operation} is impossible: no order of the requests on {key} that fits their "
+        "times gives {result}."
     )
     committed_without_majority = Text(
         "{server} committed index {index} too early. It was on the disk of {holders}, but a majority is "

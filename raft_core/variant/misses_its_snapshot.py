@@ -21,10 +21,10 @@ def _change(rules: Rules) -> Rules:
             Clause(
                 "discarded",
                 "7",
-                "Is more than the last entry discarded?",
+                "Does the follower need more than the last entry of the snapshot?",
                 _is_far_behind,
                 "prevLogIndex would be {prev}, and the log begins after {node.log.base_index}",
-                "prevLogIndex {prev} is near enough to {node.log.base_index}",
+                "it is thought to have the log up to index {prev}, and the snapshot ends at {node.log.base_index}",
             ),
         ),
     )

@@ -19,6 +19,7 @@ from raft_core.causes.run import Run
 from raft_core.causes.work import finish
 from raft_core.check.finding import PROPERTIES
 from raft_core.event import ClientCompleted
+from raft_core.explore.challenge import derive_challenge
 from raft_core.explore.demonstration import list_scripts
 from raft_core.rules import RAFT
 from raft_core.trace.events import event_document
@@ -196,7 +197,7 @@ def test_the_earlier_violation_of_a_second_changed_rule_is_offered_too():
 @pytest.mark.parametrize(
     ("variant", "did", "instead"),
     [
-        ("forgets_vote", "had term 1, no vote and an empty log left", "had term 1, a vote for S1 and an empty log"),
+        ("forgets_vote", "kept term 1, no vote and an empty log", "kept term 1, a vote for S1 and an empty log"),
         ("calls_unknown_refused", "told the client that “write x = 1” had failed", "outcome of “write x = 1” open"),
         ("changes_many_at_once", "to S1, S2, S3, S4 and S5 in one step", "in a joint configuration (§6)"),
     ],
@@ -270,6 +271,12 @@ def test_the_first_violation_of_an_untidy_run_leads_to_its_decision():
     broken = (Run.judge(each, each.main) for each in sessions if each.checks(each.main).findings)
     named = [names_the_decision(run, run.checks.findings[0].position) for run in islice(broken, 200)]
     assert sum(named) >= 0.95 * len(named)
+
+
+def test_the_run_with_raft_names_the_server_that_answered_and_not_the_one_asked_last():
+    played = derive_challenge(list_scripts()["misses_its_snapshot"]).play()
+    run = Run.judge(played.session, played.branch)
+    assert describe_with_raft(run, ask(run)).startswith("With Raft's rule, S1 says OK to “write x = 1”.")
 
 
 def test_a_quorum_that_confirms_a_read_cites_the_section_on_reads():

@@ -66,7 +66,10 @@ WORDS: Final = {
     ),
     "linearizability": (
         "calls_unknown_refused",
-        "The answer that c2 got to “read x” is impossible: no order of the requests on x gives 1.",
+        (
+            "The answer that c2 got to “read x” is impossible: no order of the requests on x that fits their times "
+            "gives 1."
+        ),
     ),
 }
 """For each property, a variant whose script violates it, and the expected message."""

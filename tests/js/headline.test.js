@@ -109,7 +109,7 @@ Deno.test("a leader that a person has named has won no election", () => {
     delta: { violations },
   }];
   assert.equal(news([WINS], state, { steps, origin: state }).says, "S2 is now the leader.");
-  assert.equal(news([WINS], state, { steps }).says, "Not as in Raft: Too few votes.");
+  assert.equal(news([WINS], state, { steps }).says, "At 0.0 s, not as in Raft: Too few votes.");
 });
 
 Deno.test("a broken property is alarming news, unless it would answer the open question", () => {

@@ -41,7 +41,7 @@ class Intervene(BrowserFrame):
     branch: BranchId
     position: Position | None = Field(description=FieldValues.live_edge())
     shown_us: int | None = Field(default=None, ge=0)
-    is_whole: bool = False
+    is_whole: bool = OPTIONAL
 
 
 class Act(BrowserFrame):

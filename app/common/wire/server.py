@@ -412,7 +412,7 @@ class Why(ServerFrame):
     arrivals: list[Arrival] | None = None
     answers: list[CauseAnswer] | None = None
     is_withheld: bool = OPTIONAL
-    deciders: list[str] | None = None
+    deciders: list[str] = OPTIONAL
 
 
 class OtherRunPlayback(Document):

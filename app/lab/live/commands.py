@@ -211,7 +211,7 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
                 branch = branching.fork(room, branch, position)
         elif branch is not room.branch:
             branching.activate(room, branch)
-        room.is_running_script = frame.is_whole
+        room.is_running_script = bool(frame.is_whole)
         try:
             await run_directive(room, branch, action)
         finally:

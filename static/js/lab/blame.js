@@ -6,6 +6,7 @@
 
 import { stepOf } from "../raft/outcomes.js";
 import { isUnsafe } from "../raft/properties.js";
+import { statusOf } from "../raft/status.js";
 import { decisionOf, subjectAt } from "../state/answers.js";
 import { isFreePlay, isInventing } from "../state/view_model.js";
 import { isStepFigure, shownViolations } from "../views/figure/contents.js";
@@ -29,6 +30,15 @@ function findSubject(vm) {
 }
 
 /**
+ * Return whether the open answer names a decision in a run that has done no harm, so that its marks must not be red.
+ * @param {ViewModel} vm
+ */
+function blamesWithoutHarm({ answer, edge, stateAt }) {
+  const end = decisionOf(answer ?? null) && stateAt?.(edge.position);
+  return Boolean(end && !end.violations.some(isUnsafe) && statusOf(end).wrong_answers.length === 0);
+}
+
+/**
  * @param {Lab} lab
  * @returns {View & {take: (frame: ServerFrame) => boolean}} `take` returns whether a frame was the reply
  */
@@ -49,6 +59,7 @@ export function createBlameFinder(lab) {
 
   return {
     update(vm) {
+      document.body.toggleAttribute("data-no-harm", blamesWithoutHarm(vm));
       if (vm.otherRun || vm.position > vm.edge.position) return;
       const subject = findSubject(vm);
       // A lesson withholds the answer until its question is answered.

@@ -45,12 +45,15 @@ export const nameGoal = (harm) => HARMS[harm]?.[0] ?? t("Make a server decide ot
  */
 export const nameHarm = (harm) => HARMS[harm ?? ""]?.[1];
 
-/** @type {[RegExp, string][]} */
+/**
+ * The name of each kind of move, and of several if their number matters.
+ * @type {[RegExp, string, string?][]}
+ */
 const FAULTS = [
   [/^(isolate|partition)/, t("a partition")],
   [/^cut \w+-/, t("a cut link")],
   [/^cut \w+>/, t("a link that works only one way")],
-  [/^crash/, t("a crash")],
+  [/^crash/, t("a crash"), t("several crashes")],
   [/^restart/, t("a restart")],
   [/^drop/, t("a lost message")],
   [/^delay/, t("a late message")],
@@ -60,9 +63,9 @@ const FAULTS = [
   [/^snapshot/, t("a snapshot")],
   [/^(add|remove|reconfigure)/, t("a change of the members")],
   [/^transfer/, t("a transfer of the leadership")],
-  [/^timeout/, t("an election")],
-  [/^client \w+ put/, t("a write")],
-  [/^client \w+ append/, t("a request that appends")],
+  [/^timeout/, t("an election"), t("several elections")],
+  [/^client \w+ put/, t("a write"), t("several writes")],
+  [/^client \w+ append/, t("a request that appends to a value")],
   [/^client \w+ get \w+ read=(?!lease)/, t("a read")],
   [/^client \w+ get \w+ read=lease/, t("a read under the lease")],
 ];
@@ -72,9 +75,11 @@ const FAULTS = [
  * @param {Challenge} challenge
  */
 export function describeFaults({ moves, goal }) {
-  const kinds = new Set(moves.flatMap((move) => FAULTS.find(([pattern]) => pattern.test(move))?.[1] ?? []));
-  if (goal === "no_answer") kinds.add(t("a long wait"));
-  return t("It takes {kinds}.", { kinds: list([...kinds]) });
+  const found = moves.flatMap((move) => FAULTS.filter(([pattern]) => pattern.test(move)));
+  const kinds = [...new Set(found)].map((kind) =>
+    (found.indexOf(kind) < found.lastIndexOf(kind) && kind[2]) || kind[1]
+  );
+  return t("One way takes {kinds}.", { kinds: list(goal === "no_answer" ? [...kinds, t("a long wait")] : kinds) });
 }
 
 /** @param {string} text a duration in the syntax of scripts */
@@ -125,9 +130,18 @@ export function describeChallengeMove(move, state) {
   return describeMove(move, state);
 }
 
+/**
+ * Say who leads before the first move, or return "" if the set-up elects nobody.
+ * @param {Challenge} challenge
+ */
+export function describeStart({ set_up }) {
+  const id = [...set_up.matchAll(/^timeout (\w+)\nsettle$/gm)].at(-1)?.[1];
+  return id ? t("{id} leads at the start.", { id }) : "";
+}
+
 /** @type {Record<string, string>} */
 const SETTINGS = {
-  "noop=off": t("no no-op on election"),
+  "noop=off": t("leaders that begin their term without a no-op"),
   "pre_vote=on": t("PreVote on"),
   "leader_stickiness=on": t("leader stickiness"),
   "parallel_disk=off": t("a leader that writes before it sends"),

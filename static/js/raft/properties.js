@@ -3,6 +3,7 @@
 /** @import { Violation } from "../types/state.js" */
 
 import { UNSAFE_PROPERTIES } from "../types/frames.js";
+import { seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
 
 /** @type {Record<string, [name: string, sentence: string]>} */
@@ -63,7 +64,7 @@ export const isUnsafe = ({ property, servers }) =>
 const RISK_OF_RIVALS = t("One term could now get two leaders.");
 const RISK_OF_LOSS = t("A confirmed write could now be lost.");
 const RISK_OF_DIVERGENCE = t("Two servers could now hold different values.");
-const RISK_OF_DELAY = t("This can delay writes, but it loses none.");
+const RISK_OF_DELAY = t("Writes can now wait longer than they need to.");
 
 /**
  * What a departure from Raft puts at risk: by the key of its sentence, or else by its property.
@@ -107,7 +108,9 @@ export function describeFinding(finding) {
   if (isUnsafe(finding)) return t("Safety broken: {says}", { says });
   if (property === "liveness") return t("No progress. {says}", { says });
   // A program that crashes or sends nonsense has made no decision.
-  return property === "program" ? says : t("Not as in Raft: {says}", { says });
+  if (property === "program") return says;
+  // The run goes on, so the sentence may soon be out of date.
+  return t("At {seconds} s, not as in Raft: {says}", { seconds: seconds(finding.time_us, 1), says });
 }
 
 /** @param {string} property */

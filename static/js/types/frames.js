@@ -399,7 +399,7 @@
  * @property {Arrival[]|null} arrivals
  * @property {CauseAnswer[]|null} answers
  * @property {boolean} [is_withheld]
- * @property {string[]|null} deciders
+ * @property {string[]} [deciders]
  * @property {boolean} [bare] the verdicts are omitted, as for most events of a long recording
  */
 
@@ -755,7 +755,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
 /**
  * A frame from the browser, before the socket adds `request`.
  * @typedef {(
- *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null, is_whole: boolean} |
+ *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null, is_whole?: boolean} |
  *   {type: "act", text: string, speed: number, branch: string, position: number|null, auto: boolean, pauses: boolean, began?: number, only_first?: boolean} |
  *   {type: "restart_step", step: number} |
  *   {type: "open_step", step: string} |

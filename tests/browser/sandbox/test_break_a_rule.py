@@ -52,7 +52,7 @@ def test_a_changed_rule_has_a_goal_whose_hints_lead_to_the_run_with_raft(lab: La
     expect(rules.get_by_role("heading", name="Goal: Lose a confirmed write")).to_be_in_viewport()
     expect(lab.suggestion).to_contain_text("Goal: Lose a confirmed write")
     rules.get_by_role("button", name="Give me a hint").click()
-    expect(rules).to_contain_text("It takes a partition, a write, an election and a read.")
+    expect(rules).to_contain_text("One way takes a partition, a write, an election and a read.")
     rules.get_by_role("button", name="Show the moves").click()
     rules.get_by_role("button", name="Set up that cluster").click()
     for move in ("Cut S1 off", "Write x = 1 to S1", "Time out S2", "Let all messages arrive"):

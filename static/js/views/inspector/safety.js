@@ -167,7 +167,7 @@ export class SafetyTab {
     const finer = checkedProperties(vm, FINER).map((name) => item(name, broken, ""));
     // Harm first, and then the newest, so that lesser or earlier findings never push the current one out of view.
     const blocks = shownViolations(vm).reverse().sort((one, two) => Number(isUnsafe(two)) - Number(isUnsafe(one)))
-      .map((violation) => violationBlock(violation, this.send));
+      .map((violation) => violationBlock(violation, vm, this.send));
     const content = html`
       <div class="viols">${blocks}</div>
       ${summary(vm, broken)}
@@ -229,9 +229,10 @@ function closeCall(call, send) {
 /**
  * Return the block for one violation, with buttons that jump to it and explain it.
  * @param {Violation} violation
+ * @param {ViewModel} vm
  * @param {Send} send
  */
-function violationBlock(violation, send) {
+function violationBlock(violation, vm, send) {
   const { property, says, position, time_us } = violation;
   const [name, isHarm] = [propertyName(property), isUnsafe(violation)];
   const warning = property === "liveness" ? t("No progress") : t("Not as in Raft: {says}", { says: name });
@@ -246,7 +247,7 @@ function violationBlock(violation, send) {
       ${icon(isHarm ? "alert" : "flag")}
       <div>
         <b>${isHarm ? t("{name} broken", { name }) : warning}</b>
-        <p>${`${says} ${riskOf(violation)}`.trim()}</p>
+        <p>${`${says} ${vm.violations.some(isUnsafe) ? "" : riskOf(violation)}`.trim()}</p>
         <div class="vf">
           <button type="button" @click="${go}">${place}</button>
           <button type="button" @click="${why}">${t("Why")}</button>

@@ -9,14 +9,18 @@ import { readFromTab, saveInTab } from "../../page/tab_storage.js";
 import {
   describeChallengeMove,
   describeFaults,
+  describeStart,
   isSetUp,
   listMissing,
   nameGoal,
   nameHarm,
 } from "../../raft/challenges.js";
+import { isUnsafe } from "../../raft/properties.js";
 import { decisionOf } from "../../state/answers.js";
 import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
+import { currentHarm } from "../harm.js";
+import { harmNews } from "../headline/alarm.js";
 
 /**
  * Create a function that returns the card for the challenge of a view model.
@@ -59,9 +63,12 @@ export function createChallengeCard(send, redraw) {
    */
   function moveList(challenge, { state, origin }) {
     const sentences = challenge.moves.map((move) => describeChallengeMove(move, state));
+    const start = describeStart(challenge);
     if (!origin || !isSetUp(challenge, origin)) {
       return html`
-        <p>${t("These moves work in a prepared cluster of {n:server|servers}:", { n: challenge.servers })}</p>
+        <p>${t("These moves work in a prepared cluster of {n:server|servers}.", {
+          n: challenge.servers,
+        })}${" "}${start}</p>
         <ol class="challenge-moves">${sentences.map((says) => html`<li>${says}</li>`)}</ol>
         <div class="sideacts">${setUpButton(challenge, t("Set up that cluster"))}</div>
       `;
@@ -77,22 +84,34 @@ export function createChallengeCard(send, redraw) {
       }" @click="${make}">${says}</button></li>`;
     });
     return html`
-      <p>${t("Make these moves in order, or press each one:")}</p>
+      <p>${start}${" "}${t("Make these moves in order, or press each one:")}</p>
       <ol class="challenge-moves">${items}</ol>
     `;
   }
 
-  /** @param {import("../../types/frames.js").GoalVerdict} success */
-  function askWhy({ cause_position: position, client, has_decision }) {
+  /**
+   * Ask about the harm that the headline names, or else about the one that the room has found.
+   * @param {import("../../types/frames.js").GoalVerdict} success
+   * @param {ViewModel} vm
+   */
+  function askWhy({ cause_position, client: asker, has_decision }, vm) {
+    const isLocal = currentHarm(vm)?.outcome.operation.read === "local";
+    const { position, client } = (!isLocal && harmNews(vm)?.request) || { position: cause_position, client: asker };
     awaited = has_decision ? position : 0;
     send({ type: "show_inspector" });
     send({ type: "select", selection: { kind: "event", id: String(position), position, client } });
     send({ type: "panel", panel: "why" });
   }
 
-  /** @param {Challenge} challenge */
-  function outcome({ goal, success }) {
-    if (!success) return null;
+  /**
+   * @param {Challenge} challenge
+   * @param {ViewModel} vm
+   */
+  function outcome({ goal, success }, vm) {
+    if (!success) {
+      return vm.violations.some(isUnsafe) &&
+        html`<p>${t("Safety is already broken, but the goal is not reached yet. Go on, or rewind and try again.")}</p>`;
+    }
     const label = success.has_decision ? t("Try the same moves against Raft") : t("See the decision");
     const harm = nameHarm(success.harm ?? null) ?? t("No client was harmed");
     return html`
@@ -101,7 +120,7 @@ export function createChallengeCard(send, redraw) {
           ? t("Goal reached. {harm}.", { harm })
           : t("You have found another harm. {harm}.", { harm })}
       </p>
-      <div class="sideacts">${button(label, () => askWhy(success), { look: "sm primary" })}</div>
+      <div class="sideacts">${button(label, () => askWhy(success, vm), { look: "sm primary" })}</div>
     `;
   }
 
@@ -139,7 +158,7 @@ export function createChallengeCard(send, redraw) {
         ${shown > 0 && html`<p>${describeFaults(challenge)}</p>`}
         ${shown > 1 && moveList(challenge, vm)}
       </div>
-      <div class="challenge-outcome" role="status">${outcome(challenge)}</div>
+      <div class="challenge-outcome" role="status">${outcome(challenge, vm)}</div>
       <div class="sideacts">${shown > 1 && isPrepared && setUpButton(challenge, t("Start again"))}${next}</div>
     `;
   };

@@ -63,6 +63,6 @@ export function createLoading() {
     "div",
     { class: "empty loading" },
     el("div", { class: "sk" }, ...discs),
-    el("b", {}, t("Loading the constellation")),
+    el("b", {}, t("Loading the cluster")),
   );
 }

@@ -77,7 +77,7 @@ def check_words(challenges):
     assert [move for each in words.values() for move in each["moves"] if not move[0].isupper() or "NaN" in move] == []
     assert [need for each in words.values() for need in each["missing"] if "=" in need] == []
     assert words["waits_for_all"] == {
-        "faults": "It takes a crash, a write and a long wait.",
+        "faults": "One way takes a crash, a write and a long wait.",
         "moves": ["Crash S3", "Let the timers run", "Write x = 1", "Let 14 s pass"],
         "missing": [],
     }
@@ -125,8 +125,8 @@ def test_a_run_without_faults_is_red_only_if_something_has_suffered():
         if any(each["isRed"] or "afety" in each["first"] + each["second"] for each in lines[variant]):
             worlds = (session.timeline.world(session.main, at) for at in range(session.main.last_position + 1))
             assert any(map(has_suffered, worlds)), variant
-    risks = {each["second"] for each in lines["waits_for_all"] if each["first"].startswith("Not as in Raft: ")}
-    assert risks == {"No harm so far. This can delay writes, but it loses none."}
+    risks = {each["second"] for each in lines["waits_for_all"] if "not as in Raft: " in each["first"]}
+    assert risks == {"No harm so far. Writes can now wait longer than they need to."}
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,7 @@ from app.learning.lessons.load import with_answers
 from app.learning.lessons.revision import scenario_fingerprint
 from app.teaching.grading.judge import Grader
 from raft_core.script import format_scenario
+from raft_core.sim.settings import LESSON_EDITION
 from tests.app.released_data import RELEASES, unpack
 from tests.catalogue import built_in_lessons
 from tests.grading.archives import grade
@@ -21,7 +22,8 @@ pytestmark = pytest.mark.slow
 
 def check_fingerprints(assignment):
     for scenario in (scenario for revision in assignment.revisions for scenario in revision.scenarios):
-        assert scenario_fingerprint(format_scenario(setup_of(scenario.setup)), scenario.steps) == scenario.fingerprint
+        setup = format_scenario(setup_of(scenario.setup), LESSON_EDITION)
+        assert scenario_fingerprint(setup, scenario.steps) == scenario.fingerprint
 
 
 def test_every_assignment_round_trips_through_json_and_its_revisions_keep_their_fingerprints():

@@ -358,7 +358,9 @@ def rules(visitor: Visitor) -> None:
     panel.get_by_text("Vote only for a candidate whose log").click()
     change = panel.get_by_role("article", name="Votes without comparing logs")
     change.get_by_role("button", name="Change it").click()
-    expect(panel.get_by_text("Changed on this branch")).to_be_visible()
+    expect(panel.get_by_text("Goal: Lose a confirmed write")).to_be_visible()
+    for hint in ("Give me a hint", "Show the moves"):
+        panel.get_by_role("button", name=hint).click()
 
 
 def set_up(visitor: Visitor) -> None:

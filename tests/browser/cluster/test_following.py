@@ -202,7 +202,7 @@ isolate S1; run until leaders = 2 within 20s
 
 def test_a_long_violation_is_not_cut_off_on_a_narrow_stage(new_context, server):
     lab = Lab(new_context(390, 844).new_page()).enter(server.url, EARLY_ELECTION)
-    expect(lab.headline).to_contain_text(re.compile("^Safety broken: .* still valid for"))
+    expect(lab.headline).to_contain_text(re.compile("not as in Raft: .* still valid for"))
     lab.settle(lab.stage)
     hidden_px, size_px = lab.headline.evaluate(
         "(text) => [text.scrollHeight - text.clientHeight, parseFloat(getComputedStyle(text).fontSize)]"

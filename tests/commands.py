@@ -5,6 +5,7 @@ import os
 import subprocess
 import sys
 import threading
+from concurrent.futures import process as process_pools
 from multiprocessing import reduction
 from tempfile import TemporaryFile
 
@@ -126,7 +127,12 @@ def _run(arguments, variables, stdout, stderr):
     os.environ.clear()
     os.environ.update(variables)
     sys.stdout, sys.stderr = _redirect(1, stdout), _redirect(2, stderr)
-    _main(arguments)
+    try:
+        _main(arguments)
+    finally:
+        # An interpreter does this first when it exits. A forked process first closes its queues, so a worker that has
+        # not been told to stop by then would be waited for forever.
+        process_pools._python_exit()
 
 
 def _main(arguments):

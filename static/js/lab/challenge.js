@@ -7,6 +7,7 @@
 
 import { readFromTab, saveInTab } from "../page/tab_storage.js";
 import { isUnsafe } from "../raft/properties.js";
+import { rulebook } from "../raft/rulebook.js";
 import { statusOf } from "../raft/status.js";
 import { fetchDemonstration } from "../room/session.js";
 import { isFreePlay } from "../state/view_model.js";
@@ -59,7 +60,8 @@ export function createChallengeJudge(getLab) {
   /** @param {string} variant */
   async function load(variant) {
     // The choices of Invent Raft have no demonstration, and so no challenge.
-    const challenge = (await fetchDemonstration(variant).catch(() => null))?.challenge;
+    const isListed = (await rulebook().catch(() => null))?.variants[variant];
+    const challenge = isListed && (await fetchDemonstration(variant).catch(() => null))?.challenge;
     if (variant !== wanted || !challenge) return;
     loaded = { ...challenge, variant, success: null };
     getLab().changed();

@@ -109,7 +109,7 @@ class Outcomes(Texts):
 
 
 class Upheld(Texts):
-    """What is true if a property holds, under its name."""
+    """The sentences that say that a property holds, named after the property."""
 
     leader_append_only = Text("no leader deletes its own entries")
     log_matching = Text("the logs match")

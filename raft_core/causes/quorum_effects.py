@@ -1,4 +1,4 @@
-"""What a server did with a quorum that was too small. The rule itself only gives a number."""
+"""Descriptions of the effect of a quorum that was too small, because the rule itself only returns a number."""
 
 from raft_core.causes.decision_texts import Decided, Instead
 from raft_core.event import BecameLeader, ClientCompleted, CommitAdvanced, ReadServed

@@ -67,7 +67,7 @@ const RISK_OF_DIVERGENCE = t("Two servers could now hold different values.");
 const RISK_OF_DELAY = t("Writes can now wait longer than they need to.");
 
 /**
- * What a departure from Raft puts at risk: by the key of its sentence, or else by its property.
+ * The risk of each departure from Raft, by the key of its sentence or else by its property.
  * @type {Record<string, string>}
  */
 const RISKS = {
@@ -109,7 +109,7 @@ export function describeFinding(finding) {
   if (property === "liveness") return t("No progress. {says}", { says });
   // A program that crashes or sends nonsense has made no decision.
   if (property === "program") return says;
-  // The run goes on, so the sentence may soon be out of date.
+  // Playback continues, so the sentence needs a time to stay true.
   return t("At {seconds} s, not as in Raft: {says}", { seconds: seconds(finding.time_us, 1), says });
 }
 

@@ -113,10 +113,12 @@ export function createChallengeCard(send, redraw) {
         html`<p>${t("Safety is already broken, but the goal is not reached yet. Go on, or rewind and try again.")}</p>`;
     }
     const label = success.has_decision ? t("Try the same moves against Raft") : t("See the decision");
-    const harm = nameHarm(success.harm ?? null) ?? t("No client was harmed");
+    const harm = nameHarm(success.harm ?? null);
     return html`
       <p class="challenge-success">
-        ${icon("check")}${success.harm === goal
+        ${icon("check")}${!harm
+          ? t("Goal reached: {goal}", { goal: nameGoal(goal) })
+          : success.harm === goal
           ? t("Goal reached. {harm}.", { harm })
           : t("You have found another harm. {harm}.", { harm })}
       </p>

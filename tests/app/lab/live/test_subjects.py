@@ -36,7 +36,7 @@ def test_every_demonstration_ends_with_its_harm_in_the_picture(harm, headline, a
 
 
 @pytest.mark.slow
-def test_no_server_is_said_to_lack_a_write_that_it_has_when_a_demonstration_plays_on():
+def test_labels_about_missing_writes_stay_true_after_a_demonstration_ends():
     paths = [path for path in list_scripts().values() if path.parent.name in ("lost_write", "different_values")]
     later = "\nheal; set network=auto timers=auto; client c8 put z 81; step 40; client c9 put z 91; step 40"
     runs = told([broadcast_of(path.read_text(encoding="utf-8") + later)[1] for path in paths], names={})

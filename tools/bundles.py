@@ -35,7 +35,7 @@ def page_entries() -> set[str]:
     """Return the modules that the templates load. A template expression in a name matches any text."""
     return {
         module.relative_to(MODULES).as_posix()
-        for template in (ROOT / "templates").glob("*.html")
+        for template in (ROOT / "templates").rglob("*.html")
         for name in re.findall(r'/scripts/([^"]+)"', template.read_text(encoding="utf-8"))
         for module in MODULES.glob(re.sub(r"{{.*?}}", "*", name))
     }

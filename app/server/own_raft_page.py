@@ -36,7 +36,7 @@ def own_raft_router(context: Context) -> APIRouter:
             return RedirectResponse(f"{base}{PREFIX}{folder}/own-raft.html")
         is_local = request.client is not None and {request.client.host, request.url.hostname} <= set(LOOPBACK)
         return context.templates.page(
-            "own_raft_start.html",
+            "own_raft/start.html",
             words,
             texts=TranslatedTexts(OwnRaftTexts, words),
             state=context.editor.state,

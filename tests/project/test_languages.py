@@ -21,8 +21,8 @@ from tools.translations import english, extract, untranslated, update, write_cat
 
 TEMPLATES: Final = ROOT / "templates"
 LANGUAGES: Final = [words for words in load_languages() if words.tag != "en"]
-FOR_PROGRAMMERS: Final = {"reference.html"}
-"""Pages that are generated from the code, and so are in English."""
+IN_ENGLISH: Final = {TEMPLATES / "lab" / "reference.html", *TEMPLATES.glob("lessons/sheets/*")}
+"""The page that is generated from the code, and those that a command writes for the authors of lessons."""
 
 _TAGS: Final = re.compile(r"\{[{%#].*?[}%#]\}|<(?:script|style|svg)\b.*?</(?:script|style|svg)>", re.DOTALL)
 _ATTRIBUTE: Final = re.compile(r"""\b(?:aria-label|title|alt|placeholder)="([^"]*[A-Za-z]{2}[^"]*)\"""")
@@ -117,10 +117,10 @@ def calls(path: Path) -> Iterator[ast.Call]:
             yield node
 
 
-@pytest.mark.parametrize("page", sorted(TEMPLATES.glob("*.html")), ids=lambda path: path.name)
+@pytest.mark.parametrize(
+    "page", sorted({*TEMPLATES.rglob("*.html")} - IN_ENGLISH), ids=lambda path: f"{path.parent.name}/{path.name}"
+)
 def test_templates_contain_no_literal_text(page: Path) -> None:
-    if page.name in FOR_PROGRAMMERS:
-        return
     bare = _TAGS.sub("", page.read_text(encoding="utf-8"))
     said = [text.strip() for found in (_ATTRIBUTE, _TEXT) for text in found.findall(bare)]
     assert [text for text in said if text.replace(BRAND, "").strip(" |")] == []

@@ -46,7 +46,7 @@ class ContactSheet:
 
 def write_pages(sheet: ContactSheet, out: Path) -> None:
     """Write a sheet's pages beside its screenshots, and list it with the other sheets in `out`."""
-    loader = FileSystemLoader(data_folder("templates") / "lesson_sheets")
+    loader = FileSystemLoader(data_folder("templates") / "lessons" / "sheets")
     templates = Environment(
         loader=loader, autoescape=select_autoescape(), undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True
     )

@@ -57,7 +57,7 @@ def page_of_history(history: FileHistory, counterexample: Counterexample | None,
         remarks.insert(0, "That is so whatever the value was before them.")
     texts = {"title": printable(name), "verdict": verdict, "remarks": list(map(printable, remarks)), "notes": notes}
     return standalone_page(
-        "history.html", ENGLISH, data, data=data, code=inline_script(ENTRY), is_broken=bool(needed), **texts
+        "offline/history.html", ENGLISH, data, data=data, code=inline_script(ENTRY), is_broken=bool(needed), **texts
     )
 
 

@@ -131,7 +131,7 @@ def offline_page(session: EmbeddedSession, origin: PageOrigin, files: Sequence[S
     modules = _packed([INDENTATION.sub("", script).encode()])
     recording = _packed(recording_lines(session, origin, files))
     return standalone_page(
-        "offline.html", session.words, recording, title=session.title, modules=modules, recording=recording
+        "offline/run.html", session.words, recording, title=session.title, modules=modules, recording=recording
     )
 
 

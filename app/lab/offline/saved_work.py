@@ -65,7 +65,7 @@ def save_work(
         SavedFile(f"run-{number}", "trace", f"run-{number}.trace.jsonl", text) for number, text in enumerate(texts, 1)
     )
     values = {"name": name, "title": lesson.title, "scenarios": scenarios, "recording": recording}
-    page = standalone_page("saved_work.html", words, recording, **values)
+    page = standalone_page("offline/saved_work.html", words, recording, **values)
     return SavedWork(lesson=lesson.id, title=lesson.title, scenarios=scenarios, page=page)
 
 

@@ -19,7 +19,7 @@ def page_of_service(log: ServiceLog, name: str, notes: Sequence[str] = ()) -> st
     """Return the page for one Raft group of a service's log."""
     servers, summary = list(log.by_server), Summary(log)
     return standalone_page(
-        "service_log.html",
+        "offline/service_log.html",
         ENGLISH,
         ascii([line.text for line in log.lines]),
         title=", ".join(filter(None, [name, log.title])),

@@ -71,7 +71,7 @@ def create_worksheet(keys: Sequence[ProblemKey]) -> Worksheet:
     }
 
     def render(sheets: Mapping[str, list[Document]], *, is_key: bool = False) -> str:
-        return templates.text("worksheet.html", ENGLISH, sheets=sheets, is_key=is_key, **shared)
+        return templates.text("practice/worksheet.html", ENGLISH, sheets=sheets, is_key=is_key, **shared)
 
     later: dict[str, list[Document]] = {
         WorksheetTexts.follow_up_title(code=code, letter=ascii_lowercase[at]): rounds[at] for at in sorted(rounds)

@@ -108,7 +108,7 @@ def handbook_router(context: LabContext) -> APIRouter:
         book = handbook(tag)
         return render(
             request,
-            "handbook.html",
+            "handbook/contents.html",
             query=q[:MAX_QUERY_LENGTH].strip(),
             glossary=glossary(tag),
             page_of={word: page for page in book.pages.values() for word in page.words},
@@ -123,7 +123,7 @@ def handbook_router(context: LabContext) -> APIRouter:
     @router.get("/handbook/all")
     async def all_pages(request: Request) -> HTMLResponse:
         """Render all pages as one, for printing."""
-        return render(request, "handbook_page.html", shown=None)
+        return render(request, "handbook/page.html", shown=None)
 
     @router.get("/handbook/questions/{question_id}")
     async def question(request: Request, question_id: str) -> HTMLResponse:
@@ -131,7 +131,7 @@ def handbook_router(context: LabContext) -> APIRouter:
         found = handbook(context.words(request).tag).questions.get(question_id)
         if found is None:
             raise HTTPException(HTTPStatus.NOT_FOUND)
-        return render(request, "handbook_question.html", question=found)
+        return render(request, "handbook/question.html", question=found)
 
     @router.get("/handbook/{page_id}")
     async def page(request: Request, page_id: str) -> HTMLResponse:
@@ -143,7 +143,7 @@ def handbook_router(context: LabContext) -> APIRouter:
         lessons = context.catalogue.spoken(words.tag).working
         scenarios = {scenario.id: (lesson, scenario) for lesson in lessons for scenario in lesson.scenarios}
         types = {each["name"]: each["title"] for each in translate(syllabus_document(), words)["types"]}
-        return render(request, "handbook_page.html", shown=shown, scenarios=scenarios, types=types)
+        return render(request, "handbook/page.html", shown=shown, scenarios=scenarios, types=types)
 
     @router.get("/chapter/{lesson_id}")
     async def chapter(request: Request, lesson_id: str, after: str = "") -> Response:
@@ -157,7 +157,7 @@ def handbook_router(context: LabContext) -> APIRouter:
         if shown is None:
             raise HTTPException(HTTPStatus.NOT_FOUND)
         endings, ending_texts = section_endings(shown, words), TranslatedTexts(SectionTexts, words)
-        return render(request, "chapter.html", chapter=shown, endings=endings, ending_texts=ending_texts)
+        return render(request, "handbook/chapter.html", chapter=shown, endings=endings, ending_texts=ending_texts)
 
     return router
 
@@ -183,7 +183,7 @@ def handbook_figures_router(context: LabContext) -> APIRouter:
         """Render the lab that plays a run with or without its rule, or the run of a question."""
         title, _ = find_run(request, run_id, ending)
         page = context.templates.page(
-            "handbook_run.html", context.words(request), title=title, run=f"{run_id}/{ending}"
+            "handbook/run.html", context.words(request), title=title, run=f"{run_id}/{ending}"
         )
         page.headers[POLICY_HEADER] = policy_for(("'self'", *context.trusted_framers))
         return page

@@ -32,7 +32,7 @@ def home_cluster_router(context: LabContext) -> APIRouter:
     @router.get("/home-cluster", response_class=HTMLResponse)
     async def page(request: Request) -> HTMLResponse:
         """Render the lab that the home page shows in a frame."""
-        page = context.templates.page("home_cluster.html", context.words(request))
+        page = context.templates.page("lab/home_cluster.html", context.words(request))
         page.headers[POLICY_HEADER] = policy_for(("'self'", *context.trusted_framers))
         return page
 

@@ -57,7 +57,7 @@ def lesson_endings_router(context: LabContext) -> APIRouter:
         check_type_name(scenario.challenge.type)
         context.practice.for_visitor(address_of(request)).warm_up()
         return context.templates.page(
-            "challenge.html",
+            "lessons/challenge.html",
             words,
             lesson=lesson,
             scenario=scenario,
@@ -73,13 +73,19 @@ def lesson_endings_router(context: LabContext) -> APIRouter:
         catalogue = context.catalogue.spoken(words.tag)
         lesson, _ = look_up_scenario(catalogue, lesson_id)
         if lesson.is_in_rounds:
-            return context.templates.page("finish.html", words, lesson=lesson, **_finish_content(lesson, words))
+            return context.templates.page("lessons/finish.html", words, lesson=lesson, **_finish_content(lesson, words))
         doors = [each for each in catalogue.working if each.is_in_rounds and lesson.id in each.prerequisites]
         texts = " ".join([lesson.recap, *(each.recap_step.reveal for each in lesson.scenarios if each.recap_step)])
         works = {name: work for name, work in lesson.works.items() if f"[{name}]" in texts}
         chapter = load_chapters(catalogue.working, words.tag).get(lesson.id)
         return context.templates.page(
-            "recap.html", words, lesson=lesson, chapter=chapter, doors=doors, works=works, resolve_links=resolve_links
+            "lessons/recap.html",
+            words,
+            lesson=lesson,
+            chapter=chapter,
+            doors=doors,
+            works=works,
+            resolve_links=resolve_links,
         )
 
     return router

@@ -125,7 +125,7 @@ def imports_router(context: LabContext) -> APIRouter:
             return _recorded(answer.page)
         if len(answer.verdicts) == 1:
             return _recorded(await imports.page(workers(request), token, 1))
-        template = "runs.html" if answer.verdicts else "pattern.html"
+        template = "lab/import_runs.html" if answer.verdicts else "lab/import_pattern.html"
         return context.templates.page(template, context.words(request), name=name, token=token, answer=answer)
 
     @router.post("/imports/{token}")
@@ -138,7 +138,7 @@ def imports_router(context: LabContext) -> APIRouter:
         if not answer.line:
             return RedirectResponse(f"{context.settings.root_path}/imports/{token}", HTTPStatus.SEE_OTHER)
         words = context.words(request)
-        return context.templates.page("pattern.html", words, 422, name=name, token=token, answer=answer)
+        return context.templates.page("lab/import_pattern.html", words, 422, name=name, token=token, answer=answer)
 
     @router.get("/imports/{token}/{number}")
     async def show_run(request: Request, token: str, number: int) -> HTMLResponse:

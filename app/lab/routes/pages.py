@@ -57,7 +57,7 @@ def pages_router(context: LabContext) -> APIRouter:
         words = context.words(request)
         catalogue = context.catalogue.spoken(words.tag)
         return context.templates.page(
-            "home.html",
+            "lab/home.html",
             words,
             lessons=catalogue_document(catalogue),
             chapters=load_chapters(catalogue.working, words.tag),
@@ -79,7 +79,7 @@ def pages_router(context: LabContext) -> APIRouter:
     async def lab(request: Request) -> HTMLResponse:
         """Render the lab. Its JavaScript creates the room."""
         return context.templates.page(
-            "lab.html",
+            "lab/lab.html",
             context.words(request),
             authoring=context.settings.authoring,
             embed_origins=_figure_framers(context),
@@ -96,12 +96,12 @@ def pages_router(context: LabContext) -> APIRouter:
     async def puzzle(request: Request) -> HTMLResponse:
         """Render the lab in which a puzzle is played. The page of the problem shows it in a frame."""
         # A browser checks every ancestor, and the problem may itself be framed by a learning platform.
-        return render_framed(request, "puzzle.html", ("'self'", *context.trusted_framers))
+        return render_framed(request, "practice/puzzle.html", ("'self'", *context.trusted_framers))
 
     @router.get("/embed")
     async def embed(request: Request) -> HTMLResponse:
         """Render a figure for another site. Its JavaScript creates a room from the run in the URL fragment."""
-        return render_framed(request, "embed.html", _figure_framers(context))
+        return render_framed(request, "lab/embed.html", _figure_framers(context))
 
     return router
 
@@ -153,7 +153,7 @@ def add_error_handlers(app: FastAPI, context: LabContext) -> None:
         legal = ", ".join(error.legal) if isinstance(error.legal, list) else error.legal
         links = _known_places(context.catalogue.spoken(words.tag), error)
         page = context.templates.page(
-            "error.html", words, status, title=title, says=error.says, legal=legal, links=links
+            "shared/error.html", words, status, title=title, says=error.says, legal=legal, links=links
         )
         page.headers.update(error.headers)
         return page

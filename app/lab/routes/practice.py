@@ -181,17 +181,17 @@ def practice_pages_router(context: LabContext) -> APIRouter:
     @router.get("/practice")
     async def overview(request: Request) -> HTMLResponse:
         """Render the outcomes with their problem types. The browser adds the student's mastery."""
-        return render(request, "practice.html")
+        return render(request, "practice/overview.html")
 
     @router.get("/practice/self-test")
     async def self_test(request: Request) -> HTMLResponse:
         """Render the page of the self-test, which has one problem of each level of the core set."""
-        return render(request, "practice_test.html")
+        return render(request, "practice/test.html")
 
     @router.get("/practice/{type_name}")
     async def problem_page(request: Request, type_name: str) -> HTMLResponse:
         """Render the page of a problem. Its JavaScript fetches the problem."""
-        return render(request, "practice_problem.html", key=_parse_key(type_name, request.query_params))
+        return render(request, "practice/problem.html", key=_parse_key(type_name, request.query_params))
 
     return router
 

@@ -60,7 +60,7 @@ def reference_router(context: LabContext) -> APIRouter:
     @router.get("/reference")
     async def reference(request: Request) -> HTMLResponse:
         """Render the reference as a single page that works offline."""
-        return context.templates.page("reference.html", context.words(request), **_content())
+        return context.templates.page("lab/reference.html", context.words(request), **_content())
 
     @router.get("/schema/frames.json")
     async def frames() -> JSONResponse:

@@ -73,7 +73,7 @@ def scenario_pages_router(context: LabContext, find_reading: FindReading | None 
         return await recordings.get(key, lambda: record_scenario(reading.lesson, reading.scenario, words))
 
     def render_frame(request: Request, **values: str) -> HTMLResponse:
-        page = context.templates.page("step_picture.html", context.words(request), 200, **values)
+        page = context.templates.page("lessons/step_picture.html", context.words(request), 200, **values)
         page.headers[POLICY_HEADER] = policy_for(("'self'", *context.trusted_framers))
         return page
 
@@ -87,7 +87,7 @@ def scenario_pages_router(context: LabContext, find_reading: FindReading | None 
             for step in reading.scenario.steps
         ]
         response = context.templates.page(
-            "scenario.html",
+            "lessons/scenario.html",
             words,
             reading=reading,
             steps=steps,

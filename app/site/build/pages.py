@@ -135,11 +135,11 @@ def _own_raft_pages(context: LabContext, python: str) -> APIRouter:
         words = context.words(request)
         texts = TranslatedTexts(OwnRaftTexts, words)
         values = {"texts": texts, "stages": STAGES, "starter": starter_file, "python": ROOT + python}
-        return context.templates.page("own_raft.html", words, 200, briefs=load_briefs(words.tag, BASE), **values)
+        return context.templates.page("own_raft/editor.html", words, 200, briefs=load_briefs(words.tag, BASE), **values)
 
     @router.get("/own-raft-cluster")
     async def cluster(request: Request) -> HTMLResponse:
-        return context.templates.page("own_raft_cluster.html", context.words(request))
+        return context.templates.page("own_raft/cluster.html", context.words(request))
 
     return router
 

@@ -22,7 +22,7 @@ APP_FOLDERS: Final = ("checking", "common", "lab", "learning", "site", "storage"
 DATA: Final = {
     "lessons": ("handbook/**/*", "revisions/**/*", "words*.yaml", "[0-9]*/**/*"),
     "own_raft": ("stages/**/*", "starters/python/protocol.py"),
-    "templates": ("*.html", "words/*.po"),
+    "templates": ("**/*.html", "words/*.po"),
     "locales": ("*.po",),
     "static": ("css/*", "icon.svg", "js/entry/theme.js", "js/offline/boot.js"),
 }

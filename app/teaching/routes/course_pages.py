@@ -30,20 +30,20 @@ def course_pages_router(context: Context) -> APIRouter:
         plans = [
             plan_document(plan, context.catalogue) for plan in read_plans(context.courses.services.library.folders)
         ]
-        return context.templates.page("teach.html", context.words(request), plans=plans)
+        return context.templates.page("teaching/teach.html", context.words(request), plans=plans)
 
     @router.get("/{identity}")
     async def staff_page(request: Request, identity: str) -> HTMLResponse:
         """Render the staff's page. The URL fragment names one of its parts, or has an invitation."""
         words = context.words(request)
         choices = _assignment_choices(context, words)
-        return context.templates.page("course.html", words, audience="staff", course=identity, choices=choices)
+        return context.templates.page("teaching/course.html", words, audience="staff", course=identity, choices=choices)
 
     @router.get("/{identity}/me")
     async def student_page(request: Request, identity: str) -> HTMLResponse:
         """Render the student's page. A personal link has its token in the URL fragment, which servers do not log."""
         words = context.words(request)
-        return context.templates.page("course.html", words, audience="student", course=identity, choices={})
+        return context.templates.page("teaching/course.html", words, audience="student", course=identity, choices={})
 
     return router
 

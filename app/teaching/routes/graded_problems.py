@@ -135,4 +135,4 @@ def graded_problems_router(
 def graded_problems_page(context: Context, request: Request, api: str, home: str) -> HTMLResponse:
     """Render the page on which a student solves the problems under the path `/api` + `api`, which checks access."""
     context.practice.warm_up()
-    return context.templates.page("graded_problems.html", context.words(request), api=api, home=home)
+    return context.templates.page("teaching/graded_problems.html", context.words(request), api=api, home=home)

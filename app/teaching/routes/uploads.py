@@ -62,7 +62,7 @@ def uploads_router(context: Context) -> APIRouter:
     @router.get("/grade", response_class=HTMLResponse)
     async def page(request: Request) -> HTMLResponse:
         """Render the Teach page with the form that grades traces."""
-        return context.templates.page("grade.html", context.words(request), limits=LIMITS)
+        return context.templates.page("teaching/grade_traces.html", context.words(request), limits=LIMITS)
 
     @router.post("/api/uploads")
     async def create(request: Request) -> JSONResponse:

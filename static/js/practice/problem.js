@@ -1,5 +1,5 @@
 // One practice problem, mounted in any element. It knows neither the page around it nor how answers reach the server.
-// It needs the style sheets in templates/problem_sheets.html, and the page's icons.
+// It needs the style sheets in templates/practice/style_sheets.html, and the page's icons.
 
 import { guard, html, icon, keyed, mount, render } from "../page/html.js";
 import { button } from "../page/buttons.js";

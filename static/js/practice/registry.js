@@ -32,7 +32,7 @@ import { drawMetrics } from "./released/metrics.js";
  * shortest), and list it here. It is called at every redraw. Build it from the controls of `views/answers`, which
  * lessons use too, and use `outcomeOf` and `outcomeTag` of `fields/outcome.js` to compare with the solution.
  *
- * A style sheet of its own goes in templates/problem_sheets.html. A problem may be as narrow as 280 px on any screen,
+ * A style sheet of its own goes in templates/practice/style_sheets.html. A problem may be as narrow as 280 px on any screen,
  * so use `@container problem` instead of `@media`. tests/browser/practice.py opens a given problem in a browser.
  * @type {Record<string, import("./types.js").DrawWidget>}
  */

@@ -103,7 +103,7 @@ def page_of_metrics(recording: ScrapedMetrics, name: str) -> str:
     """Return a page with the dashboard and the summary."""
     data = orjson.dumps(thin_out(recording.samples, MAX_SAMPLES)).decode().replace("<", "\\u003c")
     return standalone_page(
-        "metrics.html", ENGLISH, data, title=name, recording=recording, data=data, code=metrics_script()
+        "offline/metrics.html", ENGLISH, data, title=name, recording=recording, data=data, code=metrics_script()
     )
 
 
@@ -112,4 +112,4 @@ def page_of_upload(files: Sequence[tuple[str, str]], name: str) -> str:
     try:
         return page_of_metrics(read_recording(files), name)
     except MetricsError as error:
-        return standalone_page("metrics.html", ENGLISH, ascii(error), title=name, error=error)
+        return standalone_page("offline/metrics.html", ENGLISH, ascii(error), title=name, error=error)

@@ -108,7 +108,7 @@ def _render(lessons: Sequence[LessonSection], title: str, naming: Naming, words:
     digests = [part.result.digest for each in lessons for part in each.parts]
     nonce = b64encode(sha256(f"{name} {score} {digests}".encode()).digest()[:18])
     return _templates().text(
-        "report.html",
+        "teaching/report.html",
         words,
         name=name,
         title=title,

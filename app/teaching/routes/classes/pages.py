@@ -28,16 +28,16 @@ def class_pages_router(context: Context) -> APIRouter:
         """Render the Teach page with the form that starts a lecture."""
         words = context.words(request)
         lessons = catalogue_document(context.catalogue.spoken(words.tag))
-        return context.templates.page("teach.html", words, lessons=lessons, wanted=f"{lesson}/{scenario}")
+        return context.templates.page("teaching/teach.html", words, lessons=lessons, wanted=f"{lesson}/{scenario}")
 
     @router.get("/join")
     async def join(request: Request, code: str = "") -> HTMLResponse:
         """Render the join form. Join links put the code in the URL fragment, which servers do not log."""
-        return context.templates.page("join.html", context.words(request), code=code[:MAX_CODE_LENGTH].upper())
+        return context.templates.page("teaching/join.html", context.words(request), code=code[:MAX_CODE_LENGTH].upper())
 
     @router.get("/class")
     async def dashboard(request: Request) -> HTMLResponse:
         """Render the dashboard. The class ID is in the URL fragment, and the API checks access."""
-        return context.templates.page("class.html", context.words(request))
+        return context.templates.page("teaching/lecture.html", context.words(request))
 
     return router

@@ -191,13 +191,15 @@ def editor_pages_router(context: Context) -> APIRouter:
     @router.get("/material/{material}")
     async def editor(request: Request, identity: str, material: str) -> HTMLResponse:
         """Render the editor."""
-        return context.templates.page("editor.html", context.words(request), course=identity, material=material)
+        return context.templates.page(
+            "teaching/lesson_editor.html", context.words(request), course=identity, material=material
+        )
 
     @router.get("/lab")
     async def lab(request: Request, identity: str) -> HTMLResponse:
         """Render the lab for the editor's frame."""
         words, layout = context.words(request), {"data-in-editor": "yes"}
-        page = context.templates.page("lab.html", words, authoring=False, embed_origins=(), layout=layout)
+        page = context.templates.page("lab/lab.html", words, authoring=False, embed_origins=(), layout=layout)
         # A browser checks every ancestor, and the editor may itself be framed by a learning platform.
         page.headers[POLICY_HEADER] = policy_for(("'self'", *context.lti.platforms.origins))
         return page

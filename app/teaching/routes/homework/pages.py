@@ -16,7 +16,7 @@ def homework_pages_router(context: Context) -> APIRouter:
     async def student(request: Request) -> HTMLResponse:
         """Render the student page. The homework code is in the URL fragment, which servers do not log."""
         return context.templates.page(
-            "homework.html", context.words(request), script="student", width="door", in_assignment=True
+            "teaching/homework.html", context.words(request), script="student", width="door", in_assignment=True
         )
 
     @router.get("/new")
@@ -27,6 +27,6 @@ def homework_pages_router(context: Context) -> APIRouter:
     @router.get("/results")
     async def results(request: Request) -> HTMLResponse:
         """Render the results page. The API checks access when the page loads its data."""
-        return context.templates.page("homework.html", context.words(request), script="results", width="wide")
+        return context.templates.page("teaching/homework.html", context.words(request), script="results", width="wide")
 
     return router

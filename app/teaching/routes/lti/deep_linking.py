@@ -43,7 +43,7 @@ def picker_page(context: Context, request: Request, target: DeepLinkRequest | Em
     return uncached_page(
         context,
         request,
-        "lti_picker.html",
+        "teaching/lti/picker.html",
         is_canvas=origin is not None and origin.is_canvas,
         lessons=catalogue_document(catalogue),
         project="/".join(PROJECT) if has_project else "",
@@ -90,7 +90,7 @@ async def _respond_to_platform(
         raise LaunchError("login_expired", Launches.login_expired())
     item = content_item(target, content, title, base_url_of(request) + LAUNCH_PATH)
     token = await to_thread(context.lti.signing_keys.sign, response_claims(target, platform, item, int(time())))
-    page = uncached_page(context, request, "lti_selected.html", return_url=target.return_url, token=token)
+    page = uncached_page(context, request, "teaching/lti/selected.html", return_url=target.return_url, token=token)
     # Allow this form to post to the platform's return URL, and nowhere else.
     policy = policy_for(context.lti.platforms.origins)
     page.headers[POLICY_HEADER] = policy.replace("form-action 'self'", f"form-action {origin_of(target.return_url)}")

@@ -52,7 +52,7 @@ def launch_router(context: Context) -> APIRouter:
             return picker_page(context, request, target)
         if not has_cookie:
             state = sign_state(ENTRY, asdict(target), context.signer, time() + LOGIN_TIMEOUT_S)
-            return uncached_page(context, request, "lti_window.html", entry=state, link="")
+            return uncached_page(context, request, "teaching/lti/window.html", entry=state, link="")
         return target.redirect(request, context.settings.root_path)
 
     @router.post("/launch")
@@ -91,4 +91,4 @@ def _storage_page(
         raise LaunchError("other_browser", Launches.other_browser(), advice=Launches.use_new_window())
     storage = {"key": login.cookie, "frame": login.storage_frame, "origin": origin_of(platform.login_url)}
     sent = {"state": form.get("state", ""), "id_token": form.get("id_token", "")}
-    return uncached_page(context, request, "lti_storage.html", sent=sent, **storage)
+    return uncached_page(context, request, "teaching/lti/storage.html", sent=sent, **storage)

@@ -46,12 +46,12 @@ def login_router(context: Context) -> APIRouter:
             # Only the origin of the login URL is trusted to store the secret.
             origin = origin_of(auth.platform.login_url)
             response = uncached_page(
-                context, request, "lti_login.html", url=auth.url, origin=origin, link=window_path, **storage
+                context, request, "teaching/lti/login.html", url=auth.url, origin=origin, link=window_path, **storage
             )
         elif request.headers.get("sec-fetch-dest") != "iframe" or read_cookie(request, TEST_COOKIE):
             response = RedirectResponse(auth.url, HTTPStatus.SEE_OTHER, NO_STORE)
         elif TESTED in parameters:
-            return uncached_page(context, request, "lti_window.html", entry="", link=window_path)
+            return uncached_page(context, request, "teaching/lti/window.html", entry="", link=window_path)
         else:
             url = f"{context.settings.root_path}{window_path}&{TESTED}=1"
             response = RedirectResponse(url, HTTPStatus.SEE_OTHER, NO_STORE)

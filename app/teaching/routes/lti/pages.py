@@ -41,7 +41,7 @@ def error_page(context: Context, request: Request, error: RequestError) -> HTMLR
         (error.title, error.advice) if isinstance(error, LaunchError) else (Launches.title(), Launches.again())
     )
     values = {"title": title, "message": error.spoken(words).says, "advice": advice, "code": error.code}
-    page = context.templates.page("lti_error.html", words, error.status, **values)
+    page = context.templates.page("teaching/lti/error.html", words, error.status, **values)
     page.headers.update(error.headers)
     return page
 

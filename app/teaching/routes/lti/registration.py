@@ -41,7 +41,9 @@ def registration_router(context: Context) -> APIRouter:
         )
         is_safe = base_url.startswith("https:")
         words = context.words(request)
-        return context.templates.page("lti.html", words, addresses=addresses, is_safe=is_safe, commands=COMMANDS)
+        return context.templates.page(
+            "teaching/lti/setup.html", words, addresses=addresses, is_safe=is_safe, commands=COMMANDS
+        )
 
     @router.get("/keys")
     async def keys() -> JSONResponse:
@@ -66,7 +68,7 @@ def registration_router(context: Context) -> APIRouter:
             origins = invited.origins
             platform = await register(invited, openid_configuration, registration_token, base_url_of(request))
             context.lti.platforms.add(platform)
-            page = uncached_page(context, request, "lti_registered.html")
+            page = uncached_page(context, request, "teaching/lti/registered.html")
         except RequestError as error:
             page = error_page(context, request, error)
         # The platform shows this page in a frame, and may not be registered yet.

@@ -1,4 +1,4 @@
-"""Locations of the application's data folders: static, templates, locales, lessons and own_raft.
+"""Locations of the application's data folders.
 
 In a checkout they are next to `app`. In a wheel they are in `app/_data` (see pyproject.toml).
 """
@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Final
 
-FOLDERS: Final = ("static", "templates", "locales", "lessons", "own_raft")
+FOLDERS: Final = ("static", "templates", "locales", "lessons", "own_raft", "docs/reference")
 
 
 def data_folder(name: str, package: Path = Path(__file__).parents[1]) -> Path:

@@ -18,7 +18,7 @@ def test_checkout_has_data_beside_the_package(name: str) -> None:
 @pytest.mark.parametrize("name", FOLDERS)
 def test_wheel_has_data_inside_the_package(name: str, tmp_path: Path) -> None:
     # A folder beside the package may belong to another distribution.
-    (tmp_path / name).mkdir()
+    (tmp_path / name).mkdir(parents=True)
     own = tmp_path / "app" / "_data" / name
     own.mkdir(parents=True)
     assert data_folder(name, tmp_path / "app") == own

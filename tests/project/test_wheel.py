@@ -79,7 +79,7 @@ def test_the_wheel_declares_the_types_of_the_core(installed: Path) -> None:
 @pytest.mark.slow
 def test_installed_wheel_serves_the_lab(installed: Path, tmp_path: Path) -> None:
     with serving(installed, tmp_path) as address:
-        for path in ("/", "/lab", "/static/js/lab/main.js"):
+        for path in ("/", "/lab", "/reference", "/static/js/lab/main.js"):
             assert httpx.get(address + path, timeout=120).status_code == 200, path
 
 

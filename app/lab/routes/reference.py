@@ -99,8 +99,10 @@ def _content() -> dict[str, Any]:
 
 
 def _routes() -> Markup:
-    tables = MarkdownIt("commonmark", {"html": False}).enable("table")
-    return Markup(tables.render((data_folder("templates") / "http.md").read_text(encoding="utf-8")))  # noqa: S704 - trusted
+    """Render the manual's list of routes as a section of this page, so with each heading one level lower."""
+    text = (data_folder("docs/reference") / "http-routes.md").read_text(encoding="utf-8")
+    markdown = MarkdownIt("commonmark", {"html": False}).enable("table")
+    return Markup(markdown.render(f"\n{text}".replace("\n#", "\n##")))  # noqa: S704 - trusted
 
 
 def _frame(frame: type[BaseModel], schema: dict[str, Any]) -> ReferenceItem:

@@ -36,17 +36,17 @@ MOVED: Final[Mapping[str, str]] = {
     "trace.practice": "trace.extensions",
     "transition": "reaction",
 }
-"""The current path of each moved module or package, by its old path."""
+"""The path to which each module or package has moved, by its old path. It may have moved again from there."""
 RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
-    "check.chronicle": {"Chronicle": "SharedHistory"},
-    "check.frontier": {"Frontier": "LinearizabilitySearch"},
-    "check.glance": {"Glance": "FastPath", "Look": "Shortcut"},
-    "explore.dice": {"Dice": "SeededRandom"},
-    "observe.post": {"Post": "MessageMatcher", "Way": "MessageFate"},
-    "sim.agenda": {"Agenda": "ScheduledInterventions"},
-    "transition": {"Turn": "Reaction"},
+    "check.fast_path": {"Glance": "FastPath", "Look": "Shortcut"},
+    "check.linearizability_search": {"Frontier": "LinearizabilitySearch"},
+    "check.shared_history": {"Chronicle": "SharedHistory"},
+    "explore.seeded_random": {"Dice": "SeededRandom"},
+    "observe.message_matching": {"Post": "MessageMatcher", "Way": "MessageFate"},
+    "reaction": {"Turn": "Reaction"},
+    "sim.scheduled": {"Agenda": "ScheduledInterventions"},
 }
-"""For each moved module, the current names by their old names."""
+"""The current names by their old names, under the current path of each moved module."""
 
 
 class EarlierNames(MetaPathFinder, Loader):
@@ -79,11 +79,12 @@ class EarlierNames(MetaPathFinder, Loader):
         return ModuleSpec(fullname, self, loader_state=current, is_package=is_package)
 
     def current_path(self, earlier: str) -> str | None:
-        """Return the full path of a module that has moved, by itself or with a package, or None."""
+        """Return the full path of a module that has moved once or more, by itself or with a package, or None."""
         parts = earlier.split(".")
         for length in range(len(parts), 0, -1):
             if (moved := self._moved.get(".".join(parts[:length]))) is not None:
-                return ".".join([self._package, moved, *parts[length:]])
+                later = ".".join([moved, *parts[length:]])
+                return self.current_path(later) or f"{self._package}.{later}"
         return None
 
     def earlier_paths(self, current: str) -> list[str]:
@@ -94,7 +95,7 @@ class EarlierNames(MetaPathFinder, Loader):
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:
         """Create a proxy for the moved module."""
-        return _Moved(spec.name, spec.loader_state, self._renamed.get(spec.name.partition(".")[2], {}))
+        return _Moved(spec.name, spec.loader_state, self._renamed.get(spec.loader_state.partition(".")[2], {}))
 
     def exec_module(self, module: ModuleType) -> None:
         """Do nothing, because a proxy has no code."""

@@ -30,10 +30,10 @@ from pydantic import BaseModel
 
 from app.common.wire import (
     browser,
-    classroom,
     courses,
     diagnosis,
     homework,
+    lectures,
     lti,
     material,
     metrics,
@@ -58,7 +58,7 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "state.js": (state, metrics, step, status),
     "frames.js": (diagnosis, server),
     "saved_work.js": (saved_work,),
-    "lecture_frames.js": (classroom,),
+    "lecture_frames.js": (lectures,),
     "homework.js": (homework,),
     "courses.js": (courses, understanding),
     "uploads.js": (uploads,),
@@ -69,11 +69,11 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
 """The modules whose models each generated file contains."""
 ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {
     "state.js": {"Role": state.Role, "Range": tuple[int, int]},
-    "lecture_frames.js": {"Role": classroom.Role, "Missed": classroom.Missed},
+    "lecture_frames.js": {"Role": lectures.Role, "Missed": lectures.Missed},
     "courses.js": {"KindName": courses.KindName, "Status": courses.Status, "Action": courses.Action},
 }
 BASE_CLASSES: Final = (server.ServerFrame, courses.CourseRequest)
-RENAMED: Final[Mapping[type, str]] = {classroom.View: "Looked", state.Read: "WaitingRead"}
+RENAMED: Final[Mapping[type, str]] = {lectures.View: "Looked", state.Read: "WaitingRead"}
 BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
     state.State: ("{Status} [status] the engine's verdicts, which frames carry beside the state",),
     server.Why: (
@@ -95,9 +95,9 @@ NOT_RELIED_ON: Final[Mapping[type, Sequence[str]]] = {
     server.Why: ("played",),
     server.Goal: ("late", "missed_at_position", "missed_at_us"),
     server.Question: ("decided_on",),
-    classroom.Ballot: ("marked",),
-    classroom.ClassQuestion: ("form", "graded"),
-    classroom.Head: ("refused", "low_limits", "problem", "demonstration", "course"),
+    lectures.Ballot: ("marked",),
+    lectures.LectureQuestion: ("form", "graded"),
+    lectures.Head: ("refused", "low_limits", "problem", "demonstration", "course"),
     EVENT_MODELS["EntriesApplied"]: ("repeated",),
     EVENT_MODELS["ClientCompleted"]: ("server",),
 }
@@ -244,7 +244,9 @@ def generate() -> dict[Path, str]:
     room.add_set("NUMBERED", "The types of the frames that need a `request` number, which the reply repeats.", numbered)
     room.add_set("HARMLESS_VERBS", "The verbs of Raft script that disturb no lesson and need no undo.", HARMLESS_VERBS)
     room.add_set("UNSAFE_PROPERTIES", "The properties whose violation is harm.", sorted(UNSAFE_PROPERTIES))
-    files["lecture_frames.js"].add_frames("ClassFrame", "A frame from the server.", get_args(classroom.AnyClassFrame))
+    files["lecture_frames.js"].add_frames(
+        "LectureFrame", "A frame from the server.", get_args(lectures.AnyLectureFrame)
+    )
     return {FOLDER / path: file.text() for path, file in files.items()}
 
 

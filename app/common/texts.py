@@ -306,7 +306,7 @@ class Parts(Texts):
 
 
 class ClassRoles(Texts):
-    """The names of the roles in a class."""
+    """The names of the roles in a lecture."""
 
     learner = Text("learner")
     presenter = Text("presenter")

@@ -51,7 +51,7 @@ class JobErrors(Texts):
 class Workers:
     """Two pools of processes, which start on demand: one for lectures and graded work, and one for public jobs.
 
-    A job is public if it is submitted through `for_visitor`. It never occupies a process that a class needs.
+    A job is public if it is submitted through `for_visitor`. It never occupies a process that a lecture needs.
     """
 
     max_batch = sys.maxsize
@@ -65,7 +65,7 @@ class Workers:
         self._pools = _Pool(self.count), _Pool(self.count, PUBLIC_NICENESS, PUBLIC_RUN_S)
 
     def for_visitor(self, address: str | None) -> Workers:
-        """Return a view of the same pools that submits the public jobs of an address, or with None those of classes."""
+        """Return a view of the pools that submits the public jobs of an address, or with None those of lectures."""
         view = copy(self)
         view.visitor = address
         return view
@@ -86,7 +86,7 @@ class Workers:
         return result
 
     async def are_working(self) -> bool:
-        """Return whether the jobs of classes can run. After a job has lost two processes, this tries an empty one."""
+        """Return whether the jobs of lectures can run. After a job has lost two processes, this tries an empty one."""
         if self._pools[0].is_failing:
             with contextlib.suppress(RequestError):
                 await self.for_visitor(None).submit(int)

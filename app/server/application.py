@@ -54,26 +54,26 @@ from app.storage import Journal, JournalError, SqliteJournal
 from app.storage.batching import BatchingJournal
 from app.storage.copy import BACKUP_NOTE, open_backup
 from app.storage.figures import commit_lag, watch
-from app.teaching.classroom.classes import Classes
 from app.teaching.context import Context
 from app.teaching.courses.implicit import add_missing_courses
 from app.teaching.courses.registry import Courses
 from app.teaching.grading.uploads.registry import Uploads
 from app.teaching.grading.uploads.texts import UploadTexts
 from app.teaching.homework.registry import HomeworkRegistry
+from app.teaching.lectures.registry import LectureRegistry
 from app.teaching.lti.auto_submit import AutoSubmitter
 from app.teaching.lti.connections import Connections
 from app.teaching.lti.grade_sync import GradeSync
 from app.teaching.lti.tool import Tool
 from app.teaching.lti.upgrade import Upgrade
-from app.teaching.routes.classes import control, exports, join
-from app.teaching.routes.classes.pages import class_pages_router
-from app.teaching.routes.classes.socket import class_socket_router
 from app.teaching.routes.course_pages import course_pages_router
 from app.teaching.routes.courses import ROUTERS as COURSE_ROUTERS
 from app.teaching.routes.homework import instructor, student
 from app.teaching.routes.homework.pages import homework_pages_router
 from app.teaching.routes.homework.problems import homework_problems_router
+from app.teaching.routes.lectures import control, exports, join
+from app.teaching.routes.lectures.pages import lecture_pages_router
+from app.teaching.routes.lectures.socket import lecture_socket_router
 from app.teaching.routes.legacy import ROUTERS as LEGACY_ROUTERS
 from app.teaching.routes.lti import ROUTERS as LTI_ROUTERS
 from app.teaching.routes.scenario_access import ScenarioAccess
@@ -151,7 +151,7 @@ def store_added_lessons(library: Library, journal: Journal) -> None:
 
 
 def build_context(settings: Settings, open_journal: OpenJournal | None = None) -> Context:
-    """Create the application's shared services, and restore its classes, homework and courses."""
+    """Create the application's shared services, and restore its lectures, homework and courses."""
     editor = EditorPreparation(settings)
     metrics = Metrics()
     signer = Signer(settings.data_dir)
@@ -164,10 +164,10 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     store_added_lessons(library, journal)
     store = RoomStore(journal, signer, settings, metrics, library, languages, workers)
     rooms = Rooms(settings, metrics, store)
-    classes = Classes(settings, rooms, signer, journal)
+    lectures = LectureRegistry(settings, rooms, signer, journal)
     homework = HomeworkRegistry(settings, rooms, signer, journal, library.history)
     practice = Practice()
-    courses = Courses(settings, classes, homework, practice, library, journal, signer, workers)
+    courses = Courses(settings, lectures, homework, practice, library, journal, signer, workers)
     tool, connections = Tool(settings, signer), Connections(courses, journal)
     homework.listeners.append(AutoSubmitter(courses, connections).on_progress)
     has_own_raft = settings.editor or settings.site_dir is not None
@@ -190,7 +190,7 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
         pages,
         workers,
         journal,
-        classes,
+        lectures,
         homework,
         tool,
         GradeSync(tool, courses, connections, homework.retention.restored_at),
@@ -206,7 +206,7 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
 
 def restore(context: Context) -> None:
     """Load everything that the journal lists, except rooms, which are loaded when someone enters them."""
-    context.classes.restore()
+    context.lectures.restore()
     context.homework.restore()
     context.courses.restore()
     add_missing_courses(context.courses)
@@ -228,7 +228,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
     loops: list[Callable[[], Awaitable[None]]] = [
         context.rooms.sweep_forever,
         context.rooms.save_forever,
-        context.classes.tidy_forever,
+        context.lectures.tidy_forever,
         context.homework.tidy_forever,
         context.courses.tick_forever,
         Upgrade(context.courses, context.connections, context.lti.platforms).run_forever,
@@ -243,7 +243,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
         task.cancel()
     context.courses.close()
     await context.rooms.save_all(SAVE_TIMEOUT_S)
-    context.classes.close_all()
+    context.lectures.close_all()
     context.rooms.close_all()
     await context.uploads.close()
     context.workers.close()
@@ -264,8 +264,8 @@ def routers(context: Context) -> Iterator[APIRouter]:
     if context.settings.authoring:
         yield authoring_router(context)
     yield own_raft_router(context)
-    for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, class_socket_router):
-        yield router(context, context.classes)
+    for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, lecture_socket_router):
+        yield router(context, context.lectures)
     for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS, *LEGACY_ROUTERS):
         yield each(context)
     yield socket_router(context)
@@ -278,7 +278,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield practice_pages_router(context)
     yield lesson_endings_router(context)
     yield scenario_pages_router(context, ScenarioAccess(context).find)
-    yield class_pages_router(context)
+    yield lecture_pages_router(context)
     yield homework_pages_router(context)
     yield course_pages_router(context)
     yield tables_router(context)

@@ -165,7 +165,7 @@ def serve(
     else:
         if guest is not None:
             sys.stdout.write(f"{guest.name} plays the servers of every new sandbox: {url}\n")
-        print_instructor_key(server.context.classes.instructor.fresh)
+        print_instructor_key(server.context.lectures.instructor.fresh)
     if for_class:
         sys.stdout.write(join_instructions(url))
     sys.stdout.flush()
@@ -225,7 +225,7 @@ def print_address(settings: Settings, listener: socket.socket, *, for_class: boo
 def print_instructor_key(fresh: str | None) -> None:
     """Print the instructor key if it was just generated. Only its hash is stored, so it cannot be shown later."""
     if fresh is not None:
-        sys.stdout.write(f"The instructor key is {fresh}  (it opens classes and is shown only once)\n")
+        sys.stdout.write(f"The instructor key is {fresh}  (it starts lectures and is shown only once)\n")
 
 
 def join_instructions(url: str) -> str:

@@ -34,7 +34,7 @@ class JournalRepair:
     @property
     def says(self) -> str:
         """A summary of the repair for the server's operator."""
-        kept = f"{self.records:,} records of {self.streams:,} rooms and classes could be read and are kept"
+        kept = f"{self.records:,} records of {self.streams:,} rooms and lectures could be read and are kept"
         short = f"; of {len(self.cut_short):,} of them the end is missing" if self.cut_short else ""
         return f"The journal was damaged ({self.reason}). {kept}{short}. The damaged file is {self.aside}."
 

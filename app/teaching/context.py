@@ -6,10 +6,10 @@ from dataclasses import dataclass
 
 from app.lab.context import LabContext
 from app.lab.own_raft.preparation import EditorPreparation
-from app.teaching.classroom.classes import Classes
 from app.teaching.courses.registry import Courses
 from app.teaching.grading.uploads.registry import Uploads
 from app.teaching.homework.registry import HomeworkRegistry
+from app.teaching.lectures.registry import LectureRegistry
 from app.teaching.lti.connections import Connections
 from app.teaching.lti.grade_sync import GradeSync
 from app.teaching.lti.tool import Tool
@@ -17,9 +17,9 @@ from app.teaching.lti.tool import Tool
 
 @dataclass(slots=True, frozen=True)
 class Context(LabContext):
-    """The services of the lab, and those of classes, homework, courses, learning platforms and uploaded traces."""
+    """The services of the lab, and those of lectures, homework, courses, learning platforms and uploaded traces."""
 
-    classes: Classes
+    lectures: LectureRegistry
     homework: HomeworkRegistry
     lti: Tool
     grade_sync: GradeSync
@@ -27,6 +27,11 @@ class Context(LabContext):
     connections: Connections
     editor: EditorPreparation
     uploads: Uploads
+
+    @property
+    def classes(self) -> LectureRegistry:
+        """The name of `lectures` up to 0.9.0."""
+        return self.lectures
 
     @property
     def trusted_framers(self) -> tuple[str, ...]:

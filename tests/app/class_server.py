@@ -9,9 +9,9 @@ from app.common.workers import Workers
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.rooms import Rooms
 from app.storage import MemoryJournal
-from app.teaching.classroom.classes import Classes
-from app.teaching.classroom.session import ClassSession
-from app.teaching.classroom.standing import progress_of
+from app.teaching.lectures.registry import LectureRegistry
+from app.teaching.lectures.session import LectureSession
+from app.teaching.lectures.standing import progress_of
 from tests.app.waiting import eventually
 from tests.catalogue import built_in_lessons
 
@@ -26,18 +26,18 @@ class ClassServer:
         self.signer = Signer(settings.data_dir)
         self.settings = settings
         self.journal = journal
-        self.classes = Classes(settings, self.rooms, self.signer, journal, lambda: self.now)
-        self.classes.restore()
+        self.lectures = LectureRegistry(settings, self.rooms, self.signer, journal, lambda: self.now)
+        self.lectures.restore()
 
-    async def open(self, lesson: str | None = None, scenario: str | None = None) -> ClassSession:
+    async def open(self, lesson: str | None = None, scenario: str | None = None) -> LectureSession:
         catalogue = built_in_lessons()
         room = await open_room(
             OpenRoomRequest(lesson=lesson, scenario=scenario), catalogue, self.settings, self.metrics, Workers()
         )
-        return (await self.classes.open("Tuesday group", "Dr. Okafor", room)).session
+        return (await self.lectures.open("Tuesday group", "Dr. Okafor", room)).session
 
 
-async def wait_for_progress(session: ClassSession, member_id: str) -> None:
+async def wait_for_progress(session: LectureSession, member_id: str) -> None:
     """Wait until the class has recorded the current progress in a student's private room."""
     member = session.state.members[member_id]
     room = session.rooms.find(member.own.room)

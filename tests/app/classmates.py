@@ -109,7 +109,7 @@ def person(served: Served) -> Person:
 def instructor(served: Served) -> Person:
     """Create a client that is signed in with the instructor key."""
     who = person(served)
-    who.ask("POST", "/api/instructor", {"key": served.context.classes.instructor.fresh})
+    who.ask("POST", "/api/instructor", {"key": served.context.lectures.instructor.fresh})
     return who
 
 
@@ -190,7 +190,7 @@ def delete_on_request(who: Person, staff: Person, path: str) -> None:
     """Ask for the deletion of a student's work in the class or homework at `path`, and approve it."""
     who.ask("POST", f"{path}/forget", {}, 202)
     contexts = who.served.contexts
-    sessions = [each for context in contexts for each in (*context.classes.sessions, *context.homework.sessions)]
+    sessions = [each for context in contexts for each in (*context.lectures.sessions, *context.homework.sessions)]
     (state,) = [each.state for each in sessions if each.state.id in path]
     (member,) = filter(state.asks_deletion, state.roster.members)
     staff.ask("POST", f"{path}/members/{member}/forget", {})

@@ -8,9 +8,9 @@ import pytest
 
 from app.common.workers import Workers
 from app.learning.judging.matching import best_replay
-from app.teaching.classroom import gradebook as class_gradebook
 from app.teaching.grading import judge
 from app.teaching.homework import gradebook as homework_gradebook
+from app.teaching.lectures import gradebook as class_gradebook
 
 MAX_REPLAYS = 300
 GRADING_JOBS = (class_gradebook.graded, homework_gradebook.graded)

@@ -291,9 +291,9 @@ class School:
         for who, role in ((foreigner, "student"), (other.owner, "staff")):
             who.client.cookies.set(f"orbital-{role}-{term.id}", who.client.cookies[f"orbital-{role}-{other.id}"])
         context = term.served.context
-        self.session, work = context.classes.find(path.rpartition("/")[2]), context.homework.find(homework["target"])
+        self.session, work = context.lectures.find(path.rpartition("/")[2]), context.homework.find(homework["target"])
         self.values = {
-            "$key": context.classes.instructor.fresh,
+            "$key": context.lectures.instructor.fresh,
             "$class_code": self.session.state.code,
             "$homework_code": work.state.code,
             "$foreign_token": other.owner.ask("GET", f"{other.path}/link")["token"],

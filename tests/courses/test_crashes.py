@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import pytest
 
 from app.storage import JournalError, MemoryJournal
-from app.teaching.classroom.records import CLASS_STREAM, ProblemAttempted, VoteCast
+from app.teaching.lectures.records import LECTURE_STREAM, ProblemAttempted, VoteCast
 from app.teaching.roster.event_log import EventLog
 from tests.app.classmates import act, ask_class, vote
 from tests.app.graded import Solver, parts_of, right, spy_on_keys
@@ -86,7 +86,7 @@ def test_answer_in_a_private_room_of_a_paused_lecture_is_graded(term, serve):
     own = ada.enter(ada.ask("POST", f"{path}/explore", {}, 201)["seat"])
     vote(lead, "stands")
     # The class records a student's progress a moment after the room has confirmed it.
-    term.served.context.classes.find(path.rpartition("/")[2]).subscribers._note_progress = lambda _: None
+    term.served.context.lectures.find(path.rpartition("/")[2]).subscribers._note_progress = lambda _: None
     term.tick()
     assert term.column()["Ada Lovelace"] == 0
     vote(own, "stands")
@@ -108,7 +108,7 @@ def test_answer_that_is_stored_after_its_lecture_was_graded_counts(ending, term,
     assert term.column()["Ada Lovelace"] == 0
 
     # Ada's answer arrived in time, and was still being judged or saved.
-    session = term.served.context.classes.find(path.rpartition("/")[2])
+    session = term.served.context.lectures.find(path.rpartition("/")[2])
     records = term.served.context.journal.read(f"class:{session.state.id}")
     answer = next(each.data for each in records if each.kind == "attempted")
     term.served.run(
@@ -137,7 +137,7 @@ class SlowJournal(MemoryJournal):
 
 def test_erasing_a_member_keeps_the_concurrent_answers_of_others():
     journal = SlowJournal()
-    log = EventLog(Mock(id="1"), journal, lambda: 0, CLASS_STREAM)
+    log = EventLog(Mock(id="1"), journal, lambda: 0, LECTURE_STREAM)
 
     def vote(member):
         return VoteCast(member=member, question="q", choice="a", position=0)

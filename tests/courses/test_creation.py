@@ -12,7 +12,7 @@ from app.teaching.grading.exercises import exercises_for
 from tests.app.classmates import instructor, person
 from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
-from tests.app.teaching.classroom.test_lecture_grades import teach
+from tests.app.teaching.lectures.test_lecture_grades import teach
 from tests.catalogue import built_in_lessons
 from tests.courses.material import Author, draft
 from tests.courses.term import DAY, Term, in_days, move

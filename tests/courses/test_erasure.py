@@ -85,7 +85,7 @@ def installation(request, release, storage, tmp_path, serve, make_settings, monk
             unpack(release, tmp_path / "copy")
             add_class_lists(tmp_path / "copy/data")
             assert copy("import", tmp_path / "copy/data", database) == 0
-            sessions = [f"classes/{each.state.id}" for each in served.context.classes.sessions]
+            sessions = [f"classes/{each.state.id}" for each in served.context.lectures.sessions]
             sessions += [f"homework/{each.state.id}" for each in served.context.homework.sessions]
             served = stack.enter_context(two_servers(make_settings(database=database, **FOREVER)))
             for each in sessions:

@@ -109,7 +109,7 @@ class GeneratedCourse:
     def members(self):
         """Return the name and the role of each stored member, and whether they were removed."""
         context = self.served.context
-        lectures = [each.state.members.values() for each in context.classes.sessions]
+        lectures = [each.state.members.values() for each in context.lectures.sessions]
         homework = [each.state.students.values() for each in context.homework.sessions]
         return {each.id: (each.name, each.role, each.removed) for members in lectures for each in members} | {
             each.id: each.identity for members in homework for each in members

@@ -239,7 +239,7 @@ def test_lecture_that_nobody_joined_can_be_started_again(term):
     ada.ask("POST", f"{term.mine(lecture)}/open", {})
     term.owner.ask("POST", f"{path}/end", {})
     assert (term.column()["Ben Stone"], term.present(term.owner, lecture)) == ("missing", path)
-    assert [each.state.id for each in term.served.context.classes.sessions] == [path.rpartition("/")[2]]
+    assert [each.state.id for each in term.served.context.lectures.sessions] == [path.rpartition("/")[2]]
 
 
 def test_scores_entered_for_a_lecture_that_nobody_joined_are_exported(term):

@@ -89,7 +89,7 @@ def test_staff_roles_and_revocation(term):
     seat = assistant.ask("POST", f"{path}/return", {})["seat"]
     room = f"/api/rooms/{seat['room']}?key={seat['key']}"
     assistant.ask("GET", room)
-    neutral = term.served.context.classes.find(path.rpartition("/")[2]).state.presenter.id
+    neutral = term.served.context.lectures.find(path.rpartition("/")[2]).state.presenter.id
     assert assistant.refused("POST", f"{path}/members/{neutral}/ticket", {}) == (409, "not_allowed")
     term.owner.ask("DELETE", f"{term.path}/staff/{assistant.id}")
     assert assistant.client.get(room).status_code in (403, 404)

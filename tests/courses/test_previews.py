@@ -4,7 +4,7 @@ import pytest
 
 from app.teaching.courses.records import AssignmentChanged
 from tests.app.classmates import act, ask_class, vote
-from tests.app.teaching.classroom.test_lecture_grades import grade_export
+from tests.app.teaching.lectures.test_lecture_grades import grade_export
 from tests.courses.projects import STARTER, Project
 from tests.courses.term import DAY, in_days, report, seat_in
 

@@ -199,7 +199,7 @@ def test_summary_finds_the_common_misconception_and_projects_an_example(term, ke
     assert term.owner.refused("POST", project, {}) == (409, "no_lecture")
     lecture = term.present(term.owner, term.assign("lecture"))
     term.owner.ask("POST", project, {})
-    question = term.served.context.classes.find(lecture.rpartition("/")[2]).state.round.shown_problem.id
+    question = term.served.context.lectures.find(lecture.rpartition("/")[2]).state.round.shown_problem.id
     assert (
         term.owner.ask("GET", f"{lecture}/problems/{question}")["part"]["digest"] == common["example"]["part"]["digest"]
     )

@@ -65,7 +65,7 @@ def test_no_response_of_a_course_has_an_identifier(serve, name):
     term = Term.create(serve(), roster=ROSTER)
     homework, lecture = term.assign("homework"), term.assign("lecture")
     path, visitor, context = term.present(term.owner, lecture), Visitor(term.served), term.served.context
-    who, session = visitor.who, context.classes.find(path.rpartition("/")[2])
+    who, session = visitor.who, context.lectures.find(path.rpartition("/")[2])
     assert who.ask("GET", f"{term.path}/welcome")["names"] == sorted(NAMES)
     if name is not None:
         who.ask("POST", f"{term.path}/me", {"identity": name}, 201)

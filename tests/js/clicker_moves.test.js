@@ -1,9 +1,9 @@
 // The moves of a clicker's keys in situations that a browser reaches only for a moment.
 
 import assert from "node:assert/strict";
-import { backward, forward, skip } from "../../static/js/teaching/class/presenting/moves.js";
+import { backward, forward, skip } from "../../static/js/teaching/lectures/presenting/moves.js";
 
-/** @import { Situation } from "../../static/js/teaching/class/presenting/moves.js" */
+/** @import { Situation } from "../../static/js/teaching/lectures/presenting/moves.js" */
 
 Deno.test("Page Up reopens a closed vote only while its question holds the run", () => {
   const steps = [{ id: "one", question: "first", acts: [{ id: "one/0" }] }, {

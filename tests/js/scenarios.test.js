@@ -1,9 +1,9 @@
 // Choosing the next scenario for a class.
 
-/** @import { Offered } from "../../static/js/teaching/class/scenarios.js" */
+/** @import { Offered } from "../../static/js/teaching/lectures/scenarios.js" */
 
 import assert from "node:assert/strict";
-import { nextOf, offerOf, placeOf, valueOf } from "../../static/js/teaching/class/scenarios.js";
+import { nextOf, offerOf, placeOf, valueOf } from "../../static/js/teaching/lectures/scenarios.js";
 
 /**
  * @param {string} id

@@ -1,7 +1,7 @@
 // What a class's projector says at each moment of a step.
 
 import assert from "node:assert/strict";
-import { stepContent } from "../../static/js/teaching/class/presenting/slide_content.js";
+import { stepContent } from "../../static/js/teaching/lectures/presenting/slide_content.js";
 
 const [VERDICT, END] = [10, 20];
 const STEP = { id: "one", title: "One", text: "Text", reveal: "Conclusion", goals: [], question: "q", acts: [] };

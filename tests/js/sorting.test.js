@@ -1,9 +1,9 @@
 // Filtering and sorting students on the dashboard.
 
 import assert from "node:assert/strict";
-import { chosen, counts } from "../../static/js/teaching/class/dashboard/sorting.js";
+import { chosen, counts } from "../../static/js/teaching/lectures/dashboard/sorting.js";
 
-/** @import { Dash, Student } from "../../static/js/teaching/class/dashboard/view_types.js" */
+/** @import { Dash, Student } from "../../static/js/teaching/lectures/dashboard/view_types.js" */
 
 /**
  * @param {string} name

@@ -100,7 +100,7 @@ Deno.test("a student who has answered sees no count until the lecture's vote is 
   const countDuring = (/** @type {{question: string}|null} */ vote) =>
     countAt(led([2, 1, 1, 1]), {
       awaitsAnswer: vote !== null,
-      inClass: /** @type {ViewModel["inClass"]} */ ({ vote }),
+      inAssignment: /** @type {ViewModel["inAssignment"]} */ ({ vote }),
     });
   assert.deepEqual([{ question: "copies" }, null].map(countDuring), ["", "S1 counts 2 of 5 copies, needs 3"]);
 });

@@ -49,7 +49,7 @@ def lab(school: School, serve, request: pytest.FixtureRequest) -> Lab:  # noqa: 
 
 def reset(context: Context) -> None:
     context.homework._sessions.clear()
-    context.classes._sessions.clear()
+    context.lectures._sessions.clear()
     for course in context.courses.all:
         context.courses.unload(course.id)
     context.lti.key_sets = KeySets()

@@ -171,7 +171,7 @@ def test_a_teacher_starts_a_lecture_and_students_join_it(browser, teacher, lab, 
     assert dashboard == f"/class#{target}"
     for device in (browser, Browser(lab, school)):
         assert device.launch("ada", "live").headers["location"] == f"/lab?class={target}"
-    assert [each.name for each in lab.context.classes.find(target).state.students] == ["Ada Lovelace"]
+    assert [each.name for each in lab.context.lectures.find(target).state.students] == ["Ada Lovelace"]
 
     assert teacher.request("POST", f"/api/classes/{target}/end", json={}).status_code == 200
     assert teacher.launch("okafor", "live").headers["location"] == f"/courses/{teacher.course.id}"

@@ -14,10 +14,10 @@ from app.common.settings import DAY_S
 from app.lab.live.opening import OpenRoomRequest
 from app.lab.live.opening import open_room as open_lesson_room
 from app.teaching.class_lists.people import Person
-from app.teaching.classroom.classes import Account
-from app.teaching.classroom.records import ClassOpened
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.homework.records import HomeworkChanged, ScoreSent, ScoreVerified, ServicesNamed
+from app.teaching.lectures.records import LectureOpened
+from app.teaching.lectures.registry import Account
 from app.teaching.lti.connection import Connection
 from app.teaching.lti.grade_sync import POLL_S
 from app.teaching.roster.records import RosterStored
@@ -60,13 +60,13 @@ def store_linked_work(served, school):
     served.run(homework.log.write(ScoreVerified(member=member.id, given=2, possible=15)))
     served.run(homework.log.write(ScoreSent(member=member.id, trouble="")))
     room = served.run(open_room_for_class(context))
-    session = served.run(context.classes.open("Tuesday", "Dr. Okafor", room)).session
+    session = served.run(context.lectures.open("Tuesday", "Dr. Okafor", room)).session
     served.run(
         session.log.write(
-            ClassOpened(code=session.state.code, title="Tuesday", place=asdict(replace(link, link="live")))
+            LectureOpened(code=session.state.code, title="Tuesday", place=asdict(replace(link, link="live")))
         )
     )
-    served.run(context.classes.admit(session, Account("ben", people[1]), "learner"))
+    served.run(context.lectures.admit(session, Account("ben", people[1]), "learner"))
     signature = context.signer.sign(f"orbital lti report\n{homework.state.id} {member.id}".encode())[:32]
     return f"/lti/report/{homework.state.id}/{member.id}/{signature}"
 
@@ -94,7 +94,7 @@ def test_linked_homework_of_an_earlier_version_moves_into_a_course(served, serve
     school.link("live", "Tuesday", {**ELECTION, "opens": "class"})
     ben = launch(upgraded, school, "ben", "live")
     assert ben.ask("GET", f"/api/classes/{lecture['target']}")
-    assert [each.name for each in upgraded.context.classes.find(lecture["target"]).state.students] == ["Ben Stone"]
+    assert [each.name for each in upgraded.context.lectures.find(lecture["target"]).state.students] == ["Ben Stone"]
     launch(upgraded, school, "ben", "week-3")
     line = open_room(upgraded, launch(upgraded, school, "ada", "week-3"))
     for server in ("S1", "S2", "S3"):

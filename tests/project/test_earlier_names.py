@@ -33,9 +33,10 @@ from tools.public_api import read_released
 
 HERE = Path(__file__).parent
 RENAMED = [
-    (f"{package}.{module}", f"{package}.{table.MOVED[module]}", old, new)
+    (earlier, f"{package}.{module}", old, new)
     for package, table in (("app", app.earlier_names), ("raft_core", raft_core.earlier_names))
     for module, names in table.RENAMED.items()
+    for earlier in raft_core.earlier_names.EarlierNames(package, table.MOVED).earlier_paths(f"{package}.{module}")
     for old, new in names.items()
 ]
 
@@ -112,6 +113,11 @@ def test_a_documented_module_still_runs_as_a_command(module):
 @pytest.mark.parametrize(("earlier", "current", "old", "new"), RENAMED)
 def test_a_renamed_name_resolves_in_its_old_module(earlier, current, old, new):
     assert getattr(import_module(earlier), old) is getattr(import_module(current), new)
+
+
+@pytest.mark.parametrize("path", ["app.classroom.classes", "app.teaching.classroom.classes"])
+def test_a_module_that_has_moved_twice_imports_at_both_old_paths(path):
+    assert import_module(path).Classes is import_module("app.teaching.lectures.registry").LectureRegistry
 
 
 def test_a_star_import_from_an_old_path_gives_old_and_new_names():

@@ -11,7 +11,7 @@ import pytest
 
 from tools.environment import ROOT
 
-MESSAGE_POSITIONS: Final = {"RequestError": 1, "AnswerRefused": 0, "RosterError": 0, "Error": 0, "ClassOver": 0}
+MESSAGE_POSITIONS: Final = {"RequestError": 1, "AnswerRefused": 0, "RosterError": 0, "Error": 0, "LectureOver": 0}
 """The errors that reach users, each with the position of its message argument."""
 PROSE: Final = re.compile(r"[A-Za-z]{2} | [a-z]{2}")
 IDENTIFIERS: Final = re.compile(r"(GET|POST|PUT|DELETE) /\S+|\w+(, \w+)+")

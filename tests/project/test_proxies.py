@@ -146,7 +146,7 @@ def test_caddy_and_oauth2_proxy_agree_with_the_other_files():
 def test_signed_on_student_works_in_a_room_and_cannot_be_the_owner(proxy, serve):  # noqa: F811
     served = serve(**SIGN_ON)
     client = proxy("sign-on.conf", served.port)
-    key = served.context.classes.instructor.fresh
+    key = served.context.lectures.instructor.fresh
     signed_in = client.post("/api/instructor", json={"key": key}).raise_for_status()
     owner = {"Cookie": f"user=prof@example.edu; {signed_in.headers['set-cookie'].partition(';')[0]}"}
     roster = "Name,Email\nBob,bob@example.edu\n"

@@ -5,7 +5,7 @@ import pytest
 from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
 
 SUITES = (
-    "tests/app/teaching/classroom/",
+    "tests/app/teaching/lectures/",
     "tests/app/teaching/homework/test_collecting",
     "tests/app/teaching/homework/test_graded_problems",
     "tests/app/teaching/homework/test_homework",

@@ -103,7 +103,7 @@ def two_servers(settings):
     servers = []
     for number in range(2):
         servers.append(start_in_thread(settings.model_copy(update={"data_dir": folder / str(number)})))
-        servers[-1].context.classes.instructor.fresh = instructor_key
+        servers[-1].context.lectures.instructor.fresh = instructor_key
     balanced = Balanced(0, servers)
     with ExitStack() as stack:
         stack.callback(balanced.stop)

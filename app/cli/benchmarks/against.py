@@ -12,6 +12,7 @@ import shutil
 import subprocess
 from collections.abc import Sequence
 from contextlib import ExitStack
+from itertools import product
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
@@ -76,10 +77,11 @@ def check_out(revision: str, folder: Path) -> str:
 
 def _import_in(folder: Path, module: str, name: str) -> str:
     """Return the statement that imports a name from the place where the checkout in `folder` has it."""
-    for path in (module, *FINDER.earlier_paths(module)):
+    renamed = RENAMED.get(module.removeprefix("app."), {})
+    names = [name, *(old for old, new in renamed.items() if new == name)]
+    for path, earlier in product((module, *FINDER.earlier_paths(module)), names):
         place = folder.joinpath(*path.split("."))
         file = place / "__init__.py" if place.is_dir() else place.with_suffix(".py")
-        earlier = {new: old for old, new in RENAMED.get(path.removeprefix("app."), {}).items()}.get(name, name)
         if file.exists() and re.search(rf'(def |class |"){earlier}\b', file.read_text("utf-8")):
             return f"from {path} import {earlier} as {name}"
     return f"from {module} import {name}"

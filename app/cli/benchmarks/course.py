@@ -13,7 +13,7 @@ from typing import Any, Final, cast
 
 from starlette.types import ASGIApp, Message
 
-from app.cli.benchmarks.migration import CLASSES, measure_start
+from app.cli.benchmarks.migration import LECTURES, measure_start
 from app.cli.benchmarks.table import HEADING, FigureRow
 from app.common.settings import DAY_S, Settings
 from app.learning.practice.attempts import Attempt
@@ -76,7 +76,7 @@ def main(students: int = STUDENTS) -> int:
         finally:
             context.workers.close()
             context.journal.close()
-    rows += measure_start(CLASSES * students // STUDENTS)
+    rows += measure_start(LECTURES * students // STUDENTS)
     print(f"{students:,} students, {ASSIGNMENTS} homework assignments, {PRACTICE_SETS} practice sets")
     print(f"processor time, median of {ROUNDS}")
     print(HEADING, *(row.line() for row in rows), sep="\n")

@@ -1,4 +1,4 @@
-"""A benchmark of a class's downtime when its server fails. Run it with the URL of an empty PostgreSQL database."""
+"""A benchmark of a lecture's downtime when its server fails. Run it with the URL of an empty PostgreSQL database."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def main() -> None:
     database = parser.parse_args().database
     with ExitStack() as stack:
         holder = LoopbackServer(stack, database)
-        seat = _open_class(holder)
+        seat = _open_lecture(holder)
         for name, number in (("stopped", signal.SIGTERM), ("killed", signal.SIGKILL), ("paused", signal.SIGSTOP)):
             other = LoopbackServer(stack, database)
             if not _act(other, seat):
@@ -69,8 +69,8 @@ def main() -> None:
             holder = other
 
 
-def _open_class(server: LoopbackServer) -> dict[str, str]:
-    """Create a class with students, and return the presenter's room and key."""
+def _open_lecture(server: LoopbackServer) -> dict[str, str]:
+    """Create a lecture with students, and return the presenter's room and key."""
     with httpx.Client(base_url=server.url, timeout=TIMEOUT_S, trust_env=False) as client:
         client.post("api/instructor", json={"key": server.read_word()}).raise_for_status()
         opened = client.post("api/classes", json={"title": "Lecture", "name": "Presenter"}).raise_for_status().json()

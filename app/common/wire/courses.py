@@ -264,7 +264,7 @@ class AssignmentChange(PreviewedChange):
 
 
 class Move(CourseRequest):
-    """A request to move a stand-alone class or homework, with the ID `target`, into the course."""
+    """A request to move a stand-alone lecture or homework, with the ID `target`, into the course."""
 
     kind: Literal["lecture", "homework"]
     target: Line
@@ -396,11 +396,11 @@ class SignedIn(TypedDict):
 
 
 class AssignmentDocument(TypedDict):
-    """An assignment. `target` is the ID of its class or homework; a lecture has none until it is first presented.
+    """An assignment. `target` is the ID of its lecture or homework; a lecture has none until it is first presented.
 
     Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
-    its lesson. A lecture is `open` while its class runs. `problem_share` is the percentage of a homework's points that
-    generated problems give, which is 0 whatever its weights if its scenarios have none.
+    its lesson. A lecture is `open` while its session runs. `problem_share` is the percentage of a homework's points
+    that generated problems give, which is 0 whatever its weights if its scenarios have none.
     """
 
     id: str
@@ -776,7 +776,7 @@ class Destination(TypedDict):
 
 
 class Movable(TypedDict):
-    """A stand-alone class or homework that can be moved into a course."""
+    """A stand-alone lecture or homework that can be moved into a course."""
 
     kind: Literal["lecture", "homework"]
     target: str

@@ -38,7 +38,7 @@ class Metronome:
 
     The event loop runs all timers that are due before it reads the next frame. With a timer for each room, a click
     would wait for hundreds of them. Here the ticks wait instead. A late tick takes more steps at once, which is cheaper
-    for each step, so a busy server catches up. Urgent ticks, which are those of classes and homework, go first.
+    for each step, so a busy server catches up. Urgent ticks, which are those of lectures and homework, go first.
     """
 
     def __init__(self, on_late: Callable[[float], None] = lambda _: None) -> None:

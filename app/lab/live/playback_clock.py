@@ -88,7 +88,7 @@ class ClockedRoom(Protocol):
 
     @property
     def owner(self) -> object | None:
-        """The class or homework that the room belongs to."""
+        """The lecture or homework that the room belongs to."""
 
     @property
     def seen_at(self) -> float:

@@ -78,14 +78,14 @@ T = TypeVar("T")
 
 @dataclass(slots=True, frozen=True)
 class Admitted:
-    """A member of a class and their current role in a room."""
+    """A member of a lecture and their current role in a room."""
 
     member: str
     role: Role
 
 
 class RoomOwner(Protocol):
-    """The class or homework that a room belongs to. It controls access to the room."""
+    """The lecture or homework that a room belongs to. It controls access to the room."""
 
     def admit(self, room: str, key: str) -> Admitted | None:
         """Return the member and role for a room key, or None if the key is invalid."""
@@ -327,11 +327,11 @@ class Room:
 
     @property
     def job_workers(self) -> Workers:
-        """The workers for this room's jobs, which are public outside a class or homework."""
+        """The workers for this room's jobs, which are public outside a lecture or homework."""
         return self.workers.for_visitor(None if self.owner is not None else self.workers.visitor or "")
 
     async def give_way(self) -> None:
-        """Yield to other tasks between two slices of work. Rooms outside a class or homework share their turns."""
+        """Yield to other tasks between two slices of work. Rooms outside a lecture or homework share their turns."""
         await (asyncio.sleep(0) if self.owner is not None else wait_for_turn())
 
     def run_slice(self, until_us: int | None, stop: Callable[[Step], bool]) -> Ending:

@@ -260,7 +260,7 @@ class Rooms:
                 await self._store.save_checkpoint(room)
 
     async def delete_expired(self) -> None:
-        """Delete the rooms that nobody has used for `keep_days`. A class or homework deletes its own rooms."""
+        """Delete the rooms that nobody has used for `keep_days`. A lecture or homework deletes its own rooms."""
         # Restoring a backup restarts the retention period.
         if self._store is None or time() < restored_at(self._settings.data_dir) + self._settings.keep_days * DAY_S:
             return

@@ -1,4 +1,4 @@
-"""Turns on the event loop for long computations that no class is waiting for.
+"""Turns on the event loop for long computations that no lecture is waiting for.
 
 With `asyncio.sleep(0)` between slices, each iteration of the loop would run a slice of every computation, and an action
 takes several iterations. Here an iteration runs one slice, however many computations there are.

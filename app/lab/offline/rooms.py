@@ -26,7 +26,7 @@ class RoomPages:
 
     def __init__(self, signer: Signer) -> None:
         self._signer = signer
-        # Grading shares the workers of classes, and must not wait behind a page for every student.
+        # Grading shares the workers of lectures, and must not wait behind a page for every student.
         self._class_lock = asyncio.Lock()
         self._latest: dict[bool, tuple[object, asyncio.Future[bytes]]] = {}
 

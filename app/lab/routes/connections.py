@@ -1,4 +1,4 @@
-"""WebSocket helpers shared by rooms and classes: handshake checks, heartbeats, receiving, sending and closing."""
+"""WebSocket helpers shared by rooms and lectures: handshake checks, heartbeats, receiving, sending and closing."""
 
 from __future__ import annotations
 

@@ -49,7 +49,7 @@ def lesson_endings_router(context: LabContext) -> APIRouter:
 
     @router.get("/challenge/{lesson_id}/{scenario_id}")
     async def challenge(request: Request, lesson_id: str, scenario_id: str) -> HTMLResponse:
-        """Render a scenario's challenge. With `?aside`, the page belongs to a class or homework and leads nowhere."""
+        """Render a scenario's challenge. With `?aside`, the page belongs to a lecture or homework and leads nowhere."""
         words = context.words(request)
         lesson, scenario = look_up_scenario(context.catalogue.spoken(words.tag), lesson_id, scenario_id)
         if scenario.challenge is None:

@@ -15,7 +15,7 @@ _PUBLIC_JOB: Final = re.compile(
 class PublicTurns:
     """Starts one public job in each iteration of the event loop.
 
-    Even a refusal takes over a millisecond, so hundreds of requests in one iteration would delay a class.
+    Even a refusal takes over a millisecond, so hundreds of requests in one iteration would delay a lecture.
     """
 
     def __init__(self, app: ASGIApp) -> None:

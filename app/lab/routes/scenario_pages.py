@@ -30,8 +30,8 @@ R = TypeVar("R", bound=Response)
 class ScenarioReading:
     """A scenario in the revision that a reader gets, and what else they may see and do.
 
-    `query` names the class or homework that admits them. `presents` is the ID of the class that they can take to a
-    step. Without one, `starts_lectures` lets them start a new class there. `homework` is the ID of the open homework
+    `query` names the lecture or homework that admits them. `presents` is the ID of the lecture that they can take to a
+    step. Without one, `starts_lectures` lets them start a new lecture there. `homework` is the ID of the open homework
     in which their links to the lab stay. With `is_uncounted`, the reader comes from homework that is over.
     """
 

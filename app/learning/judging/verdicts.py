@@ -129,7 +129,7 @@ def _answered_s(given: Answered | None, header: Header) -> int | None:
     """Return the Unix time at which a question was answered, if known.
 
     Traces from earlier versions do not record it. Homework traces were written soon after the answer, so their creation
-    time is used. Class traces were all written at once, so their time is unknown.
+    time is used. Lecture traces were all written at once, so their time is unknown.
     """
     if given is not None and given.answered_s is not None:
         return given.answered_s

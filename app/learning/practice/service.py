@@ -35,7 +35,7 @@ Ts = TypeVarTuple("Ts")
 
 MAX_WORKERS: Final = 4
 MAX_PENDING: Final = 600
-"""The number of jobs that may wait or run: two for each student of a full class. Public jobs count separately."""
+"""The number of jobs that may wait or run: two for each student of a full lecture. Public jobs count separately."""
 RETRY_S: Final = 5
 RANDOM_SEEDS: Final = 10**9
 """The number of seeds that `draw` chooses from. It keeps links short."""
@@ -78,13 +78,13 @@ class Practice:
         """The number of unfinished jobs, by whether they are public. It has a key once that pool has started."""
 
     def for_visitor(self, address: str) -> Practice:
-        """Return a view of this service for an address without a login, whose jobs never delay those of classes."""
+        """Return a view of this service for an address without a login, whose jobs never delay those of lectures."""
         view = copy(self)
         view._workers = self._workers.for_visitor(address)
         return view
 
     async def is_working(self) -> bool:
-        """Return whether the problems of classes can be posed and judged."""
+        """Return whether the problems of lectures can be posed and judged."""
         return await self._workers.are_working()
 
     def warm_up(self) -> None:

@@ -168,10 +168,12 @@ class RoutingApplication:
             await exchange.send(message)
 
     def _is_instructor(self, exchange: _Exchange) -> bool:
-        return self.member.context.classes.is_instructor(read_cookie(HTTPConnection(exchange.scope), INSTRUCTOR_COOKIE))
+        return self.member.context.lectures.is_instructor(
+            read_cookie(HTTPConnection(exchange.scope), INSTRUCTOR_COOKIE)
+        )
 
     async def _take_over(self, name: str) -> None:
-        """Take the lease on a class or homework that the instructor moves into a course of this server."""
+        """Take the lease on a lecture or homework that the instructor moves into a course of this server."""
         if (holder := await self.member.locate(name)) is not None:
             # Nothing has been moved yet, so the request can start again whatever the outcome.
             with contextlib.suppress(NoResponseError):

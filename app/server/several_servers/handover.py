@@ -12,12 +12,12 @@ from typing import Final
 
 from app.common.monitoring.logging_json import LOGGER
 from app.common.texts import Errors
-from app.common.wire.classroom import ClassOver
+from app.common.wire.lectures import LectureOver
 from app.lab.live.room import Room
 from app.server.several_servers.forwarding import NotHandledError
 from app.server.several_servers.journal import PostgresJournal
 from app.server.several_servers.leases import Leases
-from app.server.several_servers.resources import CLASS, COURSE, HOMEWORK, ROOM, ids_of
+from app.server.several_servers.resources import COURSE, HOMEWORK, LECTURE, ROOM, ids_of
 from app.storage import JournalError
 from app.teaching.context import Context
 
@@ -59,7 +59,7 @@ class Handovers:
     async def give(self, name: str, fence: int, *, only_if_quiet: bool) -> bool:
         """Give a resource's tree to the server with a fencing number, and return whether that happened.
 
-        A tree is quiet if only its rooms have connections. Everyone in a lecture is also connected to its class.
+        A tree is quiet if only its rooms have connections. Everyone in a lecture is also connected to its session.
         Raises JournalError if the outcome is unknown.
         """
         async with self._lock:
@@ -108,9 +108,9 @@ def disconnect(context: Context, names: Collection[str]) -> None:
     """Close the WebSockets of resources as a restart does, so that browsers reconnect."""
     for room in _loaded_rooms(context, names):
         room.disconnect_viewers()
-    for identity in ids_of(CLASS, names):
-        if (session := context.classes.get(identity)) is not None:
-            session.subscribers.end(ClassOver(code="stopping", says=Errors.server_stopping()))
+    for identity in ids_of(LECTURE, names):
+        if (session := context.lectures.get(identity)) is not None:
+            session.subscribers.end(LectureOver(code="stopping", says=Errors.server_stopping()))
 
 
 def unload(context: Context, names: Collection[str]) -> None:
@@ -118,14 +118,14 @@ def unload(context: Context, names: Collection[str]) -> None:
     for room in _loaded_rooms(context, names):
         context.rooms.close(room, "stopping", Errors.server_stopping())
     # `names` lacks an implicit course that is not stored yet.
-    sessions = [*map(context.classes.get, ids_of(CLASS, names)), *map(context.homework.get, ids_of(HOMEWORK, names))]
+    sessions = [*map(context.lectures.get, ids_of(LECTURE, names)), *map(context.homework.get, ids_of(HOMEWORK, names))]
     implicit = [each.state.course for each in sessions if each is not None and each.state.admits_by_name]
     for identity in (*ids_of(COURSE, names), *implicit):
         context.courses.unload(identity)
     for identity in ids_of(HOMEWORK, names):
         context.homework.unload(identity)
-    for identity in ids_of(CLASS, names):
-        context.classes.unload(identity)
+    for identity in ids_of(LECTURE, names):
+        context.lectures.unload(identity)
 
 
 def _loaded_rooms(context: Context, names: Collection[str]) -> list[Room]:

@@ -23,7 +23,7 @@ from app.server.several_servers.forwarding import NotHandledError
 from app.server.several_servers.handover import Handovers, unload
 from app.server.several_servers.journal import CHECK_RECORDS, PostgresJournal
 from app.server.several_servers.leases import Leases, LiveServer
-from app.server.several_servers.resources import CLASS, HOMEWORK, LTI_CONTEXT, ROOM, code_name, ids_of
+from app.server.several_servers.resources import HOMEWORK, LECTURE, LTI_CONTEXT, ROOM, code_name, ids_of
 from app.server.several_servers.shared_files import SharedFiles
 from app.storage import JournalError
 from app.teaching.context import Context
@@ -219,7 +219,7 @@ class WebServer:
         self._load(new)
         if exists and name.startswith(LTI_CONTEXT):
             journal.held.add(name)
-        if any(stream.startswith((CLASS, HOMEWORK)) for stream in new):
+        if any(stream.startswith((LECTURE, HOMEWORK)) for stream in new):
             # A single server does this when it starts.
             await self.context.courses.save_new()
             await Upgrade(self.context.courses, self.context.connections, self.context.lti.platforms).run()
@@ -261,7 +261,7 @@ class WebServer:
         context = self.context
         self.handovers = Handovers(context, self._journal, self.leases)
         context.lti.logins.share(self._use_once)
-        for registry in (context.classes, context.homework):
+        for registry in (context.lectures, context.homework):
             registry.is_code_taken = self._is_code_taken
 
     def _use_once(self, nonce: str, seconds: int) -> bool:

@@ -13,24 +13,30 @@ import orjson
 from app.lab.saving.records import ROOM_STREAM
 from app.storage.store import Encoded
 from app.storage.typed_records import TypedRecord
-from app.teaching.classroom.records import CLASS_STREAM, ClassOpened, DemonstrationStarted, MemberExplored, RoundStarted
 from app.teaching.courses.records import COURSE_STREAM, CourseCreated
 from app.teaching.homework.records import HOMEWORK_STREAM, HomeworkSet, RoomBegun
+from app.teaching.lectures.records import (
+    LECTURE_STREAM,
+    DemonstrationStarted,
+    LectureOpened,
+    MemberExplored,
+    RoundStarted,
+)
 from app.teaching.lti.records import CONNECTION_STREAM, ConnectionChanged
 from app.teaching.roster.records import Adopted
 from app.teaching.roster.resource_link import ResourceLink
 
 ROOM: Final = ROOM_STREAM.prefix
-CLASS: Final = CLASS_STREAM.prefix
+LECTURE: Final = LECTURE_STREAM.prefix
 HOMEWORK: Final = HOMEWORK_STREAM.prefix
 COURSE: Final = COURSE_STREAM.prefix
 CONNECTION: Final = CONNECTION_STREAM.prefix
 """The prefix of the stream that connects a course to a learning platform, followed by the course's ID."""
 LTI_CONTEXT: Final = "lti-context:"
 """The prefix of a course on a learning platform. It has no stream, and is the root of all that launches create."""
-TREES: Final = (CLASS, HOMEWORK, COURSE, LTI_CONTEXT)
+TREES: Final = (LECTURE, HOMEWORK, COURSE, LTI_CONTEXT)
 _LINKING: Final[dict[str, tuple[type[TypedRecord], ...]]] = {
-    CLASS: (ClassOpened, RoundStarted, MemberExplored, DemonstrationStarted, Adopted),
+    LECTURE: (LectureOpened, RoundStarted, MemberExplored, DemonstrationStarted, Adopted),
     HOMEWORK: (HomeworkSet, RoomBegun, Adopted),
     COURSE: (CourseCreated,),
     CONNECTION: (ConnectionChanged,),
@@ -40,7 +46,7 @@ _LINKING: Final[dict[str, tuple[type[TypedRecord], ...]]] = {
 
 def is_leased(stream: str) -> bool:
     """Return whether only the holder of a stream's lease may list it. Other streams are found through these."""
-    return stream.startswith((ROOM, CLASS, HOMEWORK, COURSE, CONNECTION))
+    return stream.startswith((ROOM, LECTURE, HOMEWORK, COURSE, CONNECTION))
 
 
 def ids_of(prefix: str, names: Iterable[str]) -> list[str]:
@@ -66,7 +72,7 @@ def links_in(record: Encoded) -> Iterator[tuple[str, str]]:
     match typed := known and known.from_data(orjson.loads(record.data)):
         case RoundStarted() | MemberExplored() | DemonstrationStarted() | RoomBegun() if typed.room:
             yield ROOM + typed.room, stream
-        case ClassOpened() | HomeworkSet():
+        case LectureOpened() | HomeworkSet():
             yield code_name(stream.partition(":")[0], typed.code), stream
             if typed.place:
                 yield stream, context_name(ResourceLink(**typed.place))

@@ -9,13 +9,13 @@ from typing import Any, Final
 from starlette.responses import JSONResponse, Response
 from starlette.types import Scope
 
-from app.server.several_servers.resources import CLASS, COURSE, HOMEWORK, ROOM, code_name, context_name
+from app.server.several_servers.resources import COURSE, HOMEWORK, LECTURE, ROOM, code_name, context_name
 from app.teaching.context import Context
 from app.teaching.lti.routing import link_of_request
 from app.teaching.roster.names import read_code
-from app.teaching.routes.classes.join import MAX_LISTS
+from app.teaching.routes.lectures.join import MAX_LISTS
 
-PREFIXES: Final = {"rooms": ROOM, "classes": CLASS, "homework": HOMEWORK, "courses": COURSE}
+PREFIXES: Final = {"rooms": ROOM, "classes": LECTURE, "homework": HOMEWORK, "courses": COURSE}
 BY_ID: Final = re.compile(rf"/(?:api/|ws/)?({'|'.join(PREFIXES)})/([\w-]+)(?:/|$)", re.ASCII)
 BY_CODE: Final = {
     "/api/classes/look": "class",
@@ -64,9 +64,9 @@ def resources_of(path: str, body: bytes, context: Context) -> list[str]:
 
 
 def moved_resource(path: str, body: bytes) -> str | None:
-    """Return the class or homework that a request moves into a course, if it does."""
+    """Return the lecture or homework that a request moves into a course, if it does."""
     target = _field(body, "target") if MOVE.fullmatch(path) else ""
-    return (CLASS if _field(body, "kind") == "lecture" else HOMEWORK) + target if target.isalnum() else None
+    return (LECTURE if _field(body, "kind") == "lecture" else HOMEWORK) + target if target.isalnum() else None
 
 
 def merge_lists(path: str, parts: list[Response]) -> Response:

@@ -75,7 +75,7 @@ STAFF_ROLE: Final = re.compile(
     r"^class|\bta\b|^taenrol|instructor|teacher|assistant|lecturer|professor|tutor|grader|reader|designer|observer|"
     r"manager|admin|staff|studentview|trainer|dozent|lehr|enseignant|profesor|docente|преподаватель|教师|老师|助教"
 )
-"""Matches the roles of staff. The index of a class archive gives its presenter the kind `class`."""
+"""Matches the roles of staff. The index of a lecture archive gives its presenter the kind `class`."""
 EMAIL: Final = re.compile(r"[^@\s]+@[^@\s].*")
 """Matches a cell that begins with an address. Others may follow."""
 NOT_ENROLLED: Final = re.compile(

@@ -1,4 +1,4 @@
-"""Parses rosters written by instructors or exported from Canvas, Moodle, Gradescope or a class.
+"""Parses rosters written by instructors or exported from Canvas, Moodle, Gradescope or a lecture.
 
 `parse_roster` accounts for every row, so that a preview can show how the file was understood. Callers without a
 preview use `RosterTable.check`, which refuses a file that is ambiguous or contradicts itself.

@@ -55,7 +55,7 @@ class Excuse:
 class Assignment:
     """An assignment. Its kind defines the keys of `weights` and `options`.
 
-    `target` is the ID of its class or homework. `members` has the IDs of the members who joined that by name,
+    `target` is the ID of its lecture or homework. `members` has the IDs of the members who joined that by name,
     under their student's ID. `former_members` has those who belonged to a student and now count for nobody, because
     they were removed or made presenters. With `voids_late_work`, what was handed in after the due date earns nothing.
     """

@@ -154,7 +154,7 @@ class Course(EventSourced):
         self.platform = ""
         self.is_implicit = False
         self.implicit_session: RosterState | None = None
-        """The class or homework of an implicit course."""
+        """The lecture or homework of an implicit course."""
         self.preview_of = ""
         """The ID of the real course, if this one only shows an assignment to the staff member `previewer`."""
         self.previewer = ""
@@ -260,7 +260,7 @@ class Course(EventSourced):
         return assignment
 
     def assignment_of(self, target: str) -> Assignment | None:
-        """Return the assignment that a class or homework belongs to."""
+        """Return the assignment that a lecture or homework belongs to."""
         return next((each for each in self.assignments.values() if each.target == target), None)
 
     def request_record(self, student: str, request: PendingRequest, *, by: str) -> Record:

@@ -10,7 +10,6 @@ from collections.abc import Collection
 
 from app.common.errors import RequestError
 from app.common.wire.courses import NameMatch, RequestKind
-from app.teaching.classroom.forgetting import forget_member, has_work
 from app.teaching.courses import enrolment, erasure
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
@@ -19,6 +18,7 @@ from app.teaching.courses.record_fields import DeletedScore
 from app.teaching.courses.records import RequestDeclined, RequestMade, RequestWithdrawn, StudentDeleted, WorkDeleted
 from app.teaching.courses.registry import Courses, Deletion
 from app.teaching.grading.formats.telling import number
+from app.teaching.lectures.forgetting import forget_member, has_work
 from app.teaching.roster.texts import RosterErrors
 
 

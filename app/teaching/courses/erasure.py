@@ -8,15 +8,15 @@ from itertools import chain
 
 from app.storage import Record
 from app.teaching.class_lists.people import Person, identifiers_of, plain
-from app.teaching.classroom.forgetting import forget_member
-from app.teaching.classroom.records import MemberJoined
-from app.teaching.classroom.session import ClassSession
-from app.teaching.classroom.state import Member
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.enrolment import find_entries
 from app.teaching.courses.ownership import members_of, ownership_of
 from app.teaching.courses.records import StaffChanged, StaffInvited, StaffLoginErased
 from app.teaching.homework.records import StudentCame, StudentRenamed
+from app.teaching.lectures.forgetting import forget_member
+from app.teaching.lectures.records import MemberJoined
+from app.teaching.lectures.session import LectureSession
+from app.teaching.lectures.state import Member
 from app.teaching.roster.entries import RosterEntry, key_of
 from app.teaching.roster.records import (
     MemberIdentified,
@@ -30,7 +30,7 @@ from app.teaching.roster.registry import RosterSession
 
 
 async def erase_stored_list(session: RosterSession) -> None:
-    """Erase the class lists that an earlier version stored in a class or homework. Its course must be stored.
+    """Erase the class lists that an earlier version stored in a lecture or homework. Its course must be stored.
 
     An implicit course has the whole list. An ordinary course may not, so there the session keeps the latest one.
     """
@@ -65,13 +65,13 @@ async def _replace_stored_list(session: RosterSession, kept: Sequence[RosterEntr
     owner.share_class_list()
 
 
-def find_name_matches(sessions: Iterable[RosterSession], student: Student) -> Iterator[tuple[ClassSession, Member]]:
+def find_name_matches(sessions: Iterable[RosterSession], student: Student) -> Iterator[tuple[LectureSession, Member]]:
     """Yield the members of lectures who belong to no student, but have one of a student's names or identifiers.
 
     Versions before 0.7.0 did not record whose member was removed or made a presenter. A name proves nothing, so only
     staff can decide that such a member is the student.
     """
-    for session in (each for each in sessions if isinstance(each, ClassSession)):
+    for session in (each for each in sessions if isinstance(each, LectureSession)):
         owner = ownership_of(session.state)
         course = owner.course
         names = {plain(value) for each in course.known_as[student.id] for value in (student.label, *astuple(each))}
@@ -84,7 +84,7 @@ def find_name_matches(sessions: Iterable[RosterSession], student: Student) -> It
 
 async def erase_members(session: RosterSession, student: Student) -> None:
     """Erase a student's members who were removed from a lecture or made presenters, and so have no graded work."""
-    if isinstance(session, ClassSession):
+    if isinstance(session, LectureSession):
         for member in members_of(session.state, student.id):
             await forget_member(session, session.state.members[member])
 

@@ -1,7 +1,8 @@
-"""Implicit courses, for the classes and homework that were started by themselves or stored without a course.
+"""Implicit courses, for the lectures and homework that were started by themselves or stored without a course.
 
 Such a course is built in memory, and all its records are then written in one transaction. Its IDs follow from that of
-the class or homework. So it can be used at once, even on a full disk, and the same course is built again after a crash.
+the lecture or homework. So it can be used at once, even on a full disk, and the same course is built again after a
+crash.
 """
 
 from __future__ import annotations
@@ -11,8 +12,6 @@ from typing import Any
 
 from app.common.wire.courses import Asks
 from app.teaching.class_lists.people import Person
-from app.teaching.classroom.session import ClassSession
-from app.teaching.classroom.state import ClassState
 from app.teaching.courses.course import Course, PendingRequest, Student
 from app.teaching.courses.enrolment import linked_fields
 from app.teaching.courses.kinds import homework, lecture
@@ -21,27 +20,29 @@ from app.teaching.courses.records import AssignmentAdded, CourseCreated, Members
 from app.teaching.courses.registry import Courses
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkState
+from app.teaching.lectures.session import LectureSession
+from app.teaching.lectures.state import LectureState
 from app.teaching.roster.entries import Roster
 from app.teaching.roster.records import Adopted
 
 
 def add_missing_courses(courses: Courses) -> None:
-    """Give every loaded class and homework that has no course an implicit one. `Courses.save_new` stores them."""
-    for sessions in (courses.services.classes.sessions, courses.services.homework.sessions):
+    """Give every loaded lecture and homework that has no course an implicit one. `Courses.save_new` stores them."""
+    for sessions in (courses.services.lectures.sessions, courses.services.homework.sessions):
         for session in sessions:
             if not session.state.course:
                 _add_course(courses, session)
 
 
 async def create_implicit_course(
-    courses: Courses, session: ClassSession | HomeworkSession, class_list: Sequence[Person]
+    courses: Courses, session: LectureSession | HomeworkSession, class_list: Sequence[Person]
 ) -> None:
-    """Create and store the course of a new class or homework. Raises RequestError."""
+    """Create and store the course of a new lecture or homework. Raises RequestError."""
     session.state.roster.update(class_list)
     await _add_course(courses, session).log.save()
 
 
-def _add_course(courses: Courses, session: ClassSession | HomeworkSession) -> Course:
+def _add_course(courses: Courses, session: LectureSession | HomeworkSession) -> Course:
     state, services = session.state, courses.services
 
     def derive_id(name: str, length: int = 12) -> str:
@@ -49,7 +50,7 @@ def _add_course(courses: Courses, session: ClassSession | HomeworkSession) -> Co
         return services.signer.sign(f"orbital implicit course\n{state.id} {name}".encode())[:length]
 
     asks: Asks
-    if isinstance(state, ClassState):
+    if isinstance(state, LectureState):
         created, asks, fields = state.opened, "name", _lecture_fields(state)
     else:
         created, asks, fields = state.set, state.asks, _homework_fields(state)
@@ -75,7 +76,7 @@ def _add_course(courses: Courses, session: ClassSession | HomeworkSession) -> Co
     return course
 
 
-def _lecture_fields(state: ClassState) -> AssignmentFields:
+def _lecture_fields(state: LectureState) -> AssignmentFields:
     first, weights = state.rounds[0], state.settings.weights
     options: dict[str, Any] = {"lesson": first.lesson, "scenario": first.scenario}
     if "total" in weights and len(state.lessons) > 1:

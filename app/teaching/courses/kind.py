@@ -13,11 +13,11 @@ from app.common.workers import Workers
 from app.learning.lessons import Library
 from app.learning.practice.service import Practice
 from app.storage import Journal
-from app.teaching.classroom.classes import Classes
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.material import MaterialStore
 from app.teaching.homework.registry import HomeworkRegistry
+from app.teaching.lectures.registry import LectureRegistry
 
 
 @dataclass(slots=True, frozen=True)
@@ -64,7 +64,7 @@ class Marks:
 class Services:
     """The parts of the server that kinds use."""
 
-    classes: Classes
+    lectures: LectureRegistry
     homework: HomeworkRegistry
     practice: Practice
     library: Library
@@ -128,7 +128,7 @@ class Kind(ABC):
         """Delete everything that is stored for the assignment."""
 
     async def copy_work(self, course: Course, assignment: Assignment, source: str, target: str) -> None:
-        """Replace a student's work with another's. The members of a class or homework are linked instead."""
+        """Replace a student's work with another's. The members of a lecture or homework are linked instead."""
         raise TypeError(f"the work of a {assignment.kind} cannot be copied")
 
     def may_change_scores(self, assignment: Assignment, updated: Assignment, student: str) -> bool:
@@ -189,7 +189,7 @@ class Kind(ABC):
         """Cache what `version` needs for all students, if the kind `reads_work`. Raises JournalError."""
 
     def load(self, course: Course) -> None:  # noqa: B027 - optional
-        """Take ownership of the classes or homework of a course's assignments. It can be called again."""
+        """Take ownership of the lectures or homework of a course's assignments. It can be called again."""
 
     def unload(self, course: Course) -> None:  # noqa: B027 - optional
         """Drop whatever is cached for a course."""

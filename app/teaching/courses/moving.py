@@ -53,7 +53,7 @@ async def move(
 ) -> Assignment:
     """Move a lecture or homework in one transaction. It keeps its links and cookies. Raises RequestError."""
     services = courses.services
-    session = services.classes.find(target) if kind == "lecture" else services.homework.find(target)
+    session = services.lectures.find(target) if kind == "lecture" else services.homework.find(target)
     # The session's lock keeps members from joining, and another course from taking it.
     async with session.lock:
         source = ownership_of(session.state)

@@ -19,7 +19,7 @@ class LectureOptions(CourseRequest):
 
     `starts` only announces a time: the lecture begins when it is presented. Students never get the `notes`.
     `next_scenarios` are proposed to the presenter in their order, each as "lesson/scenario". With `total_per_lesson`,
-    each lesson is scaled to the weight `total`, as in the classes that earlier versions graded without a course.
+    each lesson is scaled to the weight `total`, as in the lectures that earlier versions graded without a course.
     """
 
     lesson: str | None = None

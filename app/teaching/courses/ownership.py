@@ -1,4 +1,4 @@
-"""An assignment as the owner of a class or homework."""
+"""An assignment as the owner of a lecture or homework."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import Final
 
-from app.teaching.classroom.state import ClassState
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.storage import unknown_course
+from app.teaching.lectures.state import LectureState
 from app.teaching.roster.entries import Roster
 from app.teaching.roster.owner import SessionSettings
 from app.teaching.roster.state import RosterState
@@ -100,7 +100,7 @@ class Ownership:
 
 
 def ownership_of(state: RosterState) -> Ownership:
-    """Return the course and the assignment of a class or homework. Raises RequestError if they are not loaded."""
+    """Return the course and the assignment of a lecture or homework. Raises RequestError if they are not loaded."""
     if not isinstance(state.owner, Ownership):
         raise unknown_course()
     return state.owner
@@ -110,7 +110,7 @@ def members_of(state: RosterState, student: str) -> list[str]:
     """Return the IDs of all members who belong or last belonged to a student, including those who were removed."""
     assignment = ownership_of(state).assignment
     linked = {*assignment.members.get(student, ()), *assignment.former_members.get(student, ())}
-    members = state.members if isinstance(state, ClassState) else state.roster.members
+    members = state.members if isinstance(state, LectureState) else state.roster.members
     return [identity for identity, each in members.items() if each.account == student or identity in linked]
 
 

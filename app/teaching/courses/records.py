@@ -217,7 +217,7 @@ class MembersUnlinked(StudentRecord, AssignmentRecord, kind="unlinked"):
 
 
 class LecturePresented(AssignmentRecord, kind="presented"):
-    """A lecture has begun as the class `target`, with this revision of its lesson."""
+    """A lecture has begun as the session `target`, with this revision of its lesson."""
 
     target: str
     revision: str

@@ -21,7 +21,6 @@ from app.common.workers import Workers
 from app.learning.lessons import Library
 from app.learning.practice.service import Practice
 from app.storage import Journal
-from app.teaching.classroom.classes import Classes
 from app.teaching.courses import erasure, linking
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
@@ -38,6 +37,7 @@ from app.teaching.courses.record_fields import CourseSettings
 from app.teaching.courses.records import COURSE_STREAM, CourseChanged, CourseCreated
 from app.teaching.courses.storage import unknown_course
 from app.teaching.homework.registry import HomeworkRegistry
+from app.teaching.lectures.registry import LectureRegistry
 from app.teaching.roster.names import read_title
 from app.teaching.roster.registry import RosterSession
 from app.teaching.roster.retention import Retention
@@ -72,7 +72,7 @@ class Courses:
     def __init__(
         self,
         settings: Settings,
-        classes: Classes,
+        lectures: LectureRegistry,
         homework: HomeworkRegistry,
         practice: Practice,
         library: Library,
@@ -81,7 +81,7 @@ class Courses:
         workers: Workers,
         clock: Callable[[], float] = time,
     ) -> None:
-        self.services = Services(classes, homework, practice, library, journal, signer, workers, self.now)
+        self.services = Services(lectures, homework, practice, library, journal, signer, workers, self.now)
         self.material = self.services.material
         self.kinds: dict[str, Kind] = {kind.name: kind(self.services) for kind in KINDS}
         self.lecture = cast("LectureKind", self.kinds["lecture"])
@@ -155,7 +155,7 @@ class Courses:
                 await linking.link_members(owner, self.gradebook(owner.course), rematch)
 
     def expires_at(self, course: Course) -> int:
-        """Return when a course is deleted, with its classes, homework and rooms."""
+        """Return when a course is deleted, with its lectures, homework and rooms."""
         return course.created + PREVIEW_S if course.preview_of else self._retention.expires_at(course.last_day)
 
     async def create(
@@ -199,7 +199,7 @@ class Courses:
             for assignment in course.assignments.values():
                 await self.kinds[assignment.kind].delete(course, assignment)
             await gradebook.store.delete_all()
-            # A crash can leave a class or homework that never got its assignment.
+            # A crash can leave a lecture or homework that never got its assignment.
             for kind in (self.lecture, self.homework):
                 await kind.registry.forget_course(course.id)
             await self.material.delete_all(course)
@@ -217,7 +217,7 @@ class Courses:
             await hook(deletion)
 
     def restore(self) -> None:
-        """Load the courses in the journal that are not loaded yet. Their classes and homework must be loaded first."""
+        """Load the courses in the journal that are not loaded yet. Their lectures and homework must be loaded first."""
         for stream in self._journal.streams(COURSE_STREAM.prefix):
             identity = stream.removeprefix(COURSE_STREAM.prefix)
             try:
@@ -236,7 +236,7 @@ class Courses:
         return course
 
     def add(self, course: Course) -> None:
-        """Register a course, which takes ownership of its classes and homework."""
+        """Register a course, which takes ownership of its lectures and homework."""
         course.on_sign_out = partial(self._disconnect, course)
         for kind in self.kinds.values():
             kind.load(course)
@@ -256,7 +256,7 @@ class Courses:
             await asyncio.gather(*(each.log.save() for each in new))
 
     def sessions(self, course: Course) -> list[RosterSession]:
-        """Return a course's classes and homework."""
+        """Return a course's lectures and homework."""
         found = (self.lecture.session(each) or self.homework.session(each) for each in course.assignments.values())
         return [each for each in found if each is not None]
 
@@ -322,7 +322,7 @@ class Courses:
     def _has_expired(self, course: Course) -> bool:
         """Return whether a course must be deleted. A crash can leave an empty implicit one."""
         if course.implicit_session is not None and course.assignments:
-            lecture = self.services.classes.get(course.implicit_session.id)
+            lecture = self.services.lectures.get(course.implicit_session.id)
             # Finding the last activity reads every vote, which is too slow for each tick.
             if self.now() < self._retention.expires_at(course.ends) or (lecture and len(lecture.subscribers)):
                 return False

@@ -11,13 +11,13 @@ from app.common.security import Signer
 from app.common.wire.courses import RunSummary
 from app.lab.offline import LONGEST, page_of_trace
 from app.learning.practice.graded import ProblemSet
-from app.teaching.classroom.archive import list_jobs, trace_of
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.kinds.problem_sets import ProblemSetKind
 from app.teaching.courses.registry import Courses
 from app.teaching.homework import gradebook
 from app.teaching.homework.inbox import SubmittedTrace
+from app.teaching.lectures.archive import list_jobs, trace_of
 from raft_core.trace.read import read_trace
 
 

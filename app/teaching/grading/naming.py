@@ -16,7 +16,7 @@ from app.teaching.class_lists.people import Person, plain
 __all__ = ["Naming", "Person", "RosterError", "read_roster"]
 
 PSEUDONYM: Final = re.compile(r"student-[0-9a-z]{3,16}")
-"""Matches the pseudonyms generated here and in class exports."""
+"""Matches the pseudonyms generated here and in lecture exports."""
 
 
 @dataclass(frozen=True)

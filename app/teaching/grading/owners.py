@@ -23,7 +23,7 @@ MOODLE: Final = re.compile(r"(?P<name>.+?)_(?P<number>\d+)_assignsubmission_(fil
 """Folder or file names in Moodle's *Download all submissions* archive."""
 GRADESCOPE: Final = re.compile(r"submission_\d+")
 PRESENTED: Final = re.compile(r"class-[\w-]+\.trace\.jsonl")
-"""The presenter's run in the archive of a class; see `app.teaching.classroom.archive`."""
+"""The presenter's run in the archive of a lecture; see `app.teaching.lectures.archive`."""
 KnownBy = Literal["platform", "participant", "place"]
 SOURCES: Final[Sequence[KnownBy]] = ("platform", "participant", "place")
 MAX_METADATA_BYTES: Final = 32 * 1024 * 1024
@@ -68,7 +68,7 @@ def owners_of(
 ) -> Owned:
     """Determine which student each trace belongs to.
 
-    A student may appear as a class participant, in a platform's file names, on the roster and in a gradebook. These
+    A student may appear as a lecture participant, in a platform's file names, on the roster and in a gradebook. These
     identities are merged when they share an identifier or a unique name.
     """
     gradescope = _gradescope(inventory.metadata)

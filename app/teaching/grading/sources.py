@@ -34,10 +34,10 @@ SYSTEM_FILES: Final = ("thumbs.db", "desktop.ini", "__macosx")
 METADATA: Final = "submission_metadata.yml"
 """The file in a Gradescope export that lists the submitters."""
 GRADING: Final = "lecture.grading"
-"""The file in the export of a class that says how it is graded."""
+"""The file in the export of a lecture that says how it is graded."""
 HOMEWORK_GRADING: Final = "homework.grading"
 COMPANIONS: Final = (METADATA, "members.csv")
-"""Non-trace files that are expected in an archive of submissions or of a class."""
+"""Non-trace files that are expected in an archive of submissions or of a lecture."""
 ZIP_ERRORS: Final = (zipfile.BadZipFile, NotImplementedError, zlib.error, RuntimeError, EOFError, KeyError)
 """The exceptions that `zipfile` raises for a corrupt, encrypted or unsupported archive."""
 ZIP: Final = b"PK\x03\x04"

@@ -1,10 +1,10 @@
-"""The weights that are saved with a homework or a class, and their defaults.
+"""The weights that are saved with a homework or a lecture, and their defaults.
 
 Weights are numbers by name. `goals`, `questions`, `participation` and `total` are keys of a rubric. Two more depend on
 data that only the server has, so a rubric file cannot use them:
 
 - `problems`: the percentage of a homework's points that comes from generated problems.
-- `asked_only`: if it is not 0, a class is graded out of the questions and generated problems that it was asked.
+- `asked_only`: if it is not 0, a lecture is graded out of the questions and generated problems that it was asked.
 
 Work of earlier versions has no saved weights, and is graded by the lesson's own points.
 """

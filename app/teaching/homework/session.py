@@ -14,7 +14,7 @@ from app.common.errors import RequestError
 from app.common.security import Signer
 from app.common.texts import Errors, Legal
 from app.common.wire.browser import AnyBrowserFrame
-from app.common.wire.classroom import Seat
+from app.common.wire.lectures import Seat
 from app.common.wire.server import Question, ServerFrame
 from app.lab.live.commands import WATCHER_FRAMES
 from app.lab.live.own_work import entries_of_private_room, own_points, tested_rules

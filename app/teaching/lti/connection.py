@@ -96,7 +96,7 @@ class Connection(EventSourced):
         self.roster_url = ""
         self.roster_fetched_at = 0
         self.is_upgraded = False
-        """Whether the homework and classes that an earlier version created for the context are in the course."""
+        """Whether the homework and lectures that an earlier version created for the context are in the course."""
         self.links: dict[str, PlatformLink] = {}
 
     def resource_link(self, link_id: str = "") -> ResourceLink:

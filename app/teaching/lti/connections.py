@@ -53,7 +53,7 @@ class Connections:
         return next((each for each in self.all if each.resource_link(resource_link.link) == resource_link), None)
 
     def find_link(self, course_id: str, target: str) -> tuple[Connection, PlatformLink] | None:
-        """Return the link that opens a course's class or homework, if there is one."""
+        """Return the link that opens a course's lecture or homework, if there is one."""
         connection = self.get(course_id)
         assignment = self._courses.find(course_id).assignment_of(target) if connection is not None else None
         link = connection.link_of(assignment.id) if connection is not None and assignment is not None else None

@@ -1,4 +1,4 @@
-"""Moving the homework and classes that earlier versions created for links into courses.
+"""Moving the homework and lectures that earlier versions created for links into courses.
 
 Every step can be repeated, so an interrupted upgrade continues at the next start.
 """
@@ -10,11 +10,11 @@ import logging
 from typing import Final, Literal
 
 from app.common.monitoring.logging_json import LOGGER
-from app.teaching.classroom.state import ClassState
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.moving import move
 from app.teaching.courses.registry import Courses
 from app.teaching.homework.state import HomeworkState, HomeworkStudent
+from app.teaching.lectures.state import LectureState
 from app.teaching.lti.connection import Connection, Delivery
 from app.teaching.lti.connections import Connections
 from app.teaching.lti.platforms import Platforms
@@ -71,13 +71,13 @@ class Upgrade:
                 await connection.update_link(link.link, assignment=assignment.id, selection=selection)
         await connection.update(is_upgraded=True)
 
-    def _linked_sessions(self) -> list[tuple[ResourceLink, HomeworkState | ClassState]]:
+    def _linked_sessions(self) -> list[tuple[ResourceLink, HomeworkState | LectureState]]:
         services = self._courses.services
-        states: list[HomeworkState | ClassState] = [each.state for each in services.homework.sessions]
-        states += [each.state for each in services.classes.sessions]
+        states: list[HomeworkState | LectureState] = [each.state for each in services.homework.sessions]
+        states += [each.state for each in services.lectures.sessions]
         return [(state.resource_link, state) for state in states if state.resource_link is not None]
 
-    async def _move(self, connection: Connection, state: HomeworkState | ClassState) -> Assignment:
+    async def _move(self, connection: Connection, state: HomeworkState | LectureState) -> Assignment:
         course = self._courses.find(connection.id)
         kind: Literal["homework", "lecture"] = "homework" if isinstance(state, HomeworkState) else "lecture"
         return course.assignment_of(state.id) or await move(self._courses, course, kind, state.id, by=course.platform)

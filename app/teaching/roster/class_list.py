@@ -22,7 +22,7 @@ from app.teaching.spreadsheets import TooManyRowsError
 MAX_ENTRIES: Final = 5_000
 MAX_MB: Final = 3
 MAX_ROWS: Final = 4 * MAX_ENTRIES
-"""Parsing stops here. A table may have several rows per student, as the index of a class archive does."""
+"""Parsing stops here. A table may have several rows per student, as the index of a lecture archive does."""
 MAX_CELL_LENGTH: Final = 190
 """A name followed by an identifier must fit into the 400 characters of a request to enrol."""
 
@@ -71,7 +71,7 @@ def refuse_row(line: int, reason: str) -> RequestError:
 
 
 def read_replacement(text: str, roster: Roster, choices: TableChoices | None = None) -> list[Person]:
-    """Return the students of a list that replaces a class's or homework's. Raises RequestError.
+    """Return the students of a list that replaces a lecture's or homework's. Raises RequestError.
 
     It is refused if a row could take over the entry of another student who has already joined.
     """
@@ -87,12 +87,12 @@ def read_replacement(text: str, roster: Roster, choices: TableChoices | None = N
 
 
 def read_class_list(text: str, choices: TableChoices | None = None) -> list[Person]:
-    """Return the students of a class or homework. Raises RequestError."""
+    """Return the students of a lecture or homework. Raises RequestError."""
     return number_namesakes(checked_students(parse_class_list(text, choices)))
 
 
 def number_namesakes(people: Iterable[Person]) -> list[Person]:
-    """Append a number to the names of namesakes without identifiers, which a class could not tell apart."""
+    """Append a number to the names of namesakes without identifiers, which a lecture could not tell apart."""
     people = list(people)
     counts, seen = Counter(plain(each.name) for each in people if not each.has_identifier), Counter[str]()
     for at, person in enumerate(people):

@@ -61,7 +61,7 @@ class RosterEntry:
 class RosterMember:
     """A participant who has enrolled. `person` is what they typed, or what a platform sent.
 
-    `identity` is their unique name in the class or homework, and `account` their ID in a course or on a platform.
+    `identity` is their unique name in the lecture or homework, and `account` their ID in a course or on a platform.
     Presenters and removed members are not `graded`.
     """
 

@@ -1,4 +1,4 @@
-"""The event log of a class or homework assignment: records go to the journal and update its state."""
+"""The event log of a lecture or homework assignment: records go to the journal and update its state."""
 
 from __future__ import annotations
 

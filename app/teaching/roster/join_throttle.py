@@ -1,4 +1,4 @@
-"""Rate limiting of joining a course, a class or homework, per client network.
+"""Rate limiting of joining a course, a lecture or homework, per client network.
 
 A whole class may share one address, so the limits are far above what it needs. Personal links, sign-on and learning
 platforms are never limited.

@@ -1,4 +1,4 @@
-"""The settings of a class or homework, and the interface of the course that owns them."""
+"""The settings of a lecture or homework, and the interface of the course that owns them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Protocol
 
 @dataclass(slots=True, frozen=True)
 class SessionSettings:
-    """The settings that can change. A class uses only `title` and `weights`, which `grading.weights` describes."""
+    """The settings that can change. A lecture uses only `title` and `weights`, which `grading.weights` describes."""
 
     title: str = ""
     weights: Mapping[str, float] = field(default_factory=dict)
@@ -25,7 +25,7 @@ class SessionSettings:
 
 
 class Owner(Protocol):
-    """A course's assignment, as its class or homework sees it. These read from it, and store no copy."""
+    """A course's assignment, as its lecture or homework sees it. These read from it, and store no copy."""
 
     @property
     def settings(self) -> SessionSettings:
@@ -33,7 +33,7 @@ class Owner(Protocol):
 
     @property
     def is_implicit(self) -> bool:
-        """Whether the course exists only for this class or homework."""
+        """Whether the course exists only for this lecture or homework."""
 
     @property
     def last_day(self) -> int:

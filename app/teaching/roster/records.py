@@ -1,4 +1,4 @@
-"""The records that the streams of both classes and homework have."""
+"""The records that the streams of both lectures and homework have."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class _WeightNames(TypedDict, total=False):
 
 
 WeightFields = Annotated[dict[str, float], NamesOf(_WeightNames)]
-"""The stored weights of a class, a homework or an assignment, which `grading.weights` describes."""
+"""The stored weights of a lecture, a homework or an assignment, which `grading.weights` describes."""
 
 
 class MemberRecord(TimedRecord):

@@ -1,4 +1,4 @@
-"""The base class for the registries of classes and of homework."""
+"""The base class for the registries of lectures and of homework."""
 
 from __future__ import annotations
 
@@ -27,13 +27,13 @@ from app.teaching.roster.tokens import Capability, seal, unseal
 
 
 class RosterSession(RoomOwner, Protocol):
-    """A running class or homework assignment. `lock` serializes changes to its roster."""
+    """A running lecture or homework assignment. `lock` serializes changes to its roster."""
 
     lock: asyncio.Lock
 
     @property
     def log(self) -> EventLog[RosterRecord]:
-        """The log, which takes at least the records that classes and homework share."""
+        """The log, which takes at least the records that lectures and homework share."""
 
     @property
     def state(self) -> RosterState:

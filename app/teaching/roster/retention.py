@@ -1,4 +1,4 @@
-"""The retention period of graded work: classes and homework, with their rooms and hand-ins."""
+"""The retention period of graded work: lectures and homework, with their rooms and hand-ins."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Signing a member out of a class or homework, whose work stays.
+"""Signing a member out of a lecture or homework, whose work stays.
 
 A member's room keys, cookies and tickets are signed with their current *key version*, so all of them become invalid
 when it changes. A course computes the versions from its own records, because a crash could lose a second record.

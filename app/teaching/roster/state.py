@@ -1,4 +1,4 @@
-"""The enrolment state that classes and homework share."""
+"""The enrolment state that lectures and homework share."""
 
 from __future__ import annotations
 
@@ -132,7 +132,7 @@ class RosterState(EventSourced):
         self.initial_settings = replace(self.initial_settings, **changes)
 
     def _apply_shared(self, record: RosterRecord) -> None:
-        """Apply a record that both classes and homework have."""
+        """Apply a record that both lectures and homework have."""
         match record:
             case RosterStored():
                 self.roster.update([Person(**person) for person in record.people])

@@ -23,7 +23,7 @@ MAX_TOKEN_LENGTH: Final = 1_000
 
 @dataclass(slots=True, frozen=True)
 class Capability:
-    """The content of a token: a member's role in a `scope`, such as a class or a ticket, and its expiry time."""
+    """The content of a token: a member's role in a `scope`, such as a lecture or a ticket, and its expiry time."""
 
     scope: str
     member: str
@@ -53,7 +53,7 @@ def unseal(token: str, scope: str, signer: Signer, now: float) -> Capability | N
 
 
 def seat_key(state: str, room: str, member: str, signer: Signer, key_version: str = "") -> str:
-    """Return a member's key to a room. `state` is the class's or homework's ID. See `sign_out` for versions."""
+    """Return a member's key to a room. `state` is the lecture's or homework's ID. See `sign_out` for versions."""
     signed = [state, room, member, key_version] if key_version else [state, room, member]
     return f"{member}.{signer.sign(SEAT + json.dumps(signed).encode())[:48]}"
 
@@ -67,7 +67,7 @@ def member_of(
 
 
 def cookie_of(state: str) -> str:
-    """Return the name of a class's cookie. Each class has its own, because a user may be in several."""
+    """Return the name of a lecture's cookie. Each lecture has its own, because a user may be in several."""
     return f"orbital-class-{state}"
 
 

@@ -1,4 +1,4 @@
-"""Access control for courses, also used by the routes of their classes and homework."""
+"""Access control for courses, also used by the routes of their lectures and homework."""
 
 from __future__ import annotations
 
@@ -11,11 +11,6 @@ from starlette.responses import Response
 from app.common.errors import RequestError
 from app.common.http.forwarded import signed_on_user
 from app.common.wire.courses import Approval, PreviewedChange
-from app.teaching.classroom.actions import member_of
-from app.teaching.classroom.classes import Joined
-from app.teaching.classroom.forgetting import forget_member, has_work
-from app.teaching.classroom.session import ClassSession
-from app.teaching.classroom.state import Member
 from app.teaching.context import Context
 from app.teaching.courses import assignments, deletion, enrolment, tokens
 from app.teaching.courses.assignment import Assignment
@@ -27,6 +22,11 @@ from app.teaching.courses.staff import mark_joined as mark_staff_joined
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkStudent
+from app.teaching.lectures.actions import member_of
+from app.teaching.lectures.forgetting import forget_member, has_work
+from app.teaching.lectures.registry import Joined
+from app.teaching.lectures.session import LectureSession
+from app.teaching.lectures.state import Member
 from app.teaching.roster.state import RosterState
 from app.teaching.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, read_cookie, set_cookie
 
@@ -62,7 +62,7 @@ class CourseAccess:
         staff = staff or self._presenter(connection, course)
         if staff is not None and staff.role == "owner":
             return staff
-        return KEY_HOLDER if self._context.classes.is_instructor(read_cookie(connection, INSTRUCTOR_COOKIE)) else staff
+        return KEY_HOLDER if self._context.lectures.is_instructor(read_cookie(connection, INSTRUCTOR_COOKIE)) else staff
 
     def require_staff(self, connection: HTTPConnection, course: Course) -> Staff:
         """Return the requesting staff member."""
@@ -104,17 +104,17 @@ class CourseAccess:
                 request, response, course, await invite(course, owner.name, "owner", by=owner.name, joined=True)
             )
 
-    # Classes and homework
+    # Lectures and homework
 
     def assignment_of(self, state: RosterState) -> tuple[Course, Assignment]:
-        """Return the course and the assignment of a class or homework."""
+        """Return the course and the assignment of a lecture or homework."""
         owner = ownership_of(state)
         return owner.course, owner.assignment
 
-    def class_member(self, connection: HTTPConnection, session: ClassSession) -> Member | None:
-        """Return the member whom the course or the class's own cookie identifies, or None."""
+    def lecture_member(self, connection: HTTPConnection, session: LectureSession) -> Member | None:
+        """Return the member whom the course or the lecture's own cookie identifies, or None."""
         (course, assignment), lecture = self.assignment_of(session.state), self._courses.lecture
-        by_cookie = self._context.classes.member(session, read_cookie(connection, cookie_of(session.state.id)))
+        by_cookie = self._context.lectures.member(session, read_cookie(connection, cookie_of(session.state.id)))
         if course.is_implicit:
             student = self.student(connection, course) if by_cookie is None else None
         elif (staff := self.staff(connection, course)) is not None:
@@ -123,8 +123,8 @@ class CourseAccess:
             student = self.student(connection, course)
         return lecture.member(assignment, student.id) if student is not None else by_cookie
 
-    async def join_class(self, connection: HTTPConnection, session: ClassSession) -> Joined:
-        """Admit the requesting student to a course's class."""
+    async def join_lecture(self, connection: HTTPConnection, session: LectureSession) -> Joined:
+        """Admit the requesting student to a course's lecture."""
         course, assignment = self.assignment_of(session.state)
         student = await self._require_student(connection, course)
         return await self._courses.lecture.admit(course, assignment, student.id)
@@ -148,7 +148,7 @@ class CourseAccess:
         return tokens.issue(course, student, self._context.signer)
 
     async def change(self, request: Request, state: RosterState, changes: Mapping[str, Any]) -> None:
-        """Change the assignment of a class or homework, so that the change is recorded and regraded."""
+        """Change the assignment of a lecture or homework, so that the change is recorded and regraded."""
         course, assignment = self.assignment_of(state)
         staff = self.require_staff(request, course)
         await assignments.change_assignment(
@@ -156,20 +156,20 @@ class CourseAccess:
         )
 
     async def delete(self, request: Request, state: RosterState) -> None:
-        """Delete a class or homework with its assignment."""
+        """Delete a lecture or homework with its assignment."""
         course, assignment = self.assignment_of(state)
         owner = self.require_owner(request, course)
         await assignments.delete_assignment(self._courses, course, assignment.id, by=owner.name)
 
     def student_of(
-        self, session: ClassSession | HomeworkSession, member: str
+        self, session: LectureSession | HomeworkSession, member: str
     ) -> tuple[Course, Student, Assignment] | None:
         """Return the course, the student and the assignment of a member, or None if they are no course's student."""
         owner = ownership_of(session.state)
         student = owner.student(member)
         return (owner.course, student, owner.assignment) if student is not None else None
 
-    async def delete_own_work(self, session: ClassSession | HomeworkSession, member: str) -> bool:
+    async def delete_own_work(self, session: LectureSession | HomeworkSession, member: str) -> bool:
         """Delete a member at their own wish, or ask staff to if their work counts. Return whether staff were asked."""
         await self._courses.link_members(session.state)
         found = self.student_of(session, member)
@@ -182,7 +182,7 @@ class CourseAccess:
         await self._forget(session, member, by_student=True)
         return False
 
-    async def delete_work(self, request: Request, session: ClassSession | HomeworkSession, member: str) -> None:
+    async def delete_work(self, request: Request, session: LectureSession | HomeworkSession, member: str) -> None:
         """Delete a member's work as staff."""
         course, found = self.assignment_of(session.state)[0], self.student_of(session, member)
         by = (self.require_staff if course.is_implicit else self.require_owner)(request, course).name
@@ -198,21 +198,21 @@ class CourseAccess:
             await deletion.approve_request(self._courses, course, student, seen.kind, seen.assignment, by=by)
             return
         target = course.find_assignment(asked.assignment).target
-        session = self._context.classes.get(target) or self._context.homework.find(target)
+        session = self._context.lectures.get(target) or self._context.homework.find(target)
         await self._delete_member(session, asked.member, by)
         if student.id in course.students:
             await deletion.close_request(course, student, by=by)
 
-    async def _delete_member(self, session: ClassSession | HomeworkSession, member: str, by: str) -> None:
+    async def _delete_member(self, session: LectureSession | HomeworkSession, member: str, by: str) -> None:
         """Delete one member. Anybody can join under a student's name, so that student's other members stay."""
         was_requested = session.state.asks_deletion(member)
         if (found := self.student_of(session, member)) is not None:
             await deletion.note_deletion(self._courses, *found, by=by)
         await self._forget(session, member, by_student=was_requested)
 
-    async def _forget(self, session: ClassSession | HomeworkSession, member: str, *, by_student: bool) -> None:
+    async def _forget(self, session: LectureSession | HomeworkSession, member: str, *, by_student: bool) -> None:
         found = self.student_of(session, member)
-        if isinstance(session, ClassSession):
+        if isinstance(session, LectureSession):
             await forget_member(session, member_of(session, member, may_be_removed=True), by_student=by_student)
         else:
             await session.forget_student(session.find(member), by_student=by_student)
@@ -228,9 +228,9 @@ class CourseAccess:
 
     def _presenter(self, connection: HTTPConnection, course: Course) -> Staff | None:
         """Return the requesting presenter as a staff member. An implicit course has no other staff."""
-        classes = self._context.classes
-        session = classes.get(course.implicit_session.id) if course.implicit_session is not None else None
-        member = classes.member(session, read_cookie(connection, cookie_of(session.state.id))) if session else None
+        lectures = self._context.lectures
+        session = lectures.get(course.implicit_session.id) if course.implicit_session is not None else None
+        member = lectures.member(session, read_cookie(connection, cookie_of(session.state.id))) if session else None
         if member is None or not member.presents:
             return None
         return Staff("", member.name, "owner" if member.role == "owner" else "assistant", joined=True)
@@ -248,7 +248,7 @@ class CourseAccess:
         return person if isinstance(person, role) else None
 
 
-def _has_work(session: ClassSession | HomeworkSession, member: str) -> bool:
-    if isinstance(session, ClassSession):
+def _has_work(session: LectureSession | HomeworkSession, member: str) -> bool:
+    if isinstance(session, LectureSession):
         return has_work(session, session.state.members[member])
     return session.find(member).has_work

@@ -1,4 +1,4 @@
-"""Body parsing and instructor authorization for the APIs of classes, homework and courses."""
+"""Body parsing and instructor authorization for the APIs of lectures, homework and courses."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class Auth:
 
     def __init__(self, context: Context) -> None:
         self._settings = context.settings
-        self._classes = context.classes
+        self._lectures = context.lectures
         self._workers = context.workers
         self._parsing = JobLimit(MAX_PARSING_JOBS)
         self.courses = CourseAccess(context)
@@ -78,7 +78,7 @@ class Auth:
 
     def is_instructor(self, request: Request) -> bool:
         """Return whether the client is signed in as the instructor."""
-        return self._classes.is_instructor(read_cookie(request, INSTRUCTOR_COOKIE))
+        return self._lectures.is_instructor(read_cookie(request, INSTRUCTOR_COOKIE))
 
     def check_instructor(self, request: Request) -> None:
         """Raise RequestError unless the client is signed in as the instructor."""

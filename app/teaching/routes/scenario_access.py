@@ -11,11 +11,11 @@ from app.common.errors import RequestError
 from app.lab.live.opening import look_up_scenario
 from app.lab.routes.scenario_pages import ScenarioReading
 from app.learning.lessons.model import Catalogue, is_private
-from app.teaching.classroom.actions import PRESENTING
-from app.teaching.classroom.gradebook import lesson_of
 from app.teaching.context import Context
-from app.teaching.routes.classes.requests import ClassAuth
+from app.teaching.lectures.actions import PRESENTING
+from app.teaching.lectures.gradebook import lesson_of
 from app.teaching.routes.homework.requests import HomeworkAuth
+from app.teaching.routes.lectures.requests import LectureAuth
 
 
 class ScenarioAccess:
@@ -23,19 +23,19 @@ class ScenarioAccess:
 
     def __init__(self, context: Context) -> None:
         self._context = context
-        self._classes = ClassAuth(context, context.classes)
+        self._lectures = LectureAuth(context, context.lectures)
         self._homework = HomeworkAuth(context)
 
     async def find(self, request: Request, lesson: str, scenario: str) -> ScenarioReading:
         """Return what a request may read. Raises RequestError for a scenario that is unknown to it.
 
-        Anyone whom the class or homework does not admit gets the public page, so that its address can be shared.
+        Anyone whom the lecture or homework does not admit gets the public page, so that its address can be shared.
         """
         tag, query = self._context.words(request).tag, request.query_params
-        is_instructor, public = self._classes.is_instructor(request), self._context.catalogue.spoken(tag)
+        is_instructor, public = self._lectures.is_instructor(request), self._context.catalogue.spoken(tag)
         with suppress(RequestError):
             if identity := query.get("class"):
-                session = self._classes.session(request, identity, *PRESENTING, may_be_over=True)
+                session = self._lectures.session(request, identity, *PRESENTING, may_be_over=True)
                 state = session.state
                 is_there = (state.round.lesson, state.round.scenario) == (lesson, scenario)
                 taught = await lesson_of(session, state.round, self._context.library.history) if is_there else None

@@ -1,4 +1,4 @@
-"""The routes below a class or homework for its grades and for matching names. They use its course."""
+"""The routes below a lecture or homework for its grades and for matching names. They use its course."""
 
 from __future__ import annotations
 
@@ -15,7 +15,6 @@ from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import Words
 from app.common.texts import Errors
 from app.common.wire.courses import PreviewedChange
-from app.teaching.classroom.state import ClassState
 from app.teaching.context import Context
 from app.teaching.courses import linking
 from app.teaching.courses.ownership import Ownership, ownership_of
@@ -24,6 +23,7 @@ from app.teaching.grading.formats.canvas import GradebookError
 from app.teaching.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, GradeRequest
 from app.teaching.grading.formats.exports import ExportError
 from app.teaching.grading.texts import Grades
+from app.teaching.lectures.state import LectureState
 from app.teaching.roster.documents import attempt_notes, deletion_requests, list_document
 from app.teaching.roster.entries import RosterEntry
 from app.teaching.roster.registry import RosterSession
@@ -42,7 +42,7 @@ ENDINGS: Final = {
 
 
 class Weights(Body):
-    """The weights of a class or homework, which `grading.weights` describes. Omitted ones are the lesson's."""
+    """The weights of a lecture or homework, which `grading.weights` describes. Omitted ones are the lesson's."""
 
     goals: float | None = Field(None, ge=0, le=MAX_POINTS)
     questions: float | None = Field(None, ge=0, le=MAX_POINTS)
@@ -62,7 +62,7 @@ class Points(Weights):
 class GradesRequest(Body):
     """A request for grades. The Canvas format also needs the exported gradebook to fill in.
 
-    `column` names the gradebook column, by default after the class or homework. `missing` is what happens to the
+    `column` names the gradebook column, by default after the lecture or homework. `missing` is what happens to the
     students on the class list who did not take part.
     """
 
@@ -172,5 +172,5 @@ def _differences(state: RosterState) -> Iterator[str]:
     if adjusted := sum(assignment.is_adjusted(each.id) for each in course.enrolled):
         yield CourseNotes.adjustments_left_out(adjusted)
     has_one_total = "total" in assignment.weights and not assignment.options.get("total_per_lesson")
-    if has_one_total and isinstance(state, ClassState) and len(state.lessons) > 1:
+    if has_one_total and isinstance(state, LectureState) and len(state.lessons) > 1:
         yield CourseNotes.scaled_per_lesson()

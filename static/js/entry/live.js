@@ -57,7 +57,7 @@ async function warnIfAssigned(lesson) {
 }
 
 /**
- * @typedef {import("../teaching/class/student/attending.js").Attending|
+ * @typedef {import("../teaching/lectures/student/attending.js").Attending|
  *   import("../teaching/homework/working.js").Working} Attending
  */
 
@@ -68,7 +68,7 @@ async function warnIfAssigned(lesson) {
 async function attend() {
   const fields = new URLSearchParams(location.search);
   const [id, homework] = [fields.get("class"), fields.get("homework")];
-  if (id !== null) return await (await import("../teaching/class/student/attending.js")).attendClass(id, fields);
+  if (id !== null) return await (await import("../teaching/lectures/student/attending.js")).attendLecture(id, fields);
   if (homework !== null) return await (await import("../teaching/homework/working.js")).workAt(homework, fields);
   return null;
 }

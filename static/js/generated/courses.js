@@ -211,7 +211,7 @@
  */
 
 /**
- * A request to move a stand-alone class or homework, with the ID `target`, into the course.
+ * A request to move a stand-alone lecture or homework, with the ID `target`, into the course.
  * @typedef {object} Move
  * @property {"lecture"|"homework"} kind
  * @property {string} target
@@ -355,11 +355,11 @@
  */
 
 /**
- * An assignment. `target` is the ID of its class or homework; a lecture has none until it is first presented.
+ * An assignment. `target` is the ID of its lecture or homework; a lecture has none until it is first presented.
  *
  * Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
- * its lesson. A lecture is `open` while its class runs. `problem_share` is the percentage of a homework's points that
- * generated problems give, which is 0 whatever its weights if its scenarios have none.
+ * its lesson. A lecture is `open` while its session runs. `problem_share` is the percentage of a homework's points
+ * that generated problems give, which is 0 whatever its weights if its scenarios have none.
  * @typedef {object} AssignmentDocument
  * @property {string} id
  * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
@@ -798,7 +798,7 @@
  */
 
 /**
- * A stand-alone class or homework that can be moved into a course.
+ * A stand-alone lecture or homework that can be moved into a course.
  * @typedef {object} Movable
  * @property {"lecture"|"homework"} kind
  * @property {string} target

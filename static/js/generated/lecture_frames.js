@@ -1,4 +1,4 @@
-// Generated from app/common/wire/classroom.py by `make frame-types`. Do not edit.
+// Generated from app/common/wire/lectures.py by `make frame-types`. Do not edit.
 
 /** @import { Option, RuleForm } from "./frames.js" */
 
@@ -15,7 +15,7 @@
 
 /**
  * A goal of the lesson, a column of the dashboard; `step` counts from 0.
- * @typedef {object} ClassGoal
+ * @typedef {object} LectureGoal
  * @property {string} id
  * @property {string} title
  * @property {number} step
@@ -24,7 +24,7 @@
 
 /**
  * A question of the lesson; `step` counts from 0.
- * @typedef {object} ClassQuestion
+ * @typedef {object} LectureQuestion
  * @property {string} id
  * @property {string} prompt
  * @property {number} step
@@ -42,16 +42,16 @@
  */
 
 /**
- * The class's current lesson. In a sandbox the ids are null, and there are no goals or questions.
+ * The lecture's current lesson. In a sandbox the ids are null, and there are no goals or questions.
  *
  * `notes` are for the presenter, one for each step. The first also has the notes of the scenario.
- * @typedef {object} ClassLesson
+ * @typedef {object} LectureLesson
  * @property {string|null} lesson
  * @property {string|null} scenario
  * @property {string} title
  * @property {number} steps
- * @property {ClassGoal[]} goals
- * @property {ClassQuestion[]} questions
+ * @property {LectureGoal[]} goals
+ * @property {LectureQuestion[]} questions
  * @property {Note[]} notes
  */
 
@@ -98,7 +98,7 @@
  */
 
 /**
- * The class's public state. `control` is the member to whom the presenter has given control.
+ * The lecture's public state. `control` is the member to whom the presenter has given control.
  * @typedef {object} Head
  * @property {string} id
  * @property {string} code
@@ -283,12 +283,12 @@
  */
 
 /**
- * The first frame: the whole class. Students get no rows, and only the splits that were revealed to them.
+ * The first frame: the whole lecture. Students get no rows, and only the splits that were revealed to them.
  *
  * `now_ms` is the server's time, so that a browser can tell how long a vote stays open.
- * @typedef {object} ClassDocument
+ * @typedef {object} LectureDocument
  * @property {Head} head
- * @property {ClassLesson} lesson
+ * @property {LectureLesson} lesson
  * @property {Me} me
  * @property {Presence} presence
  * @property {Looked|null} view
@@ -298,13 +298,13 @@
  */
 
 /**
- * The changes to a class, sent at most four times a second.
+ * The changes to a lecture, sent at most four times a second.
  *
  * Parts that did not change are null. Rows and splits are identified by their ids. `gone` has members who no
  * longer have a row, and `hidden` has questions whose split is no longer shown.
- * @typedef {object} ClassChanges
+ * @typedef {object} LectureChanges
  * @property {Head|null} head
- * @property {ClassLesson|null} lesson
+ * @property {LectureLesson|null} lesson
  * @property {Me|null} me
  * @property {Presence|null} presence
  * @property {Split[]|null} splits
@@ -315,7 +315,7 @@
 
 /**
  * The presenter's view has changed. This frame is not sent while `follow_me` is off.
- * @typedef {object} ClassView
+ * @typedef {object} LectureView
  * @property {Looked|null} view
  */
 
@@ -323,13 +323,13 @@
  * The presenter calls back everyone who explores alone.
  *
  * Private rooms are kept. `control`: only this student is called, to take control.
- * @typedef {object} ClassCall
+ * @typedef {object} LectureCall
  * @property {boolean} control
  */
 
 /**
- * The last frame: the class has ended, or the member was removed.
- * @typedef {object} ClassOver
+ * The last frame: the lecture has ended, or the member was removed.
+ * @typedef {object} LectureOver
  * @property {"class_over"|"removed"|"stopping"} code
  * @property {string} says
  */
@@ -337,12 +337,12 @@
 /**
  * A frame from the server.
  * @typedef {(
- *   ({type: "class"} & ClassDocument) |
- *   ({type: "changes"} & ClassChanges) |
- *   ({type: "view"} & ClassView) |
- *   ({type: "call"} & ClassCall) |
- *   ({type: "over"} & ClassOver)
- * )} ClassFrame
+ *   ({type: "class"} & LectureDocument) |
+ *   ({type: "changes"} & LectureChanges) |
+ *   ({type: "view"} & LectureView) |
+ *   ({type: "call"} & LectureCall) |
+ *   ({type: "over"} & LectureOver)
+ * )} LectureFrame
  */
 
 /** The types of the frames that the server sends. */

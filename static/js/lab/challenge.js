@@ -87,7 +87,7 @@ export function createChallengeJudge(getLab) {
   return {
     update(vm) {
       const [lab, { state }] = [getLab(), vm];
-      const variant = (isFreePlay(vm) && !vm.inClass && !vm.played && state?.settings.variant.at(-1)) || "";
+      const variant = (isFreePlay(vm) && !vm.inAssignment && !vm.played && state?.settings.variant.at(-1)) || "";
       if (variant !== wanted) {
         [wanted, loaded] = [variant, null];
         if (variant) void load(variant);

@@ -56,7 +56,9 @@ export async function copyLink(lab) {
  */
 export async function embed(lab) {
   // The dialog counts events, so the run must not move on.
-  if (lab.uiState.role === "control" && lab.uiState.pace.playing && !lab.uiState.inClass) lab.send({ type: "pause" });
+  if (lab.uiState.role === "control" && lab.uiState.pace.playing && !lab.uiState.inAssignment) {
+    lab.send({ type: "pause" });
+  }
   const script = await scriptOf(lab);
   if (script !== null) await (await import("./embedding.js")).showEmbedDialog(lab, script);
 }

@@ -18,7 +18,7 @@ const DISRUPTIONS = ["will_disrupt", "disrupts", "late_heartbeats"];
  * @param {ViewModel} vm
  */
 export const mayDiagnose = (vm) =>
-  (vm.role === "control" || !(vm.inClass || vm.playing)) && !vm.recorded && !vm.standing && !vm.played &&
+  (vm.role === "control" || !(vm.inAssignment || vm.playing)) && !vm.recorded && !vm.standing && !vm.played &&
   !vm.viewpoint && !vm.projector &&
   !hidesCounts(vm) && !usesPlainWords(vm) && !isInventing(vm) && (vm.shown?.has("inspector") ?? true);
 

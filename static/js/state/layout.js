@@ -36,7 +36,7 @@ const ON_REQUEST = ["timeline", "inspector"];
  * @property {boolean} full
  * @property {boolean} projector
  * @property {unknown} recorded
- * @property {{hasSlide?: boolean}|null} [inClass]
+ * @property {{hasSlide?: boolean}|null} [inAssignment]
  * @property {"ring"|"spacetime"} view
  */
 
@@ -149,7 +149,7 @@ function requestedLayout(uiState, state) {
       full: false,
     };
   }
-  if (uiState.projector && uiState.inClass?.hasSlide && uiState.needs) {
+  if (uiState.projector && uiState.inAssignment?.hasSlide && uiState.needs) {
     return slideLayout(views, needs?.evidence ?? [], opened);
   }
   const needed = views.map(panelOf);

@@ -94,7 +94,7 @@ import { speedAfter } from "./pacing.js";
  * @property {boolean} projector
  * @property {number} viewers
  * @property {number} seen the highest position shown so far
- * @property {import("../types/view.js").InClass|null} [inClass]
+ * @property {import("../types/view.js").InAssignment|null} [inAssignment]
  * @property {ViewModel["verbs"]} [verbs]
  * @property {number} [setUpEnd]
  * @property {boolean} [prefersTerms]
@@ -142,16 +142,16 @@ function culpritsAt(harm, branch, position) {
 /**
  * Return whether the user may answer questions. The controller answers for the room, but in a class each student
  * answers.
- * @param {Pick<UiState, "role"|"inClass">} uiState
+ * @param {Pick<UiState, "role"|"inAssignment">} uiState
  */
-export const mayAnswer = ({ role, inClass }) =>
-  (role === "control" && !inClass?.vote?.closes) || inClass?.votes === true;
+export const mayAnswer = ({ role, inAssignment }) =>
+  (role === "control" && !inAssignment?.vote?.closes) || inAssignment?.votes === true;
 
 /**
  * Return whether a student's lecture waits for a vote. A student who has answered may still be asked to vote again.
  * @param {Partial<ViewModel>} vm
  */
-export const isVoting = ({ inClass, role }) => role !== "control" && Boolean(inClass?.vote);
+export const isVoting = ({ inAssignment, role }) => role !== "control" && Boolean(inAssignment?.vote);
 
 /**
  * Return whether the run waits for an answer that the picture could give away. The harm that a repair must prevent
@@ -195,8 +195,8 @@ export const isFreePlay = ({ role, lesson, verbs, standing }) => role === "contr
  * Return whether the run is the user's own work on a lesson, which they can save as a file.
  * @param {Partial<ViewModel>} vm
  */
-export const maySaveWork = ({ lesson, role, recorded, replay, inClass }) =>
-  Boolean(lesson && role === "control" && !recorded && !replay && (!inClass || inClass.savesWork)) &&
+export const maySaveWork = ({ lesson, role, recorded, replay, inAssignment }) =>
+  Boolean(lesson && role === "control" && !recorded && !replay && (!inAssignment || inAssignment.savesWork)) &&
   !globalThis.document?.body.dataset.inEditor;
 
 /**
@@ -218,10 +218,10 @@ export function openQuestion({ questions }, branch) {
  * @param {UiState} uiState
  * @param {Question} question
  */
-export function isAheadOfWhatIf({ inClass, unexpected, lesson, needs }, { stage, branch }) {
+export function isAheadOfWhatIf({ inAssignment, unexpected, lesson, needs }, { stage, branch }) {
   const steps = /** @type {{steps: {id: string}[]}|undefined} */ (lesson?.scenario)?.steps ?? [];
   const isAhead = branch === null && steps.findIndex(({ id }) => id === needs?.step) < stage;
-  return isAhead && Boolean(inClass?.hasSlide && unexpected?.length);
+  return isAhead && Boolean(inAssignment?.hasSlide && unexpected?.length);
 }
 
 /**
@@ -345,7 +345,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     questions,
     // A projector shows the class what it can pick.
     picking: mayAnswer(uiState) ? pickingOf(picked, uiState.pick) : pickingOf(uiState.projector ? picked : null, null),
-    pickVotes: uiState.inClass?.splits.get(uiState.needs?.pick ?? ""),
+    pickVotes: uiState.inAssignment?.splits.get(uiState.needs?.pick ?? ""),
     lesson: uiState.lesson,
     title: uiState.title,
     names: uiState.names,
@@ -360,7 +360,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     calm: uiState.calm,
     projector: uiState.projector,
     viewers: uiState.viewers,
-    inClass: uiState.inClass,
+    inAssignment: uiState.inAssignment,
     verbs: uiState.verbs,
     setUpEnd: uiState.setUpEnd,
     prefersTerms: uiState.prefersTerms,

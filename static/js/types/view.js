@@ -236,7 +236,7 @@
  * @property {boolean} calm reduced motion
  * @property {boolean} [projector] projector mode: large text and few panels
  * @property {number} viewers
- * @property {InClass|null} [inClass]
+ * @property {InAssignment|null} [inAssignment]
  * @property {readonly Move[]} [verbs] in a puzzle, the only actions that menus offer
  * @property {number} [setUpEnd] in a puzzle or a demonstration, the position up to which steps only set the scene
  * @property {boolean} [prefersTerms] whether the logs leave out their commands instead of scrolling
@@ -244,8 +244,8 @@
  */
 
 /**
- * Changes to the lab while the user is in a class.
- * @typedef {object} InClass
+ * Changes to the lab while the user is in a lecture or homework.
+ * @typedef {object} InAssignment
  * @property {boolean} votes the user may answer questions without having control
  * @property {boolean} [follows] the playback controls are paused, because the user follows the presenter
  * @property {boolean} [hasSlide] in projector mode, a slide replaces the lesson panel

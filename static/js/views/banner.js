@@ -132,7 +132,7 @@ class Banner {
     }
     const { state, retry_at_ms, caught_up, restarting } = vm.connection;
     // A class's projector reconnects without a notice, which the presenter's own lab shows.
-    const isQuiet = vm.projector && vm.inClass?.hasSlide && vm.state;
+    const isQuiet = vm.projector && vm.inAssignment?.hasSlide && vm.state;
     if (state === "lost" && !isQuiet) {
       const wait = Math.max(0, Math.ceil(((retry_at_ms ?? 0) - Date.now()) / 1000));
       const action = { says: t("Try now"), does: () => this.send({ type: "retry" }) };

@@ -52,9 +52,9 @@ export function createShareMenu(button, send, current) {
 
   /** @param {boolean} isUnfolded whether to list the formats for other programs */
   function fill(isUnfolded) {
-    const { edge, recorded, played, lesson, inClass } = current() ?? {};
+    const { edge, recorded, played, lesson, inAssignment } = current() ?? {};
     // A file opens in another room, which would take the user out of a lesson or a class.
-    const opensFiles = !recorded && !lesson && !inClass;
+    const opensFiles = !recorded && !lesson && !inAssignment;
     const isSimulated = !recorded && !played;
     const more = isUnfolded
       ? TOOL_FORMATS.map(download)

@@ -32,11 +32,11 @@ const tool = (name, label, does, more) =>
  * @param {ViewModel} vm
  * @returns {{title: string, href?: string}[]}
  */
-function crumbs({ lesson, title, inClass, recorded }) {
+function crumbs({ lesson, title, inAssignment, recorded }) {
   const current = { title: title || lesson?.title || t("Sandbox") };
-  if (inClass?.parents) return [...inClass.parents, current];
+  if (inAssignment?.parents) return [...inAssignment.parents, current];
   if (!lesson || lesson.title === current.title) return [current];
-  return [{ title: lesson.title, href: recorded || inClass ? undefined : at("/") }, current];
+  return [{ title: lesson.title, href: recorded || inAssignment ? undefined : at("/") }, current];
 }
 
 /**
@@ -165,12 +165,12 @@ export function createTop(root, send) {
   const renderTools = createRenderer(tools);
 
   /** @param {Partial<ViewModel>} vm */
-  function drawTools({ recorded, projector, shown, lesson, inClass, isComplete }) {
+  function drawTools({ recorded, projector, shown, lesson, inAssignment, isComplete }) {
     // Beginners meet the rules together with the inspector, which explains them.
     const hidesRules = Boolean(
       recorded || projector || (shown && !shown.has("inspector")) || isInventing({ lesson, shown }),
     );
-    const hidesSetup = hidesRules || Boolean(lesson || inClass);
+    const hidesSetup = hidesRules || Boolean(lesson || inAssignment);
     // A run may have to be handed in, even if no step of its scenario introduces the tools.
     const hidesSharing = Boolean(recorded?.imported || (shown && !shown.has("tools") && !isComplete));
     renderTools(guard([hidesRules, hidesSetup, hidesSharing], () => [
@@ -199,7 +199,7 @@ export function createTop(root, send) {
       const parts = crumbs(vm);
       render(parts.map((crumb, at) => drawCrumb(crumb, at === parts.length - 1)), trail);
       render(drawStatus(vm), root, { renderBefore: tools });
-      const home = vm.inClass?.parents?.[0].href;
+      const home = vm.inAssignment?.parents?.[0].href;
       if (home && brand?.getAttribute("href") !== home) brand?.setAttribute("href", home);
       const title = `${parts.at(-1)?.title} | Orbital Raft`;
       if (document.title !== title) document.title = title;

@@ -16,7 +16,7 @@ import { areSuggestionsHidden, hideSuggestions } from "./suggestions/suggestions
  * @param {Send} send
  * @returns {Choice[]}
  */
-function choices({ shown, view, full, projector, theme, lesson, recorded, inClass }, send) {
+function choices({ shown, view, full, projector, theme, lesson, recorded, inAssignment }, send) {
   const hasTools = !shown || shown.has("tools");
   return [
     {
@@ -42,7 +42,7 @@ function choices({ shown, view, full, projector, theme, lesson, recorded, inClas
     { says: t("Dark theme"), isOffered: true, isOn: theme === "dark", does: () => send({ type: "theme" }) },
     {
       says: t("Suggestions"),
-      isOffered: !lesson && !recorded && !inClass,
+      isOffered: !lesson && !recorded && !inAssignment,
       isOn: !areSuggestionsHidden(),
       does: () => hideSuggestions(!areSuggestionsHidden()),
     },

@@ -14,8 +14,8 @@ import pytest
 from app.common.errors import RequestError
 from app.common.languages import ENGLISH, NAME_KEY, Languages, Words, accepted_languages, load_languages
 from app.common.texts import Errors
-from app.common.wire.classroom import ClassOver
-from app.teaching.classroom.subscribers import Watcher
+from app.common.wire.lectures import LectureOver
+from app.teaching.lectures.subscribers import Watcher
 from app.teaching.roster.class_list import read_class_list
 from app.teaching.roster.names import read_identity
 from raft_core import event as happened
@@ -228,6 +228,6 @@ def test_last_frame_of_a_class_is_translated() -> None:
     async def send(text: str) -> None:
         sent.append(json.loads(text)["says"])
 
-    watcher.end(ClassOver(code="stopping", says=Errors.server_stopping()))
+    watcher.end(LectureOver(code="stopping", says=Errors.server_stopping()))
     asyncio.run(watcher.run(send, 60))
     assert sent == ["服务器正在停止。"]

@@ -65,7 +65,7 @@ def test_every_viewer_gets_every_step_and_a_stalled_one_is_dropped(serve: StartS
 @pytest.mark.slow
 def test_a_whole_class_follows_and_the_dashboard_gets_every_answer(serve: StartServer, crowd: Crowd) -> None:
     served = serve()
-    lecture = Lecture(Server(served.port, served.context.classes.instructor.fresh or ""), crowd, VIEWERS)
+    lecture = Lecture(Server(served.port, served.context.lectures.instructor.fresh or ""), crowd, VIEWERS)
     presenter = Presenter(lecture.presenter)
     for number in range(VIEWERS):
         presenter.act()

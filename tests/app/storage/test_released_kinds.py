@@ -19,8 +19,8 @@ import pytest
 from app.lab.saving.notes import unpacked
 from app.storage import MemoryJournal, Record
 from app.storage.typed_records import StreamType, TypedRecord
-from app.teaching.classroom.records import CLASS_STREAM, VoteCast
-from app.teaching.classroom.state import ClassState
+from app.teaching.lectures.records import LECTURE_STREAM, VoteCast
+from app.teaching.lectures.state import LectureState
 from app.teaching.roster.event_log import EventLog
 from tests.app.released_data import RELEASES
 from tools.public_api import find_streams, read_released
@@ -111,11 +111,11 @@ def test_an_unknown_kind_is_logged_once(caplog):
 
 
 def test_erasure_keeps_the_kinds_and_fields_of_a_later_version_unless_they_are_the_members():
-    journal, state = MemoryJournal(), ClassState("1")
+    journal, state = MemoryJournal(), LectureState("1")
     joined = {"at": 1, "name": "Ben", "pseudonym": "b", "role": "learner", "member": "ben", "mood": "curious"}
     kept = [Record("class:1", "joined", joined), Record("class:1", "whispered", {"member": "ben"})]
     asyncio.run(journal.write(*kept, Record("class:1", "whispered", {"member": "ada"})))
-    log = EventLog(state, journal, int, CLASS_STREAM)
+    log = EventLog(state, journal, int, LECTURE_STREAM)
     log.replay()
     asyncio.run(log.forget_member("ada"))
     assert list(state.members) == ["ben"]

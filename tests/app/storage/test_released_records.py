@@ -149,7 +149,7 @@ def test_revoked_links_stay_revoked_and_erased_students_stay_erased(expected, ad
 def test_a_running_lecture_keeps_its_settings_votes_and_members(expected, admin):
     then = expected["controls"]
     path, members = then["path"], then["members"]
-    state = admin.served.context.classes.find(path.rpartition("/")[2]).state
+    state = admin.served.context.lectures.find(path.rpartition("/")[2]).state
     assert (state.locked, state.names_hidden, state.control, state.former_presenters) == (True, True, members[A], 1)
     assert [each.id for each in state.students if each.hand is not None] == [members[B]]
     assert state.members[members[B]].role == "learner"

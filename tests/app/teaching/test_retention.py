@@ -25,12 +25,12 @@ def tidy_at(served, monkeypatch, now):
     monkeypatch.setattr(room_store, "time", lambda: now)
     for server in served.servers:
         context = server.context
-        for owner in (context.classes, context.homework, *context.homework.all):
+        for owner in (context.lectures, context.homework, *context.homework.all):
             monkeypatch.setattr(owner, "_clock", lambda: now)
         monkeypatch.setattr(context.courses, "clock", lambda: now)
         for run_scheduled_work in (
             context.rooms.delete_expired,
-            context.classes.run_scheduled_work,
+            context.lectures.run_scheduled_work,
             context.homework.run_scheduled_work,
             context.courses.tick,
         ):
@@ -73,7 +73,7 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
     assert homework_ends == homework["expires_at"] == homework["due"] + 366 * DAY_S
     assert teacher.ask("GET", f"/api/classes/{identity}/retention") == {"expires_at": class_ends, "time_zone": ""}
     assert teacher.ask("POST", f"/api/classes/{identity}/grades", {"form": "totals"})["expires_at"] == class_ends
-    (session,) = [each for context in served.contexts for each in context.classes.sessions]
+    (session,) = [each for context in served.contexts for each in context.lectures.sessions]
     (assigned,) = [each for context in served.contexts for each in context.homework.all]
 
     tidy_at(served, monkeypatch, class_ends - 1)
@@ -82,11 +82,11 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
     # An old class does not count towards the limit of open classes.
     assert session.state.ended
     tidy_at(served, monkeypatch, class_ends)
-    assert not any(context.classes.sessions for context in served.contexts)
+    assert not any(context.lectures.sessions for context in served.contexts)
 
     tidy_at(served, monkeypatch, homework_ends - 1)
     assert person(served).ask("POST", f"/api/homework/{homework['homework']}/back", {"token": token})["you"] == "Ada"
-    teacher.ask("POST", "/api/instructor", {"key": served.context.classes.instructor.fresh})
+    teacher.ask("POST", "/api/instructor", {"key": served.context.lectures.instructor.fresh})
     assert scores(teacher, homework) == {"Ada": 2}
     assert all(has_room(served, room) for room in assigned.state.room_names)
     tidy_at(served, monkeypatch, homework_ends)
@@ -98,8 +98,8 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
 def test_expired_class_is_deleted_once_it_has_no_connections(serve, monkeypatch):
     served = serve(class_days=2)
     context = served.context
-    session = context.classes.find(open_class(instructor(served)))
-    expires_at, room = context.classes.expires_at(session), session.state.round.room
+    session = context.lectures.find(open_class(instructor(served)))
+    expires_at, room = context.lectures.expires_at(session), session.state.round.room
 
     async def call(function, argument):
         return function(argument)
@@ -107,10 +107,10 @@ def test_expired_class_is_deleted_once_it_has_no_connections(serve, monkeypatch)
     watcher = served.run(call(session.subscribers.enter, session.state.presenter))
     for now in (expires_at - 1, expires_at):
         tidy_at(served, monkeypatch, now)
-    assert context.classes.sessions == [session]
+    assert context.lectures.sessions == [session]
     served.run(call(session.subscribers.leave, watcher))
     tidy_at(served, monkeypatch, expires_at)
-    assert context.classes.sessions == context.journal.streams("class:") == context.journal.streams("course") == []
+    assert context.lectures.sessions == context.journal.streams("class:") == context.journal.streams("course") == []
     assert not context.rooms.has(room)
     assert context.rooms._owners == {}
 
@@ -132,7 +132,7 @@ def old_backup(serve, tmp_path):
     served.stop()
     with closing(sqlite3.connect(backup / "journal.sqlite")) as journal, journal:
         journal.execute("UPDATE record SET written = written - ?", (900 * DAY_S,))
-    return backup, homework, room, served.context.classes.instructor.fresh
+    return backup, homework, room, served.context.lectures.instructor.fresh
 
 
 @pytest.mark.slow

@@ -176,7 +176,7 @@ def test_deleted_vote_in_a_class_is_reported(serve):
     assert vote(ben.enter(ben.course["seat"]), "stands")["type"] == "accepted"
     delete_on_request(ben, owner, owner.path)
     student(owner, "Ben")
-    (session,) = owner.served.context.classes.sessions
+    (session,) = owner.served.context.lectures.sessions
     assert attempt_notes(session.state) == ["Ben: 1 earlier attempt was deleted under this name."]
 
 

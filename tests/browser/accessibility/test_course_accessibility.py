@@ -44,7 +44,7 @@ def term(serve, monkeypatch):  # noqa: F811
 def tour(page: Page, term: Term) -> Iterator[str]:
     """Visit every tab that the page offers, and the views below them. Yield the name of each state."""
     url, staff = term.served.http, StaffPage(page)
-    ask(page.request, url, "/api/instructor", {"key": term.served.context.classes.instructor.fresh})
+    ask(page.request, url, "/api/instructor", {"key": term.served.context.lectures.instructor.fresh})
     page.goto(f"{url}/courses/{term.id}")
     tabs = page.get_by_role("navigation", name="Parts of the course").get_by_role("link")
     expect(tabs.first).to_be_visible()

@@ -184,4 +184,4 @@ def test_erasing_asks_about_a_participant_who_only_has_the_students_login_as_a_n
     match.check()
     page.get_by_role("dialog").get_by_role("button", name="Erase the student").click()
     expect(page.get_by_role("heading", name="Students")).to_be_visible()
-    assert [each.role for each in term.served.context.classes.sessions[0].state.members.values()] == ["owner"]
+    assert [each.role for each in term.served.context.lectures.sessions[0].state.members.values()] == ["owner"]

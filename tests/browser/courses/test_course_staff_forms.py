@@ -153,7 +153,7 @@ def test_presenter_is_told_that_a_student_would_lose_their_grade(page, term):
     ):
         page.get_by_role("menuitem", name=item).click()
         expect(page.get_by_role("menuitem", name=warning)).to_be_visible()
-    assert len(term.served.context.classes.find(path.rpartition("/")[2]).state.students) == 1
+    assert len(term.served.context.lectures.find(path.rpartition("/")[2]).state.students) == 1
 
 
 def test_old_tab_does_not_restore_the_settings_of_single_homework(page, term, watch):

@@ -43,7 +43,7 @@ class GradedPage(PuzzlePage):
 
 
 def set_homework(page, served, scenario):
-    ask(page.request, served.http, "/api/instructor", {"key": served.context.classes.instructor.fresh})
+    ask(page.request, served.http, "/api/instructor", {"key": served.context.lectures.instructor.fresh})
     wanted = {"title": "Week 3", "lesson": "the-raft-algorithm", "scenarios": [scenario], "weights": {"total": 100}}
     made = ask(page.request, served.http, "/api/homework", wanted)
     page.goto(f"{served.http}/homework/results#{made['homework']}")

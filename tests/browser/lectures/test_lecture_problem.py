@@ -7,7 +7,7 @@ import re
 from playwright.sync_api import Page, expect
 
 from app.common.security import Signer
-from app.teaching.classroom.problems import problem_key
+from app.teaching.lectures.problems import problem_key
 from raft_core.practice import TYPES, ProblemKey, pose
 from tests.browser.classes import STANDS, answer, open_class, present, student
 from tests.browser.conftest import NewContext, Server

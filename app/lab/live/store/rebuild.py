@@ -64,7 +64,7 @@ class Rebuilding:
     """A replay of notes in a new room that is not yet registered.
 
     The room's owner is set later, because it must not be notified of replayed questions. `is_urgent` gives the rooms of
-    classes and homework their priority in the meantime.
+    lectures and homework their priority in the meantime.
     """
 
     def __init__(self, room: Room, notes: Sequence[Note], *, is_urgent: bool = False) -> None:

@@ -12,11 +12,6 @@ from app.common.texts import Errors
 from app.common.wire.courses import AssignmentState
 from app.lab.live.room import Room
 from app.teaching.class_lists.people import Person
-from app.teaching.classroom import gradebook
-from app.teaching.classroom.classes import Account, Classes, Joined
-from app.teaching.classroom.forgetting import forget_member
-from app.teaching.classroom.session import ClassSession
-from app.teaching.classroom.state import Member
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.kind import Marks, Services
@@ -29,18 +24,23 @@ from app.teaching.courses.records import LecturePresented
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.grading.formats.dashboard import MARKS, REPORT, Graded, GradeRequest
 from app.teaching.grading.weights import LECTURE_WEIGHTS
+from app.teaching.lectures import gradebook
+from app.teaching.lectures.forgetting import forget_member
+from app.teaching.lectures.registry import Account, Joined, LectureRegistry
+from app.teaching.lectures.session import LectureSession
+from app.teaching.lectures.state import Member
 
 WEIGHTS: Final = ("asked_only", "goals", "questions", "participation", "total")
 IDLE_S: Final = 600
 """The time without activity after which a lecture is graded, even if its presenter has neither ended nor left it."""
 REHEARSAL_S: Final = 3 * 3_600
-"""The age from which a class with closed votes, no students and no presenter counts as a rehearsal."""
+"""The age from which a lecture with closed votes, no students and no presenter counts as a rehearsal."""
 
 
-class LectureKind(SessionKind[ClassSession]):
-    """The class is opened when the lecture is first presented, so a whole term can be planned in advance.
+class LectureKind(SessionKind[LectureSession]):
+    """The session is opened when the lecture is first presented, so a whole term can be planned in advance.
 
-    Grading replays the class, which would slow down a running lecture. It waits until the lecture ends or pauses.
+    Grading replays the lecture, which would slow it down while it runs. It waits until the lecture ends or pauses.
     """
 
     name = "lecture"
@@ -48,13 +48,13 @@ class LectureKind(SessionKind[ClassSession]):
 
     def __init__(self, services: Services) -> None:
         super().__init__(services)
-        self._last_seen: WeakKeyDictionary[ClassSession, object] = WeakKeyDictionary()
+        self._last_seen: WeakKeyDictionary[LectureSession, object] = WeakKeyDictionary()
         self._process = secrets.token_hex(4)
 
     @property
-    def registry(self) -> Classes:
-        """The server's classes."""
-        return self.services.classes
+    def registry(self) -> LectureRegistry:
+        """The server's lectures."""
+        return self.services.lectures
 
     async def configure(self, course: Course, assignment: Assignment, previous: Assignment | None) -> None:
         """Check the settings. The lesson can be changed until the lecture starts."""
@@ -74,7 +74,7 @@ class LectureKind(SessionKind[ClassSession]):
             find_lesson(catalogue, options.lesson or "", scenarios)
 
     async def act_on_dates(self, course: Course, assignment: Assignment) -> bool:
-        """Return whether the class has changed, paused or ended since the last call."""
+        """Return whether the lecture has changed, paused or ended since the last call."""
         session = self.session(assignment)
         if session is None:
             return False
@@ -85,7 +85,7 @@ class LectureKind(SessionKind[ClassSession]):
         return self._last_seen[session] != before
 
     def announce_change(self, assignment: Assignment) -> None:
-        """Send the new title to the members of a running class."""
+        """Send the new title to the members of a running lecture."""
         if (session := self.session(assignment)) is not None:
             session.subscribers.mark_all_changed()
 
@@ -98,7 +98,7 @@ class LectureKind(SessionKind[ClassSession]):
                     session.disconnect(member.id)
 
     def state(self, course: Course, assignment: Assignment, student: str | None, now: float) -> AssignmentState:
-        """Return the state of the class, which does not depend on dates."""
+        """Return the state of the lecture, which does not depend on dates."""
         session = self._held(course, assignment)
         return "scheduled" if session is None else "closed" if session.state.ended else "open"
 
@@ -114,10 +114,10 @@ class LectureKind(SessionKind[ClassSession]):
         return any(each.presents and session.subscribers.count(each.id) for each in session.state.members.values())
 
     def version(self, course: Course, assignment: Assignment, student: str) -> str | None:
-        """Return the progress of the class and of the student's members. All attendees are graded.
+        """Return the progress of the lecture and of the student's members. All attendees are graded.
 
-        A private room stores work before it notifies the class, and the server may crash in between. So a class that
-        has not ended is graded again after a restart.
+        A private room stores work before it notifies the lecture, and the server may crash in between. So a lecture
+        that has not ended is graded again after a restart.
         """
         session = self.session(assignment)
         members = self.groups(session, assignment, [student]).get(student) if session is not None else None
@@ -138,7 +138,7 @@ class LectureKind(SessionKind[ClassSession]):
         return updated.weights != assignment.weights
 
     def has_started(self, course: Course, assignment: Assignment, student: str) -> bool:
-        """Return whether the student has joined the class."""
+        """Return whether the student has joined the lecture."""
         return self.member(assignment, student) is not None
 
     def possible(self, course: Course, assignment: Assignment) -> float | None:
@@ -182,7 +182,7 @@ class LectureKind(SessionKind[ClassSession]):
         return session.state.members[members[0]] if session is not None and members else None
 
     async def admit(self, course: Course, assignment: Assignment, student: str) -> Joined:
-        """Add a student to the running class, unless they are in it. Raises RequestError."""
+        """Add a student to the running lecture, unless they are in it. Raises RequestError."""
         session = self._held(course, assignment)
         if session is None:
             raise RequestError("lecture_not_started", CourseErrors.lecture_not_started(), status=409)
@@ -194,8 +194,8 @@ class LectureKind(SessionKind[ClassSession]):
 
     async def present(
         self, course: Course, assignment: Assignment, staff: Staff, new_room: Callable[[], Awaitable[Room]]
-    ) -> ClassSession:
-        """Return the lecture's class, opening it in a `new_room` if it was not held yet. Raises RequestError."""
+    ) -> LectureSession:
+        """Return the lecture's session, opening it in a `new_room` if it was not held yet. Raises RequestError."""
         async with course.lock:
             session = self._held(course, course.find_assignment(assignment.id))
             if session is None:
@@ -210,7 +210,7 @@ class LectureKind(SessionKind[ClassSession]):
                 self.load(course)
         return session
 
-    def presenter(self, session: ClassSession, staff: Staff) -> Member | None:
+    def presenter(self, session: LectureSession, staff: Staff) -> Member | None:
         """Return the member as whom staff present. Each has their own, so that revoking one invalidates their keys."""
         if not staff.id:
             return session.state.presenter
@@ -225,8 +225,8 @@ class LectureKind(SessionKind[ClassSession]):
                 if member.account == student or member.id in earlier:
                     await forget_member(session, member, by_student=True)
 
-    def _held(self, course: Course, assignment: Assignment) -> ClassSession | None:
-        """Return the lecture's class, unless it was a rehearsal: no student joined, and it has ended or was left.
+    def _held(self, course: Course, assignment: Assignment) -> LectureSession | None:
+        """Return the lecture's session, unless it was a rehearsal: no student joined, and it has ended or was left.
 
         The questions of a rehearsal must not count against the students who come to the real lecture.
         """
@@ -242,7 +242,7 @@ class LectureKind(SessionKind[ClassSession]):
         is_old = self.services.clock() - state.opened >= REHEARSAL_S
         return None if state.ended or (has_votes and is_old and not self.is_busy(course, assignment)) else session
 
-    def _progress(self, session: ClassSession) -> str:
+    def _progress(self, session: LectureSession) -> str:
         state = session.state
         if state.ended:
             return "ended"
@@ -257,7 +257,9 @@ class LectureKind(SessionKind[ClassSession]):
         wanted = GradeRequest(MARKS, names=True, points=_scaling(assignment)[0], use_saved=False)
         return await self._replay(session, wanted, groups), names
 
-    async def _replay(self, session: ClassSession, wanted: GradeRequest, groups: Mapping[str, Sequence[str]]) -> Graded:
+    async def _replay(
+        self, session: LectureSession, wanted: GradeRequest, groups: Mapping[str, Sequence[str]]
+    ) -> Graded:
         services, history = self.services, self.services.library.history
         return await gradebook.grades(session, services.signer, services.workers, history, wanted, [*groups.values()])
 

@@ -1,4 +1,4 @@
-"""The base class of assignments whose work is stored in a class or homework that the course owns."""
+"""The base class of assignments whose work is stored in a lecture or homework that the course owns."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class SessionKind(Kind, Generic[S]):
     @property
     @abstractmethod
     def registry(self) -> Registry[S]:
-        """The server's classes or homework."""
+        """The server's lectures or homework."""
 
     def load(self, course: Course) -> None:
         """Make each assignment the owner of its session."""
@@ -54,7 +54,7 @@ class SessionKind(Kind, Generic[S]):
                 session.disconnect(member)
 
     def session(self, assignment: Assignment) -> S | None:
-        """Return the assignment's class or homework, if it has one."""
+        """Return the assignment's lecture or homework, if it has one."""
         return self.registry.get(assignment.target)
 
     def members(self, session: S, assignment: Assignment, student: str) -> list[str]:
@@ -79,6 +79,6 @@ class SessionKind(Kind, Generic[S]):
         return entry.person if entry.person.has_identifier else replace(entry.person, name=course.label(entry))
 
     async def delete(self, course: Course, assignment: Assignment) -> None:
-        """Delete the class or homework."""
+        """Delete the lecture or homework."""
         if (session := self.session(assignment)) is not None:
             await self.registry.forget(session)

@@ -54,7 +54,7 @@ class GradeRequest:
     absent: Mapping[str, Person] = field(default_factory=dict)
     total: float | None = None
     use_saved: bool = True
-    """Whether `points` add to the saved weights and dates of a class or homework. Otherwise they replace them."""
+    """Whether `points` add to the saved weights and dates of a lecture or homework. Otherwise they replace them."""
 
     @property
     def is_detailed(self) -> bool:

@@ -77,7 +77,7 @@ def assignments_router(context: Context) -> APIRouter:
 
     @router.post("/assignments/{assignment}/open")
     async def open_assignment(request: Request, identity: str, assignment: str) -> JSONResponse:
-        """Return the page on which staff follow an assignment. For a lecture, start its class if necessary."""
+        """Return the page on which staff follow an assignment. For a lecture, start its session if necessary."""
         await auth.body(request, wire.CourseRequest)
         course, staff = auth.staff(request, identity)
         path = await open_for_staff(context, request, course, course.find_assignment(assignment), staff)
@@ -188,7 +188,7 @@ def grading_router(context: Context) -> APIRouter:
 async def open_for_staff(
     context: Context, request: Request, course: Course, assignment: Assignment, staff: Staff
 ) -> str:
-    """Return the path of the page on which staff follow an assignment, after starting a lecture's class."""
+    """Return the path of the page on which staff follow an assignment, after starting a lecture's session."""
 
     async def new_room() -> Room:
         wanted = OpenRoomRequest(lesson=assignment.options["lesson"], scenario=assignment.options["scenario"])

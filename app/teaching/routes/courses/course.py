@@ -104,7 +104,7 @@ def course_router(context: Context) -> APIRouter:
 
     @router.delete("")
     async def delete(request: Request, identity: str) -> JSONResponse:
-        """Delete the course with all its classes, homework and grades."""
+        """Delete the course with all its lectures, homework and grades."""
         auth.check_origin(request)
         course, _ = auth.owner(request, identity)
         await courses.delete(course)

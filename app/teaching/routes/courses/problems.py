@@ -19,8 +19,6 @@ from app.learning.practice.documents import translate
 from app.learning.practice.examples import Example
 from app.learning.practice.texts import GradedErrors
 from app.teaching.class_lists.people import plain
-from app.teaching.classroom import problems as lecture_problems
-from app.teaching.classroom.session import ClassSession
 from app.teaching.context import Context
 from app.teaching.courses.course import Course
 from app.teaching.courses.kind import AttemptResult
@@ -33,6 +31,8 @@ from app.teaching.courses.understanding import (
     name_students,
     summarize_outcomes,
 )
+from app.teaching.lectures import problems as lecture_problems
+from app.teaching.lectures.session import LectureSession
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.graded_problems import AssignedProblems, graded_problems_page, graded_problems_router
 from raft_core.practice import MISCONCEPTIONS
@@ -133,8 +133,8 @@ def _stored_attempts(context: Context, course: Course, kind: KindName | None = N
     return attempts
 
 
-def _running_lecture(context: Context, course: Course) -> ClassSession:
-    """Return the course's class that was active last, among those that have not ended. Raises RequestError."""
+def _running_lecture(context: Context, course: Course) -> LectureSession:
+    """Return the course's lecture that was active last, among those that have not ended. Raises RequestError."""
     lectures = (context.courses.lecture.session(each) for each in course.assignments.values() if each.kind == "lecture")
     running = [session for session in lectures if session is not None and not session.state.ended]
     if not running:

@@ -180,7 +180,7 @@ def work_router(context: Context) -> APIRouter:
 
     @router.post("/open")
     async def open_assignment(request: Request, identity: str, assignment: str) -> JSONResponse:
-        """Admit the student to the assignment's class or homework, and return the page on which they work."""
+        """Admit the student to the assignment's lecture or homework, and return the page on which they work."""
         await auth.body(request, wire.CourseRequest)
         path = await assignments.open_assignment(courses, *authorize(request, identity, assignment))
         return respond(wire.Destination(path=path))
@@ -205,11 +205,11 @@ def work_router(context: Context) -> APIRouter:
 
 
 def _was_member(context: Context, request: Request, course: Course, student: Student) -> bool:
-    """Return whether the client has the student's cookie of a class or homework that they joined by name."""
+    """Return whether the client has the student's cookie of a lecture or homework that they joined by name."""
     for assignment in course.assignments.values():
         target, members = assignment.target, assignment.members.get(student.id, ())
-        if (session := context.classes.get(target)) is not None:
-            member = context.classes.member(session, read_cookie(request, cookie_of(target)))
+        if (session := context.lectures.get(target)) is not None:
+            member = context.lectures.member(session, read_cookie(request, cookie_of(target)))
             if member is not None and member.id in members:
                 return True
         elif (homework := context.homework.get(target)) is not None:

@@ -1,10 +1,10 @@
 """Routes that exist only for programs written against earlier versions. No page uses them, and they get no new fields.
 
-Read `sessions` first: its routes change a course through one of its classes or homework. `scores` resends scores.
+Read `sessions` first: its routes change a course through one of its lectures or homework. `scores` resends scores.
 """
 
 from typing import Final
 
 from app.teaching.routes.legacy import scores, sessions
 
-ROUTERS: Final = (sessions.classes_router, sessions.homework_router, scores.scores_router)
+ROUTERS: Final = (sessions.lectures_router, sessions.homework_router, scores.scores_router)

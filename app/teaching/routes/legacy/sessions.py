@@ -1,4 +1,4 @@
-"""The routes below a class or homework that change its weights, its class list and its requests."""
+"""The routes below a lecture or homework that change its weights, its class list and its requests."""
 
 from __future__ import annotations
 
@@ -8,15 +8,15 @@ from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
 from app.common.wire.courses import TableChoices
-from app.teaching.classroom.actions import PRESENTING
 from app.teaching.context import Context
 from app.teaching.courses import deletion, linking
 from app.teaching.courses.ownership import ownership_of
+from app.teaching.lectures.actions import PRESENTING
 from app.teaching.roster.class_list import read_replacement
 from app.teaching.roster.documents import list_document
 from app.teaching.roster.registry import RosterSession
-from app.teaching.routes.classes.requests import ClassAuth
 from app.teaching.routes.homework.requests import HomeworkAuth
+from app.teaching.routes.lectures.requests import LectureAuth
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
 from app.teaching.routes.single_assignment import Weights, implicit_owner
 
@@ -28,9 +28,9 @@ class ClassListRequest(Body):
     choices: TableChoices | None = None
 
 
-def classes_router(context: Context) -> APIRouter:
-    """Create the routes below a class."""
-    auth = ClassAuth(context, context.classes)
+def lectures_router(context: Context) -> APIRouter:
+    """Create the routes below a lecture."""
+    auth = LectureAuth(context, context.lectures)
     return _router(
         context,
         "/api/classes",

@@ -17,7 +17,7 @@ export function mayAct(lab, at) {
   lab.notify({
     says: lab.uiState.recorded
       ? t("This is a trace of a run. You can explore it, but not change it.")
-      : lab.uiState.inClass?.whyNot || t("You are watching this room. Only its owner can act in it."),
+      : lab.uiState.inAssignment?.whyNot || t("You are watching this room. Only its owner can act in it."),
     ...(at && { at }),
   });
   return false;

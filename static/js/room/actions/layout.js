@@ -62,7 +62,7 @@ export function setOpened({ uiState }, panels) {
  * @param {Lab} lab
  */
 const isOwnLayout = ({ uiState }) =>
-  !uiState.lesson && !uiState.inClass && !uiState.needs && !uiState.verbs && !isCompactLab();
+  !uiState.lesson && !uiState.inAssignment && !uiState.needs && !uiState.verbs && !isCompactLab();
 
 /**
  * Open the panels that the user left open in the last sandbox.

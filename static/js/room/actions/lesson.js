@@ -242,7 +242,7 @@ export function openStep(lab, step) {
     lab.changed();
   };
   if (!mayAct(lab)) return;
-  const { confirmJump } = lab.uiState.inClass ?? {};
+  const { confirmJump } = lab.uiState.inAssignment ?? {};
   if (confirmJump) confirmJump(lab, step, open);
   else open(step);
 }

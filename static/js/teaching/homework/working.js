@@ -55,7 +55,7 @@ export class Working {
   begin(lab) {
     this.#lab = lab;
     this.#bar = createBar(/** @type {HTMLElement} */ (document.getElementById("top")), t("Homework"));
-    lab.uiState.inClass = {
+    lab.uiState.inAssignment = {
       votes: false,
       whyNot: "",
       begins: "",
@@ -72,7 +72,7 @@ export class Working {
       total: this.own.shares?.total,
       gradesChallenge: this.own.exercises.length > 0,
     };
-    lab.uiState.inClass.parents = [...courseCrumbs(this.own.course, false), {
+    lab.uiState.inAssignment.parents = [...courseCrumbs(this.own.course, false), {
       title: this.own.title,
       href: this.#overview(),
     }];
@@ -160,7 +160,7 @@ export class Working {
  * @param {{title: string, href: string}} assigned
  */
 export async function showNotCounted({ title, href }) {
-  await fetchSheet("class_lab");
+  await fetchSheet("lecture_lab");
   // The room welcomes the page again after a reconnection.
   if (document.querySelector(".klassbar")) return;
   createBar(/** @type {HTMLElement} */ (document.getElementById("top")), t("Homework")).update({
@@ -178,7 +178,7 @@ export async function showNotCounted({ title, href }) {
  * @throws {NoRoom} if this browser is not enrolled in the homework
  */
 export async function workAt(id, fields) {
-  await Promise.all(["class_lab", "class_move"].map(fetchSheet));
+  await Promise.all(["lecture_lab", "lecture_move"].map(fetchSheet));
   const scenario = fields.get("scenario") ?? "";
   let instead = { href: at("/"), says: /** @type {string|undefined} */ (undefined) };
   try {

@@ -1,4 +1,4 @@
-// Offers saved class lists for reuse in new classes.
+// Offers saved class lists for reuse in new lectures.
 
 import { ask } from "../../api/client.js";
 import { html, render } from "../../page/html.js";

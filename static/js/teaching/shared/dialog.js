@@ -16,7 +16,7 @@ export const dialogField = (label, state, key, options) =>
   field(label, state, key, { fieldClass: "move-f", ...options });
 
 /**
- * Show a form of a class or homework in a dialog, unless one is open. It closes when `onSubmit` succeeds, and otherwise
+ * Show a form of a lecture or homework in a dialog, unless one is open. It closes when `onSubmit` succeeds, and otherwise
  * shows the error.
  * @param {string} title
  * @param {{fields: () => unknown, submit: string, onSubmit: () => Promise<unknown>, cancel?: string,

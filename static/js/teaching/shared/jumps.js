@@ -14,13 +14,13 @@ import { t } from "../../words/translate.js";
  * @param {Lab} lab
  * @param {string} target the ID of a step
  */
-function openPredictions({ uiState: { lesson, questions, shownOutcomes, lockedAnswers, inClass } }, target) {
+function openPredictions({ uiState: { lesson, questions, shownOutcomes, lockedAnswers, inAssignment } }, target) {
   const steps = scenarioOf(lesson)?.steps ?? [];
   return steps.slice(0, Math.max(0, steps.findIndex(({ id }) => id === target))).flatMap((step, at) => {
     const question = step.question ?? "";
     const isSettled = shownOutcomes?.includes(question) || lockedAnswers?.[question];
     const isOpen = (questions.get(question)?.state ?? "open") === "open" && !isSettled;
-    const points = inClass?.worth ? inClass.worth(question) : null;
+    const points = inAssignment?.worth ? inAssignment.worth(question) : null;
     return step.is_prediction && isOpen && points !== 0 ? [{ ...step, at, points }] : [];
   });
 }
@@ -39,7 +39,7 @@ export function confirmJump(lab, target, open) {
   const cost = points > 0
     ? t("Skipping costs {points} of the homework’s {total} points.", {
       points: shownPoints(points),
-      total: shownPoints(lab.uiState.inClass?.total ?? 0),
+      total: shownPoints(lab.uiState.inAssignment?.total ?? 0),
     })
     : t("If the lecture is graded, skipping costs their points.");
   const choose = (/** @type {string|null} */ step) => () => {

@@ -5,7 +5,7 @@ import { showDialog } from "../../page/dialog.js";
 import { html, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { ask } from "../../api/client.js";
-import { ofClass } from "./addresses.js";
+import { lecturePath } from "./addresses.js";
 import { muted } from "./templates.js";
 
 /** The width of a QR code's quiet zone, in modules. It must be light in both themes for scanners to work. */
@@ -65,7 +65,7 @@ export function showLink(draws, title, body, link, say) {
 }
 
 /**
- * Show a class's join code and link.
+ * Show a lecture's join code and link.
  * @param {string} id
  * @param {string} code
  * @param {string} link
@@ -74,7 +74,7 @@ export function showLink(draws, title, body, link, say) {
 export function showCode(id, code, link, say) {
   const plain = link.replace(/^https?:\/\//, "");
   const body = html`<span class="code">${code}</span><p class="link">${plain}</p>`;
-  showLink(ofClass(id, "/qr"), t("Join this lecture"), body, link, say);
+  showLink(lecturePath(id, "/qr"), t("Join this lecture"), body, link, say);
 }
 
 /**

@@ -1,4 +1,4 @@
-// The menu of actions for one student, in the tables of a class and of homework.
+// The menu of actions for one student, in the tables of a lecture and of homework.
 
 import { html, icon } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";

@@ -1,14 +1,14 @@
-// The date on which the server deletes a class or homework with its grades.
+// The date on which the server deletes a lecture or homework with its grades.
 
-/** @import { DashView } from "../class/dashboard/view_types.js" */
+/** @import { DashView } from "../lectures/dashboard/view_types.js" */
 
 import { html, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { ask } from "../../api/client.js";
-import { ofClass } from "./addresses.js";
+import { lecturePath } from "./addresses.js";
 import { shownDay } from "../../words/dates.js";
 
-/** Work in a class postpones its deletion, so an open dashboard asks again this often. */
+/** Work in a lecture postpones its deletion, so an open dashboard asks again this often. */
 const REFRESH_MS = 600_000;
 
 /**
@@ -26,7 +26,7 @@ export const deletionNotice = (expires_at, zone) =>
 export const deletionLabel = (expires_at) => t("kept until {date}", { date: shownDay(expires_at) });
 
 /**
- * Append the deletion date of a class to the dashboard.
+ * Append the deletion date of a lecture to the dashboard.
  * @param {Element} root
  * @param {string} id
  * @returns {DashView}
@@ -37,7 +37,7 @@ export function createDeletionNotice(root, id) {
   function refresh() {
     fetchedAt = Date.now();
     // The dashboard reports a lost connection itself.
-    ask("GET", ofClass(id, "/retention")).then(
+    ask("GET", lecturePath(id, "/retention")).then(
       ({ expires_at, time_zone }) => render(deletionNotice(expires_at, time_zone), node),
       () => {},
     );

@@ -1,4 +1,4 @@
-// The status bar for a class or homework. It has its own row below the top bar, so that it does not cover the cluster.
+// The status bar for a lecture or homework. It has its own row below the top bar, so that it does not cover the cluster.
 
 import { button, linkButton } from "../../page/buttons.js";
 import { classes, html, mount, render } from "../../page/html.js";

@@ -1,4 +1,4 @@
-// Small templates that the pages of courses, classes and homework share.
+// Small templates that the pages of courses, lectures and homework share.
 
 import { html, render } from "../../page/html.js";
 

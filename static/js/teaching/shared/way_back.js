@@ -38,7 +38,7 @@ export function linkToCourse(id, forStaff) {
 }
 
 /**
- * Enter a course's class or homework through the student's page, which first asks who they are if it does not know.
+ * Enter a course's lecture or homework through the student's page, which first asks who they are if it does not know.
  * @param {string} id
  * @param {string} target
  */

@@ -312,7 +312,7 @@ export class LessonActs {
     // A press sends actions, which must not happen in the middle of drawing.
     if (!pending && this.#queue.length > 0) queueMicrotask(() => this.#flush());
     this.#open = open;
-    this.#isPresented = Boolean(vm.inClass?.hasSlide);
+    this.#isPresented = Boolean(vm.inAssignment?.hasSlide);
     this.#inOrder = Boolean(shown && !shown.has("tools"));
     this.#position = position;
     if (acted?.size && acted !== this.#acted) {

@@ -135,7 +135,7 @@ export class Bookmark {
    * @param {Scenario} scenario
    * @param {ViewModel} vm
    */
-  #followOpening(scenario, { opening, inClass, reading }) {
+  #followOpening(scenario, { opening, inAssignment, reading }) {
     const { number = 0, step = 0 } = opening ?? {};
     const known = this.#openings;
     this.#openings = number;
@@ -144,7 +144,7 @@ export class Bookmark {
     if (known === null) return;
     for (const { id } of scenario.steps.slice(step)) this.#doneOn.delete(id);
     // A follower turns with the presenter's view, which may have come first.
-    if (inClass?.follows && reading) this.#outdated = this.at;
+    if (inAssignment?.follows && reading) this.#outdated = this.at;
     else this.go(scenario, step, false);
   }
 
@@ -176,7 +176,7 @@ export class Bookmark {
     if (question.state !== "open") return;
     const at = stepAsking(scenario, question);
     const readsFirst = this.#hasBegun && at > this.at && vm.role === "control" && !vm.recorded;
-    const isLed = vm.inClass?.follows && vm.reading;
+    const isLed = vm.inAssignment?.follows && vm.reading;
     if (at >= 0 && at !== this.at && !readsFirst && !isLed) this.go(scenario, at, false);
     this.#hasBegun = true;
   }

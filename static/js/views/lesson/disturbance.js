@@ -87,7 +87,7 @@ export class Disturbance {
     if (!isFinished || question || this.#run !== run) this.#lines = unexpected;
     this.#run = run;
     const wasShown = this.isShown;
-    const isOwn = !vm.inClass?.follows;
+    const isOwn = !vm.inAssignment?.follows;
     const says = question ? aboutQuestion(question, isOwn ? this.#lines : []) : aboutText(this.#lines, isOwn);
     this.#says = vm.recorded ? "" : says;
     return this.isShown && !wasShown;

@@ -32,7 +32,7 @@ function marker({ vm, lesson, scenario, at, farthest }, index, open) {
   const values = { number: index + 1, title };
   const label = isSkipped ? t("Step {number}: {title} (skipped)", values) : t("Step {number}: {title}", values);
   // A class or homework has its own address, and an offline page has none.
-  const query = new URLSearchParams(vm.inClass ? location.search : { lesson: lesson.id, scenario: scenario.id });
+  const query = new URLSearchParams(vm.inAssignment ? location.search : { lesson: lesson.id, scenario: scenario.id });
   query.set("step", id);
   const follow = (/** @type {MouseEvent} */ event) => {
     if (!vm.recorded && (event.ctrlKey || event.metaKey || event.shiftKey)) return;
@@ -52,7 +52,7 @@ function marker({ vm, lesson, scenario, at, farthest }, index, open) {
 function pageLink({ vm, lesson, scenario, step, at }) {
   // A newcomer's first screen offers only what they need to begin.
   if (lesson.id === FIRST_LESSON && at === 0) return null;
-  if (vm.inClass || vm.recorded || new URLSearchParams(location.search).get("lesson") !== lesson.id) return null;
+  if (vm.inAssignment || vm.recorded || new URLSearchParams(location.search).get("lesson") !== lesson.id) return null;
   const [href, label] = [urlOf(`/scenario/${lesson.id}/${scenario.id}#step-${step.id}`), t("Read all steps")];
   return linkButton(null, href, { icon: "menu", look: "ghost icon sm all-steps", "aria-label": label, title: label });
 }

@@ -36,10 +36,10 @@ const readingLabel = ({ minutes }) => t("Read why ({minutes} min)", { minutes })
  * @returns {{label: string, title?: string, follow?: (() => void)|null}}
  */
 export function afterLastStep(status) {
-  const { vm: { inClass }, scenario: { next, reading, onward } } = status;
+  const { vm: { inAssignment }, scenario: { next, reading, onward } } = status;
   // In a class, only the presenter moves to the next scenario, and takes all students along.
-  if (inClass) {
-    const { goOn: follow, goOnSays } = inClass;
+  if (inAssignment) {
+    const { goOn: follow, goOnSays } = inAssignment;
     return goOnSays ? { label: goOnSays, follow } : { label: t("Next scenario"), title: next?.title, follow };
   }
   const to = (/** @type {string} */ url) => () => location.assign(url);
@@ -55,8 +55,8 @@ export function afterLastStep(status) {
  * Link to the reading and the challenge in a class or homework. They open a new tab, so that the student stays there.
  * @param {StepStatus} status
  */
-function linksInClass({ vm: { inClass }, scenario: { reading, onward } }) {
-  const problem = onward?.kind === "problem" && !inClass?.gradesChallenge && `${at(onward.path)}?aside`;
+function linksInAssignment({ vm: { inAssignment }, scenario: { reading, onward } }) {
+  const problem = onward?.kind === "problem" && !inAssignment?.gradesChallenge && `${at(onward.path)}?aside`;
   return html`
     ${reading && readingAside(reading, readingLabel(reading))}
     ${problem && html`<a href="${problem}" target="_blank" rel="noopener">${t("Optional problem (no points)")}</a>`}
@@ -107,7 +107,7 @@ export function lessonNavigation(
   return html`
     <div class="${classes("lesson-nav", hasMore && "has-more")}">
       ${!reason && isLast &&
-        html`<p class="last-links">${vm.inClass ? linksInClass(status) : linksAlone(status, saveWork)}</p>`}
+        html`<p class="last-links">${vm.inAssignment ? linksInAssignment(status) : linksAlone(status, saveWork)}</p>`}
       ${button(tc("lesson back", "Back"), back, { look: "ghost", icon: "chevl", disabled: status.at === 0 })}
       ${hint || goalPips(status)}
       ${button([t("Read on"), icon("chevd")], readOn, { look: "ghost more", hidden: !hasMore })}

@@ -20,7 +20,7 @@ import { gesturesFor } from "./moves.js";
  */
 export function partsOf({ vm, scenario: { steps }, step, farthest }) {
   const hasAll = vm.recorded ||
-    ((vm.inClass || isProjecting()) && steps.some(({ shows }) => shows?.includes("inspector")));
+    ((vm.inAssignment || isProjecting()) && steps.some(({ shows }) => shows?.includes("inspector")));
   if (!steps[0].shows?.length || hasAll) return null;
   const parts = steps.slice(0, farthest + 1).flatMap(({ shows }) => shows ?? []);
   return [step.html, step.reveal].some((text) => text?.includes(`href="${WHY}"`)) ? [...parts, "inspector"] : parts;
@@ -84,7 +84,7 @@ export function needsOf(status, text) {
     ? ["stage"]
     : [];
   const views = [...new Set([...first, ...picture.views, ...keptViews(status)])];
-  const isOpen = question?.state === "open" || (isVoting(vm) && vm.inClass?.vote?.question === step.question);
+  const isOpen = question?.state === "open" || (isVoting(vm) && vm.inAssignment?.vote?.question === step.question);
   return {
     ...picture,
     ...onPhone() ? fitPhone({ ...picture, views }) : { views },

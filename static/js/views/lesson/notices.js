@@ -75,9 +75,9 @@ export function conclusionNotice(status, send) {
 }
 
 /** @param {StepStatus} status */
-function offersOtherTime({ vm: { recorded, live, shown, began, inClass }, at, farthest, interventions, ending }) {
+function offersOtherTime({ vm: { recorded, live, shown, began, inAssignment }, at, farthest, interventions, ending }) {
   // A follower's picture is the presenter's.
-  if (ending?.figure || inClass?.follows) return false;
+  if (ending?.figure || inAssignment?.follows) return false;
   // A beginner who has not acted since is already seeing the end of that step.
   const isSame = live && shown && !shown.has("tools") && (interventions.at(-1) ?? 0) <= (began?.[at + 1] ?? 0);
   return !recorded && at < farthest && !isSame;

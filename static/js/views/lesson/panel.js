@@ -300,8 +300,10 @@ export function createLessonPanel(root, draw, send, read) {
     const { vm, scenario } = status;
     const figure = figureOf(scenario.steps[at], vm);
     // A student can still earn the points of a skipped step's goals.
-    if (vm.inClass?.confirmJump && vm.skipped?.includes(scenario.steps[at].id)) return open(at);
-    if (figure && !vm.inClass?.follows) send({ type: "show_moment", branch: figure.branch, position: figure.position });
+    if (vm.inAssignment?.confirmJump && vm.skipped?.includes(scenario.steps[at].id)) return open(at);
+    if (figure && !vm.inAssignment?.follows) {
+      send({ type: "show_moment", branch: figure.branch, position: figure.position });
+    }
     go(at);
   }
 
@@ -333,7 +335,7 @@ export function createLessonPanel(root, draw, send, read) {
   function openHint() {
     const { vm, step, at, moves, interventions } = status;
     const hint = text.openHint(step);
-    if (moves) vm.inClass?.onHint?.(step.id, text.hints.length);
+    if (moves) vm.inAssignment?.onHint?.(step.id, text.hints.length);
     // A solution begins where the step does, and one that is played in turns allows no other moves before it.
     const isSolution = moves && text.hints.length > step.hints.length;
     if (isSolution && (interventions.at(-1) ?? 0) > (vm.began?.[at] ?? Infinity)) return restartStep();

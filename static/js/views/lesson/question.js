@@ -68,7 +68,7 @@ function stageOf(question) {
  * @param {Question} question
  * @param {ViewModel} vm
  */
-const voteOn = ({ id }, { inClass }) => inClass?.vote?.question === id ? inClass.vote : null;
+const voteOn = ({ id }, { inAssignment }) => inAssignment?.vote?.question === id ? inAssignment.vote : null;
 
 /**
  * Draw the buttons that submit or skip an answer.
@@ -80,7 +80,7 @@ function drawButtons({ question, kind, vm, draft, mayAnswer, lock }, isRetry, le
   const vote = voteOn(question, vm);
   if (vm.recorded) return html`<p class="feedback">${t("Nobody had answered when this was recorded.")}</p>`;
   if (vote?.closes) return vote.controls;
-  const submit = kind.isPerBranch && vm.inClass?.votes ? t("Lock in answer") : kind.submit;
+  const submit = kind.isPerBranch && vm.inAssignment?.votes ? t("Lock in answer") : kind.submit;
   const hidden = !kind.maySkip && !isRetry;
   return html`
     <div class="predict-f">
@@ -122,12 +122,12 @@ const drawEarlierAnswer = ({ question, mayAnswer, lock }, choice) =>
  * @param {ViewModel} vm
  * @returns {{isLate?: boolean, cost?: string}}
  */
-function stakesOf({ id, state, is_late }, { inClass, shownOutcomes, recorded }) {
+function stakesOf({ id, state, is_late }, { inAssignment, shownOutcomes, recorded }) {
   // Votes have their own rules, and the presenter's answers are not graded.
-  if (recorded || (inClass && !inClass.confirmJump)) return {};
+  if (recorded || (inAssignment && !inAssignment.confirmJump)) return {};
   if (state !== "open") return { isLate: is_late };
   if (shownOutcomes?.includes(id)) return { isLate: true };
-  const points = inClass?.worth?.(id);
+  const points = inAssignment?.worth?.(id);
   return points
     ? { cost: t("Points for a right answer: {points}. Skipping earns none.", { points: shownPoints(points) }) }
     : {};
@@ -172,7 +172,7 @@ function drawFeedback({ question, kind, vm, mayAnswer, send }, { step, goals, en
   // Repeat the chosen option, because the feedback refers to it and it may be scrolled out of view.
   const chosen = state === "wrong" && !ending && kind.hasOptions && !kind.isPerBranch &&
     question.options.find(({ id }) => id === question.chosen);
-  const split = isJudged(question) && vm.inClass?.splits.get(question.id);
+  const split = isJudged(question) && vm.inAssignment?.splits.get(question.id);
   const again = question.again && mayAnswer &&
     button(t("Try another design"), retry, { look: classes("sm again", state === "wrong" && "primary"), icon: "fork" });
   return html`
@@ -305,7 +305,7 @@ export class QuestionBox {
     const kind = kindOf(question);
     const draft = earlierAnswer(question, vm) ??
       (question.picks ? picked : this.#drafts.get(question.id) ?? kind.firstDraft(question));
-    const hasVoice = vm.role === "control" || vm.inClass?.votes === true;
+    const hasVoice = vm.role === "control" || vm.inAssignment?.votes === true;
     return {
       question,
       kind,
@@ -348,7 +348,7 @@ export class QuestionBox {
     const heading = html`<div class="predict-h">${icon(MARKS[stage])}<span aria-live="${
       vote && "polite"
     }">${title}</span></div>`;
-    const split = !isJudged(question) && !kind.drawsVotes && asking.vm.inClass?.splits.get(question.id);
+    const split = !isJudged(question) && !kind.drawsVotes && asking.vm.inAssignment?.splits.get(question.id);
     // Place a verdict next to its explanation.
     const isVerdict = stage === "right" || stage === "wrong";
     const foot = stage === "open"

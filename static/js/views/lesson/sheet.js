@@ -40,7 +40,7 @@ export class LessonSheet {
     }
     const isInRepair = vm.questions?.get(step.question ?? "")?.repair;
     if (!step.views.includes("sheet") || (isInRepair && !held)) return null;
-    this.#lines ??= this.#read(lesson, scenario.id, vm.inClass?.rules ?? {});
+    this.#lines ??= this.#read(lesson, scenario.id, vm.inAssignment?.rules ?? {});
     if (isInRepair) {
       // The step's figure shows the new rule, so the sheet is folded.
       const counts = { found: this.#lines.filter(({ state }) => state === "holds").length, all: this.#lines.length };

@@ -31,7 +31,7 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
   const doneElsewhere = bookmark.doneElsewhere(step, vm);
   const isReached = areMet(goals) || doneElsewhere !== null;
   // A student who has answered or skipped may still vote again.
-  const isVoting = vm.inClass?.vote?.question === step.question;
+  const isVoting = vm.inAssignment?.vote?.question === step.question;
   const isSkipped = Boolean(vm.skipped?.includes(step.id));
   const awaitsVerdict = !vm.recorded && !(isSkipped && !asked) && (isVoting || isUndecided(step, asked, goals));
   const incomplete = vm.recorded ? -1 : firstIncomplete(scenario, vm);

@@ -22,7 +22,7 @@ export const multipleChoice = {
 function drawChoices(asking) {
   const { question, open } = asking;
   const revealed = !open && isJudged(question);
-  const split = !isJudged(question) && asking.vm.inClass?.splits.get(question.id);
+  const split = !isJudged(question) && asking.vm.inAssignment?.splits.get(question.id);
   return question.options.map(({ id, says }, order) => {
     const chosen = shownAnswer(asking) === id;
     // For a design choice, each branch reveals only the result of its own option.
@@ -36,7 +36,7 @@ function drawChoices(asking) {
       look: classes("opt", chosen && "on", !open && "fixed", right && "right", split && "counted"),
       title: open && t("Key {letter}", { letter }),
       // The projector and the presenter refer to options by their letters.
-      letter: asking.vm.inClass?.votes ? letter : null,
+      letter: asking.vm.inAssignment?.votes ? letter : null,
       mark: split ? drawOptionVotes(split, id) : failed || mark,
     });
   });

@@ -12,11 +12,11 @@ import { t } from "../../words/translate.js";
  * Return why the user cannot start the run, or "".
  * @param {ViewModel} vm
  */
-function whyNoStart({ role, held, inClass, recorded }) {
+function whyNoStart({ role, held, inAssignment, recorded }) {
   if (recorded) return t("This trace is empty.");
-  if (role === "watch") return inClass?.begins || t("Waiting for the room's owner to press play.");
+  if (role === "watch") return inAssignment?.begins || t("Waiting for the room's owner to press play.");
   if (!held) return "";
-  return inClass?.vote?.closes
+  return inAssignment?.vote?.closes
     ? t("The class is voting. Close the vote to continue.")
     : t("Answer the question to continue.");
 }
@@ -42,7 +42,8 @@ export function createEmptyRun(send) {
      */
     update(vm, centre) {
       // A lesson has its own instructions for starting, which may not involve Play.
-      const lessonExplains = vm.lesson !== null && vm.role === "control" && !vm.inClass?.vote?.closes && !vm.recorded;
+      const lessonExplains = vm.lesson !== null && vm.role === "control" && !vm.inAssignment?.vote?.closes &&
+        !vm.recorded;
       // While the timers wait, Play starts nothing, and the logs offer to choose a candidate.
       const timersWait = vm.state?.settings.timers === "manual" && !whyNoStart(vm);
       setHidden(node, vm.edge.position > 0 || vm.playing || lessonExplains || timersWait);

@@ -11,7 +11,7 @@ import { t } from "../../words/translate.js";
 
 /** @param {ViewModel} vm */
 const isSandbox = (vm) =>
-  vm.state !== null && vm.role === "control" && !vm.lesson && !vm.recorded && !vm.inClass && !vm.projector;
+  vm.state !== null && vm.role === "control" && !vm.lesson && !vm.recorded && !vm.inAssignment && !vm.projector;
 
 /**
  * Create the menu that fires a timer, and plays what follows.

@@ -136,7 +136,7 @@ export function createSuggestions(stage, send, actions) {
   return {
     update(vm) {
       const { state } = vm;
-      const isSandbox = state !== null && !vm.lesson && !vm.recorded && !vm.failedTest && !vm.inClass &&
+      const isSandbox = state !== null && !vm.lesson && !vm.recorded && !vm.failedTest && !vm.inAssignment &&
         vm.role === "control";
       // The suggestions rely on timers that run, and speak of what a single server cannot see.
       const isStudying = Boolean(vm.viewpoint) || vm.isDiagnosing || vm.answer?.names_decision;

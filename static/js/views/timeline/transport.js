@@ -43,10 +43,10 @@ function speedMenu(current, choose) {
  * @param {Partial<ViewModel>} vm
  * @param {Send} send
  */
-function stepButtons({ playing, held, mayPass, live, inClass }, send) {
+function stepButtons({ playing, held, mayPass, live, inAssignment }, send) {
   // Recorded steps can still be replayed while a question is open.
   const waits = held && !mayPass && live && !playing;
-  const onward = { "aria-disabled": (waits || inClass?.follows) && "true" };
+  const onward = { "aria-disabled": (waits || inAssignment?.follows) && "true" };
   const label = playing ? t("Pause") : waits ? t("Play, once you have answered the question") : t("Play");
   const verb = playing ? "pause" : "play";
   const play = { look: "primary icon play", icon: verb, "aria-label": label, title: label, ...onward };
@@ -114,7 +114,7 @@ export function createTransport(send) {
       "aria-expanded": "false",
     });
     // The presenter resumes by closing the vote, not by answering.
-    const reason = vm.inClass?.vote?.closes ? t("Waiting for the vote") : t("Waiting for your answer");
+    const reason = vm.inAssignment?.vote?.closes ? t("Waiting for the vote") : t("Waiting for your answer");
     return html`
       <div class="tgroup" role="group" aria-label="${t("Transport")}">${stepButtons(vm, send)}</div>
       ${speedButton}
@@ -144,13 +144,16 @@ export function createTransport(send) {
      * @param {Forks} forks
      */
     update(vm, forks) {
-      const { playing, held, live, inClass } = vm;
+      const { playing, held, live, inAssignment } = vm;
       speed = vm.auto ? "auto" : vm.speed;
       if (vm.pending) start.setAttribute("aria-busy", "true");
       else start.removeAttribute("aria-busy");
       picker.update(vm, forks);
       render(
-        guard([playing, held, vm.mayPass, live, speed, inClass?.follows, inClass?.vote?.closes], () => controls(vm)),
+        guard(
+          [playing, held, vm.mayPass, live, speed, inAssignment?.follows, inAssignment?.vote?.closes],
+          () => controls(vm),
+        ),
         start,
       );
       const buttons = guard([live, vm.branches.length, !vm.compare, !vm.recorded], () => runButtons(vm, send));

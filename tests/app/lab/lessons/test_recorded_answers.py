@@ -15,8 +15,8 @@ from app.lab.live.recording import header_of
 from app.lab.offline.export import lesson_of
 from app.lab.offline.recording import recording_of_trace
 from app.learning.judging.compile import assignments_of
-from app.teaching.classroom.state import Private
 from app.teaching.grading.judge import Grader
+from app.teaching.lectures.state import Private
 from raft_core.trace.read import read_trace
 from raft_core.trace.record import write_trace
 from tests.app.lesson_rooms import lesson_room, opened

@@ -15,8 +15,8 @@ from app.learning.lessons import Catalogue
 from app.learning.lessons.attacks import play, schedule_of
 from app.learning.lessons.history import LessonHistory
 from app.storage import MemoryJournal
-from app.teaching.classroom.forking import fork_room
 from app.teaching.grading.judge import Grader
+from app.teaching.lectures.forking import fork_room
 from raft_core.script import parse
 from raft_core.session import Session
 from raft_core.trace.read import read_trace

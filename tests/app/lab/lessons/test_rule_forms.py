@@ -13,7 +13,7 @@ from app.lab.offline.recording import recording_of_trace
 from app.learning.lessons.attacks import solution_attack
 from app.learning.lessons.document import sheet_document
 from app.storage import MemoryJournal
-from app.teaching.classroom.forking import fork_room
+from app.teaching.lectures.forking import fork_room
 from raft_core.script import parse, parse_directive
 from raft_core.sim import settings as cluster
 from raft_core.trace.read import read_trace

@@ -16,7 +16,7 @@ from app.common.settings import Settings
 from app.lab.live.room import Room
 from app.lab.live.rooms import UNSAVED_IDLE_S, Rooms
 from app.storage import JournalFull, MemoryJournal, SqliteJournal
-from app.teaching.classroom import actions
+from app.teaching.lectures import actions
 from app.teaching.roster.login_throttle import LoginThrottle
 from tests.app.class_server import ClassServer
 from tests.app.classmates import LESSON, presenter, receive_part, row_of, student
@@ -50,7 +50,7 @@ def test_250_students_explore_three_times_with_default_settings(make_settings: M
     async def lecture() -> None:
         server = lecture_server(make_settings())
         session = await server.open()
-        students = [(await server.classes.join(session, f"Student {n}", "learner", None)).member for n in range(250)]
+        students = [(await server.lectures.join(session, f"Student {n}", "learner", None)).member for n in range(250)]
         for _ in range(3):
             source = await session.room()
             rooms = await asyncio.gather(*(explore(session, member) for member in students))
@@ -150,7 +150,7 @@ def test_progress_is_recorded_before_a_room_can_be_unloaded(make_settings: MakeS
     async def check() -> None:
         server = lecture_server(make_settings(max_rooms=2))
         session = await server.open()
-        ben = (await server.classes.join(session, "Ben", "learner", None)).member
+        ben = (await server.lectures.join(session, "Ben", "learner", None)).member
         room = await explore(session, ben)
         viewer = room.enter("control", member=ben.id)
         await room.run(60_000_000, lambda _: False)
@@ -167,7 +167,7 @@ def test_room_that_expects_its_first_viewer_is_unloaded_last(make_settings: Make
     async def check() -> None:
         server = lecture_server(make_settings(max_rooms=3))
         session = await server.open()
-        ben = (await server.classes.join(session, "Ben", "learner", None)).member
+        ben = (await server.lectures.join(session, "Ben", "learner", None)).member
         new = await explore(session, ben)
         left = await unwatched(server.rooms, server.settings)
         server.rooms.check_space()

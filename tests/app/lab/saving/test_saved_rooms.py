@@ -64,7 +64,7 @@ def test_saved_rooms_and_class_open_unchanged(saved: dict[str, Any], serve: Serv
         assert room.standing is None, name
         assert (room.guide.id if room.guide is not None else "") == expected["lesson"]
         assert branches_of(room) == expected["branches"], name
-    session = served.context.classes.find(saved["class"]["id"])
+    session = served.context.lectures.find(saved["class"]["id"])
     state = session.state
     assert (state.settings.title, state.code) == (saved["class"]["title"], saved["class"]["code"].replace("-", ""))
     learners = {member.name: member for member in state.present_members if member.role == "learner"}

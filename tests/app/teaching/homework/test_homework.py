@@ -72,7 +72,7 @@ def test_submission_survives_a_restart(serve: Serve) -> None:
     line = enter(ada, homework)
     work(line)
     hand_in(ada, homework)
-    key, cookies = served.context.classes.instructor.fresh, ada.client.cookies
+    key, cookies = served.context.lectures.instructor.fresh, ada.client.cookies
     served.stop()
     again = serve()
     other = person(again)

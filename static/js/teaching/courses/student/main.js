@@ -139,7 +139,7 @@ async function showGrades() {
   return page.grades;
 }
 
-/** Show the student's page, or redirect to the class or homework whose link brought them here. */
+/** Show the student's page, or redirect to the lecture or homework whose link brought them here. */
 async function enter() {
   const target = new URLSearchParams(location.hash.slice(1)).get("open");
   history.replaceState(null, "", location.pathname);

@@ -42,7 +42,7 @@ export const design = {
   drawBox({ question, vm }) {
     const { ballot, state, feedback, options } = question;
     if (!ballot) return null;
-    const split = vm.inClass?.splits.get(question.id);
+    const split = vm.inAssignment?.splits.get(question.id);
     const heading = state === "right" ? t("It holds") : state === "wrong" ? t("It fails") : t("Now see what happens.");
     return html`
       ${drawTested(question, { heading, says: feedback })}${drawOwnVote(question)}

@@ -29,7 +29,7 @@ function drawForm({ question, vm, choose }, rule, isEditable) {
   const form = formOf(question);
   const blank = form.blanks.find(({ id }) => id === markedBlank(question, vm));
   const marked = blank && chosenIn(form, rule, blank) === chosenIn(form, question.chosen, blank) ? blank.id : null;
-  const votes = vm.inClass?.splits.get(question.id);
+  const votes = vm.inAssignment?.splits.get(question.id);
   return ruleForm({ form, rule, marked, votes, change: isEditable ? choose : undefined });
 }
 
@@ -39,7 +39,9 @@ function drawForm({ question, vm, choose }, rule, isEditable) {
  * @param {RepairTest} test
  */
 function decisionButton({ question: { state, position: harm }, vm, send }, { decision }) {
-  if (state !== "wrong" || !decision || harm === null || decision.position === harm || vm.inClass?.follows) return null;
+  if (state !== "wrong" || !decision || harm === null || decision.position === harm || vm.inAssignment?.follows) {
+    return null;
+  }
   return vm.position === decision.position
     ? button(t("Go to the harm"), () => send({ type: "seek", position: harm }))
     : button(t("Go to the decision"), () => send({ type: "seek", position: decision.position }));

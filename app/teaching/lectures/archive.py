@@ -1,0 +1,238 @@
+"""The export of a lecture as a streamed ZIP archive of signed traces."""
+
+from __future__ import annotations
+
+import asyncio
+import csv
+from collections.abc import AsyncIterator, Container, Iterator, Sequence
+from dataclasses import dataclass, replace
+from io import StringIO
+from time import gmtime, time
+from typing import Final
+from zipfile import ZIP_DEFLATED, ZipFile
+
+from app.common.archives import archive_entry
+from app.common.security import Signer
+from app.common.texts import Errors
+from app.lab.live.guide import Guide
+from app.lab.live.own_work import OwnTrace, entries_of_private_room
+from app.lab.live.recording import header_of, sign
+from app.lab.live.room import Room
+from app.learning.lessons.marks import PRESENTER
+from app.teaching.grading.formats.tables import FORMULA
+from app.teaching.grading.lecture import LectureGrading, write_grading
+from app.teaching.grading.sources import GRADING
+from app.teaching.lectures.session import LectureSession
+from app.teaching.lectures.state import Member, Poll, Private, Round, Vote
+from app.teaching.spreadsheets import for_excel
+from raft_core.sim.timeline import Branch
+from raft_core.trace.record import Answered, Extras
+
+INDEX: Final = "members.csv"
+COLUMNS: Final = ("participant", "name", "file", "kind", "lesson", "left_class_at", "points", "possible_points")
+
+
+@dataclass(slots=True, frozen=True)
+class Job:
+    """One room to export: a member's `private` room, or else the presenter's room of a round.
+
+    `kind` is "class" for the presenter's run, "own" for a private room, and "followed" for a member's votes in the
+    presenter's run.
+    """
+
+    kind: str
+    member: Member
+    round: Round
+    private: Private | None = None
+
+    @property
+    def room(self) -> str:
+        """The room's ID."""
+        return self.private.room if self.private is not None else self.round.room
+
+
+async def archive(
+    session: LectureSession,
+    signer: Signer,
+    names: bool,
+    lost: list[Job] | None = None,
+    only: Container[str] | None = None,
+    grading: LectureGrading | None = None,
+) -> AsyncIterator[bytes]:
+    """Yield the archive in chunks: the traces of the lecture, of private rooms, and of answers given while following.
+
+    Rooms that cannot be opened are appended to `lost`. `only` restricts it to the students with these member IDs.
+    `grading` is included for `orbital-raft grade`.
+    """
+    sink = _Sink()
+    index = StringIO()
+    table = csv.writer(index)
+    table.writerow(COLUMNS)
+    with ZipFile(sink, "w", ZIP_DEFLATED) as folder:
+        for job in list_jobs(session, only):
+            was_awake = session.known_room(job.room) is not None
+            room = await session.load_room(job.room)
+            participant = job.member.name if names else job.member.pseudonym
+            shown = job.member.name if names else ""
+            left_at = job.private.position if job.private is not None else ""
+            if room is None:
+                if lost is not None:
+                    lost.append(job)
+                # List the lost room, so that the missing work is noticed.
+                table.writerow([_text(participant), _text(shown), "", f"{job.kind}, lost", "", left_at, "", ""])
+                continue
+            lesson = room.lesson_name
+            for entry in _entries(job, room):
+                header = header_of(room.id, lesson, participant, entry.given_until, room.revision)
+                text = sign(await room.trace(entry.branch, header, entry.extras, room.give_way), signer)
+                name = f"{_folder(job.member, names)}/{job.kind}-{room.id[:6]}-{entry.branch.id}.trace.jsonl"
+                _write(folder, name, text)
+                told = [participant, shown, name, job.kind, lesson, left_at, entry.points, entry.possible]
+                table.writerow([_text(cell) if isinstance(cell, str) else cell for cell in told])
+            if job.private is not None and not was_awake and not room.viewers:
+                session.rooms.close(room, "idle", Errors.room_closed_after_viewing())
+            yield sink.take()
+            await asyncio.sleep(0)
+        _write(folder, INDEX, for_excel(index.getvalue()))
+        if grading is not None:
+            _write(folder, GRADING, write_grading(grading, signer.key))
+    yield sink.take()
+
+
+async def trace_of(session: LectureSession, signer: Signer, job: Job) -> str | None:
+    """Return the trace of a job's best branch, or None if its room is lost."""
+    room = await session.load_room(job.room)
+    entry = max(_entries(job, room), key=lambda each: each.points or 0, default=None) if room is not None else None
+    if room is None or entry is None:
+        return None
+    header = header_of(room.id, room.lesson_name, job.member.name, entry.given_until, room.revision)
+    return sign(await room.trace(entry.branch, header, entry.extras, room.give_way), signer)
+
+
+def list_jobs(session: LectureSession, only: Container[str] | None) -> Iterator[Job]:
+    """Yield the presenter's runs, and those of all students or of `only` some members."""
+    state, presenter = session.state, session.state.presenter
+    if presenter is not None:
+        yield from (Job("class", presenter, each) for each in state.rounds)
+    for member in state.students:
+        if only is not None and member.id not in only:
+            continue
+        yield from (Job("own", member, state.rounds[private.round], private) for private in member.rooms)
+        for each in state.rounds:
+            if any(_ballot(poll, member) for poll in each.polls.values()):
+                yield Job("followed", member, each)
+
+
+def _entries(job: Job, room: Room) -> list[OwnTrace]:
+    if room.guide is None:
+        return [OwnTrace(room.branch, Extras())]
+    if job.kind == "followed":
+        return _followed(job, room, room.guide)
+    if job.private is None:
+        return [OwnTrace(room.branch, room.guide.extras(room.branch))]
+    return entries_of_private_room(room, job.private)
+
+
+def _followed(job: Job, room: Room, guide: Guide) -> list[OwnTrace]:
+    """Return the presenter's active branch with a member's votes, and each other branch that decided one of them."""
+    ballots: dict[Branch, list[Answered]] = {room.branch: []}
+    for poll in job.round.polls.values():
+        if (vote := _ballot(poll, job.member)) is not None:
+            branch = _deciding_branch(room, guide, poll.id)
+            if vote.is_void:
+                # On a branch without a verdict, the vote still counts as participation.
+                branch = room.session.timeline.branches[vote.branch]
+                if guide.question(branch, guide.scenario.question(poll.id)).decided_on == branch.id:
+                    continue
+            asked = guide.progress(branch).asked(poll.id)
+            # The vote may have been cast on a longer branch.
+            position = asked.position if asked and vote.position > branch.last_position else vote.position
+            if (tested := _tested_repair(guide, branch, poll.id)) is not None:
+                ballots.setdefault(branch, []).append(replace(tested, answered_s=vote.at))
+            elif position <= branch.last_position:
+                answer = Answered(poll.id, vote.choice or "", position, vote.right, answered_s=vote.at)
+                ballots.setdefault(branch, []).append(answer)
+    entries = []
+    for branch, answers in ballots.items():
+        declined = tuple(replace(each, who=PRESENTER) for each in guide.declined(branch))
+        skipped = guide.progress(branch).skipped
+        skipped = replace(skipped, questions=skipped.questions - {answer.question for answer in answers})
+        extras = Extras((*_skips(guide, branch, answers), *answers), declined=declined, skipped=skipped)
+        entries.append(OwnTrace(branch, extras, branch.last_position))
+    return entries
+
+
+def _tested_repair(guide: Guide, branch: Branch, question: str) -> Answered | None:
+    """Return the presenter's answer if it is a repair. The run depends on it, and a vote for a design has no points."""
+    answers = (each for each in guide.extras(branch).answers if each.question == question and each.choice)
+    return next((each for each in answers if guide.scenario.question(question).rewinds), None)
+
+
+def _skips(guide: Guide, branch: Branch, ballots: Sequence[Answered]) -> Iterator[Answered]:
+    """Yield a skip for each earlier question without a ballot. An open one keeps a replay from asking the next."""
+    remaining = {ballot.question for ballot in ballots}
+    for given in guide.extras(branch).answers:
+        if remaining and given.question not in remaining and guide.progress(branch).asked(given.question):
+            yield Answered(given.question, "", given.position, None, given.given_at)
+        remaining.discard(given.question)
+
+
+def _deciding_branch(room: Room, guide: Guide, question: str) -> Branch:
+    """Return the active branch, unless it was forked off before the run decided a question."""
+    # A branch that has skipped the question knows nothing of its outcome.
+    branches = (room.branch, *room.session.timeline.branches.values())
+    asked = (guide.question(branch, each) for branch in branches for each in guide.asked(branch) if each.id == question)
+    decided = next(asked, None)
+    if decided is None or decided.decided_on is None or decided.position is None:
+        return room.branch
+    here, shared = room.branch, room.branch.last_position
+    while here.id != decided.decided_on and here.parent is not None:
+        here, shared = here.parent, min(shared, here.fork_position)
+    is_shared = here.id == decided.decided_on and decided.position <= shared
+    return room.branch if is_shared else room.session.timeline.branches[decided.decided_on]
+
+
+def _ballot(poll: Poll, member: Member) -> Vote | None:
+    """Return a member's vote on a lesson question, unless it was cast in a private room."""
+    vote = poll.votes.get(member.id) if not poll.own else None
+    return vote if vote is not None and not vote.alone else None
+
+
+def _folder(member: Member, names: bool) -> str:
+    """Return a member's folder name. It includes the pseudonym, because two names can map to the same file name."""
+    if not names:
+        return member.pseudonym
+    safe = "".join(letter if letter.isalnum() or letter in " -_" else "_" for letter in member.name)
+    # A leading "-" would make the file's cell in the index look like a formula.
+    return f"{safe.strip(' -')} ({member.pseudonym})".strip()
+
+
+def _text(cell: str) -> str:
+    return f"'{cell}" if cell.startswith(FORMULA) else cell
+
+
+def _write(folder: ZipFile, name: str, text: str) -> None:
+    folder.writestr(archive_entry(name, gmtime(time())[:6], 0o600), text)
+
+
+class _Sink:
+    """A non-seekable output file that buffers bytes until they are taken."""
+
+    def __init__(self) -> None:
+        self._pieces: list[bytes] = []
+
+    def write(self, content: bytes, /) -> int:
+        """Append bytes to the buffer."""
+        self._pieces.append(bytes(content))
+        return len(content)
+
+    def flush(self) -> None:
+        """Do nothing, because `take` empties the buffer."""
+
+    def close(self) -> None:
+        """Do nothing, because there is no underlying file."""
+
+    def take(self) -> bytes:
+        """Return and clear the buffered bytes."""
+        pieces, self._pieces = self._pieces, []
+        return b"".join(pieces)

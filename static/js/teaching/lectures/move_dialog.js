@@ -1,0 +1,179 @@
+// The dialog for moving a class to another scenario.
+
+/** @import { LectureDocument } from "../../generated/lecture_frames.js" */
+/** @import { AssignmentDocument } from "../../generated/courses.js" */
+/** @import { Offered } from "./scenarios.js" */
+
+import { html } from "../../page/html.js";
+import { muted } from "../shared/templates.js";
+import { scenarioTitle } from "./document.js";
+import { fetchSheet } from "../../page/load_stylesheet.js";
+import { count } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
+import { t } from "../../words/translate.js";
+import { ask } from "../../api/client.js";
+import { lecturePath } from "../shared/addresses.js";
+import { nextOf, nextPlanned, offerOf, placeOf, plannedIn, valueOf } from "./scenarios.js";
+import { showFormDialog } from "../shared/dialog.js";
+
+/** @param {number} n */
+const describeFollowers = (n) =>
+  n === 0
+    ? t("Nobody is following. New members join the new scenario.")
+    : t("{n:student who is|students who are} following will move at once.", { n });
+
+/**
+ * Describe how a move would affect the members and their work.
+ * @param {LectureDocument} known
+ */
+function consequences({ head, splits }) {
+  const isUndecided = splits.some(({ own, answered, bars }) =>
+    !own && answered > 0 && bars.every(({ right }) => right === null)
+  );
+  return [
+    describeFollowers(head.following),
+    head.exploring > 0 &&
+    t("{n:student|students} exploring alone can finish first. Their page says where the class is.", {
+      n: head.exploring,
+    }),
+    t("All answers and goals so far are saved, and count in the gradebook and the traces. The table shows the new scenario."),
+    isUndecided && t("One question has no outcome. Its answers are saved, but earn no points."),
+    head.control_name && t("{name} loses control.", { name: head.control_name }),
+    t("The class's run stops here and stays in the traces. If you come back, the scenario starts again."),
+  ].filter((says) => typeof says === "string");
+}
+
+/**
+ * @param {Offered[]} lessons
+ * @param {string[]} planned
+ * @param {string} now
+ * @param {string} chosen
+ */
+function options(lessons, planned, now, chosen) {
+  /**
+   * @param {string[][]} pairs values and titles
+   * @param {boolean} maySelect
+   */
+  const entries = (pairs, maySelect) =>
+    pairs.map(([value, title]) => {
+      const label = value === now ? t("{title} (start again)", { title }) : title;
+      return html`<option value="${value}" ?selected="${maySelect && value === chosen}">${label}</option>`;
+    });
+  const groups = lessons.map(({ id, title, scenarios }) => {
+    const pairs = scenarios.map((one) => [valueOf({ lesson: id, scenario: one.id }), one.title]);
+    return html`<optgroup label="${title}">${entries(pairs, !planned.includes(chosen))}</optgroup>`;
+  });
+  const own = entries(planned.map((value) => [value, offerOf(lessons, value)?.title ?? value]), true);
+  return html`
+    ${own.length > 0 && html`<optgroup label="${t("This lecture")}">${own}</optgroup>`}
+    ${groups}${entries([["", t("Sandbox")]], true)}
+  `;
+}
+
+/**
+ * Return the homework in which a scenario is graded.
+ * @param {AssignmentDocument[]} assignments
+ * @param {string} value
+ */
+const homeworkWith = (assignments, value) =>
+  assignments.find(({ kind, options: { lesson, scenarios } }) =>
+    kind === "homework" && /** @type {string[]} */ (scenarios).some((scenario) => `${lesson}/${scenario}` === value)
+  );
+
+/**
+ * @param {string} lesson
+ * @param {number} minutes
+ * @param {number} goals
+ * @param {number} questions
+ */
+function describeScenario(lesson, minutes, goals, questions) {
+  const details = clauses([
+    t("{n} min", { n: count(minutes) }),
+    t("{goals:goal|goals}", { goals }),
+    questions > 0 && t("{questions:question|questions}", { questions }),
+  ]);
+  return t("{lesson}: {details}.", { lesson, details });
+}
+
+/**
+ * @param {string} id
+ * @param {LectureDocument} known
+ * @param {Offered[]} lessons
+ * @param {AssignmentDocument[]} assignments of its course
+ */
+function createFields(id, known, lessons, assignments) {
+  const { lesson, scenario } = known.lesson;
+  const now = lesson && scenario ? valueOf({ lesson, scenario }) : "";
+  const planned = plannedIn(assignments.find(({ target }) => target === id)?.options ?? {})
+    .filter((value) => offerOf(lessons, value));
+  const next = nextOf(lessons, known.lesson);
+  const isSeen = (/** @type {string} */ value) => known.head.rounds.includes(offerOf(lessons, value)?.title ?? "");
+  const proposed = planned.length > 0 ? nextPlanned(planned, now, isSeen) : next ? valueOf(next) : "";
+  let chosen = proposed;
+  const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) => chosen = target.value;
+  function fields() {
+    const offer = offerOf(lessons, chosen);
+    const facts = offer
+      ? describeScenario(offer.lesson, offer.minutes, offer.goals, offer.questions)
+      : t("Five servers.");
+    const title = homeworkWith(assignments, chosen)?.title;
+    return html`
+      ${muted(t("The class is at {title}.", { title: scenarioTitle(known.lesson) }))}
+      ${planned.length > 0 && proposed === "" && muted(t("No more scenarios are planned for this lecture."))}
+      <div class="move-f">
+        <label for="move-to">${t("To")}</label>
+        <select class="input" id="move-to" aria-describedby="move-says" @input="${choose}">
+          ${options(lessons, planned, now, proposed)}
+        </select>
+        <p id="move-says" role="status">
+          <b>${facts}</b>${" "}${offer?.summary ?? t("No steps, no goals and no questions.")}${" "}
+          <strong>${title && t("It is graded in “{title}”, so the class would see the answers.", { title })}</strong>
+        </p>
+      </div>
+      <h3>${t("What happens")}</h3>
+      <ul aria-label="${t("What happens")}">${consequences(known).map((says) => html`<li>${says}</li>`)}</ul>
+    `;
+  }
+  return { fields, place: () => placeOf(chosen) };
+}
+
+/**
+ * Return a course's published material. A student who was made a presenter may not list it.
+ * @param {string|null|undefined} course
+ */
+async function fetchCourseLessons(course) {
+  /** @type {import("../../generated/material.js").MaterialSummary[]} */
+  const material = course ? await ask("GET", `/courses/${course}/material`).catch(() => []) : [];
+  return material.flatMap(({ lesson }) => lesson ?? []);
+}
+
+/**
+ * Return a course's assignments, if the presenter may list them.
+ * @param {string|null|undefined} course
+ * @returns {Promise<AssignmentDocument[]>}
+ */
+const fetchAssignments = async (course) =>
+  course ? await ask("GET", `/courses/${course}`).then(({ assignments }) => assignments, () => []) : [];
+
+/**
+ * Open the dialog. The server notifies all members of the move.
+ * @param {string} id of the lecture
+ * @param {LectureDocument} known
+ * @throws {ApiError} if the catalogue cannot be loaded
+ */
+export async function openMove(id, known) {
+  const [all, own, assignments] = await Promise.all([
+    ask("GET", "/lessons"),
+    fetchCourseLessons(known.head.course),
+    fetchAssignments(known.head.course),
+    fetchSheet("lecture_move"),
+  ]);
+  const lessons = /** @type {Offered[]} */ ([...all, ...own]).filter(({ broken }) => !broken);
+  const { fields, place } = createFields(id, known, lessons, assignments);
+  showFormDialog(t("Take the class to another scenario"), {
+    fields,
+    cancel: t("Stay here"),
+    submit: t("Take the class there"),
+    onSubmit: () => ask("POST", lecturePath(id, "/room"), place()),
+  });
+}

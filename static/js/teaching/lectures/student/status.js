@@ -1,0 +1,118 @@
+// Computes the text and buttons of the lecture status bar. Pure functions.
+
+/** @import { LectureDocument } from "../../../generated/lecture_frames.js" */
+/** @import { Status } from "../../shared/status_bar.js" */
+
+import { presents, scenarioTitle } from "../document.js";
+import { t } from "../../../words/translate.js";
+
+/**
+ * The actions that the status bar can offer.
+ * @typedef {object} StatusActions
+ * @property {() => void} explore
+ * @property {() => void} back
+ * @property {() => void} giveBack
+ * @property {() => void} hand raise or lower the user's hand
+ * @property {() => void} take
+ * @property {() => void} thaw
+ * @property {() => void} dashboard
+ */
+
+/**
+ * Return the presenter's status, or null unless the lecture is frozen or a student has control.
+ * @param {LectureDocument} known
+ * @param {StatusActions} ways
+ * @returns {Status|null}
+ */
+function presenting({ head }, ways) {
+  if (head.frozen) {
+    return {
+      key: "frozen",
+      title: t("The lecture is frozen"),
+      text: t("Paused until the lecture resumes."),
+      button: { says: t("Resume"), does: ways.thaw },
+    };
+  }
+  if (head.control === null) return null;
+  const button = { says: t("Take it back"), does: ways.take };
+  return {
+    key: `theirs ${head.control}`,
+    title: t("{name} has control", { name: head.control_name ?? "" }),
+    text: t("The class follows. Take control back at any time."),
+    button,
+  };
+}
+
+/**
+ * @param {LectureDocument} known
+ * @param {"class"|"alone"|"earlier"} place the presenter's room, a private room, or the room of an earlier scenario
+ * @param {string} over the reason why the user is no longer in the lecture, or ""
+ * @param {StatusActions} ways
+ * @returns {Status|null}
+ */
+export function statusOf(known, place, over, ways) {
+  const { head, me, lesson } = known;
+  if (head.ended || over) {
+    return {
+      key: "over",
+      title: head.ended ? t("{name} ended the lecture.", { name: head.presenter }) : over,
+      text: head.ended ? t("Your work is saved.") : "",
+      button: presents(known) ? { says: t("Dashboard"), does: ways.dashboard } : undefined,
+    };
+  }
+  if (presents(known)) return presenting(known, ways);
+  if (head.frozen) {
+    return {
+      key: "frozen",
+      title: t("{name} has frozen the lecture", { name: head.presenter }),
+      text: t("Paused until the lecture resumes."),
+    };
+  }
+  const back = { says: t("Return to class"), does: ways.back };
+  if (place === "earlier") {
+    return {
+      key: "earlier",
+      title: t("The class is now at {title}", { title: scenarioTitle(lesson) }),
+      text: t("You are in your earlier run. What you do here still counts."),
+      button: back,
+    };
+  }
+  if (place === "alone") {
+    return {
+      key: "alone",
+      title: t("Exploring alone"),
+      text: t("Your work here is your own. The class continues without you."),
+      button: back,
+    };
+  }
+  if (me.control) {
+    return {
+      key: "yours",
+      title: t("You have control"),
+      text: t("The class sees what you do."),
+      button: { says: t("Hand it back"), does: ways.giveBack },
+    };
+  }
+  const button = { says: t("Explore alone"), does: ways.explore };
+  const leads = head.control_name ?? head.presenter;
+  const explores = me.role === "learner" && !head.demonstration ? button : undefined;
+  const more = me.role === "learner"
+    ? { says: me.hand ? t("Lower hand") : t("Raise hand"), does: ways.hand, on: me.hand }
+    : undefined;
+  if (!head.follow_me) {
+    return {
+      key: `free ${leads}`,
+      title: t("In the lecture of {name}", { name: head.presenter }),
+      text: t("Look wherever you like. The run belongs to the class."),
+      button: explores,
+      more,
+    };
+  }
+  return {
+    key: `following ${leads}`,
+    title: t("Following {name}", { name: leads }),
+    text: t("Your controls are paused."),
+    button: explores,
+    more,
+  };
+}

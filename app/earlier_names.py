@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 from raft_core.earlier_names import EarlierNames
@@ -20,21 +20,21 @@ MOVED: Final[Mapping[str, str]] = {
     "classroom": "teaching.classroom",
     "classroom.asking": "teaching.routes.lectures.requests",
     "classroom.audience": "teaching.lectures.subscribers",
-    "classroom.capability": "teaching.roster.tokens",
-    "classroom.class_list": "teaching.roster.class_list",
-    "classroom.class_log": "teaching.roster.event_log",
+    "classroom.capability": "teaching.auth.tokens",
+    "classroom.class_list": "teaching.roster.upload",
+    "classroom.class_log": "teaching.event_log.log",
     "classroom.coming_in": "teaching.routes.lectures.join",
     "classroom.conduct": "teaching.lectures.actions",
     "classroom.course": "teaching.lectures.state",
-    "classroom.fold": "teaching.roster.event_sourced",
+    "classroom.fold": "teaching.event_log.state",
     "classroom.going_on": "teaching.routes.lectures.control",
-    "classroom.guessing": "teaching.roster.login_throttle",
+    "classroom.guessing": "teaching.auth.login_throttle",
     "classroom.hall": "teaching.lectures.session",
     "classroom.kept": "teaching.routes.lectures.exports",
-    "classroom.ledger": "teaching.roster.event_log",
-    "classroom.login_throttle": "teaching.roster.login_throttle",
+    "classroom.ledger": "teaching.event_log.log",
+    "classroom.login_throttle": "teaching.auth.login_throttle",
     "classroom.names": "teaching.roster.names",
-    "classroom.place": "teaching.roster.resource_link",
+    "classroom.place": "teaching.sessions.resource_link",
     "classroom.scene": "teaching.lectures.snapshot",
     "classroom.socket": "teaching.routes.lectures.socket",
     "cluster": "server.several_servers",
@@ -64,10 +64,10 @@ MOVED: Final[Mapping[str, str]] = {
     "grading.lesson_replay": "learning.judging.lesson_replay",
     "grading.matching": "learning.judging.matching",
     "grading.package": "teaching.autograders.package",
-    "grading.people": "teaching.class_lists.people",
+    "grading.people": "teaching.roster_files.people",
     "grading.program_autograder": "teaching.autograders.program_autograder",
     "grading.results": "learning.judging.results",
-    "grading.roster": "teaching.class_lists.parser",
+    "grading.roster": "teaching.roster_files.parser",
     "grading.rubric": "learning.judging.rubric",
     "grading.verdicts": "learning.judging.verdicts",
     "guide": "lab.live.guide",
@@ -144,7 +144,7 @@ MOVED: Final[Mapping[str, str]] = {
     "room": "lab.live.room",
     "rooms": "lab.live.rooms",
     "roster": "teaching.roster",
-    "roster.fold": "teaching.roster.event_sourced",
+    "roster.fold": "teaching.event_log.state",
     "roster.roster": "teaching.roster.entries",
     "routes": "teaching.routes",
     "routes.api": "lab.routes.api",
@@ -169,9 +169,25 @@ MOVED: Final[Mapping[str, str]] = {
     "spreadsheets": "teaching.spreadsheets",
     "static_files": "common.assets.static_files",
     "stream": "lab.live.stream",
+    "teaching.class_lists": "teaching.roster_files",
     "teaching.classroom": "teaching.lectures",
     "teaching.classroom.classes": "teaching.lectures.registry",
+    "teaching.classroom.instructor": "teaching.auth.instructor_key",
     "teaching.classroom.live_class": "teaching.lectures.live_lecture",
+    "teaching.roster.class_list": "teaching.roster.upload",
+    "teaching.roster.documents": "teaching.sessions.roster_documents",
+    "teaching.roster.event_log": "teaching.event_log.log",
+    "teaching.roster.event_sourced": "teaching.event_log.state",
+    "teaching.roster.join_throttle": "teaching.auth.join_throttle",
+    "teaching.roster.login_throttle": "teaching.auth.login_throttle",
+    "teaching.roster.owner": "teaching.sessions.owner",
+    "teaching.roster.records": "teaching.sessions.records",
+    "teaching.roster.registry": "teaching.sessions.registry",
+    "teaching.roster.resource_link": "teaching.sessions.resource_link",
+    "teaching.roster.retention": "teaching.sessions.retention",
+    "teaching.roster.sign_out": "teaching.auth.sign_out",
+    "teaching.roster.state": "teaching.sessions.state",
+    "teaching.roster.tokens": "teaching.auth.tokens",
     "teaching.routes.classes": "teaching.routes.lectures",
     "templates": "common.templates",
     "texts": "common.texts",
@@ -217,7 +233,16 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "learning.explain.sentences": {"name": "server_name"},
     "learning.judging.assignment": {"Assignment": "GradedLesson"},
     "learning.judging.lesson_replay": {"Follower": "LessonReplay"},
+    "teaching.auth.login_throttle": {"Guesses": "LoginThrottle", "MOST_ADDRESSES": "MAX_ADDRESSES"},
+    "teaching.auth.tokens": {
+        "LONGEST_TOKEN": "MAX_TOKEN_LENGTH",
+        "give": "set_cookie",
+        "take_back": "delete_cookie",
+        "token_in": "read_cookie",
+    },
     "teaching.courses.kinds.session_kind": {"HostedKind": "SessionKind"},
+    "teaching.event_log.log": {"ClassLog": "EventLog", "Ledger": "EventLog"},
+    "teaching.event_log.state": {"Fold": "EventSourced"},
     "teaching.homework.registry": {"MOST": "MAX_HOMEWORK", "Studies": "HomeworkRegistry"},
     "teaching.homework.session": {"MOST_FILES": "MAX_FILES", "MOST_ROOMS": "MAX_ROOMS", "Study": "HomeworkSession"},
     "teaching.homework.state": {
@@ -252,22 +277,16 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
     "teaching.lectures.subscribers": {"Audience": "Subscribers", "MOST_UNSENT": "MAX_UNSENT"},
     "teaching.lectures.voting": {"answer_class": "answer_custom_question", "ask_class": "ask_custom_question"},
     "teaching.lti.grade_sync": {"Courses": "GradeSync"},
-    "teaching.roster.class_list": {"MOST_PEOPLE": "MAX_ENTRIES"},
-    "teaching.roster.event_log": {"ClassLog": "EventLog", "Ledger": "EventLog"},
-    "teaching.roster.event_sourced": {"Fold": "EventSourced"},
-    "teaching.roster.login_throttle": {"Guesses": "LoginThrottle", "MOST_ADDRESSES": "MAX_ADDRESSES"},
     "teaching.roster.names": {
         "LONGEST_IDENTITY": "MAX_IDENTITY_LENGTH",
         "LONGEST_NAME": "MAX_NAME_LENGTH",
         "LONGEST_TITLE": "MAX_TITLE_LENGTH",
         "shown_code": "format_code",
     },
-    "teaching.roster.resource_link": {"Place": "ResourceLink"},
-    "teaching.roster.tokens": {
-        "LONGEST_TOKEN": "MAX_TOKEN_LENGTH",
-        "give": "set_cookie",
-        "take_back": "delete_cookie",
-        "token_in": "read_cookie",
+    "teaching.roster.upload": {
+        "MOST_PEOPLE": "MAX_ENTRIES",
+        "parse_class_list": "parse_upload",
+        "read_class_list": "read_upload",
     },
     "teaching.routes.lectures.pages": {"class_pages_router": "lecture_pages_router"},
     "teaching.routes.lectures.requests": {
@@ -286,9 +305,18 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
         "UpdateClassRequest": "UpdateLectureRequest",
     },
     "teaching.routes.lectures.socket": {"class_socket_router": "lecture_socket_router"},
+    "teaching.sessions.records": {"RosterRecord": "SessionRecord"},
+    "teaching.sessions.registry": {"RosterSession": "RunningSession"},
+    "teaching.sessions.resource_link": {"Place": "ResourceLink"},
+    "teaching.sessions.roster_documents": {"list_document": "roster_document"},
+    "teaching.sessions.state": {"RosterState": "SessionState"},
 }
 """The current names by their old names, under the current path of each moved module."""
+SPLIT: Final[Mapping[str, Sequence[str]]] = {
+    "teaching.roster.names": ("teaching.auth.codes",),
+}
+"""The modules that have taken over some names of a moved module, under its current path."""
 
-FINDER: Final = EarlierNames("app", MOVED, RENAMED)
+FINDER: Final = EarlierNames("app", MOVED, RENAMED, SPLIT)
 
 sys.meta_path.insert(0, FINDER)

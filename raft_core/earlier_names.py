@@ -57,11 +57,16 @@ class EarlierNames(MetaPathFinder, Loader):
     """
 
     def __init__(
-        self, package: str, moved: Mapping[str, str], renamed: Mapping[str, Mapping[str, str]] | None = None
+        self,
+        package: str,
+        moved: Mapping[str, str],
+        renamed: Mapping[str, Mapping[str, str]] | None = None,
+        split: Mapping[str, Sequence[str]] | None = None,
     ) -> None:
         self._package = package
         self._moved = moved
         self._renamed = renamed or {}
+        self._split = split or {}
 
     def find_spec(
         self, fullname: str, path: Sequence[str] | None = None, target: ModuleType | None = None
@@ -95,7 +100,9 @@ class EarlierNames(MetaPathFinder, Loader):
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:
         """Create a proxy for the moved module."""
-        return _Moved(spec.name, spec.loader_state, self._renamed.get(spec.loader_state.partition(".")[2], {}))
+        current = spec.loader_state.partition(".")[2]
+        parts = [f"{self._package}.{part}" for part in (current, *self._split.get(current, ()))]
+        return _Moved(spec.name, parts, self._renamed.get(current, {}))
 
     def exec_module(self, module: ModuleType) -> None:
         """Do nothing, because a proxy has no code."""
@@ -107,11 +114,11 @@ class EarlierNames(MetaPathFinder, Loader):
 
 
 class _Moved(ModuleType):
-    """A proxy at a module's old path that forwards attribute lookups to the current module."""
+    """A proxy at a module's old path that forwards attribute lookups to the modules that now have its code."""
 
-    def __init__(self, name: str, current: str, renamed: Mapping[str, str]) -> None:
+    def __init__(self, name: str, parts: Sequence[str], renamed: Mapping[str, str]) -> None:
         super().__init__(name)
-        self._current = current
+        self._parts = parts
         self._renamed = renamed
 
     def __setattr__(self, name: str, value: object) -> None:
@@ -120,13 +127,16 @@ class _Moved(ModuleType):
             super().__setattr__(name, value)
 
     def __getattr__(self, name: str) -> object:
-        if name == "__wrapped__":
-            return import_module(self._current)
-        if name == "__all__":
-            return [each for each in (*vars(import_module(self._current)), *self._renamed) if not each.startswith("_")]
-        if name.startswith("_"):
+        if name.startswith("_") and name not in ("__wrapped__", "__all__"):
             raise AttributeError(name)
-        return getattr(import_module(self._current), self._renamed.get(name, name))
+        modules = [import_module(part) for part in self._parts]
+        if name == "__wrapped__":
+            return modules[0]
+        if name == "__all__":
+            names = [each for module in modules for each in vars(module)]
+            return [each for each in (*names, *self._renamed) if not each.startswith("_")]
+        name = self._renamed.get(name, name)
+        return getattr(next((module for module in modules if hasattr(module, name)), modules[0]), name)
 
 
 def renamed_parameter(old: str, new: str) -> Callable[[Callable[P, R]], Callable[P, R]]:

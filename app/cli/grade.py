@@ -383,7 +383,7 @@ def _write(out: str | None, text: str) -> None:
 
 def roster_in(path: Path | None) -> Mapping[str, Person]:
     """Read a roster, or return an empty one if `path` is None. Raises FileError and RosterError."""
-    from app.teaching.class_lists.parser import parse_roster, read_roster
+    from app.teaching.roster_files.parser import parse_roster, read_roster
 
     if path is None:
         return {}
@@ -396,7 +396,7 @@ def roster_in(path: Path | None) -> Mapping[str, Person]:
 
 def _text(path: Path) -> str:
     """Read a workbook or a CSV file, and say what is guessed or left out. Raises FileError."""
-    from app.teaching.class_lists.table_files import TableFileError, read_with_notes
+    from app.teaching.roster_files.table_files import TableFileError, read_with_notes
 
     content = read_whole(str(path), MAX_BYTES)
     try:

@@ -49,7 +49,7 @@ class Dashboard:
 
 def wait_for_list(page: Page) -> None:
     """Wait until the table of a class list is up to date. The list cannot be saved before that."""
-    expect(page.locator(".class-list")).to_have_attribute("aria-busy", "false")
+    expect(page.locator(".roster-field")).to_have_attribute("aria-busy", "false")
 
 
 def paste_list(field: Locator, text: str) -> None:

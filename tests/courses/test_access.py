@@ -331,7 +331,7 @@ class School:
 def test_every_route_admits_exactly_its_roles(term, monkeypatch):
     school = School(term)
     # Wrong tickets and codes would otherwise lock the test's one address out.
-    monkeypatch.setattr("app.teaching.roster.login_throttle.LoginThrottle.count", lambda *_: None)
+    monkeypatch.setattr("app.teaching.auth.login_throttle.LoginThrottle.count", lambda *_: None)
     routes, _ = concerned_routes(term.served.context)
     for role in STAFF:
         school.send(role, f"GET {K}", routes[f"GET {K}"])

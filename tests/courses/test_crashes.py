@@ -6,8 +6,8 @@ from unittest.mock import Mock
 import pytest
 
 from app.storage import JournalError, MemoryJournal
+from app.teaching.event_log.log import EventLog
 from app.teaching.lectures.records import LECTURE_STREAM, ProblemAttempted, VoteCast
-from app.teaching.roster.event_log import EventLog
 from tests.app.classmates import act, ask_class, vote
 from tests.app.graded import Solver, parts_of, right, spy_on_keys
 from tests.courses.term import Term, move, seat_in

@@ -45,7 +45,7 @@ def found_in(stored, values):
     return [each for each in values if re.search(re.escape(each.encode()) + b"(?![a-z])", stored)]
 
 
-def add_class_lists(folder):
+def add_rosters(folder):
     """Give each class and homework that has no course a class list, as versions before 0.5.0 stored it."""
     journal = SqliteJournal(folder)
     streams = journal.read_streams("class:") | journal.read_streams("homework:")
@@ -71,7 +71,7 @@ INSTALLATIONS = [
 def installation(request, release, storage, tmp_path, serve, make_settings, monkeypatch):
     """Serve a release's data. Yield its courses, and a function that returns every stored byte."""
     expected, folder = unpack(release, tmp_path), tmp_path / "data"
-    add_class_lists(folder)
+    add_rosters(folder)
     # A room is loaded before it is deleted. Replaying it as well is half the cost, and one installation shows that.
     if (release, storage) != ("736d5e8", "sqlite"):
         monkeypatch.setattr(Rebuilding, "run", AsyncMock(return_value=None))
@@ -83,7 +83,7 @@ def installation(request, release, storage, tmp_path, serve, make_settings, monk
             monkeypatch.setattr("app.server.several_servers.balancing.INTERVAL_S", DAY)
             database = request.getfixturevalue("database")
             unpack(release, tmp_path / "copy")
-            add_class_lists(tmp_path / "copy/data")
+            add_rosters(tmp_path / "copy/data")
             assert copy("import", tmp_path / "copy/data", database) == 0
             sessions = [f"classes/{each.state.id}" for each in served.context.lectures.sessions]
             sessions += [f"homework/{each.state.id}" for each in served.context.homework.sessions]
@@ -150,7 +150,7 @@ def test_personal_data_left_by_an_earlier_version_is_erased_at_startup(tmp_path,
         pass
 
     expected = unpack("736d5e8", tmp_path)
-    add_class_lists(tmp_path / "data")
+    add_rosters(tmp_path / "data")
     values = [*PEOPLE[-1].values(), "former-login"]
     with monkeypatch.context() as patch:
         patch.setattr(Courses, "erase_unused_data", do_nothing)
@@ -173,7 +173,7 @@ def test_personal_data_left_by_an_earlier_version_is_erased_at_startup(tmp_path,
 
 
 @pytest.mark.parametrize("was_erased", [False, True])
-def test_work_that_an_earlier_version_moved_keeps_its_own_class_list(serve, tmp_path, was_erased):
+def test_work_that_an_earlier_version_moved_keeps_its_own_roster(serve, tmp_path, was_erased):
     def names():
         totals = term.owner.ask("POST", f"/api/homework/{homework['target']}/grades", {"form": "totals"})
         return totals["missing"]

@@ -104,7 +104,7 @@ def test_work_stays_with_a_student_whom_staff_rename_or_drop(homework):
         assert (term.column()["Ada King"], len(term.column())) == (2, 5)
 
 
-def test_a_wrong_class_list_can_be_replaced_by_the_right_one(homework):
+def test_a_wrong_roster_can_be_replaced_by_the_right_one(homework):
     homework, term, _ = homework
     adjust(term, "Ada Lovelace", "correction", points=7, comment="")
     before = term.column()
@@ -241,7 +241,7 @@ def test_an_interrupted_deletion_is_finished(serve):
 
 
 @pytest.mark.parametrize("route", ["list", "roster"])
-def test_a_link_takes_effect_when_its_id_joins_the_class_list(homework, route):
+def test_a_link_takes_effect_when_its_id_joins_the_roster(homework, route):
     homework, term, _ = homework
     path = f"/api/homework/{homework['homework']}"
     (benny,) = term.owner.ask("GET", f"{path}/list")["members"]

@@ -153,7 +153,7 @@ def append(folder, stream, *records):
     journal.close()
 
 
-def test_class_list_links_requests_and_notes_are_taken_over(tmp_path, serve):
+def test_roster_links_requests_and_notes_are_taken_over(tmp_path, serve):
     expected = unpack("736d5e8", tmp_path)
     identity = expected["homework"]["id"]
     append(

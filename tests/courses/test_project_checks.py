@@ -13,7 +13,7 @@ import pytest
 
 from app.cli import main
 from app.teaching.autograders.hand_ins import HandIn, read_hand_ins, write_hand_ins
-from app.teaching.class_lists.people import Person
+from app.teaching.roster_files.people import Person
 from tests.app.classmates import person
 from tests.courses.projects import COMMAND, STARTER, Project, needs_isolation
 from tests.courses.term import in_days, report

@@ -7,8 +7,8 @@ import zipfile
 import pytest
 
 from app.common.errors import RequestError
-from app.teaching.roster.join_throttle import RELEASES, JoinThrottle
-from app.teaching.roster.login_throttle import FREE
+from app.teaching.auth.join_throttle import RELEASES, JoinThrottle
+from app.teaching.auth.login_throttle import FREE
 from tests.app.classmates import LESSON, SCENARIO, ask_class, instructor, person, presenter, vote
 from tests.app.homework import enter, hand_in, set_homework, work
 from tests.courses.term import Term, seat_in

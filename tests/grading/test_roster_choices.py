@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from app.teaching.class_lists.parser import RosterError, parse_roster
-from app.teaching.class_lists.table_files import read_table_file
+from app.teaching.roster_files.parser import RosterError, parse_roster
+from app.teaching.roster_files.table_files import read_table_file
 
 ENGLISH = ["Ann Sample", "Bob Example", "Cy Testerson", "Di Placeholder", "Ed Dummy"]
 

@@ -10,8 +10,8 @@ import pytest
 from openpyxl import Workbook
 
 from app.common.archives import read_archive, write_archive
-from app.teaching.class_lists.parser import RosterError, parse_roster, read_roster
-from app.teaching.class_lists.table_files import TableFileError, read_table_file
+from app.teaching.roster_files.parser import RosterError, parse_roster, read_roster
+from app.teaching.roster_files.table_files import TableFileError, read_table_file
 
 CLASSES = {
     "cp1252": ["Martina|Martin|Peña", "José Luis|García|García", "Iñaki|de la Cruz|", "Ana|Ruiz|Soto"],

@@ -6,13 +6,13 @@ import pytest
 
 from app.cli.grade import roster_in
 from app.common.errors import RequestError
-from app.teaching.class_lists.parser import RosterError, parse_roster, read_roster
-from app.teaching.class_lists.people import Person, match_strictly
 from app.teaching.courses.gradescope import read_scores
 from app.teaching.grading.formats.canvas import fill_columns, people_in
 from app.teaching.grading.formats.columns import Column
-from app.teaching.roster.class_list import as_table, read_class_list
 from app.teaching.roster.names import read_identity
+from app.teaching.roster.upload import as_table, read_upload
+from app.teaching.roster_files.parser import RosterError, parse_roster, read_roster
+from app.teaching.roster_files.people import Person, match_strictly
 from app.teaching.spreadsheets import decode_western
 
 ROSTERS = Path("tests/golden/rosters")
@@ -97,7 +97,7 @@ def test_header_in_an_unknown_language_is_no_student():
     ids=["no header", "twice", "incomplete", "remarks", "fenced", "unknown title", "name is surname", "dropped"],
 )
 def test_untidy_roster_gives_the_same_students(text):
-    assert read_class_list(text) == [ADA, BEN]
+    assert read_upload(text) == [ADA, BEN]
 
 
 def test_registrars_workbook_gives_its_students():
@@ -117,13 +117,13 @@ def test_registrars_workbook_gives_its_students():
     ],
 )
 def test_pasted_recipients_are_read(text):
-    assert read_class_list(text) == [
+    assert read_upload(text) == [
         Person(name, email=f"{name.lower().replace(' ', '.')}@example.edu") for name in (ADA.name, BEN.name)
     ]
 
 
 def test_recipients_name_may_contain_a_comma():
-    people = read_class_list("Lovelace, Ada <ada@example.edu>; Stone, Ben <ben@example.edu>")
+    people = read_upload("Lovelace, Ada <ada@example.edu>; Stone, Ben <ben@example.edu>")
     assert [each.name for each in people] == ["Lovelace, Ada", "Stone, Ben"]
 
 
@@ -180,7 +180,7 @@ def test_participants_with_the_same_id_are_one_student():
 
 @pytest.mark.parametrize("number", ["2027001", "2 027 001", "2,027,001", "2.027.001", "\uff12027001"])
 def test_formatting_by_a_spreadsheet_is_undone(number):
-    assert read_class_list(f"Name;ID\nZoe\u0308 O’Testa;{number}\n") == [Person("Zoë O'Testa", "2027001")]
+    assert read_upload(f"Name;ID\nZoe\u0308 O’Testa;{number}\n") == [Person("Zoë O'Testa", "2027001")]
 
 
 def test_comma_in_a_single_column_is_part_of_the_name():
@@ -203,7 +203,7 @@ def test_comma_in_a_single_column_is_part_of_the_name():
 )
 def test_contradicting_row_is_refused_with_its_line(row, says):
     with pytest.raises(RequestError, match=f"line 4: .*{says}"):
-        read_class_list(f"{HEADER}{ROWS}{row}\n")
+        read_upload(f"{HEADER}{ROWS}{row}\n")
 
 
 def test_header_that_was_sorted_among_the_students_loses_nobody():
@@ -212,8 +212,8 @@ def test_header_that_was_sorted_among_the_students_loses_nobody():
 
 
 def test_namesakes_without_identifiers_stay_two_students_in_a_class():
-    people = read_class_list("Name\nSam Example\nSam Example\n")
-    assert people == read_class_list(as_table(people)) == [Person("Sam Example (1)"), Person("Sam Example (2)")]
+    people = read_upload("Name\nSam Example\nSam Example\n")
+    assert people == read_upload(as_table(people)) == [Person("Sam Example (1)"), Person("Sam Example (2)")]
 
 
 @pytest.mark.parametrize(

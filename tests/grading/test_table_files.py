@@ -6,7 +6,7 @@ import pytest
 from openpyxl import Workbook
 
 from app.common.archives import read_archive, write_archive
-from app.teaching.class_lists.table_files import TableFileError, read_table_file
+from app.teaching.roster_files.table_files import TableFileError, read_table_file
 
 NAMES = [
     ("cp1252", "José Núñez,Zoë Müller,Søren Ågren"),
@@ -52,7 +52,7 @@ def saved(workbook):
     return content.getvalue()
 
 
-def class_list():
+def roster():
     workbook = Workbook()
     for row in (("Name", "ID"), (), ("Lovelace, Ada", 4100), ("Ben Stone", 202700000001.0)):
         workbook.active.append(row)
@@ -61,7 +61,7 @@ def class_list():
 
 
 def with_sheet(change):
-    files = read_archive(saved(class_list()), 10**6, 100)
+    files = read_archive(saved(roster()), 10**6, 100)
     return write_archive(files | {"xl/worksheets/sheet1.xml": change(files["xl/worksheets/sheet1.xml"])})
 
 
@@ -79,12 +79,12 @@ def test_another_reading_can_be_chosen():
 
 
 def test_ids_in_a_workbook_are_as_excel_shows_them():
-    table = read_table_file(saved(class_list()))
+    table = read_table_file(saved(roster()))
     assert table.text.splitlines() == ["Name,ID", "", '"Lovelace, Ada",0004100', "Ben Stone,202700000001"]
 
 
 def test_cover_sheet_and_hidden_sheets_are_passed_over():
-    workbook = class_list()
+    workbook = roster()
     workbook.create_sheet("Cover", 0).append(["CS 452"])
     workbook.create_sheet("Last year", 0).append(["Name"])
     workbook["Last year"].sheet_state, workbook.active = "hidden", 1
@@ -138,13 +138,13 @@ def test_other_files_are_refused_with_advice(content):
     ],
 )
 def test_number_format_is_applied_to_an_id(number_format, shown):
-    workbook = class_list()
+    workbook = roster()
     workbook.active["B3"].number_format = number_format
     assert f'Ada",{shown}\n' in read_table_file(saved(workbook)).text
 
 
 def test_sheets_with_different_columns_are_not_read_together():
-    workbook = class_list()
+    workbook = roster()
     workbook.create_sheet("Other").append(["ID", "Name"])
     assert read_table_file(saved(workbook), sheets=["Other"]).text == "ID,Name\n"
     with pytest.raises(TableFileError, match="different columns"):

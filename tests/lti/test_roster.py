@@ -103,7 +103,7 @@ def test_teachers_are_staff_of_their_own_course_only(browser, lab, school):
 
 
 @pytest.mark.slow
-def test_the_class_list_fills_the_roster_with_students_only(served, school, monkeypatch):
+def test_the_roster_fills_the_roster_with_students_only(served, school, monkeypatch):
     monkeypatch.setattr(roster_sync, "MAX_AGE_FOR_STAFF_S", 0)
     monkeypatch.setattr(roster_sync, "RETRY_S", 0)
     school.people += [

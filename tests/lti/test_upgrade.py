@@ -13,15 +13,15 @@ import pytest
 from app.common.settings import DAY_S
 from app.lab.live.opening import OpenRoomRequest
 from app.lab.live.opening import open_room as open_lesson_room
-from app.teaching.class_lists.people import Person
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.homework.records import HomeworkChanged, ScoreSent, ScoreVerified, ServicesNamed
 from app.teaching.lectures.records import LectureOpened
 from app.teaching.lectures.registry import Account
 from app.teaching.lti.connection import Connection
 from app.teaching.lti.grade_sync import POLL_S
-from app.teaching.roster.records import RosterStored
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.records import RosterStored
+from app.teaching.sessions.resource_link import ResourceLink
 from tests.app.classmates import LESSON, SCENARIO, act, person
 from tests.app.homework import work
 from tests.app.line import NO_CERTIFICATES

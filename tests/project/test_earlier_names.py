@@ -4,6 +4,7 @@ import json
 import re
 import subprocess
 import sys
+from collections import ChainMap
 from dataclasses import fields, replace
 from importlib import import_module
 from pathlib import Path
@@ -112,7 +113,8 @@ def test_a_documented_module_still_runs_as_a_command(module):
 
 @pytest.mark.parametrize(("earlier", "current", "old", "new"), RENAMED)
 def test_a_renamed_name_resolves_in_its_old_module(earlier, current, old, new):
-    assert getattr(import_module(earlier), old) is getattr(import_module(current), new)
+    parts = [current, *(f"app.{part}" for part in app.earlier_names.SPLIT.get(current.removeprefix("app."), ()))]
+    assert getattr(import_module(earlier), old) is ChainMap(*(vars(import_module(part)) for part in parts))[new]
 
 
 @pytest.mark.parametrize("path", ["app.classroom.classes", "app.teaching.classroom.classes"])

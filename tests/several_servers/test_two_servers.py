@@ -134,7 +134,7 @@ def test_imported_log_opens_through_either_server(serve):
     assert [client.get(server.http + page).status_code for server in served.servers] == [200, 200]
 
 
-def test_class_lists_of_both_servers_are_merged_like_those_of_one(serve, monkeypatch):
+def test_rosters_of_both_servers_are_merged_like_those_of_one(serve, monkeypatch):
     monkeypatch.setattr("app.server.several_servers.routing.MAX_LISTS", 2)
     served = serve()
     admin = instructor(served)

@@ -28,7 +28,7 @@ from tools.golden_data.recorder import (
 )
 
 
-def store_class_lists(recorder: Recorder) -> Json:
+def store_rosters(recorder: Recorder) -> Json:
     """Create a lecture and homework with class lists, which 0.4.0 stores with them. Return their paths.
 
     In both, students a and b ask for the deletion of their work, and the request of b is declined.
@@ -68,7 +68,7 @@ def try_a_rule(recorder: Recorder) -> Json:
     return {"round": path}
 
 
-EARLIER: Final = {"74b33157": store_class_lists, "88d0f181": try_a_rule}
+EARLIER: Final = {"74b33157": store_rosters, "88d0f181": try_a_rule}
 
 
 def run_earlier_releases(data_dir: Path, instructor_key: str) -> Json:

@@ -19,7 +19,6 @@ from app.common.settings import DAY_S, Settings
 from app.learning.practice.attempts import Attempt
 from app.learning.practice.jobs import JudgedPart
 from app.server.application import create_app
-from app.teaching.class_lists.people import Person
 from app.teaching.context import Context
 from app.teaching.courses import assignments, enrolment, staff, tokens
 from app.teaching.courses.course import Course, Staff, Student
@@ -27,6 +26,7 @@ from app.teaching.courses.grades import StoredGrade
 from app.teaching.courses.kind import Marks
 from app.teaching.courses.kinds.problem_sets import PracticeKind
 from app.teaching.homework.records import HandedIn, StudentCame
+from app.teaching.roster_files.people import Person
 from app.teaching.routes.course_access import cookie_name
 from raft_core.practice import ProblemKey
 

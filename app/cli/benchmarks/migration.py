@@ -23,7 +23,7 @@ from app.teaching.lectures.records import (
     RoundStarted,
     VoteCast,
 )
-from app.teaching.roster.records import RosterStored
+from app.teaching.sessions.records import RosterStored
 
 LECTURES: Final = 500
 STUDENTS: Final = 40

@@ -107,7 +107,7 @@ class NewAssignment(CourseRequest):
 
 
 class TableChoices(CourseRequest):
-    """How to read a class list. `header_line` (0 for none) and `columns` ("" to ignore one) are detected by default.
+    """How to read a roster. `header_line` (0 for none) and `columns` ("" to ignore one) are detected by default.
 
     Several columns with the use `name`, `first` or `last` are joined. The lines in `enrol` are students whatever their
     role or status, and those in `omit` are left out.

@@ -28,7 +28,7 @@ from app.server.several_servers.forwarding import MISDIRECTED, NoResponseError, 
 from app.server.several_servers.leases import LiveServer
 from app.server.several_servers.member import WebServer
 from app.storage import JournalError
-from app.teaching.roster.tokens import INSTRUCTOR_COOKIE, read_cookie
+from app.teaching.auth.tokens import INSTRUCTOR_COOKIE, read_cookie
 
 RETRY_S: Final = 0.1
 HANDOVER: Final = re.compile(r"/cluster/handover/(now|if-quiet)/([0-9]+)/(.+)")

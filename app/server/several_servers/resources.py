@@ -23,8 +23,8 @@ from app.teaching.lectures.records import (
     RoundStarted,
 )
 from app.teaching.lti.records import CONNECTION_STREAM, ConnectionChanged
-from app.teaching.roster.records import Adopted
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.sessions.records import Adopted
+from app.teaching.sessions.resource_link import ResourceLink
 
 ROOM: Final = ROOM_STREAM.prefix
 LECTURE: Final = LECTURE_STREAM.prefix

@@ -10,9 +10,9 @@ from starlette.responses import JSONResponse, Response
 from starlette.types import Scope
 
 from app.server.several_servers.resources import COURSE, HOMEWORK, LECTURE, ROOM, code_name, context_name
+from app.teaching.auth.codes import read_code
 from app.teaching.context import Context
 from app.teaching.lti.routing import link_of_request
-from app.teaching.roster.names import read_code
 from app.teaching.routes.lectures.join import MAX_LISTS
 
 PREFIXES: Final = {"rooms": ROOM, "classes": LECTURE, "homework": HOMEWORK, "courses": COURSE}

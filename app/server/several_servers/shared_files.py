@@ -17,8 +17,8 @@ from app.common.security import Signer
 from app.server.several_servers.database import SCHEMA_LOCK, Database
 from app.storage.copy import RESTORED_AT
 from app.storage.journal import FILE as JOURNAL
-from app.teaching.lectures.instructor import FILE as INSTRUCTOR_KEY
-from app.teaching.lectures.instructor import Instructor
+from app.teaching.auth.instructor_key import FILE as INSTRUCTOR_KEY
+from app.teaching.auth.instructor_key import Instructor
 from app.teaching.lti.platforms import FILE as PLATFORMS
 from app.teaching.lti.signing_keys import FILE as LTI_KEYS
 from app.teaching.lti.signing_keys import SigningKeys

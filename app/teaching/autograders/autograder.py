@@ -15,13 +15,13 @@ from typing import Any, Final
 
 from app.learning.judging.assignment import read_assignment
 from app.learning.judging.results import Result
-from app.teaching.class_lists.people import plain
 from app.teaching.grading.formats.document import gradescope_document, gradescope_results
 from app.teaching.grading.judge import Grader
 from app.teaching.grading.sheet import sheet_of
 from app.teaching.grading.signature import read_key
 from app.teaching.grading.sources import find
 from app.teaching.grading.work import grade_one
+from app.teaching.roster_files.people import plain
 
 ASSIGNMENT: Final = "assignment.json"
 KEY: Final = "signing.key"

@@ -10,7 +10,7 @@ from pathlib import PurePosixPath
 from typing import Final
 
 from app.common.archives import read_archive, write_archive
-from app.teaching.class_lists.people import Person
+from app.teaching.roster_files.people import Person
 
 FORMAT: Final = "orbital-raft-hand-ins"
 VERSION: Final = 1

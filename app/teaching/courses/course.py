@@ -13,7 +13,7 @@ from app.common.texts import Errors
 from app.common.wire.courses import Action, Asks, Effect, RequestKind, StaffRole
 from app.storage import Journal, Record
 from app.storage.unknown_names import read_known
-from app.teaching.class_lists.people import Person, plain
+from app.teaching.auth.join_throttle import JoinThrottle
 from app.teaching.courses.assignment import Assignment, Correction, Excuse, Extension
 from app.teaching.courses.options import OPTIONS
 from app.teaching.courses.record_fields import StudentFields
@@ -61,10 +61,10 @@ from app.teaching.courses.records import (
 from app.teaching.courses.storage import CourseLog
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.courses.versions import digest_of
+from app.teaching.event_log.state import EventSourced
 from app.teaching.roster.entries import Roster, RosterEntry
-from app.teaching.roster.event_sourced import EventSourced
-from app.teaching.roster.join_throttle import JoinThrottle
-from app.teaching.roster.state import RosterState
+from app.teaching.roster_files.people import Person, plain
+from app.teaching.sessions.state import SessionState
 
 TERM_S: Final = 183 * DAY_S
 """The assumed duration of a course that nobody has given an end date. Owners can set one."""
@@ -153,7 +153,7 @@ class Course(EventSourced):
         """The IANA name of the zone in which the course's dates are shown, or "" if none was set."""
         self.platform = ""
         self.is_implicit = False
-        self.implicit_session: RosterState | None = None
+        self.implicit_session: SessionState | None = None
         """The lecture or homework of an implicit course."""
         self.preview_of = ""
         """The ID of the real course, if this one only shows an assignment to the staff member `previewer`."""

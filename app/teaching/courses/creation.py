@@ -8,15 +8,15 @@ from typing import Any, Final
 
 from app.common.errors import RequestError
 from app.common.wire.courses import NewCourse
-from app.teaching.class_lists.people import Person
 from app.teaching.courses import enrolment, staff
 from app.teaching.courses.assignment import SETTINGS, Assignment
 from app.teaching.courses.assignments import add_assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.records import TimeZoneSet
 from app.teaching.courses.registry import PREVIEW_S, Courses
-from app.teaching.roster.class_list import checked_students, parse_class_list
 from app.teaching.roster.names import read_name
+from app.teaching.roster.upload import checked_students, parse_upload
+from app.teaching.roster_files.people import Person
 
 PREVIEW_STUDENT: Final = Person("Test Student")
 
@@ -25,7 +25,7 @@ async def create_course(
     courses: Courses, wanted: NewCourse, login: str, source: Course | None = None
 ) -> tuple[Course, Staff]:
     """Return a new course and its first owner. It gets a copy of the material of `source`, for its assignments too."""
-    name, people = read_name(wanted.owner), checked_students(parse_class_list(wanted.roster, wanted.choices))
+    name, people = read_name(wanted.owner), checked_students(parse_upload(wanted.roster, wanted.choices))
     enrolment.check_identifiable(people, wanted.asks)
     self_enrol = wanted.self_enrol if wanted.self_enrol is not None else not people
     course = await courses.create(wanted.title, wanted.ends, by=name, asks=wanted.asks, self_enrol=self_enrol)

@@ -133,7 +133,7 @@ async def delete_student(
     async with course.lock:
         await course.log.erase(course.find_student(student.id).id)
     for session in courses.sessions(course):
-        ownership_of(session.state).share_class_list()
+        ownership_of(session.state).share_roster()
     if by is not None:
         await course.log.write(StudentDeleted(by=by))
         await courses.compact_journal()

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from app.common.wire import courses as wire
-from app.teaching.class_lists.people import Person, plain
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.effects import name_effects
@@ -13,6 +12,7 @@ from app.teaching.courses.gradebook import FinalGrade
 from app.teaching.courses.readings import assigned_readings
 from app.teaching.courses.registry import WARNING_S, Courses
 from app.teaching.grading.formats.telling import number
+from app.teaching.roster_files.people import Person, plain
 
 
 class Documents:

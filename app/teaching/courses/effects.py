@@ -13,11 +13,11 @@ from typing import Final
 
 from app.common.errors import RequestError
 from app.common.wire.courses import Effect, NamedEffect, PreviewedChange, Standing
-from app.teaching.class_lists.people import plain
 from app.teaching.courses.course import Course
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.courses.versions import digest_of
 from app.teaching.grading.formats.telling import number
+from app.teaching.roster_files.people import plain
 
 ROUNDING: Final = 0.01
 

@@ -11,14 +11,14 @@ from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
 from app.common.wire.courses import Asks, RosterUpdate
 from app.storage.unknown_names import keep_unknown
-from app.teaching.class_lists.people import Person, match, match_strictly, merged, plain
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.record_fields import LinkedStudentFields, StudentFields
 from app.teaching.courses.records import RosterUpdated, StudentAdded, StudentEdited, StudentJoined, StudentReleased
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.roster.class_list import MAX_ENTRIES
 from app.teaching.roster.names import read_identity
-from app.teaching.roster.records import person_fields
+from app.teaching.roster.upload import MAX_ENTRIES
+from app.teaching.roster_files.people import Person, match, match_strictly, merged, plain
+from app.teaching.sessions.records import person_fields
 
 
 def find_entries(course: Course, people: Sequence[Person], accounts: Sequence[str] = ()) -> dict[int, Student]:

@@ -7,7 +7,6 @@ from dataclasses import astuple, replace
 from itertools import chain
 
 from app.storage import Record
-from app.teaching.class_lists.people import Person, identifiers_of, plain
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.enrolment import find_entries
 from app.teaching.courses.ownership import members_of, ownership_of
@@ -18,7 +17,8 @@ from app.teaching.lectures.records import MemberJoined
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import Member
 from app.teaching.roster.entries import RosterEntry, key_of
-from app.teaching.roster.records import (
+from app.teaching.roster_files.people import Person, identifiers_of, plain
+from app.teaching.sessions.records import (
     MemberIdentified,
     PersonFields,
     PersonReplaced,
@@ -26,30 +26,30 @@ from app.teaching.roster.records import (
     StoredRosterRemoved,
     person_fields,
 )
-from app.teaching.roster.registry import RosterSession
+from app.teaching.sessions.registry import RunningSession
 
 
-async def erase_stored_list(session: RosterSession) -> None:
-    """Erase the class lists that an earlier version stored in a lecture or homework. Its course must be stored.
+async def erase_stored_list(session: RunningSession) -> None:
+    """Erase the rosters that an earlier version stored in a lecture or homework. Its course must be stored.
 
     An implicit course has the whole list. An ordinary course may not, so there the session keeps the latest one.
     """
     async with session.lock:
-        if not session.state.has_stored_list:
+        if not session.state.has_stored_roster:
             return
         course, roster = ownership_of(session.state).course, session.state.roster
         kept = roster.listed
         if any(change.action == "student_deleted" for change in course.history):
             # The erased student is not recorded, and may be any entry without a student or member.
-            students = find_entries(course, roster.class_list)
+            students = find_entries(course, roster.students)
             kept = [each for at, each in enumerate(kept) if at in students or each.id in roster.matching.holders]
         await _replace_stored_list(session, None if course.is_implicit else kept)
 
 
-async def _replace_stored_list(session: RosterSession, kept: Sequence[RosterEntry] | None) -> None:
+async def _replace_stored_list(session: RunningSession, kept: Sequence[RosterEntry] | None) -> None:
     """Replace all stored lists with one record, which has the entries' IDs and the people who are `kept`."""
     owner, roster = ownership_of(session.state), session.state.roster
-    students = find_entries(owner.course, roster.class_list)
+    students = find_entries(owner.course, roster.students)
     entries = {student.id: roster.listed[at] for at, student in students.items()} | roster.matching.entries
     ids = {name: old for name, each in entries.items() if (old := roster.stored_ids.get(key_of(each.person)))}
     people = None
@@ -62,10 +62,10 @@ async def _replace_stored_list(session: RosterSession, kept: Sequence[RosterEntr
         lambda records: (each for each in _without_old_links(records) if each.kind not in replaced),
         session.log.record(StoredRosterRemoved(entries=session.state.former_entries | ids, kept=people)),
     )
-    owner.share_class_list()
+    owner.share_roster()
 
 
-def find_name_matches(sessions: Iterable[RosterSession], student: Student) -> Iterator[tuple[LectureSession, Member]]:
+def find_name_matches(sessions: Iterable[RunningSession], student: Student) -> Iterator[tuple[LectureSession, Member]]:
     """Yield the members of lectures who belong to no student, but have one of a student's names or identifiers.
 
     Versions before 0.7.0 did not record whose member was removed or made a presenter. A name proves nothing, so only
@@ -82,14 +82,14 @@ def find_name_matches(sessions: Iterable[RosterSession], student: Student) -> It
                 yield session, member
 
 
-async def erase_members(session: RosterSession, student: Student) -> None:
+async def erase_members(session: RunningSession, student: Student) -> None:
     """Erase a student's members who were removed from a lecture or made presenters, and so have no graded work."""
     if isinstance(session, LectureSession):
         for member in members_of(session.state, student.id):
             await forget_member(session, session.state.members[member])
 
 
-async def replace_person(session: RosterSession, members: Collection[str], person: PersonFields) -> None:
+async def replace_person(session: RunningSession, members: Collection[str], person: PersonFields) -> None:
     """Replace the copy of a roster entry that members got when they were admitted."""
 
     def edit(record: Record) -> Record:
@@ -104,8 +104,8 @@ async def replace_person(session: RosterSession, members: Collection[str], perso
         await session.log.rewrite(lambda records: map(edit, records), *notes)
 
 
-async def erase_mentions(session: RosterSession, student: Student) -> None:
-    """Erase a student's entry from a stored class list, and other members' links to that entry."""
+async def erase_mentions(session: RunningSession, student: Student) -> None:
+    """Erase a student's entry from a stored roster, and other members' links to that entry."""
     state, course = session.state, ownership_of(session.state).course
     own = {item for each in course.known_as.get(student.id, ()) for item in _identifiers(each)}
     classmates = [each for other, people in course.known_as.items() if other != student.id for each in people]
@@ -114,7 +114,7 @@ async def erase_mentions(session: RosterSession, student: Student) -> None:
     keys = {value for _, value in own} - {plain(key_of(each)) for each in classmates}
     async with session.lock:
         if state.roster.stored_ids and not course.is_implicit:
-            students, entry = find_entries(course, state.roster.class_list), state.former_entries.get(student.id)
+            students, entry = find_entries(course, state.roster.students), state.former_entries.get(student.id)
             others = [
                 each
                 for at, each in enumerate(state.roster.listed)

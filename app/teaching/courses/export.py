@@ -8,7 +8,6 @@ from typing import Final
 
 from app.common.texts import Parts
 from app.common.wire import courses as wire
-from app.teaching.class_lists.people import plain
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.documents import sorted_students
@@ -20,7 +19,8 @@ from app.teaching.grading.formats.columns import Column
 from app.teaching.grading.formats.exports import Export, export_columns
 from app.teaching.grading.formats.tables import MOODLE_MAX_POINTS, exceeds_moodle
 from app.teaching.grading.formats.telling import number
-from app.teaching.roster.documents import attempt_notes
+from app.teaching.roster_files.people import plain
+from app.teaching.sessions.roster_documents import attempt_notes
 from raft_core.phrase import Text, Texts
 
 

@@ -11,10 +11,10 @@ from app.common.errors import RequestError, as_sentence, message_of
 from app.common.texts import Errors
 from app.common.wire.courses import MAX_POINTS
 from app.teaching.autograders.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN
-from app.teaching.class_lists.parser import RosterError, parse_roster
-from app.teaching.class_lists.people import Person, plain
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.roster.class_list import MAX_ROWS
+from app.teaching.roster.upload import MAX_ROWS
+from app.teaching.roster_files.parser import RosterError, parse_roster
+from app.teaching.roster_files.people import Person, plain
 from app.teaching.spreadsheets import TableError, TooManyRowsError, read_table
 
 REQUIRED: Final = ("Total Score", "Max Points")

@@ -11,7 +11,6 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from app.common.wire.courses import Asks
-from app.teaching.class_lists.people import Person
 from app.teaching.courses.course import Course, PendingRequest, Student
 from app.teaching.courses.enrolment import linked_fields
 from app.teaching.courses.kinds import homework, lecture
@@ -23,7 +22,8 @@ from app.teaching.homework.state import HomeworkState
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import LectureState
 from app.teaching.roster.entries import Roster
-from app.teaching.roster.records import Adopted
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.records import Adopted
 
 
 def add_missing_courses(courses: Courses) -> None:
@@ -35,10 +35,10 @@ def add_missing_courses(courses: Courses) -> None:
 
 
 async def create_implicit_course(
-    courses: Courses, session: LectureSession | HomeworkSession, class_list: Sequence[Person]
+    courses: Courses, session: LectureSession | HomeworkSession, students: Sequence[Person]
 ) -> None:
     """Create and store the course of a new lecture or homework. Raises RequestError."""
-    session.state.roster.update(class_list)
+    session.state.roster.update(students)
     await _add_course(courses, session).log.save()
 
 
@@ -107,7 +107,7 @@ def _homework_fields(state: HomeworkState) -> AssignmentFields:
 
 
 def _students(roster: Roster, derive_id: Callable[[str], str]) -> list[LinkedStudentFields]:
-    """Return the class list and the other participants. Members who were graded as one student stay one student."""
+    """Return the roster and the other participants. Members who were graded as one student stay one student."""
     matching = roster.matching
     students = {each.id: Student(derive_id(each.id), each.person) for each in roster.listed}
     members: dict[str, list[str]] = {}

@@ -1,6 +1,6 @@
 """Linking the members who joined by name to the students of their implicit course. Failures raise RequestError.
 
-A member who matches nobody on the class list gets an unlisted student, which is erased again when it has no member.
+A member who matches nobody on the roster gets an unlisted student, which is erased again when it has no member.
 The links follow from the members, so a link that a crash has lost is made again.
 """
 
@@ -12,7 +12,6 @@ from typing import TypeVar
 
 from app.common.wire.courses import Effect, PreviewedChange
 from app.storage import Record
-from app.teaching.class_lists.people import Person, has_name, is_same_name
 from app.teaching.courses import enrolment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.effects import check_accepted
@@ -20,8 +19,9 @@ from app.teaching.courses.gradebook import Gradebook
 from app.teaching.courses.ownership import Ownership, ownership_of
 from app.teaching.courses.records import COURSE_STREAM, Adjustment, MembersLinked, MembersUnlinked
 from app.teaching.roster.entries import key_of
-from app.teaching.roster.records import MemberIdentified
-from app.teaching.roster.registry import RosterSession
+from app.teaching.roster_files.people import Person, has_name, is_same_name
+from app.teaching.sessions.records import MemberIdentified
+from app.teaching.sessions.registry import RunningSession
 
 T = TypeVar("T")
 Links = Mapping[str, Student]
@@ -59,11 +59,11 @@ async def link_members(
         if unused := [each.id for each in empty if each.id in merged or not (each.deletions or _is_noted(owner, each))]:
             await gradebook.delete(assignment, *unused)
             await course.log.erase(*unused)
-        owner.share_class_list()
+        owner.share_roster()
 
 
 async def identify_member(
-    session: RosterSession, gradebook: Gradebook, member: str, key: str | None, request: PreviewedChange, by: str
+    session: RunningSession, gradebook: Gradebook, member: str, key: str | None, request: PreviewedChange, by: str
 ) -> None:
     """Count a member's work for the person with this key, or with None for whoever has their name."""
     owner = ownership_of(session.state)
@@ -89,7 +89,7 @@ async def identify_member(
 
 
 async def replace_list(owner: Ownership, gradebook: Gradebook, people: Sequence[Person], *, by: str) -> None:
-    """Replace the class list. Students who are not on the new one keep their work, as unlisted students."""
+    """Replace the roster. Students who are not on the new one keep their work, as unlisted students."""
     course = owner.course
     async with course.lock:
         found, listed = enrolment.find_entries(course, people), {}
@@ -115,7 +115,7 @@ def _unlisted(owner: Ownership, student: Student) -> Student:
 
 
 def _newly_listed(owner: Ownership) -> Iterator[str]:
-    """Yield the members who were linked to an identifier before the class list had it.
+    """Yield the members who were linked to an identifier before the roster had it.
 
     A corrected list can also pass an identifier to another person. So a member stays with a student who once had the
     identifier, and leaves a listed student only for a namesake.
@@ -132,9 +132,9 @@ def _newly_listed(owner: Ownership) -> Iterator[str]:
 
 def _find_links(owner: Ownership, rematch: Collection[str]) -> Links:
     course, roster, stored = owner.course, owner.roster, owner.assignment.members
-    owner.share_class_list(without=rematch)
+    owner.share_roster(without=rematch)
     matching = roster.matching
-    owner.share_class_list()
+    owner.share_roster()
     previous = {member: course.students[student] for student, members in stored.items() for member in members}
     members = [each for each in matching.primary if roster.members[each].account not in course.students]
     links = {each: previous[each] for each in members if each in previous and each not in rematch}

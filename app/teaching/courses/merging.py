@@ -14,7 +14,6 @@ from app.common.errors import RequestError
 from app.common.wire.courses import Effect, MergedEntry, MergePreview, StudentMerge
 from app.storage import Record
 from app.storage.unknown_names import keep_unknown
-from app.teaching.class_lists.people import Person, changed_identifiers, identifiers_of, merged
 from app.teaching.courses import erasure
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
@@ -39,6 +38,7 @@ from app.teaching.courses.registry import Courses, Deletion
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.courses.versions import digest_of
 from app.teaching.grading.formats.telling import number
+from app.teaching.roster_files.people import Person, changed_identifiers, identifiers_of, merged
 
 T = TypeVar("T")
 
@@ -98,7 +98,7 @@ class StudentMerger:
             await course.log.erase(duplicate.id)
         await courses.compact_journal()
         for session in courses.sessions(course):
-            ownership_of(session.state).share_class_list()
+            ownership_of(session.state).share_roster()
         for plan in plans:
             courses.work_arrived(course, plan.assignment, self.kept.id)
             gradebook.announce(plan.assignment, self.kept.id)

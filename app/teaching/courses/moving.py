@@ -28,8 +28,8 @@ from app.teaching.courses.records import (
 from app.teaching.courses.registry import Courses
 from app.teaching.courses.storage import STUDENT_LISTS
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.roster.records import Adopted
-from app.teaching.roster.state import RosterState
+from app.teaching.sessions.records import Adopted
+from app.teaching.sessions.state import SessionState
 
 
 def movable(courses: Courses) -> list[Movable]:
@@ -82,7 +82,7 @@ def _check_movable(source: Course, course: Course) -> None:
         raise RequestError("already_in_course", CourseErrors.already_in_course(), where="target", status=409)
 
 
-def _records(state: RosterState, course: Course, by: str) -> Iterator[Record]:
+def _records(state: SessionState, course: Course, by: str) -> Iterator[Record]:
     """Yield the records that give a course the assignment, with its past changes under the course's student IDs."""
     source = ownership_of(state)
     assignment, record = source.assignment.id, course.log.record
@@ -128,7 +128,7 @@ def _move_change(past: Record, assignment: str, students: Mapping[str, Student],
 
 
 def _unlinked_records(
-    state: RosterState, course: Course, students: Mapping[str, Student], linked: Collection[str]
+    state: SessionState, course: Course, students: Mapping[str, Student], linked: Collection[str]
 ) -> Iterator[Record]:
     """Yield the records of the members who count for nobody. Their student may be in the course without moving."""
     source = ownership_of(state)

@@ -11,8 +11,8 @@ from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.storage import unknown_course
 from app.teaching.lectures.state import LectureState
 from app.teaching.roster.entries import Roster
-from app.teaching.roster.owner import SessionSettings
-from app.teaching.roster.state import RosterState
+from app.teaching.sessions.owner import SessionSettings
+from app.teaching.sessions.state import SessionState
 
 STAFF_ACCOUNT: Final = "staff "
 
@@ -61,7 +61,7 @@ class Ownership:
         linked = self.assignment.members.items()
         return next((students[each] for each, members in linked if member in members and each in students), None)
 
-    def share_class_list(self, without: Collection[str] = ()) -> None:
+    def share_roster(self, without: Collection[str] = ()) -> None:
         """Let the session match names against the course's roster. The links of some members can be left out.
 
         An ordinary course shares only the students who took part, because a lecture's presenters need not be staff.
@@ -69,12 +69,12 @@ class Ownership:
         students, members = list(self.course.students.values()), self.assignment.members
         if not self.is_implicit:
             if self.roster.stored_ids:
-                # The session keeps the class list that it had before it was moved.
+                # The session keeps the roster that it had before it was moved.
                 return
             students = [
                 each for each in students if members and (each.id in members or self.roster.by_account(each.id))
             ]
-        self.roster.set_class_list(
+        self.roster.set_students(
             {each.id: each.person for each in students if each.listed and not each.dropped},
             {member: student for student, own in members.items() for member in own if member not in without},
         )
@@ -99,14 +99,14 @@ class Ownership:
         return "" if student is None else "dropped" if student.dropped else str(student.generation or "")
 
 
-def ownership_of(state: RosterState) -> Ownership:
+def ownership_of(state: SessionState) -> Ownership:
     """Return the course and the assignment of a lecture or homework. Raises RequestError if they are not loaded."""
     if not isinstance(state.owner, Ownership):
         raise unknown_course()
     return state.owner
 
 
-def members_of(state: RosterState, student: str) -> list[str]:
+def members_of(state: SessionState, student: str) -> list[str]:
     """Return the IDs of all members who belong or last belonged to a student, including those who were removed."""
     assignment = ownership_of(state).assignment
     linked = {*assignment.members.get(student, ()), *assignment.former_members.get(student, ())}

@@ -6,7 +6,7 @@ from typing import NotRequired, TypedDict
 
 from app.common.wire.courses import Asks, KindName, StaffRole
 from app.teaching.courses.options import OptionFields
-from app.teaching.roster.records import PersonFields, WeightFields
+from app.teaching.sessions.records import PersonFields, WeightFields
 
 
 class CourseSettings(TypedDict, total=False):

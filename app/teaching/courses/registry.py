@@ -39,9 +39,9 @@ from app.teaching.courses.storage import unknown_course
 from app.teaching.homework.registry import HomeworkRegistry
 from app.teaching.lectures.registry import LectureRegistry
 from app.teaching.roster.names import read_title
-from app.teaching.roster.registry import RosterSession
-from app.teaching.roster.retention import Retention
-from app.teaching.roster.state import RosterState
+from app.teaching.sessions.registry import RunningSession
+from app.teaching.sessions.retention import Retention
+from app.teaching.sessions.state import SessionState
 
 logger = logging.getLogger(f"{LOGGER}.courses")
 
@@ -140,13 +140,13 @@ class Courses:
         if course.id in self._gradebooks:
             self.gradebook(course).refresh(assignment, [student] if student is not None else None)
 
-    def member_worked(self, state: RosterState, member: str) -> None:
+    def member_worked(self, state: SessionState, member: str) -> None:
         """Grade the new work of a homework's member, if they are a course's student."""
         owner = ownership_of(state)
         if (student := owner.student(member)) is not None:
             self.work_arrived(owner.course, owner.assignment, student.id)
 
-    async def link_members(self, state: RosterState, rematch: Collection[str] = ()) -> None:
+    async def link_members(self, state: SessionState, rematch: Collection[str] = ()) -> None:
         """Update an implicit course's students after members have joined, left or changed."""
         # The change itself is stored. If this fails, the next request for the grades tries again.
         with suppress(RequestError):
@@ -255,16 +255,16 @@ class Courses:
         with suppress(RequestError):
             await asyncio.gather(*(each.log.save() for each in new))
 
-    def sessions(self, course: Course) -> list[RosterSession]:
+    def sessions(self, course: Course) -> list[RunningSession]:
         """Return a course's lectures and homework."""
         found = (self.lecture.session(each) or self.homework.session(each) for each in course.assignments.values())
         return [each for each in found if each is not None]
 
     async def erase_unused_data(self, course: Course) -> None:
-        """Erase the logins of removed staff, and the class lists that a course has taken over. Raises RequestError."""
+        """Erase the logins of removed staff, and the rosters that a course has taken over. Raises RequestError."""
         await erasure.erase_former_logins(course)
         for session in self.sessions(course):
-            if session.state.has_stored_list and not course.log.staged:
+            if session.state.has_stored_roster and not course.log.staged:
                 await erasure.erase_stored_list(session)
 
     def unload(self, identity: str) -> None:

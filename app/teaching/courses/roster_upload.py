@@ -6,16 +6,16 @@ from collections.abc import Callable, Collection, Mapping
 
 from app.common.errors import RequestError
 from app.common.wire import courses as wire
-from app.teaching.class_lists.parser import RosterTable
-from app.teaching.class_lists.people import merged
 from app.teaching.courses import enrolment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.effects import check_accepted, dropping
 from app.teaching.courses.versions import digest_of
-from app.teaching.roster.class_list import checked_students, empty_list_error, parse_class_list, refuse_row
 from app.teaching.roster.conflicts import RowConflict, find_conflicts, restore_spelling
 from app.teaching.roster.preview import person_values, preview_table, translate_preview
 from app.teaching.roster.texts import RosterConflicts, RosterErrors, RosterNotes
+from app.teaching.roster.upload import checked_students, empty_list_error, parse_upload, refuse_row
+from app.teaching.roster_files.parser import RosterTable
+from app.teaching.roster_files.people import merged
 
 
 async def upload_roster(
@@ -24,7 +24,7 @@ async def upload_roster(
     """Preview or save a roster. Raises RequestError, but a preview reports its refused rows instead."""
     if not (upload.text.strip() or upload.preview or upload.drop):
         raise empty_list_error()
-    table = parse_class_list(upload.text, upload)
+    table = parse_upload(upload.text, upload)
     async with course.lock:
         version = digest_of([enrolment.entry_fields(each) for each in course.students.values()])
         if upload.version not in (None, version):

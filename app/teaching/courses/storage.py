@@ -12,8 +12,8 @@ from app.storage import Journal, Record
 from app.storage.writing import durably
 from app.teaching.courses.records import COURSE_STREAM, CourseRecord, StudentErased
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.roster.event_log import Edit
-from app.teaching.roster.event_sourced import EventSourced
+from app.teaching.event_log.log import Edit
+from app.teaching.event_log.state import EventSourced
 
 STUDENT_LISTS: Final = {"students", "effects", "losses"}
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from app.common.security import Signer
 from app.common.wire.courses import LATEST
+from app.teaching.auth.tokens import Capability, seal, unseal
 from app.teaching.courses.course import Course, Staff, Student
-from app.teaching.roster.tokens import Capability, seal, unseal
 
 
 def issue(course: Course, person: Staff | Student, signer: Signer) -> str:

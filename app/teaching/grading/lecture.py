@@ -11,12 +11,12 @@ from typing import Any, Final
 
 from app.learning.judging.assignment import GradedLesson, read_assignment, write_assignment
 from app.learning.judging.results import ProblemResult, Result
-from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.dashboard import with_empty_sheets
 from app.teaching.grading.owners import Owned, as_uploaded
 from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.signature import check_signature
 from app.teaching.grading.sources import Inventory, Source, SourceError
+from app.teaching.roster_files.people import Person
 
 FORMAT: Final = "orbital-raft-lecture"
 HOMEWORK_FORMAT: Final = "orbital-raft-homework"

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Final
 
-from app.teaching.class_lists.parser import RosterError, read_roster
-from app.teaching.class_lists.people import Person, plain
+from app.teaching.roster_files.parser import RosterError, read_roster
+from app.teaching.roster_files.people import Person, plain
 
 __all__ = ["Naming", "Person", "RosterError", "read_roster"]
 

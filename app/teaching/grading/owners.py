@@ -11,10 +11,10 @@ from typing import Final, Literal
 import yaml
 
 from app.learning.judging.results import Result
-from app.teaching.class_lists.people import IDENTIFIERS, Person, called, match, plain
 from app.teaching.grading.naming import PSEUDONYM
 from app.teaching.grading.sources import Inventory, Source, SourceError
 from app.teaching.grading.texts import Grades
+from app.teaching.roster_files.people import IDENTIFIERS, Person, called, match, plain
 
 CANVAS: Final = re.compile(r"(?P<name>.+?)(_LATE)?_(?P<canvas_id>\d+)_\d+_.+", re.DOTALL)
 CANVAS_ANONYMOUS: Final = re.compile(r"(LATE_)?(?P<name>anon_[^_]+)_\d+_.+", re.DOTALL)

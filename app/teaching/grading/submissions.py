@@ -8,13 +8,13 @@ from dataclasses import dataclass, replace
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import Result
 from app.learning.judging.rubric import RubricError
-from app.teaching.class_lists.people import Person
 from app.teaching.grading.lecture import LectureGrading
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.owners import owners_of
 from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.sources import Inventory, Source
 from app.teaching.grading.texts import Grades
+from app.teaching.roster_files.people import Person
 
 
 @dataclass(slots=True, frozen=True)

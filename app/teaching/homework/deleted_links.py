@@ -14,7 +14,7 @@ from typing import Final
 from app.storage import Journal
 from app.storage.typed_records import StreamType, TypedRecord
 from app.storage.writing import durably
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.sessions.resource_link import ResourceLink
 
 
 class LinkDeletion(TypedRecord, kind="deleted"):

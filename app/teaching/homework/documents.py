@@ -7,11 +7,11 @@ from app.common.wire import homework as wire
 from app.learning.judging.assignment import GradedLesson
 from app.learning.lessons import Catalogue
 from app.learning.lessons.path import reading_of
+from app.teaching.auth.codes import format_code
 from app.teaching.homework.gradebook import assignment_of, problem_set, without_problems
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkState, HomeworkStudent
 from app.teaching.homework.tries import accepted_rules
-from app.teaching.roster.names import format_code
 
 
 def homework_document(state: HomeworkState, catalogue: Catalogue) -> wire.Task:

@@ -18,7 +18,6 @@ from app.learning.judging.results import Result
 from app.learning.judging.rubric import Rubric
 from app.learning.practice.exercises import AttemptOutcome, Exercise
 from app.learning.practice.graded import ProblemSet
-from app.teaching.class_lists.people import Person
 from app.teaching.grading.exercises import score_exercises
 from app.teaching.grading.formats.dashboard import (
     REPORT,
@@ -42,6 +41,7 @@ from app.teaching.homework.inbox import SubmittedTrace, counting
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkStudent
 from app.teaching.homework.tries import count_tries, read_earlier_rules
+from app.teaching.roster_files.people import Person
 
 NOT_COLLECTED: Final = Grades.not_collected()
 

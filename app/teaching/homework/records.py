@@ -6,7 +6,8 @@ from collections.abc import Mapping, Sequence
 from typing import Final, Literal, TypedDict
 
 from app.storage.typed_records import ABSENT, Absent, Personal, StreamType, TimedRecord, optional
-from app.teaching.roster.records import MemberRecord, PersonFields, PlaceFields, RosterRecord, SettingsRecord
+from app.teaching.event_log.records import MemberRecord
+from app.teaching.sessions.records import PersonFields, PlaceFields, SessionRecord, SettingsRecord
 
 IdentityKind = Literal["name", "id", "email"]
 """The ways in which students can identify themselves."""
@@ -206,7 +207,7 @@ class HintsOpened(AttemptRecord, kind="hinted"):
 
 
 HomeworkRecord = (
-    RosterRecord
+    SessionRecord
     | HomeworkSet
     | HomeworkChanged
     | ServicesNamed

@@ -17,15 +17,15 @@ from app.learning.lessons import Lesson
 from app.learning.lessons.history import LessonHistory
 from app.storage import Journal
 from app.storage.writing import durably
-from app.teaching.class_lists.people import Person
 from app.teaching.grading.exercises import exercises_for
 from app.teaching.homework.deleted_links import DeletedLinks, LinkDeletion
 from app.teaching.homework.records import ExerciseFields, HomeworkSet, StudentRenamed
 from app.teaching.homework.session import HomeworkSession, Listener
 from app.teaching.homework.state import HomeworkState, HomeworkStudent
 from app.teaching.roster.names import MAX_IDENTITY_LENGTH, printable, read_identity, read_title
-from app.teaching.roster.registry import Registry
 from app.teaching.roster.texts import RosterErrors
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.registry import Registry
 
 MAX_HOMEWORK: Final = 2_000
 """The maximum number of assignments on one server."""
@@ -101,7 +101,7 @@ class HomeworkRegistry(Registry[HomeworkSession]):
     async def begin(self, homework: HomeworkSession, typed: str, sure: bool) -> HomeworkStudent:
         """Enrol a student under the identity that they typed or picked.
 
-        Raises RequestError if the identity is taken, or if it is not on the class list and the student is not `sure`.
+        Raises RequestError if the identity is taken, or if it is not on the roster and the student is not `sure`.
         """
         async with homework.lock:
             identity, picked = _choose_identity(homework.state, typed, sure)

@@ -28,7 +28,9 @@ from app.learning.lessons.history import LessonHistory
 from app.learning.lessons.revision import LAST_UNNAMED_EDITION
 from app.learning.practice.attempt_store import AttemptStore
 from app.storage import Journal, Record
-from app.teaching.class_lists.people import Person
+from app.teaching.auth.sign_out import SignOutTexts, expel
+from app.teaching.auth.tokens import member_of, seat_key
+from app.teaching.event_log.log import EventLog
 from app.teaching.homework.inbox import Inbox, SubmittedTrace, counting
 from app.teaching.homework.records import (
     HOMEWORK_STREAM,
@@ -50,10 +52,8 @@ from app.teaching.homework.records import (
     StudentCame,
 )
 from app.teaching.homework.state import DAY_S, HomeworkState, HomeworkStudent
-from app.teaching.roster.event_log import EventLog
-from app.teaching.roster.records import person_fields
-from app.teaching.roster.sign_out import SignOutTexts, expel
-from app.teaching.roster.tokens import member_of, seat_key
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.records import person_fields
 from raft_core.sim.timeline import Branch
 
 MAX_ROOMS: Final = 12
@@ -451,7 +451,7 @@ class HomeworkSession:
     async def forget_student(self, student: HomeworkStudent, *, by_student: bool = False) -> None:
         """Delete a student's identity, rooms and submissions.
 
-        The class list keeps its entry. Work that is deleted `by_student` leaves a note for the instructor.
+        The roster keeps its entry. Work that is deleted `by_student` leaves a note for the instructor.
         """
         async with self.lock_of(student):
             fingerprints = self.state.fingerprints(student.id) if by_student and student.has_work else []

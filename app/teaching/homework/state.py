@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from app.learning.practice.exercises import Exercise
 from app.storage.typed_records import ABSENT
-from app.teaching.class_lists.people import Person
+from app.teaching.event_log.records import MemberRecord
 from app.teaching.homework.records import (
     HOMEWORK_STREAM,
     AnswerLocked,
@@ -42,9 +42,10 @@ from app.teaching.homework.records import (
     StudentRenamed,
 )
 from app.teaching.roster.entries import RosterEntry, RosterMember
-from app.teaching.roster.records import MemberRecord, SettingsRecord
-from app.teaching.roster.resource_link import ResourceLink
-from app.teaching.roster.state import RosterState
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.records import SettingsRecord
+from app.teaching.sessions.resource_link import ResourceLink
+from app.teaching.sessions.state import SessionState
 
 DAY_S: Final = 86_400
 MAX_DUE: Final = 32_503_680_000
@@ -132,7 +133,7 @@ class HomeworkStudent:
         return [(scenario, room) for scenario, attempt in self.attempts.items() for room in attempt.rooms]
 
 
-class HomeworkState(RosterState):
+class HomeworkState(SessionState):
     """An assignment's settings and students."""
 
     def __init__(self, identity: str) -> None:
@@ -222,7 +223,7 @@ class HomeworkState(RosterState):
                 return Person(identity, email=identity)
 
     def holder_of(self, identity: str, entry: RosterEntry | None) -> str | None:
-        """Return the ID of the student who has taken an entry, or an identity that is not on the class list."""
+        """Return the ID of the student who has taken an entry, or an identity that is not on the roster."""
         if entry is not None:
             return self.roster.matching.holders.get(entry.id)
         member = self.roster.by_identity(identity)

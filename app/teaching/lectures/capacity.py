@@ -9,10 +9,10 @@ from app.teaching.lectures.state import LectureState
 def low_limits(state: LectureState, settings: Settings) -> dict[str, int]:
     """Return the name and value of each setting that is too low for the lecture.
 
-    Students on the class list count before they join, so that the presenter is warned in advance.
+    Students on the roster count before they join, so that the presenter is warned in advance.
     """
     joined = len(state.present_members)
-    students = max(len(state.students), len(state.class_list))
+    students = max(len(state.students), len(state.roster.students))
     members = joined - len(state.students) + students
     needed = {
         # A lecture that is exactly full already refuses the next student. In a course, the roster is the limit.

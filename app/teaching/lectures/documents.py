@@ -30,12 +30,13 @@ from app.common.wire.lectures import (
 )
 from app.common.wire.server import Option, RuleForm
 from app.learning.lessons import Question, Scenario
+from app.teaching.auth.codes import format_code
 from app.teaching.lectures.asked import grades_problems
 from app.teaching.lectures.capacity import low_limits
 from app.teaching.lectures.snapshot import LectureSnapshot
 from app.teaching.lectures.standing import looks
 from app.teaching.lectures.state import LectureState, Member, Poll, Private
-from app.teaching.roster.names import format_code, initials
+from app.teaching.roster.names import initials
 
 MAX_SHOWN_PRESENT: Final = 3
 

@@ -21,7 +21,7 @@ def has_work(session: LectureSession, member: Member) -> bool:
 async def forget_member(session: LectureSession, member: Member, *, by_student: bool = False) -> None:
     """Delete a member's name, answers and private rooms. Raises RequestError for the owner.
 
-    The class list keeps its entry. Work that is deleted `by_student`, or at their request, leaves a note.
+    The roster keeps its entry. Work that is deleted `by_student`, or at their request, leaves a note.
     """
     if member.role == "owner":
         says = Errors.owner_deleted_with_class()

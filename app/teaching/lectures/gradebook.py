@@ -17,7 +17,6 @@ from app.learning.judging.rubric import read_rubric
 from app.learning.lessons import Lesson
 from app.learning.lessons.history import LessonHistory
 from app.learning.lessons.revision import LAST_UNNAMED_EDITION, Revision
-from app.teaching.class_lists.people import Person, plain
 from app.teaching.grading.formats.dashboard import (
     REPORT,
     Graded,
@@ -46,6 +45,7 @@ from app.teaching.lectures.asked import (
 )
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import PosedProblem, Round
+from app.teaching.roster_files.people import Person, plain
 
 PROBLEMS_ONLY: Final = "practice"
 """The lesson ID on the sheets of a lecture that was asked generated problems without any lesson."""

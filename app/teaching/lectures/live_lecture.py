@@ -13,10 +13,10 @@ from app.common.wire.lectures import Seat, View
 from app.lab.live.room import Room
 from app.lab.live.rooms import Rooms
 from app.lab.live.viewer import Role
+from app.teaching.auth.tokens import seat_key
 from app.teaching.lectures.countdowns import Countdowns
 from app.teaching.lectures.judging import CachedJudge
 from app.teaching.lectures.state import LectureState, Member
-from app.teaching.roster.tokens import seat_key
 
 
 class LiveLecture:

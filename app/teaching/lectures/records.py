@@ -9,7 +9,8 @@ from app.common.wire.lectures import Cell, Given, Role
 from app.learning.practice.records import AttemptFields, KeyFields
 from app.storage.typed_records import Personal, StreamType, Subject, TimedRecord, optional
 from app.storage.unknown_names import NamesOf
-from app.teaching.roster.records import MemberRecord, PersonFields, PlaceFields, RosterRecord, SettingsRecord
+from app.teaching.event_log.records import MemberRecord
+from app.teaching.sessions.records import PersonFields, PlaceFields, SessionRecord, SettingsRecord
 
 # The lecture
 
@@ -206,7 +207,7 @@ class DemonstrationEnded(TimedRecord, kind="returned"):
 
 
 LectureRecord = (
-    RosterRecord
+    SessionRecord
     | LectureOpened
     | RoundStarted
     | LectureSwitched

@@ -16,11 +16,11 @@ from app.common.wire.lectures import LectureOver, Role
 from app.lab.live.room import Room
 from app.lab.live.rooms import Rooms
 from app.storage import Journal
-from app.teaching.class_lists.people import Person
+from app.teaching.auth.instructor_key import Instructor
+from app.teaching.auth.tokens import Capability, seal, unseal
 from app.teaching.grading.weights import LECTURE_WEIGHTS
 from app.teaching.lectures import actions
 from app.teaching.lectures.forgetting import forget_lecture
-from app.teaching.lectures.instructor import Instructor
 from app.teaching.lectures.records import LectureOpened, MemberJoined
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import LectureState, Member
@@ -32,9 +32,9 @@ from app.teaching.roster.names import (
     read_name,
     read_title,
 )
-from app.teaching.roster.records import MemberIdentified, person_fields
-from app.teaching.roster.registry import Registry
-from app.teaching.roster.tokens import Capability, seal, unseal
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.records import MemberIdentified, person_fields
+from app.teaching.sessions.registry import Registry
 
 INSTRUCTOR_S: Final = DAY_S // 2
 """The lifetime of an instructor's sign-in."""
@@ -129,7 +129,7 @@ class LectureRegistry(Registry[LectureSession]):
     ) -> Joined:
         """Add a member to a lecture, unless the client already is that `member`.
 
-        A name that was `picked` from the class list links the member to its entry.
+        A name that was `picked` from the roster links the member to its entry.
         """
         if member is not None:
             return Joined(session, member, is_new=False)

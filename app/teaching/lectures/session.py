@@ -22,6 +22,9 @@ from app.lab.live.room import Admitted, Room
 from app.lab.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.lab.live.viewer import Role, Viewer
 from app.storage import Journal
+from app.teaching.auth.sign_out import SignOutTexts, expel
+from app.teaching.auth.tokens import member_of
+from app.teaching.event_log.log import EventLog
 from app.teaching.lectures.designs import judge_repairs, open_poll
 from app.teaching.lectures.live_lecture import LiveLecture
 from app.teaching.lectures.outdated_votes import needs_second_round, outdated_moments
@@ -29,9 +32,6 @@ from app.teaching.lectures.records import LECTURE_STREAM, PollClosed, PollDecide
 from app.teaching.lectures.snapshot import snapshot_of
 from app.teaching.lectures.state import LectureState, Member, Poll
 from app.teaching.lectures.subscribers import Subscribers
-from app.teaching.roster.event_log import EventLog
-from app.teaching.roster.sign_out import SignOutTexts, expel
-from app.teaching.roster.tokens import member_of
 from raft_core.sim.timeline import Branch
 
 """The prefix of the journal streams of lectures."""

@@ -10,7 +10,6 @@ from typing import Any, Final
 from app.common.wire.lectures import Cell, Demonstration, Given, Role
 from app.learning.lessons.questions.repair_answer import rule_of
 from app.learning.practice.attempts import Attempt
-from app.teaching.class_lists.people import Person
 from app.teaching.lectures.records import (
     LECTURE_STREAM,
     ControlHanded,
@@ -40,8 +39,9 @@ from app.teaching.lectures.records import (
     VoteCast,
 )
 from app.teaching.roster.entries import RosterMember, offered_names
-from app.teaching.roster.resource_link import ResourceLink
-from app.teaching.roster.state import RosterState
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.resource_link import ResourceLink
+from app.teaching.sessions.state import SessionState
 from raft_core.practice import ProblemKey, Response
 
 CORRECT: Final = "correct"
@@ -249,7 +249,7 @@ class Round:
         return [poll for poll in self.polls.values() if poll.problem is None]
 
 
-class LectureState(RosterState):
+class LectureState(SessionState):
     """A lecture's settings, members and rounds."""
 
     def __init__(self, identity: str) -> None:
@@ -290,7 +290,7 @@ class LectureState(RosterState):
 
     @property
     def free_names(self) -> list[str]:
-        """The unclaimed names on the class list, or none while names are hidden."""
+        """The unclaimed names on the roster, or none while names are hidden."""
         return offered_names(self.roster.free) if not self.names_hidden else []
 
     @property

@@ -24,13 +24,13 @@ from app.common.wire.lectures import (
 )
 from app.lab.live.room import Room
 from app.lab.live.viewer import Stalled
+from app.teaching.event_log.log import EventLog
 from app.teaching.lectures import documents
 from app.teaching.lectures.live_lecture import LiveLecture
 from app.teaching.lectures.records import LectureRecord
 from app.teaching.lectures.snapshot import LectureSnapshot, snapshot_of
 from app.teaching.lectures.standing import progress_of
 from app.teaching.lectures.state import Member
-from app.teaching.roster.event_log import EventLog
 
 BEAT_S: Final = 0.25
 """Changes are sent at most this often."""

@@ -12,6 +12,9 @@ from typing import Any, TypeVar, Unpack, assert_never, cast
 from app.common.wire.lti import LinkWarning
 from app.storage import Journal
 from app.storage.unknown_names import keep_unknown
+from app.teaching.event_log.log import EventLog
+from app.teaching.event_log.records import MemberForgotten, Tidied
+from app.teaching.event_log.state import EventSourced
 from app.teaching.lti.records import (
     CONNECTION_STREAM,
     ConnectionChanged,
@@ -24,10 +27,7 @@ from app.teaching.lti.records import (
     ScoreDelivered,
     Selection,
 )
-from app.teaching.roster.event_log import EventLog
-from app.teaching.roster.event_sourced import EventSourced
-from app.teaching.roster.records import MemberForgotten, Tidied
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.sessions.resource_link import ResourceLink
 
 Fields = TypeVar("Fields", ConnectionFields, LinkFields)
 

@@ -17,7 +17,7 @@ from app.teaching.homework import deleted_links
 from app.teaching.lti.connection import Connection, PlatformLink
 from app.teaching.lti.launch import Launch
 from app.teaching.roster.names import MAX_TITLE_LENGTH
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.sessions.resource_link import ResourceLink
 
 OVERTIME_S: Final = 30 * DAY_S
 

@@ -9,7 +9,6 @@ from typing import Any, Final
 
 from app.common.texts import Launches
 from app.common.wire.courses import StaffRole
-from app.teaching.class_lists.people import Person
 from app.teaching.lti.claims import CORE, GRADE_SERVICE, ROSTER_SERVICE, VERSION, read_object, read_person, read_text
 from app.teaching.lti.errors import LaunchError
 from app.teaching.lti.key_sets import KeySets
@@ -17,7 +16,8 @@ from app.teaching.lti.login import PendingLogin
 from app.teaching.lti.platforms import Platform
 from app.teaching.lti.roles import staff_role
 from app.teaching.lti.scopes import RESULTS
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.resource_link import ResourceLink
 
 LINK_REQUEST: Final = "LtiResourceLinkRequest"
 DEEP_LINKING_REQUEST: Final = "LtiDeepLinkingRequest"
@@ -54,7 +54,7 @@ class Launch:
 
     @property
     def roster_url(self) -> str:
-        """The URL of the course's class list, or "" if the platform offers none."""
+        """The URL of the course's roster, or "" if the platform offers none."""
         return read_text(read_object(self.claims, ROSTER_SERVICE), "context_memberships_url")
 
     @property

@@ -11,7 +11,7 @@ from app.common.wire.courses import KindName
 from app.common.wire.lti import LinkWarning
 from app.storage.typed_records import StreamType, TimedRecord
 from app.teaching.courses.options import OptionFields
-from app.teaching.roster.records import MemberForgotten, MemberRecord, Tidied
+from app.teaching.event_log.records import MemberForgotten, MemberRecord, Tidied
 
 
 class ConnectionFields(TypedDict, total=False):

@@ -1,4 +1,4 @@
-"""Filling a course's roster and staff from launches and from the platform's class list."""
+"""Filling a course's roster and staff from launches and from the platform's list of members."""
 
 from __future__ import annotations
 
@@ -24,15 +24,15 @@ from app.teaching.lti.services import PlatformServices
 from app.teaching.roster.names import MAX_NAME_LENGTH
 
 MAX_AGE_FOR_STAFF_S: Final = 600
-"""The age at which a class list is fetched again when staff launch a link."""
+"""The age at which a roster is fetched again when staff launch a link."""
 MAX_AGE_S: Final = 86_400
 RETRY_S: Final = 60.0
 VISIT_S: Final = 3 * 3_600
-"""The time after a launch in which a student is not dropped. Class lists omit test students, and may be outdated."""
+"""The time after a launch in which a student is not dropped. Rosters omit test students, and may be outdated."""
 
 
 class RosterSync:
-    """The importer of class lists. It fetches them in the background, so that no launch waits for one."""
+    """The importer of rosters. It fetches them in the background, so that no launch waits for one."""
 
     def __init__(self, courses: Courses, services: PlatformServices) -> None:
         self._courses = courses
@@ -63,7 +63,7 @@ class RosterSync:
         return member
 
     def refresh(self, course: Course, connection: Connection, launch: Launch) -> None:
-        """Start fetching the class list if it is outdated."""
+        """Start fetching the roster if it is outdated."""
         age = self._courses.now() - connection.roster_fetched_at
         is_outdated = age >= (MAX_AGE_FOR_STAFF_S if launch.is_staff else MAX_AGE_S)
         is_waiting = course.id in self._tasks or monotonic() < self._not_before.get(course.id, 0)

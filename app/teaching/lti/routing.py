@@ -14,7 +14,7 @@ from app.teaching.lti.errors import LaunchError
 from app.teaching.lti.login import LAUNCH_PATH
 from app.teaching.lti.signed_state import verify_state
 from app.teaching.lti.tool import Tool
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.sessions.resource_link import ResourceLink
 
 
 def link_of_request(path: str, body: bytes, tool: Tool, signer: Signer) -> ResourceLink | None:

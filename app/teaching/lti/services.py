@@ -1,4 +1,4 @@
-"""The client for a platform's gradebook (Assignment and Grade Services) and class list (Names and Roles).
+"""The client for a platform's gradebook (Assignment and Grade Services) and roster (Names and Roles).
 
 Each request carries an access token, which the platform issues in return for a signed assertion (RFC 7523).
 """

@@ -19,7 +19,7 @@ from app.teaching.lti.connection import Connection, Delivery
 from app.teaching.lti.connections import Connections
 from app.teaching.lti.platforms import Platforms
 from app.teaching.lti.records import Selection
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.sessions.resource_link import ResourceLink
 
 INTERVAL_S: Final = 60.0
 

@@ -1,5 +1,5 @@
-"""Enrolment that lectures and homework share: class lists, names, tokens and the event log.
+"""The roster: a list of students, the matching of those who join to its entries, and the checks of a new list.
 
-Read `state` first. `state`, `registry` and `event_log` are the base of both lectures and homework, which do not import
-each other. `sign_out` describes how a course revokes their keys and tokens.
+Read `entries` first. `upload` validates a list that `app.teaching.roster_files` has read, `conflicts` compares it with
+the current one, and `preview` shows the result.
 """

@@ -1,4 +1,4 @@
-"""Finds the rows of a new class list that could give one student's work to another."""
+"""Finds the rows of a new roster that could give one student's work to another."""
 
 from __future__ import annotations
 
@@ -6,9 +6,10 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from app.teaching.class_lists.parser import tidy_identifier, tidy_name
-from app.teaching.class_lists.pasted_lists import name_from_address
-from app.teaching.class_lists.people import (
+from app.teaching.roster.texts import RosterConflicts
+from app.teaching.roster_files.parser import tidy_identifier, tidy_name
+from app.teaching.roster_files.pasted_lists import name_from_address
+from app.teaching.roster_files.people import (
     Person,
     changed_identifiers,
     contradicts,
@@ -18,7 +19,6 @@ from app.teaching.class_lists.people import (
     name_words,
     plain,
 )
-from app.teaching.roster.texts import RosterConflicts
 
 
 @dataclass(slots=True, frozen=True)

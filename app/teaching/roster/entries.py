@@ -1,4 +1,4 @@
-"""The roster: the students on a class list, and which of them each enrolled member is."""
+"""The students on a roster, and which of them each enrolled member is."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from functools import cached_property
 from typing import Final, Literal, get_args
 
 from app.common.errors import RequestError
-from app.teaching.class_lists.people import Person, PersonIndex, match, plain
 from app.teaching.roster.names import distinct, printable
 from app.teaching.roster.texts import RosterErrors
+from app.teaching.roster_files.people import Person, PersonIndex, match, plain
 from raft_core.phrase import Text
 
 Field = Literal["name", "id", "email", "login"]
@@ -32,10 +32,10 @@ def key_of(person: Person) -> str:
 
 @dataclass(slots=True)
 class RosterEntry:
-    """A student on the class list.
+    """A student on the roster.
 
     `id` never changes and contains no personal data. `label` is the name, with an identifier for namesakes, so it is
-    for staff. `public_label` has no identifier. An entry is `dropped` if the latest class list does not have it.
+    for staff. `public_label` has no identifier. An entry is `dropped` if the latest roster does not have it.
     """
 
     id: str
@@ -78,7 +78,7 @@ class RosterMember:
 
 @dataclass(slots=True)
 class Matching:
-    """The graded members by ID: their `people`, and their `entries` if they are on the class list.
+    """The graded members by ID: their `people`, and their `entries` if they are on the roster.
 
     A student may have enrolled twice. `primary` maps each member to the first member who is the same student, and
     `holders` maps entry IDs to that member.
@@ -114,7 +114,7 @@ class _Index:
 
 
 class Roster:
-    """Class list entries and enrolled members, with constant-time lookups.
+    """Roster entries and enrolled members, with constant-time lookups.
 
     Entry IDs depend only on the sequence of `update` calls, so replaying a journal restores them.
     """
@@ -140,16 +140,16 @@ class Roster:
 
     @property
     def listed(self) -> Sequence[RosterEntry]:
-        """The entries of the current class list, in its order."""
+        """The entries of the current roster, in its order."""
         return self._index.entries
 
     @property
-    def class_list(self) -> list[Person]:
-        """The people on the current class list."""
+    def students(self) -> list[Person]:
+        """The people on the current roster."""
         return [entry.person for entry in self.listed]
 
     def update(self, people: Sequence[Person]) -> None:
-        """Replace the class list. A known student keeps their entry, matched by identifier or else by unique name."""
+        """Replace the roster. A known student keeps their entry, matched by identifier or else by unique name."""
         people = list(dict.fromkeys(people))
         unchanged = {entry.person: entry for entry in self.entries.values()}
         found = {person: unchanged[person] for person in people if person in unchanged}
@@ -162,10 +162,10 @@ class Roster:
         self._list([found.get(person) or self._create(person) for person in people])
         self.stored_ids = {key_of(entry.person): entry.id for entry in self.listed}
 
-    def set_class_list(self, class_list: Mapping[str, Person], links: Mapping[str, str]) -> None:
-        """Take a course's class list, by student ID, and the student ID that it has stored for each member."""
-        if list(class_list.items()) != [(entry.id, entry.person) for entry in self.listed]:
-            self.entries = {identity: RosterEntry(identity, person) for identity, person in class_list.items()}
+    def set_students(self, students: Mapping[str, Person], links: Mapping[str, str]) -> None:
+        """Take a course's roster, by student ID, and the student ID that it has stored for each member."""
+        if list(students.items()) != [(entry.id, entry.person) for entry in self.listed]:
+            self.entries = {identity: RosterEntry(identity, person) for identity, person in students.items()}
             self._list(list(self.entries.values()))
         if links != self._links:
             self._links, self._matching = links, None
@@ -228,7 +228,7 @@ class Roster:
         self.members[member].graded, self._matching = graded, None
 
     def forget(self, member: str) -> None:
-        """Remove a member. Their entry stays on the class list and can be picked again."""
+        """Remove a member. Their entry stays on the roster and can be picked again."""
         self._unindex(member)
         self.members.pop(member, None)
 
@@ -282,7 +282,7 @@ class Roster:
         # A stored link outlasts later changes of names and identifiers.
         linked = ((member.id, self._links.get(member.id, member.account)) for member in members)
         entries |= {member: self.entries[student] for member, student in linked if student in self.entries}
-        # Without a class list, the instructor links a member who enrolled twice to the other member.
+        # Without a roster, the instructor links a member who enrolled twice to the other member.
         enrolled = {} if self.listed else {key_of(member.person): member.person for member in members}
         matching, first = Matching(entries=entries), dict[str, str]()
         for member in members:

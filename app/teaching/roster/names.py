@@ -1,4 +1,4 @@
-"""Join codes, keys, pseudonyms, and validation of typed names."""
+"""Validation of typed names and titles, and the pseudonyms and initials that replace a name."""
 
 from __future__ import annotations
 
@@ -11,10 +11,6 @@ from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
 from app.teaching.roster.texts import RosterErrors
 
-LETTERS: Final = "ACDEFGHJKMNPQRTUVWXY23479"
-"""The alphabet for codes, without characters that look alike."""
-CODE_LENGTH: Final = 6
-KEY_GROUPS: Final = 5
 MAX_NAME_LENGTH: Final = 40
 MAX_IDENTITY_LENGTH: Final = 100
 """The limit for an e-mail address, an ID or a full name."""
@@ -22,26 +18,6 @@ MAX_TITLE_LENGTH: Final = 80
 JOINERS: Final = dict.fromkeys(map(ord, "\u200c\u200d"))
 """Zero-width joiners. Names in some scripts need them, although they are not printable."""
 DIRECTION_MARKS: Final = "\u061c\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"
-
-
-def new_code() -> str:
-    """Return a random join code, one of 244 million."""
-    return _letters(CODE_LENGTH)
-
-
-def read_code(typed: str) -> str:
-    """Normalize a typed code to upper case without separators."""
-    return "".join(letter for letter in typed.upper() if letter.isalnum())[:20]
-
-
-def format_code(code: str) -> str:
-    """Format a code for display, such as K7F-2QX."""
-    return f"{code[:3]}-{code[3:]}"
-
-
-def new_instructor_key() -> str:
-    """Return a key with 92 random bits that is easy to type."""
-    return "-".join(_letters(4) for _ in range(KEY_GROUPS))
 
 
 def read_name(typed: str) -> str:
@@ -95,10 +71,6 @@ def initials(name: str) -> str:
         return name[:1].upper()
     letters = words[0][0] + (words[-1][0] if len(words) > 1 else "")
     return letters.upper()
-
-
-def _letters(count: int) -> str:
-    return "".join(secrets.choice(LETTERS) for _ in range(count))
 
 
 def _text(typed: str, longest: int, where: str, says: str) -> str:

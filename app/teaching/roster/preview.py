@@ -1,4 +1,4 @@
-"""The preview of a class list: the table as it was read, and what becomes of each row."""
+"""The preview of a roster: the table as it was read, and what becomes of each row."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from collections.abc import Callable
 
 from app.common.errors import as_sentence
 from app.common.wire import courses as wire
-from app.teaching.class_lists.parser import RosterRow, RosterTable, RosterTexts
-from app.teaching.class_lists.people import Person, plain
 from app.teaching.roster.texts import RosterNotes
+from app.teaching.roster_files.parser import RosterRow, RosterTable, RosterTexts
+from app.teaching.roster_files.people import Person, plain
 
 
 def preview_table(table: RosterTable) -> wire.TablePreview:

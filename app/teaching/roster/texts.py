@@ -1,10 +1,10 @@
-"""The messages about class lists and joining."""
+"""The messages about rosters and joining."""
 
 from raft_core.phrase import Text, Texts
 
 
 class RosterErrors(Texts):
-    """Reasons why a class list, a name or an attempt to join is refused."""
+    """Reasons why a roster, a name or an attempt to join is refused."""
 
     refused = Text("The list cannot be used: {reason}.")
     too_large = Text("The list is larger than {size} MB. Remove the columns that do not identify students.")
@@ -26,7 +26,7 @@ class RosterErrors(Texts):
 
 
 class RosterConflicts(Texts):
-    """Reasons why a row of a new class list could give one student's work to another."""
+    """Reasons why a row of a new roster could give one student's work to another."""
 
     taken = Text("{value} belongs to {name}; check whether a column has slipped")
     other_person = Text(

@@ -11,6 +11,7 @@ from starlette.responses import Response
 from app.common.errors import RequestError
 from app.common.http.forwarded import signed_on_user
 from app.common.wire.courses import Approval, PreviewedChange
+from app.teaching.auth.tokens import INSTRUCTOR_COOKIE, cookie_of, read_cookie, set_cookie
 from app.teaching.context import Context
 from app.teaching.courses import assignments, deletion, enrolment, tokens
 from app.teaching.courses.assignment import Assignment
@@ -27,8 +28,7 @@ from app.teaching.lectures.forgetting import forget_member, has_work
 from app.teaching.lectures.registry import Joined
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import Member
-from app.teaching.roster.state import RosterState
-from app.teaching.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, read_cookie, set_cookie
+from app.teaching.sessions.state import SessionState
 
 KEY_HOLDER: Final = Staff("", "Instructor key", "owner", joined=True)
 """The staff member that represents the instructor key, which grants ownership of every course."""
@@ -106,7 +106,7 @@ class CourseAccess:
 
     # Lectures and homework
 
-    def assignment_of(self, state: RosterState) -> tuple[Course, Assignment]:
+    def assignment_of(self, state: SessionState) -> tuple[Course, Assignment]:
         """Return the course and the assignment of a lecture or homework."""
         owner = ownership_of(state)
         return owner.course, owner.assignment
@@ -147,7 +147,7 @@ class CourseAccess:
             await course.log.write(PersonalLinkIssued(student=student.id, by=self.require_staff(request, course).name))
         return tokens.issue(course, student, self._context.signer)
 
-    async def change(self, request: Request, state: RosterState, changes: Mapping[str, Any]) -> None:
+    async def change(self, request: Request, state: SessionState, changes: Mapping[str, Any]) -> None:
         """Change the assignment of a lecture or homework, so that the change is recorded and regraded."""
         course, assignment = self.assignment_of(state)
         staff = self.require_staff(request, course)
@@ -155,7 +155,7 @@ class CourseAccess:
             self._courses, course, assignment.id, changes, by=staff.name, request=PreviewedChange()
         )
 
-    async def delete(self, request: Request, state: RosterState) -> None:
+    async def delete(self, request: Request, state: SessionState) -> None:
         """Delete a lecture or homework with its assignment."""
         course, assignment = self.assignment_of(state)
         owner = self.require_owner(request, course)

@@ -13,13 +13,13 @@ from app.common.http.rate_limits import JobLimit
 from app.common.http.request_body import has_many_values, read_body
 from app.common.texts import Errors
 from app.common.wire.validation import invalid_field
+from app.teaching.auth.tokens import INSTRUCTOR_COOKIE, read_cookie
 from app.teaching.context import Context
-from app.teaching.roster.tokens import INSTRUCTOR_COOKIE, read_cookie
 from app.teaching.routes.course_access import CourseAccess
 
 MAX_BODY_BYTES: Final = 16_384
 MAX_TABLE_BYTES: Final = 4 * 1024 * 1024
-"""The size limit in bytes for a request with a class list or an exported gradebook."""
+"""The size limit in bytes for a request with a roster or an exported gradebook."""
 MAX_PARSING_JOBS: Final = 4
 NO_STORE: Final = {"Cache-Control": "no-store"}
 

@@ -24,13 +24,13 @@ from app.teaching.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, 
 from app.teaching.grading.formats.exports import ExportError
 from app.teaching.grading.texts import Grades
 from app.teaching.lectures.state import LectureState
-from app.teaching.roster.documents import attempt_notes, deletion_requests, list_document
 from app.teaching.roster.entries import RosterEntry
-from app.teaching.roster.registry import RosterSession
-from app.teaching.roster.state import RosterState
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
+from app.teaching.sessions.registry import RunningSession
+from app.teaching.sessions.roster_documents import attempt_notes, deletion_requests, roster_document
+from app.teaching.sessions.state import SessionState
 
-S = TypeVar("S", bound=RosterSession)
+S = TypeVar("S", bound=RunningSession)
 
 MAX_POINTS: Final = 10_000
 ENDINGS: Final = {
@@ -63,7 +63,7 @@ class GradesRequest(Body):
     """A request for grades. The Canvas format also needs the exported gradebook to fill in.
 
     `column` names the gradebook column, by default after the lecture or homework. `missing` is what happens to the
-    students on the class list who did not take part.
+    students on the roster who did not take part.
     """
 
     form: Literal["totals", "totals-csv", "canvas-csv", "moodle-csv", "reports"]
@@ -81,7 +81,7 @@ class GradesRequest(Body):
 
 
 class IdentifyRequest(PreviewedChange):
-    """A request to link a member to a class list entry. With null, the member is matched by name."""
+    """A request to link a member to a roster entry. With null, the member is matched by name."""
 
     entry: str | None = Field(max_length=400)
 
@@ -108,7 +108,7 @@ def roster_router(
         """Replay all work, and return the totals or a file for each lesson, without corrections and excuses."""
         body = await auth.body(request, GradesRequest, MAX_TABLE_BYTES)
         session, words = managed(request, identity), context.words(request)
-        ownership_of(session.state).share_class_list()
+        ownership_of(session.state).share_roster()
         absent = session.state.roster.free
         try:
             graded = await grade(session, body.options(words, absent))
@@ -120,7 +120,7 @@ def roster_router(
         if body.form == TOTALS:
             document = json.loads(graded.content)
             document["notes"] += notes
-            document |= {"list": list_document(state.roster), "expires_at": expires_at(session)}
+            document |= {"list": roster_document(state.roster), "expires_at": expires_at(session)}
             document["requests"] = deletion_requests(state)
             document["weights"] = dict(state.settings.weights)
             document["missing"] = [entry.label for entry in absent]
@@ -140,12 +140,12 @@ def roster_router(
 
     @router.get("/list")
     async def read_list(request: Request, identity: str) -> JSONResponse:
-        """Return the class list, and the members who may need to be linked to it."""
-        return JSONResponse(list_document(implicit_owner(managed(request, identity)).roster), headers=NO_STORE)
+        """Return the roster, and the members who may need to be linked to it."""
+        return JSONResponse(roster_document(implicit_owner(managed(request, identity)).roster), headers=NO_STORE)
 
     @router.put("/members/{member}/entry")
     async def identify(request: Request, identity: str, member: str) -> JSONResponse:
-        """Link a member to a class list entry."""
+        """Link a member to a roster entry."""
         body = await auth.body(request, IdentifyRequest)
         session = managed(request, identity)
         course = implicit_owner(session).course
@@ -153,19 +153,19 @@ def roster_router(
             raise RequestError("unknown_member", Errors.no_such_student(), where="member", status=404)
         by = auth.courses.require_staff(request, course).name
         await linking.identify_member(session, context.courses.gradebook(course), member, body.entry, body, by)
-        return JSONResponse(list_document(session.state.roster), headers=NO_STORE)
+        return JSONResponse(roster_document(session.state.roster), headers=NO_STORE)
 
     return router
 
 
-def implicit_owner(session: RosterSession) -> Ownership:
+def implicit_owner(session: RunningSession) -> Ownership:
     """Return a session's owner. Raises RequestError if other assignments can share its roster."""
     if not session.state.admits_by_name:
         raise RequestError("in_course", CourseErrors.managed_by_course(), where="course", status=409)
     return ownership_of(session.state)
 
 
-def _differences(state: RosterState) -> Iterator[str]:
+def _differences(state: SessionState) -> Iterator[str]:
     """Yield the reasons why replayed points differ from those in the gradebook."""
     owner = ownership_of(state)
     course, assignment = owner.course, owner.assignment

@@ -1,4 +1,4 @@
-"""The routes that turn an uploaded file into the text of a table, and show how that is read as a class list."""
+"""The routes that turn an uploaded file into the text of a table, and show how that is read as a roster."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from app.common.errors import RequestError, as_sentence, message_of
 from app.common.http.rate_limits import JobLimit
 from app.common.texts import Errors
 from app.common.wire.courses import TableChoices, TablePreview
-from app.teaching.class_lists.table_files import TableFile, TableFileError, read_table_file
 from app.teaching.context import Context
-from app.teaching.roster.class_list import MAX_ENTRIES, parse_class_list
 from app.teaching.roster.preview import preview_table, translate_preview
 from app.teaching.roster.texts import RosterNotes
+from app.teaching.roster.upload import MAX_ENTRIES, parse_upload
+from app.teaching.roster_files.table_files import TableFile, TableFileError, read_table_file
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
 from raft_core.phrase import Text, Texts
 
@@ -41,7 +41,7 @@ class TableUpload(Body):
 
 
 class PreviewRequest(TableChoices):
-    """A class list, and how to read it."""
+    """A roster, and how to read it."""
 
     text: str
 
@@ -52,7 +52,7 @@ def tables_router(context: Context) -> APIRouter:
 
     @router.post("/api/tables")
     async def convert(request: Request) -> JSONResponse:
-        """Return the table in a file as text, with what staff should check if it is a class list. Nothing is stored."""
+        """Return the table in a file as text, with what staff should check if it is a roster. Nothing is stored."""
         with jobs.admit(request) as address:
             body = await _read_upload(auth, request)
             try:
@@ -67,7 +67,7 @@ def tables_router(context: Context) -> APIRouter:
 
     @router.post("/api/tables/preview")
     async def preview(request: Request) -> JSONResponse:
-        """Return how each row and column of a class list is read. Nothing is stored."""
+        """Return how each row and column of a roster is read. Nothing is stored."""
         with jobs.admit(request) as address:
             body = await auth.body(request, PreviewRequest, MAX_TABLE_BYTES)
             result = await context.workers.for_visitor(address).submit(_preview, body)
@@ -87,14 +87,14 @@ async def _read_upload(auth: Auth, request: Request) -> TableUpload:
 
 
 def _convert(content: bytes, encoding: str, sheets: list[str]) -> tuple[TableFile, list[str]]:
-    """Return a file's table with its notes as a class list. It may be another kind of table, so nothing is refused."""
+    """Return a file's table with its notes as a roster. It may be another kind of table, so nothing is refused."""
     table = read_table_file(content, encoding, sheets)
     try:
-        return table, parse_class_list(table.text).notes
+        return table, parse_upload(table.text).notes
     except RequestError as error:
         is_too_long = error.says == Errors.list_too_long(f"{MAX_ENTRIES:,}")
         return table, [RosterNotes.too_long(f"{MAX_ENTRIES:,}") if is_too_long else error.says]
 
 
 def _preview(request: PreviewRequest) -> TablePreview:
-    return preview_table(parse_class_list(request.text, request))
+    return preview_table(parse_upload(request.text, request))

@@ -145,7 +145,7 @@
  */
 
 /**
- * An assignment with all its students. `missing` has the names on the class list that have not started.
+ * An assignment with all its students. `missing` has the names on the roster that have not started.
  *
  * `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
  * attempts that students have deleted. In a course, `same_runs` names the students who have identical runs.

@@ -16,8 +16,8 @@ from app.common.languages import ENGLISH, NAME_KEY, Languages, Words, accepted_l
 from app.common.texts import Errors
 from app.common.wire.lectures import LectureOver
 from app.teaching.lectures.subscribers import Watcher
-from app.teaching.roster.class_list import read_class_list
 from app.teaching.roster.names import read_identity
+from app.teaching.roster.upload import read_upload
 from raft_core import event as happened
 from raft_core.phrase import Text, Texts
 from tests.app.browser import Browser
@@ -214,7 +214,7 @@ def test_viewer_receives_translations_of_checker_messages(make_settings: MakeSet
 
 @pytest.mark.parametrize(
     ("read", "text", "says"),
-    [(read_identity, " ", "请输入你的姓名"), (read_class_list, 'name\n"Ada', "第 2 行")],
+    [(read_identity, " ", "请输入你的姓名"), (read_upload, 'name\n"Ada', "第 2 行")],
 )
 def test_input_errors_are_translated(read: Callable[[str], object], text: str, says: str) -> None:
     with pytest.raises(RequestError) as raised:

@@ -17,7 +17,7 @@ from app.common.errors import RequestError
 from app.common.http.rate_limits import FORGET_AT, ConnectionCounter, TokenBucket, address_of
 from app.lab.offline import log_reading
 from app.server.application import create_app
-from app.teaching.roster.class_list import parse_class_list
+from app.teaching.roster.upload import parse_upload
 from tests.app.browser import Browser
 from tests.app.classmates import person
 from tests.app.line import NO_CERTIFICATES
@@ -116,14 +116,14 @@ def test_a_log_of_an_unknown_format_has_the_limit_on_lines(monkeypatch):
     assert "more than 5 lines" in refused.says
 
 
-def test_a_pasted_class_list_may_have_3_mb():
+def test_a_pasted_roster_may_have_3_mb():
     def text(size):
         return "Name,Notes\n" + "".join(f"Student {number},{'é' * 497}\n" for number in range(size))
 
     assert len(text(2_975).encode()) < 3_000_000 < len(text(2_985).encode())
-    assert len(parse_class_list(text(2_975)).students) == 2_975
+    assert len(parse_upload(text(2_975)).students) == 2_975
     with pytest.raises(RequestError, match="larger than 3 MB"):
-        parse_class_list(text(2_985))
+        parse_upload(text(2_985))
 
 
 def test_large_json_bodies_are_refused_in_the_senders_unit(make_settings):

@@ -18,9 +18,9 @@ from app.common.wire.material import MAX_ARCHIVE_BYTES
 from app.lab.live.opening import MAX_TRACE
 from app.lab.offline.log_reading import MAX_LOG_BYTES, read_first
 from app.teaching.autograders import hand_ins
-from app.teaching.class_lists import table_files, workbooks
 from app.teaching.courses import gradescope
-from app.teaching.roster import class_list
+from app.teaching.roster import upload as roster_upload
+from app.teaching.roster_files import table_files, workbooks
 from app.teaching.routes.requests import MAX_TABLE_BYTES
 from raft_core import script
 from raft_core.observe import observation
@@ -40,7 +40,7 @@ LOG = b'{"node":"n1","role":"leader","term":1}\n'
         ("teaching/courses/staff/material.js", "MAX_ARCHIVE_BYTES", [MAX_ARCHIVE_BYTES]),
         ("teaching/courses/student/hand_in.js", "MAX_REPORT_BYTES", [MAX_TABLE_BYTES]),
         ("teaching/shared/table_files.js", "MAX_REQUEST_BYTES", [MAX_TABLE_BYTES]),
-        ("teaching/shared/table_files.js", "MAX_BYTES", [class_list.MAX_MB * UNITS["MB"]]),
+        ("teaching/shared/table_files.js", "MAX_BYTES", [roster_upload.MAX_MB * UNITS["MB"]]),
     ],
 )
 def test_the_browser_has_the_limits_of_the_server_and_the_commands(module, start, limits):
@@ -86,8 +86,8 @@ def test_an_uploaded_gzip_file_may_have_several_members_but_no_more_content():
 @pytest.mark.parametrize(
     ("module", "name", "read_table", "text", "says"),
     [
-        (class_list, "MAX_ENTRIES", class_list.parse_class_list, "Name\nA B\nC D\nE F\n", "at most 2 students"),
-        (class_list, "MAX_ROWS", class_list.parse_class_list, "Name,ID\n" + "A B,1\n" * 9, "at most 2 rows"),
+        (roster_upload, "MAX_ENTRIES", roster_upload.parse_upload, "Name\nA B\nC D\nE F\n", "at most 2 students"),
+        (roster_upload, "MAX_ROWS", roster_upload.parse_upload, "Name,ID\n" + "A B,1\n" * 9, "at most 2 rows"),
         (gradescope, "MAX_ROWS", gradescope.read_scores, "Name,ID\n" + "A B,1\n" * 9, "at most 2 rows"),
         (gradescope, "MAX_CHECKS", gradescope.read_checks, "Name,ID\n" + "A B,1\n" * 9, "at most 2 rows"),
     ],

@@ -13,7 +13,7 @@ from starlette.types import Message, Receive, Scope, Send
 
 from app.common.http.forwarded import ProxyMiddleware, path_of
 from app.server.application import create_app
-from app.teaching.roster.tokens import delete_cookie, set_cookie
+from app.teaching.auth.tokens import delete_cookie, set_cookie
 from tests.app.browser import Browser
 
 if TYPE_CHECKING:

@@ -21,7 +21,7 @@ from app.common.monitoring.logging_json import JsonFormatter
 from app.common.settings import Settings
 from app.common.shell import has_screen
 from app.server.serving import address, join_instructions, listen, serve
-from app.teaching.lectures.instructor import Instructor
+from app.teaching.auth.instructor_key import Instructor
 from tests.app.line import NO_CERTIFICATES
 
 if TYPE_CHECKING:

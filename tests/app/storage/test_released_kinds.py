@@ -19,9 +19,9 @@ import pytest
 from app.lab.saving.notes import unpacked
 from app.storage import MemoryJournal, Record
 from app.storage.typed_records import StreamType, TypedRecord
+from app.teaching.event_log.log import EventLog
 from app.teaching.lectures.records import LECTURE_STREAM, VoteCast
 from app.teaching.lectures.state import LectureState
-from app.teaching.roster.event_log import EventLog
 from tests.app.released_data import RELEASES
 from tools.public_api import find_streams, read_released
 

@@ -187,7 +187,7 @@ def test_reopened_homework_keeps_its_names_deletions_and_new_work(expected, admi
     assert totals_of(admin, then["path"])["scores"][A][0] > then["scores"][A][0]
 
 
-def test_work_that_a_release_took_over_keeps_its_class_list_requests_and_tries(expected, admin):
+def test_work_that_a_release_took_over_keeps_its_roster_requests_and_tries(expected, admin):
     then = expected["upgraded"]
     admin.ask("POST", f"{then['lecture']}/owner", {})
     for path in (then["lecture"], then["homework"]):

@@ -8,14 +8,14 @@ from base64 import b64decode
 import pytest
 
 from app.common.errors import RequestError
-from app.teaching.class_lists import people as matching
-from app.teaching.class_lists.people import Person
 from app.teaching.courses.course import Course
 from app.teaching.courses.ownership import Ownership
 from app.teaching.homework.state import HomeworkState
-from app.teaching.roster.class_list import MAX_ROWS, read_class_list
-from app.teaching.roster.documents import attempt_notes
 from app.teaching.roster.entries import Roster, RosterMember
+from app.teaching.roster.upload import MAX_ROWS, read_upload
+from app.teaching.roster_files import people as matching
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.roster_documents import attempt_notes
 from tests.app.classmates import delete_on_request, instructor, person, presenter, student, vote
 from tests.app.homework import begin, enter, grades, hand_in, set_homework, work
 
@@ -37,7 +37,7 @@ def restored(served, homework):
         state.apply(record.kind, record.data)
     course = Course(state.course, journal, time.time)
     course.log.replay()
-    Ownership(course, course.assignment_of(state.id), state.roster, time.time).share_class_list()
+    Ownership(course, course.assignment_of(state.id), state.roster, time.time).share_roster()
     return state
 
 
@@ -88,12 +88,12 @@ def test_enrolling_does_not_normalize_the_other_names_again(monkeypatch):
 
 def test_long_table_is_refused_before_its_end_is_read():
     with pytest.raises(RequestError, match="too long"):
-        read_class_list("name\n" + "Ada\n" * MAX_ROWS + '"an unclosed quote')
+        read_upload("name\n" + "Ada\n" * MAX_ROWS + '"an unclosed quote')
 
 
 def test_long_cell_is_refused_by_name():
     with pytest.raises(RequestError, match=r"begins with “Adaaa.*too long"):
-        read_class_list("name\nAd" + "a" * 200)
+        read_upload("name\nAd" + "a" * 200)
 
 
 def test_every_offered_name_can_be_picked(serve):
@@ -148,7 +148,7 @@ def test_deleting_work_frees_the_name_and_keeps_all_entries(serve):
     results = teacher.ask("GET", f"{path}/results")
     # The first student had no work, and the instructor deleted that of the second.
     assert (results["missing"], results["deleted"]) == (["Wei Wang (S1)", "Ada Lovelace"], 0)
-    assert len(restored(served, homework).class_list) == 3
+    assert len(restored(served, homework).roster.students) == 3
 
 
 @pytest.mark.slow

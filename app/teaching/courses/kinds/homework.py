@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from app.common.errors import RequestError
+from app.teaching.auth.codes import format_code
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.kind import Marks
@@ -21,7 +22,6 @@ from app.teaching.homework.registry import HomeworkRegistry
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkStudent as Member
 from app.teaching.homework.state import penalty_settings
-from app.teaching.roster.names import format_code
 
 WEIGHTS: Final = ("problems", "goals", "questions", "participation", "total")
 DEFAULT_TOTAL: Final = 100

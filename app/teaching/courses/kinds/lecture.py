@@ -11,7 +11,6 @@ from app.common.errors import RequestError
 from app.common.texts import Errors
 from app.common.wire.courses import AssignmentState
 from app.lab.live.room import Room
-from app.teaching.class_lists.people import Person
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.kind import Marks, Services
@@ -29,6 +28,7 @@ from app.teaching.lectures.forgetting import forget_member
 from app.teaching.lectures.registry import Account, Joined, LectureRegistry
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import Member
+from app.teaching.roster_files.people import Person
 
 WEIGHTS: Final = ("asked_only", "goals", "questions", "participation", "total")
 IDLE_S: Final = 600

@@ -7,14 +7,14 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Generic, TypeVar
 
-from app.teaching.class_lists.people import Person
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.kind import Kind
 from app.teaching.courses.ownership import Ownership
-from app.teaching.roster.registry import Registry, RosterSession
+from app.teaching.roster_files.people import Person
+from app.teaching.sessions.registry import Registry, RunningSession
 
-S = TypeVar("S", bound=RosterSession)
+S = TypeVar("S", bound=RunningSession)
 
 
 class SessionKind(Kind, Generic[S]):
@@ -39,7 +39,7 @@ class SessionKind(Kind, Generic[S]):
                 state.owner = owner = Ownership(course, assignment, state.roster, self.services.clock)
                 if course.is_implicit:
                     course.implicit_session = state
-                owner.share_class_list()
+                owner.share_roster()
 
     def unload(self, course: Course) -> None:
         """Leave a course's sessions without an owner, so that they refuse all keys."""

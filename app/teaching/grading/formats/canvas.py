@@ -12,14 +12,14 @@ from typing import Final
 
 from app.common.errors import message_of
 from app.common.texts import Parts
-from app.teaching.class_lists.columns import Column as RosterColumn
-from app.teaching.class_lists.parser import RosterError, RosterTable, parse_roster
-from app.teaching.class_lists.people import Person, called, match_strictly, plain
 from app.teaching.grading.formats.columns import EXCUSED, Column, column_of
 from app.teaching.grading.formats.tables import csv_text
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book
+from app.teaching.roster_files.columns import Column as RosterColumn
+from app.teaching.roster_files.parser import RosterError, RosterTable, parse_roster
+from app.teaching.roster_files.people import Person, called, match_strictly, plain
 
 IDENTITY: Final = ("Student", "ID", "SIS User ID", "SIS Login ID", "Section")
 NAMES: Final = ("LastName", "FirstName")

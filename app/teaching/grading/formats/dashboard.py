@@ -17,7 +17,6 @@ from app.learning.judging.compile import assignment_of
 from app.learning.judging.results import Result
 from app.learning.judging.rubric import read_rubric
 from app.learning.lessons import Lesson
-from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.exports import export
 from app.teaching.grading.formats.files import files_of
 from app.teaching.grading.formats.marks import sheet_marks
@@ -25,6 +24,7 @@ from app.teaching.grading.formats.telling import number, result_says, revision_n
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book, Sheet
 from app.teaching.grading.texts import Grades
+from app.teaching.roster_files.people import Person
 
 TOTALS: Final = "totals"
 TOTALS_CSV: Final = "totals-csv"

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from app.common.texts import Parts
-from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.canvas import (
     Filled,
     GradeConflict,
@@ -37,6 +36,7 @@ from app.teaching.grading.formats.xapi import statements
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book
 from app.teaching.grading.texts import Grades
+from app.teaching.roster_files.people import Person
 from raft_core.phrase import Text
 
 SINGLE_LESSON_FORMATS: Final = ("canvas-csv", "moodle-csv")

@@ -8,7 +8,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
 from app.learning.judging.results import SAYS_STATUS, Result
-from app.teaching.class_lists.people import Person
 from app.teaching.grading.formats.columns import Column, column_of
 from app.teaching.grading.formats.telling import (
     SAYS_STATE,
@@ -22,6 +21,7 @@ from app.teaching.grading.formats.telling import (
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book, Sheet
 from app.teaching.grading.texts import Grades
+from app.teaching.roster_files.people import Person
 from app.teaching.spreadsheets import for_excel
 
 FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")

@@ -10,12 +10,12 @@ from starlette.responses import HTMLResponse, JSONResponse
 from app.common.wire import courses as wire
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.room import Room
+from app.teaching.auth.tokens import delete_cookie
 from app.teaching.context import Context
 from app.teaching.courses import assignments, moving
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.creation import create_preview
-from app.teaching.roster.tokens import delete_cookie
 from app.teaching.routes.course_access import cookie_name
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.courses.reports import report_response

@@ -6,13 +6,13 @@ from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
 from app.common.wire import courses as wire
-from app.teaching.class_lists.people import Person
 from app.teaching.context import Context
 from app.teaching.courses import deletion, enrolment
 from app.teaching.courses.course import Course
 from app.teaching.courses.merging import StudentMerger
 from app.teaching.courses.records import PersonalLinkIssued
 from app.teaching.courses.roster_upload import upload_roster
+from app.teaching.roster_files.people import Person
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.requests import MAX_TABLE_BYTES
 

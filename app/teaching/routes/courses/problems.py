@@ -18,7 +18,6 @@ from app.common.wire.understanding import MisconceptionSummary, Understanding
 from app.learning.practice.documents import translate
 from app.learning.practice.examples import Example
 from app.learning.practice.texts import GradedErrors
-from app.teaching.class_lists.people import plain
 from app.teaching.context import Context
 from app.teaching.courses.course import Course
 from app.teaching.courses.kind import AttemptResult
@@ -33,6 +32,7 @@ from app.teaching.courses.understanding import (
 )
 from app.teaching.lectures import problems as lecture_problems
 from app.teaching.lectures.session import LectureSession
+from app.teaching.roster_files.people import plain
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.graded_problems import AssignedProblems, graded_problems_page, graded_problems_router
 from raft_core.practice import MISCONCEPTIONS

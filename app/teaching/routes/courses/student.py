@@ -13,13 +13,13 @@ from app.common.errors import RequestError
 from app.common.http.forwarded import signed_on_user
 from app.common.http.rate_limits import address_of
 from app.common.wire import courses as wire
+from app.teaching.auth.tokens import cookie_of, delete_cookie, read_cookie
 from app.teaching.context import Context
 from app.teaching.courses import assignments, deletion, enrolment
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.roster.entries import offered_names
-from app.teaching.roster.tokens import cookie_of, delete_cookie, read_cookie
 from app.teaching.routes.course_access import cookie_name
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.courses.reports import report_response

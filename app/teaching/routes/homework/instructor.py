@@ -8,7 +8,6 @@ from fastapi import APIRouter, Request, Response
 from starlette.responses import JSONResponse
 
 from app.teaching.autograders.package import grade_package
-from app.teaching.class_lists.people import Person
 from app.teaching.context import Context
 from app.teaching.courses.implicit import create_implicit_course
 from app.teaching.courses.kinds.settings import find_lesson
@@ -19,8 +18,9 @@ from app.teaching.homework.documents import homework_document, results_document
 from app.teaching.homework.gradebook import export_recordings, grades, without_problems
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.lti.status import add_deliveries
-from app.teaching.roster.class_list import read_class_list
 from app.teaching.roster.names import read_title
+from app.teaching.roster.upload import read_upload
+from app.teaching.roster_files.people import Person
 from app.teaching.routes.homework.requests import CreateHomeworkRequest, HomeworkAuth, UpdateHomeworkRequest
 from app.teaching.routes.qr_codes import qr_response
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, EmptyRequest, QrCodeRequest
@@ -56,7 +56,7 @@ def collection_router(context: Context) -> APIRouter:
         fields = body.model_dump(exclude={"students"})
         fields["weights"] = {**HOMEWORK_WEIGHTS, **body.weights.model_dump(exclude_none=True)}
         lesson = find_lesson(context.catalogue, body.lesson, body.scenarios)
-        people = read_class_list(body.students)
+        people = read_upload(body.students)
         homework = await registry.set(fields, lesson)
         await create_implicit_course(context.courses, homework, people)
         return results_response(context, homework, 201)
@@ -104,7 +104,7 @@ def results_router(context: Context) -> APIRouter:
 
     @router.get("/autograder")
     async def autograder(request: Request, identity: str) -> Response:
-        """Download a Gradescope autograder that contains the server's key and the class list."""
+        """Download a Gradescope autograder that contains the server's key and the roster."""
         # Course teachers are not enough here: the key can sign traces for every course.
         auth.check_instructor(request)
         homework = registry.find(identity)
@@ -116,7 +116,7 @@ def results_router(context: Context) -> APIRouter:
 
 
 def grades_router(context: Context) -> APIRouter:
-    """Create the routes for grades and the class list."""
+    """Create the routes for grades and the roster."""
     return roster_router(
         context,
         "/api/homework",

@@ -7,9 +7,9 @@ from urllib.parse import quote, urlencode
 from fastapi import APIRouter, Request
 from starlette.responses import HTMLResponse
 
+from app.teaching.auth.codes import format_code
 from app.teaching.context import Context
 from app.teaching.homework.gradebook import assignment_of, problem_set
-from app.teaching.roster.names import format_code
 from app.teaching.routes.graded_problems import AssignedProblems, graded_problems_page, graded_problems_router
 from app.teaching.routes.homework.requests import HomeworkAuth
 

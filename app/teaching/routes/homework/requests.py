@@ -11,11 +11,11 @@ from starlette.responses import Response
 from app.common.errors import RequestError
 from app.common.http.request_body import MAX_UPLOAD_BYTES
 from app.common.texts import Errors
+from app.teaching.auth.tokens import read_cookie, set_cookie
 from app.teaching.context import Context
 from app.teaching.homework.records import IdentityKind
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import MAX_DUE, HomeworkStudent
-from app.teaching.roster.tokens import read_cookie, set_cookie
 from app.teaching.routes.requests import Auth, Body
 from app.teaching.routes.single_assignment import Weights
 
@@ -43,11 +43,11 @@ class CreateHomeworkRequest(Body):
     late_per_day: float = Field(0, ge=0, le=100)
     unsigned: float = Field(0, ge=0, le=100)
     weights: Weights = Weights()
-    students: str = Field("", description="the class list")
+    students: str = Field("", description="the roster")
 
 
 class BeginRequest(Body):
-    """A request to start an assignment. `sure` confirms an identity that is not on the class list."""
+    """A request to start an assignment. `sure` confirms an identity that is not on the roster."""
 
     code: str = Field(max_length=200)
     identity: str = Field(max_length=400)

@@ -16,7 +16,7 @@ from app.common.wire.homework import Own
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.room import Room
 from app.lab.offline.saved_work import save_work
-from app.teaching.class_lists.people import plain
+from app.teaching.auth.tokens import delete_cookie
 from app.teaching.context import Context
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.progress import homework_points
@@ -29,7 +29,7 @@ from app.teaching.homework.gradebook import assignment_of, recordings_zip, repor
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkStudent
 from app.teaching.roster.entries import offered_names
-from app.teaching.roster.tokens import delete_cookie
+from app.teaching.roster_files.people import plain
 from app.teaching.routes.homework.requests import (
     MAX_FILE_BYTES,
     BeginRequest,

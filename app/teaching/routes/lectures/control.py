@@ -9,6 +9,7 @@ from starlette.responses import JSONResponse
 
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
+from app.teaching.auth.tokens import cookie_of, delete_cookie
 from app.teaching.context import Context
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.texts import CourseErrors
@@ -19,7 +20,6 @@ from app.teaching.lectures.records import LectureSwitched
 from app.teaching.lectures.registry import TICKET_S, LectureRegistry
 from app.teaching.lectures.snapshot import earlier_scene, snapshot_of
 from app.teaching.roster.names import read_title
-from app.teaching.roster.tokens import cookie_of, delete_cookie
 from app.teaching.routes.lectures.problems import demonstrations_router, problems_router
 from app.teaching.routes.lectures.requests import (
     NO_STORE,

@@ -8,13 +8,13 @@ from fastapi import APIRouter, Request, Response
 from starlette.responses import JSONResponse, StreamingResponse
 
 from app.common.http.rate_limits import address_of
+from app.teaching.auth.tokens import cookie_of, delete_cookie
 from app.teaching.context import Context
 from app.teaching.grading.formats.dashboard import TOTALS, GradeRequest
 from app.teaching.lectures.actions import PRESENTING
 from app.teaching.lectures.archive import archive
 from app.teaching.lectures.gradebook import grades, grading_of
 from app.teaching.lectures.registry import LectureRegistry
-from app.teaching.roster.tokens import cookie_of, delete_cookie
 from app.teaching.routes.lectures.requests import (
     NO_STORE,
     EmptyRequest,
@@ -24,7 +24,7 @@ from app.teaching.routes.single_assignment import roster_router
 
 
 def grades_router(context: Context, lectures: LectureRegistry) -> APIRouter:
-    """Create the routes for grades and the class list."""
+    """Create the routes for grades and the roster."""
     auth = LectureAuth(context, lectures)
     return roster_router(
         context,

@@ -10,13 +10,14 @@ from starlette.responses import JSONResponse
 from app.common.errors import RequestError
 from app.common.http.rate_limits import address_of
 from app.common.texts import Errors
+from app.teaching.auth.codes import format_code
+from app.teaching.auth.tokens import INSTRUCTOR_COOKIE, cookie_of, delete_cookie, set_cookie
 from app.teaching.context import Context
 from app.teaching.courses.implicit import create_implicit_course
 from app.teaching.lectures.actions import PRESENTING, check_role
 from app.teaching.lectures.registry import INSTRUCTOR_S, Joined, LectureRegistry
-from app.teaching.roster.class_list import as_table, read_class_list
-from app.teaching.roster.names import format_code, read_name, read_title
-from app.teaching.roster.tokens import INSTRUCTOR_COOKIE, cookie_of, delete_cookie, set_cookie
+from app.teaching.roster.names import read_name, read_title
+from app.teaching.roster.upload import as_table, read_upload
 from app.teaching.routes.lectures.requests import (
     MAX_TABLE_BYTES,
     NO_STORE,
@@ -76,7 +77,7 @@ def opening_router(context: Context, lectures: LectureRegistry) -> APIRouter:
         auth.check_instructor(request)
         read_title(body.title)
         read_name(body.name)
-        people = read_class_list(body.students, body.choices)
+        people = read_upload(body.students, body.choices)
         lectures.check_space()
         room = await new_room(context, request, body)
         joined = await lectures.open(body.title, body.name, room)
@@ -103,8 +104,8 @@ def opening_router(context: Context, lectures: LectureRegistry) -> APIRouter:
         return JSONResponse(sorted(known, key=lambda each: each["opened"], reverse=True), headers=NO_STORE)
 
     @router.get("/api/lists")
-    async def class_lists(request: Request) -> JSONResponse:
-        """Return the most recent class lists, for reuse."""
+    async def saved_rosters(request: Request) -> JSONResponse:
+        """Return the most recent rosters, for reuse."""
         auth.check_instructor(request)
         known: dict[str, dict[str, object]] = {}
         for course in (each for each in context.courses.all if not each.preview_of):

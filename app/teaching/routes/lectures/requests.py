@@ -39,8 +39,8 @@ class CreateLectureRequest(Body):
     name: str = Field(max_length=200)
     lesson: str | None = Field(None, max_length=200)
     scenario: str | None = Field(None, max_length=200)
-    students: str = Field("", description="the class list")
-    choices: TableChoices | None = Field(None, description="how to read the class list")
+    students: str = Field("", description="the roster")
+    choices: TableChoices | None = Field(None, description="how to read the roster")
 
 
 class MoveLectureRequest(Body):
@@ -56,7 +56,7 @@ class JoinRequest(Body):
     code: str = Field(max_length=200)
     name: str = Field("", max_length=400)
     role: Literal["learner", "viewer"] = "learner"
-    picked: bool = Field(False, description="the name is one of the class list")
+    picked: bool = Field(False, description="the name is one of the roster")
 
 
 class TicketRequest(Body):

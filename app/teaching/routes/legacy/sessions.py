@@ -1,4 +1,4 @@
-"""The routes below a lecture or homework that change its weights, its class list and its requests."""
+"""The routes below a lecture or homework that change its weights, its roster and its requests."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from app.teaching.context import Context
 from app.teaching.courses import deletion, linking
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.lectures.actions import PRESENTING
-from app.teaching.roster.class_list import read_replacement
-from app.teaching.roster.documents import list_document
-from app.teaching.roster.registry import RosterSession
+from app.teaching.roster.upload import read_replacement
 from app.teaching.routes.homework.requests import HomeworkAuth
 from app.teaching.routes.lectures.requests import LectureAuth
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
 from app.teaching.routes.single_assignment import Weights, implicit_owner
+from app.teaching.sessions.registry import RunningSession
+from app.teaching.sessions.roster_documents import roster_document
 
 
 class ClassListRequest(Body):
-    """A request to set the class list. Empty text removes it."""
+    """A request to set the roster. Empty text removes it."""
 
     text: str
     choices: TableChoices | None = None
@@ -43,7 +43,7 @@ def homework_router(context: Context) -> APIRouter:
     return _router(context, "/api/homework", HomeworkAuth(context).managed)
 
 
-def _router(context: Context, prefix: str, managed: Callable[[Request, str], RosterSession]) -> APIRouter:
+def _router(context: Context, prefix: str, managed: Callable[[Request, str], RunningSession]) -> APIRouter:
     router = APIRouter(prefix=f"{prefix}/{{identity}}")
     auth = Auth(context)
 
@@ -62,7 +62,7 @@ def _router(context: Context, prefix: str, managed: Callable[[Request, str], Ros
 
     @router.put("/list")
     async def replace_list(request: Request, identity: str) -> JSONResponse:
-        """Replace the class list."""
+        """Replace the roster."""
         body = await auth.body(request, ClassListRequest, MAX_TABLE_BYTES)
         session = managed(request, identity)
         async with session.lock:
@@ -70,7 +70,7 @@ def _router(context: Context, prefix: str, managed: Callable[[Request, str], Ros
             by, grades = auth.courses.require_staff(request, owner.course).name, context.courses.gradebook(owner.course)
             people = read_replacement(body.text, session.state.roster, body.choices)
             await linking.replace_list(owner, grades, people, by=by)
-        return JSONResponse(list_document(session.state.roster), headers=NO_STORE)
+        return JSONResponse(roster_document(session.state.roster), headers=NO_STORE)
 
     @router.delete("/members/{member}/request")
     async def decline_request(request: Request, identity: str, member: str) -> JSONResponse:

@@ -25,9 +25,9 @@ from app.teaching.lti.login import LAUNCH_PATH
 from app.teaching.lti.platforms import origin_of
 from app.teaching.lti.signed_state import sign_state, verify_state
 from app.teaching.roster.names import MAX_TITLE_LENGTH
-from app.teaching.roster.resource_link import ResourceLink
 from app.teaching.routes.lti.entry import EmptyLink, LaunchTarget
 from app.teaching.routes.lti.pages import base_url_of, error_page, read_form, uncached_page
+from app.teaching.sessions.resource_link import ResourceLink
 from raft_core.practice import TYPES
 
 PICKER_TIMEOUT_S: Final = 3_600

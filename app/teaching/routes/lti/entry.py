@@ -12,6 +12,7 @@ from starlette.responses import RedirectResponse
 
 from app.common.settings import DAY_S
 from app.common.texts import Launches
+from app.teaching.auth.tokens import set_cookie
 from app.teaching.context import Context
 from app.teaching.courses import tokens
 from app.teaching.courses.assignment import Assignment
@@ -26,11 +27,10 @@ from app.teaching.lti.launch import Launch
 from app.teaching.lti.links import LinkedAssignments
 from app.teaching.lti.roster_sync import RosterSync
 from app.teaching.lti.upgrade import Upgrade
-from app.teaching.roster.resource_link import ResourceLink
-from app.teaching.roster.tokens import set_cookie
 from app.teaching.routes.course_access import cookie_name
 from app.teaching.routes.courses.assignments import open_for_staff
 from app.teaching.routes.requests import NO_STORE
+from app.teaching.sessions.resource_link import ResourceLink
 
 STAFF_COOKIE_S: Final = DAY_S // 2
 """The lifetime of a staff cookie. It is short, because the platform does not report when a teacher leaves."""

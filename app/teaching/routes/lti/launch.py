@@ -12,6 +12,7 @@ from fastapi import APIRouter, Request, Response
 from app.common.errors import RequestError
 from app.common.http.own_pages import check_origin
 from app.common.texts import Errors, Launches
+from app.teaching.auth.tokens import read_cookie
 from app.teaching.context import Context
 from app.teaching.lti.deep_linking import parse_request
 from app.teaching.lti.errors import LaunchError
@@ -20,7 +21,6 @@ from app.teaching.lti.login import LOGIN_TIMEOUT_S, PendingLogin
 from app.teaching.lti.platforms import Platform, origin_of
 from app.teaching.lti.reports import resolve_report
 from app.teaching.lti.signed_state import sign_state, verify_state
-from app.teaching.roster.tokens import read_cookie
 from app.teaching.routes.courses.reports import report_response
 from app.teaching.routes.lti.deep_linking import picker_page
 from app.teaching.routes.lti.entry import EmptyLink, LaunchResolver, LaunchTarget

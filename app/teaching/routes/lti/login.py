@@ -11,10 +11,10 @@ from fastapi import APIRouter, Request, Response
 from starlette.responses import RedirectResponse
 
 from app.common.errors import RequestError
+from app.teaching.auth.tokens import read_cookie, set_cookie
 from app.teaching.context import Context
 from app.teaching.lti.login import LOGIN_TIMEOUT_S
 from app.teaching.lti.platforms import origin_of
-from app.teaching.roster.tokens import read_cookie, set_cookie
 from app.teaching.routes.lti.pages import base_url_of, error_page, read_form, uncached_page
 from app.teaching.routes.requests import NO_STORE
 

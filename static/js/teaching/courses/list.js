@@ -13,7 +13,7 @@ import { authenticate } from "../shared/instructor.js";
 import { muted } from "../shared/templates.js";
 import { courseFields, courseState, courseValues } from "./course_fields.js";
 import { courseLinks } from "./course_links.js";
-import { createClassListField } from "../shared/class_list_field.js";
+import { createRosterField } from "../shared/roster_field.js";
 import { createSchedule } from "./schedule.js";
 
 const TERM_S = 120 * 86_400;
@@ -38,7 +38,7 @@ function creationForm(hasKey, courses) {
     }
     form.draw();
   });
-  const students = createClassListField({
+  const students = createRosterField({
     id: "roster-text",
     label: t("Roster (optional)"),
     hint: t("Paste it from a spreadsheet, Canvas or Moodle. Without one, anyone with the link can join."),

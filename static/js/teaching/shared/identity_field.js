@@ -1,4 +1,4 @@
-// The identity field: a picker if there is a class list, or else a text field.
+// The identity field: a picker if there is a roster, or else a text field.
 
 import { ApiError } from "../../api/client.js";
 import { html, mount, render } from "../../page/html.js";
@@ -9,7 +9,7 @@ import { control, field } from "./fields.js";
  * @typedef {object} Asked
  * @property {string} label
  * @property {string} says
- * @property {string[]} names the unclaimed names on the class list; empty for a text field
+ * @property {string[]} names the unclaimed names on the roster; empty for a text field
  * @property {{type?: string, autocomplete?: string, maxlength?: number}} [attributes]
  */
 

@@ -1,4 +1,4 @@
-// Reads the file of a class list or gradebook. The server converts workbooks, HTML, and text that is not Unicode.
+// Reads the file of a roster or gradebook. The server converts workbooks, HTML, and text that is not Unicode.
 
 import { ApiError, ask } from "../../api/client.js";
 import { base64Of } from "../../input/base64.js";
@@ -16,7 +16,7 @@ import { textOf } from "../../input/text_of_file.js";
 
 /** The largest request that the server accepts for a table. */
 const MAX_REQUEST_BYTES = 4 * MIB;
-/** The limit of a class list, and of any file that is converted, which fits into that request in base64. */
+/** The limit of a roster, and of any file that is converted, which fits into that request in base64. */
 const MAX_BYTES = 3 * MB;
 export const TABLE_TYPES = ".csv,.tsv,.txt,.xlsx,.xls,text/csv";
 

@@ -16,8 +16,8 @@ from app.common.settings import Settings
 from app.lab.live.room import Room
 from app.lab.live.rooms import UNSAVED_IDLE_S, Rooms
 from app.storage import JournalFull, MemoryJournal, SqliteJournal
+from app.teaching.auth.login_throttle import LoginThrottle
 from app.teaching.lectures import actions
-from app.teaching.roster.login_throttle import LoginThrottle
 from tests.app.class_server import ClassServer
 from tests.app.classmates import LESSON, presenter, receive_part, row_of, student
 from tests.app.persistence import opened, rooms_of, store_of
@@ -126,7 +126,7 @@ def test_dashboard_counts_refused_students_until_the_class_moves_on(serve: Serve
     assert owner.whole()["head"]["refused"] == 0
 
 
-def test_class_list_above_the_limits_is_reported_before_students_join(serve: Serve) -> None:
+def test_roster_above_the_limits_is_reported_before_students_join(serve: Serve) -> None:
     owner = presenter(
         serve(max_members=3, max_rooms=4, max_viewers=2),
         students="name,email\nAda,a@example.edu\nBen,b@example.edu\nCy,c@example.edu\n",

@@ -187,7 +187,7 @@ def test_another_students_trace_earns_nothing(serve: Serve) -> None:
 
 
 @pytest.mark.slow
-def test_autograder_includes_the_class_list(serve: Serve) -> None:
+def test_autograder_includes_the_roster(serve: Serve) -> None:
     served = serve()
     teacher = instructor(served)
     homework = set_homework(teacher, asks="id", students=LIST)

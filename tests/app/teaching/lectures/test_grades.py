@@ -69,7 +69,7 @@ def test_export_errors_are_translated(serve: Serve) -> None:
 
 
 @pytest.mark.slow
-def test_class_list_enables_lms_exports(serve: Serve) -> None:
+def test_roster_enables_lms_exports(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     assert owner.refused("POST", f"{owner.path}/grades", {"form": "moodle-csv"}) == (422, "bad_grades")
     listed = owner.ask("PUT", f"{owner.path}/list", {"text": LIST})
@@ -104,7 +104,7 @@ def test_duplicate_members_can_be_merged(serve: Serve) -> None:
 
 
 @pytest.mark.slow
-def test_duplicate_members_can_be_merged_without_a_class_list(serve: Serve) -> None:
+def test_duplicate_members_can_be_merged_without_a_roster(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     again = student(owner, "Ben Stone")
     assert again.course["name"] == "Ben Stone (2)"
@@ -117,7 +117,7 @@ def test_duplicate_members_can_be_merged_without_a_class_list(serve: Serve) -> N
     assert sorted(scores) == [("Ada Lovelace", 0), ("Ben Stone", 2)]
 
 
-def test_forgotten_student_stays_only_on_the_class_list(serve: Serve) -> None:
+def test_forgotten_student_stays_only_on_the_roster(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben Stone")
     owner.ask("PUT", f"{owner.path}/list", {"text": LIST})
@@ -129,7 +129,7 @@ def test_forgotten_student_stays_only_on_the_class_list(serve: Serve) -> None:
     assert "Ben Stone" in owner.ask("POST", "/api/classes/look", {"code": owner.course["code"]})["names"]
 
 
-def test_invalid_class_list_is_rejected(serve: Serve) -> None:
+def test_invalid_roster_is_rejected(serve: Serve) -> None:
     owner = presenter(serve())
     assert owner.refused("PUT", f"{owner.path}/list", {"text": "1,2\n3,4\n"}) == (422, "bad_list")
 

@@ -13,19 +13,11 @@ import pytest
 from app.common.errors import RequestError
 from app.common.security import Signer
 from app.server.serving import LabServer, configure, print_instructor_key
-from app.teaching.lectures.instructor import Instructor
-from app.teaching.roster.login_throttle import FREE, LoginThrottle, TooManyTries
-from app.teaching.roster.names import (
-    LETTERS,
-    distinct,
-    format_code,
-    initials,
-    new_code,
-    new_pseudonym,
-    read_code,
-    read_name,
-)
-from app.teaching.roster.tokens import Capability, cookie_of, seal, unseal
+from app.teaching.auth.codes import LETTERS, format_code, new_code, read_code
+from app.teaching.auth.instructor_key import Instructor
+from app.teaching.auth.login_throttle import FREE, LoginThrottle, TooManyTries
+from app.teaching.auth.tokens import Capability, cookie_of, seal, unseal
+from app.teaching.roster.names import distinct, initials, new_pseudonym, read_name
 from tests.app.browser import Browser
 from tests.app.classmates import Person, instructor, person, presenter, student
 
@@ -392,7 +384,7 @@ def test_viewer_role_can_only_follow(serve: Serve) -> None:
     assert owner.refused("POST", f"{owner.path}/control", {"member": guest.id}) == (409, "bad_member")
 
 
-def test_students_pick_their_name_from_the_class_list(serve: Serve) -> None:
+def test_students_pick_their_name_from_the_roster(serve: Serve) -> None:
     students = "Name,ID\nBen Stone,S1\nWei Wang,S2\nWei Wang,S3\n"
     owner = presenter(serve(), students=students)
     code = owner.course["code"]

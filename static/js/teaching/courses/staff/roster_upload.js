@@ -1,13 +1,13 @@
 // The dialog for a new roster. Before anything is saved, it shows the table and who would leave or return.
 
-/** @import { Choices } from "../../shared/class_list_table.js" */
+/** @import { Choices } from "../../shared/roster_table.js" */
 /** @import { Place, RosterPreview } from "../../../generated/courses.js" */
 
 import { ApiError } from "../../../api/client.js";
 import { html, repeat } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
-import { createClassListField } from "../../shared/class_list_field.js";
-import { tick } from "../../shared/class_list_table.js";
+import { createRosterField } from "../../shared/roster_field.js";
+import { tick } from "../../shared/roster_table.js";
 import { openDialog } from "../../shared/dialog.js";
 import { checkbox } from "../../shared/fields.js";
 import { FieldError } from "../../shared/form.js";
@@ -56,7 +56,7 @@ function placeTicks({ places }, { dropped = {} }, choose) {
  */
 export function uploadRoster({ course, refresh }, students) {
   const form = { closesJoining: course.self_enrol && !students.some(({ listed }) => listed) };
-  const list = createClassListField({
+  const list = createRosterField({
     id: "roster-text",
     label: t("Roster"),
     hint: t("Students who are already in the course keep their work."),

@@ -16,7 +16,7 @@ import { sendWithPreview } from "./effects.js";
 
 /**
  * @typedef {{students: number, entries: {entry: string, name: string}[],
- *   members: {member: string, name: string, entry: string|null}[]}} ClassList
+ *   members: {member: string, name: string, entry: string|null}[]}} RosterDocument
  */
 
 /** @param {Course} course */
@@ -57,7 +57,7 @@ export function detailButtons(course) {
  * @param {Context} context
  */
 export async function matchButton({ course, refresh }) {
-  const { students, entries, members } = /** @type {ClassList} */ (await ask("GET", `${apiPath(course)}/list`));
+  const { students, entries, members } = /** @type {RosterDocument} */ (await ask("GET", `${apiPath(course)}/list`));
   function open() {
     const state = { index: 0, entry: members[0].entry ?? "" };
     const others = () => entries.filter(({ name }) => students > 0 || name !== members[state.index].name);

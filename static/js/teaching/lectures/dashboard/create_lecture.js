@@ -5,11 +5,11 @@ import { t } from "../../../words/translate.js";
 import { ask } from "../../../api/client.js";
 import { dashboardOf, labOf } from "../../shared/addresses.js";
 import { byId, FieldError, input, listenToForm } from "../../shared/form.js";
-import { offerLists } from "../../shared/class_lists.js";
-import { createClassListField } from "../../shared/class_list_field.js";
+import { offerSavedRosters } from "../../shared/saved_rosters.js";
+import { createRosterField } from "../../shared/roster_field.js";
 import { watchInstructor } from "../../shared/instructor.js";
 
-const classList = createClassListField({
+const classList = createRosterField({
   id: "students",
   label: t("Roster"),
   hint: t(
@@ -24,7 +24,7 @@ watchInstructor((isKnown) => {
   known = isKnown;
   const field = input("key").closest(".field");
   if (field instanceof HTMLElement) field.hidden = known;
-  if (known) void offerLists(classList.setText);
+  if (known) void offerSavedRosters(classList.setText);
 });
 
 async function open() {

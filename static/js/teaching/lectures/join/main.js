@@ -11,7 +11,7 @@ import { enterThroughCourse } from "../../shared/way_back.js";
 
 const LETTERS = 6;
 /**
- * The name picker, if the lecture has a class list.
+ * The name picker, if the lecture has a roster.
  * @type {ReturnType<typeof createIdentityField>|null}
  */
 let who = null;

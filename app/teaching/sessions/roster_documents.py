@@ -7,16 +7,16 @@ from typing import Any, Final
 
 from app.common.texts import Parts
 from app.teaching.roster.entries import Roster, key_of
-from app.teaching.roster.state import RosterState
+from app.teaching.sessions.state import SessionState
 
 NUMBERED: Final = re.compile(r" \(\d+\)$")
 """Matches the suffix that makes a duplicate name unique."""
 
 
-def list_document(roster: Roster) -> dict[str, Any]:
-    """Return the class list, and the members whom the instructor has linked to an entry or may want to link.
+def roster_document(roster: Roster) -> dict[str, Any]:
+    """Return the roster, and the members whom the instructor has linked to an entry or may want to link.
 
-    With a class list, these are the members who are not on it. Without one, they are those with a duplicate name.
+    With a roster, these are the members who are not on it. Without one, they are those with a duplicate name.
     """
     members = [member for member in roster.members.values() if member.graded]
     if roster.listed:
@@ -37,13 +37,13 @@ def list_document(roster: Roster) -> dict[str, Any]:
     }
 
 
-def deletion_requests(state: RosterState) -> list[dict[str, str]]:
+def deletion_requests(state: SessionState) -> list[dict[str, str]]:
     """Return the members who have asked the instructor to delete their work."""
     members = state.roster.members.values()
     return [{"member": each.id, "name": each.person.name} for each in members if state.asks_deletion(each.id)]
 
 
-def attempt_notes(state: RosterState) -> list[str]:
+def attempt_notes(state: SessionState) -> list[str]:
     """Return warnings about students who may have seen the answers before their graded attempt."""
     notes: list[str] = []
     unclaimed = set(range(len(state.deletions)))

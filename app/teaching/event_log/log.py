@@ -1,4 +1,4 @@
-"""The event log of a lecture or homework assignment: records go to the journal and update its state."""
+"""The writer of one stream: records go to the journal, and update the state in memory."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from app.common.texts import Errors
 from app.storage import Journal, Record
 from app.storage.typed_records import StreamType, TimedRecord
 from app.storage.writing import durably
-from app.teaching.roster.event_sourced import EventSourced
-from app.teaching.roster.records import AttemptDeleted, MemberForgotten, Tidied
+from app.teaching.event_log.records import AttemptDeleted, MemberForgotten, Tidied
+from app.teaching.event_log.state import EventSourced
 
 Edit = Callable[[Sequence[Record]], Iterable[Record]]
 R_contra = TypeVar("R_contra", bound=TimedRecord, contravariant=True)
@@ -22,10 +22,10 @@ class EventLog(Generic[R_contra]):
     """Writes the stream of one state. Its coroutines raise RequestError if the journal cannot be written."""
 
     def __init__(
-        self, fold: EventSourced, journal: Journal, clock: Callable[[], float], stream: StreamType[R_contra]
+        self, state: EventSourced, journal: Journal, clock: Callable[[], float], stream: StreamType[R_contra]
     ) -> None:
-        self._fold = fold
-        self._stream = f"{stream.prefix}{fold.id}"
+        self._state = state
+        self._stream = f"{stream.prefix}{state.id}"
         self._journal = journal
         self._clock = clock
         # Erasing a member reads the stream and replaces it. A record that is queued in between would be lost.
@@ -36,7 +36,7 @@ class EventLog(Generic[R_contra]):
     def replay(self) -> None:
         """Apply the stored records. Raises JournalError."""
         for record in self._journal.read(self._stream):
-            self._fold.apply(record.kind, record.data)
+            self._state.apply(record.kind, record.data)
 
     def record(self, typed: R_contra) -> Record:
         """Create a record of this log, for `commit`."""
@@ -54,12 +54,12 @@ class EventLog(Generic[R_contra]):
         await durably(self._journal.write(*records))
         for record in records:
             if record.stream == self._stream:
-                self._fold.apply(record.kind, record.data)
+                self._state.apply(record.kind, record.data)
 
     def note(self, typed: R_contra) -> None:
         """Apply a record now and save it in the background. Use this for what can be recomputed from the rooms."""
         record = self.record(typed)
-        self._fold.apply(record.kind, record.data)
+        self._state.apply(record.kind, record.data)
         if self._delayed_notes is not None:
             self._delayed_notes.append(record)
         else:
@@ -86,10 +86,10 @@ class EventLog(Generic[R_contra]):
                 await durably(self._journal.write(Tidied().stamped(self._stream, self._clock())))
                 await durably(self._journal.replace(self._stream, *edit(self._journal.read(self._stream)), *notes))
                 for note in notes:
-                    self._fold.apply(note.kind, note.data)
+                    self._state.apply(note.kind, note.data)
                 if erased is not None:
                     self._erased.add(erased)
-                    self._fold.apply(MemberForgotten.kind, MemberForgotten(member=erased).data)
+                    self._state.apply(MemberForgotten.kind, MemberForgotten(member=erased).data)
             finally:
                 delayed, self._delayed_notes = self._delayed_notes, None
                 self._journal.write_soon(*(record for record in delayed if not self._is_erased(record)))

@@ -7,28 +7,26 @@ from dataclasses import replace
 from hashlib import sha256
 from typing import assert_never
 
-from app.teaching.class_lists.people import Person, plain
+from app.teaching.event_log.records import AttemptDeleted, MemberForgotten, Tidied
+from app.teaching.event_log.state import EventSourced
 from app.teaching.roster.entries import Roster, key_of
-from app.teaching.roster.event_sourced import EventSourced
-from app.teaching.roster.owner import Owner, SessionSettings
-from app.teaching.roster.records import (
+from app.teaching.roster_files.people import Person, plain
+from app.teaching.sessions.owner import Owner, SessionSettings
+from app.teaching.sessions.records import (
     Adopted,
-    AttemptDeleted,
     DeletionDeclined,
     DeletionRequested,
-    MemberForgotten,
     MemberIdentified,
     PersonReplaced,
-    RosterRecord,
     RosterStored,
+    SessionRecord,
     SettingsRecord,
     StoredRosterRemoved,
-    Tidied,
 )
-from app.teaching.roster.resource_link import ResourceLink
+from app.teaching.sessions.resource_link import ResourceLink
 
 
-class RosterState(EventSourced):
+class SessionState(EventSourced):
     """A join code, settings and a roster, computed from journal records.
 
     A student whose work is deleted and who begins again could otherwise redo their first answers unnoticed. A deletion
@@ -53,8 +51,8 @@ class RosterState(EventSourced):
         """The times at which students deleted their work."""
         self.stored_requests: set[str] = set()
         """The members whose requests for deletion an earlier version stored here. The course takes them over."""
-        self.has_stored_list = False
-        """Whether an earlier version stored a class list in this stream. The course takes it over."""
+        self.has_stored_roster = False
+        """Whether an earlier version stored a roster in this stream. The course takes it over."""
         self.former_entries: dict[str, str] = {}
         """By student or member, the ID of their entry in that list. Earlier fingerprints were made from these."""
         self._deletions_by_fingerprint: dict[str, list[int]] = {}
@@ -85,13 +83,8 @@ class RosterState(EventSourced):
         return None if self.admits_by_name else self.course or None
 
     @property
-    def class_list(self) -> list[Person]:
-        """The people on the class list."""
-        return self.roster.class_list
-
-    @property
     def people(self) -> dict[str, Person]:
-        """The students by member ID, as the class list has them, or else as they identified themselves."""
+        """The students by member ID, as the roster has them, or else as they identified themselves."""
         return self.roster.matching.people
 
     def asks_deletion(self, member: str) -> bool:
@@ -131,14 +124,14 @@ class RosterState(EventSourced):
         changes = {name: getattr(record, name) for name in SettingsRecord.from_data(record.data).data if name != "at"}
         self.initial_settings = replace(self.initial_settings, **changes)
 
-    def _apply_shared(self, record: RosterRecord) -> None:
+    def _apply_shared(self, record: SessionRecord) -> None:
         """Apply a record that both lectures and homework have."""
         match record:
             case RosterStored():
                 self.roster.update([Person(**person) for person in record.people])
-                self.has_stored_list = True
+                self.has_stored_roster = True
             case StoredRosterRemoved():
-                self._remove_stored_list(record)
+                self._remove_stored_roster(record)
             case Adopted():
                 self.course = record.course
             case MemberIdentified():
@@ -160,11 +153,11 @@ class RosterState(EventSourced):
             case _:
                 assert_never(record)
 
-    def _remove_stored_list(self, record: StoredRosterRemoved) -> None:
-        self.has_stored_list, self.former_entries, self.roster.stored_ids = False, record.entries, {}
+    def _remove_stored_roster(self, record: StoredRosterRemoved) -> None:
+        self.has_stored_roster, self.former_entries, self.roster.stored_ids = False, record.entries, {}
         if record.kept is not None:
             people = {entry: Person(**person) for entry, person in record.kept}
-            self.roster.set_class_list(people, self.former_entries)
+            self.roster.set_students(people, self.former_entries)
             self.roster.stored_ids = {key_of(person): entry for entry, person in people.items()}
 
     def _note_deletion(self, record: AttemptDeleted) -> None:

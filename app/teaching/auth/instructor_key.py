@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from app.common.security import same_token
-from app.teaching.roster.names import new_instructor_key
+from app.teaching.auth.codes import new_instructor_key
 
 FILE: Final = "instructor.key"
 DIGITS: Final = 64

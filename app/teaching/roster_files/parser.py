@@ -16,7 +16,7 @@ from typing import Final
 
 from app.common.errors import message_of
 from app.common.texts import Parts
-from app.teaching.class_lists.columns import (
+from app.teaching.roster_files.columns import (
     EMAIL,
     NAME_COLUMNS,
     NAME_PARTS,
@@ -33,10 +33,10 @@ from app.teaching.class_lists.columns import (
     letters_and_digits,
     with_role_and_status,
 )
-from app.teaching.class_lists.pasted_lists import name_from_address, read_pasted_list, with_tabs
-from app.teaching.class_lists.people import Person, changed_identifiers, identifiers_of, is_same_name, merged, plain
-from app.teaching.class_lists.suspect_values import UNSPACED, addresses_in, find_suspect_values, is_one_word
-from app.teaching.class_lists.unusual_rows import find_unusual_rows
+from app.teaching.roster_files.pasted_lists import name_from_address, read_pasted_list, with_tabs
+from app.teaching.roster_files.people import Person, changed_identifiers, identifiers_of, is_same_name, merged, plain
+from app.teaching.roster_files.suspect_values import UNSPACED, addresses_in, find_suspect_values, is_one_word
+from app.teaching.roster_files.unusual_rows import find_unusual_rows
 from app.teaching.spreadsheets import Table, TableError, is_markup, read_table
 from raft_core.phrase import Text, Texts
 

@@ -1,4 +1,4 @@
-"""Turns the file of a class list or gradebook into text: an Excel workbook, or CSV in any common encoding."""
+"""Turns the file of a roster or gradebook into text: an Excel workbook, or CSV in any common encoding."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from typing import Final
 
 from app.common.archives import ArchiveTooLargeError, Excess
 from app.common.errors import message_of
-from app.teaching.class_lists.columns import NAME_COLUMNS, columns_by_title
-from app.teaching.class_lists.html_tables import read_html_tables
-from app.teaching.class_lists.parser import MAX_TITLE_ROWS, RosterError, RosterTexts, parse_roster
-from app.teaching.class_lists.workbooks import WorkbookSheet, read_workbook
+from app.teaching.roster_files.columns import NAME_COLUMNS, columns_by_title
+from app.teaching.roster_files.html_tables import read_html_tables
+from app.teaching.roster_files.parser import MAX_TITLE_ROWS, RosterError, RosterTexts, parse_roster
+from app.teaching.roster_files.workbooks import WorkbookSheet, read_workbook
 from app.teaching.spreadsheets import TooManyRowsError, decode_western, is_markup
 from raft_core.phrase import Text, Texts
 from raft_core.text import TextError, text_of

@@ -1,4 +1,4 @@
-// A class list as it was read, with the controls that correct the header, the columns and the rows.
+// A roster as it was read, with the controls that correct the header, the columns and the rows.
 
 /** @import { PreviewRow, TablePreview } from "../../generated/courses.js" */
 
@@ -272,7 +272,7 @@ function tableRow(table, row) {
  * @param {Table} table
  * @param {unknown} effects what saving would do besides
  */
-export function classListTable(table, effects) {
+export function rosterTable(table, effects) {
   const { preview, view, draw } = table;
   const { only, limit = PAGE_ROWS } = view;
   // A row stays in view after it is corrected, so that it keeps the focus.

@@ -1,4 +1,4 @@
-// Offers saved class lists for reuse in new lectures.
+// Offers saved rosters for reuse in new lectures.
 
 import { ask } from "../../api/client.js";
 import { html, render } from "../../page/html.js";
@@ -11,7 +11,7 @@ import { input } from "./form.js";
  * Fill the picker with the saved lists. Requires the instructor key.
  * @param {(text: string) => void} onPick
  */
-export async function offerLists(onPick) {
+export async function offerSavedRosters(onPick) {
   const known = /** @type {Known[]} */ (await ask("GET", "/lists").catch(() => []));
   const picker = input("lists");
   const options = known.map(({ title, students }, i) =>

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from app.teaching.class_lists.columns import columns_by_title
+from app.teaching.roster_files.columns import columns_by_title
 from app.teaching.spreadsheets import Table, TooManyRowsError
 
 _ADDRESS: Final = r"""[^\s@<>()\[\],;:"]{1,64}@[\w.-]{1,255}"""

@@ -1,13 +1,13 @@
-// The field for a class list, wherever one can be given: pasted text or a file, always with the table as it was read.
+// The field for a roster, wherever one can be given: pasted text or a file, always with the table as it was read.
 
 /** @import { TablePreview } from "../../generated/courses.js" */
-/** @import { Choices, TableView } from "./class_list_table.js" */
+/** @import { Choices, TableView } from "./roster_table.js" */
 /** @import { TableFile } from "./table_files.js" */
 
 import { ApiError, ask, onRejection } from "../../api/client.js";
 import { html, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
-import { classListTable, tick } from "./class_list_table.js";
+import { rosterTable, tick } from "./roster_table.js";
 import { field } from "./fields.js";
 import { readTableFile, TABLE_TYPES } from "./table_files.js";
 
@@ -24,7 +24,7 @@ function isSmallEdit(before, after) {
 }
 
 /**
- * Create the field. It needs the style sheet `class_list`.
+ * Create the field. It needs the style sheet `roster_field`.
  * @template {TablePreview} P
  * @param {object} options
  * @param {string} options.id
@@ -34,10 +34,10 @@ function isSmallEdit(before, after) {
  * @param {(preview: P, choices: Choices, choose: (changes: Choices) => void) => unknown} [options.effects] shown above
  *   the table
  */
-export function createClassListField(
+export function createRosterField(
   { id, label, hint, fetchPreview = (request) => ask("POST", "/tables/preview", request), effects },
 ) {
-  const node = mount(html`<div class="class-list"></div>`);
+  const node = mount(html`<div class="roster-field"></div>`);
   const form = { text: "", file: /** @type {File|null} */ (null), encoding: "" };
   /**
    * The file that the text came from, until the text is edited.
@@ -157,7 +157,7 @@ export function createClassListField(
         ${source && fileOptions(source)}
         <p class="list-note" aria-live="polite">${error || (reading && t("Reading the file…"))}</p>
         ${preview &&
-          classListTable({ preview, choices: wanted, choose, view, draw }, effects?.(preview, wanted, choose))}
+          rosterTable({ preview, choices: wanted, choose, view, draw }, effects?.(preview, wanted, choose))}
       `,
       node,
     );

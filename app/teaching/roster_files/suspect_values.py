@@ -7,8 +7,8 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from app.teaching.class_lists.columns import NAME_PARTS, Column
-from app.teaching.class_lists.people import Person, plain
+from app.teaching.roster_files.columns import NAME_PARTS, Column
+from app.teaching.roster_files.people import Person, plain
 from raft_core.phrase import Text, Texts
 
 UNSPACED: Final = re.compile(r"[\u3400-\u9fff\uac00-\ud7a3]+")

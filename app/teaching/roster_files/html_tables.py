@@ -8,8 +8,8 @@ from html import unescape
 from typing import Final
 from urllib.parse import unquote
 
-from app.teaching.class_lists.columns import letters_and_digits
-from app.teaching.class_lists.workbooks import WorkbookSheet, check_size
+from app.teaching.roster_files.columns import letters_and_digits
+from app.teaching.roster_files.workbooks import WorkbookSheet, check_size
 
 _TAG: Final = re.compile(r"<([/!?]?[\w:-]++)([^<>]*+)>([^<]*)")
 """Matches a tag with its attributes and the text after it. `html.parser` needs quadratic time for unclosed tags."""

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from app.teaching.class_lists.columns import STUDENT_ROLE, Column
+from app.teaching.roster_files.columns import STUDENT_ROLE, Column
 from raft_core.phrase import Text, Texts
 
 MAX_COMPARED_COLUMNS: Final = 50

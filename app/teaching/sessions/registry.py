@@ -16,34 +16,34 @@ from app.common.settings import Settings
 from app.lab.live.room import RoomOwner
 from app.lab.live.rooms import Rooms
 from app.storage import Journal
-from app.teaching.roster.event_log import EventLog
-from app.teaching.roster.join_throttle import JoinThrottle
-from app.teaching.roster.login_throttle import LoginThrottle
-from app.teaching.roster.names import new_code, read_code
-from app.teaching.roster.records import RosterRecord
-from app.teaching.roster.retention import Retention
-from app.teaching.roster.state import RosterState
-from app.teaching.roster.tokens import Capability, seal, unseal
+from app.teaching.auth.codes import new_code, read_code
+from app.teaching.auth.join_throttle import JoinThrottle
+from app.teaching.auth.login_throttle import LoginThrottle
+from app.teaching.auth.tokens import Capability, seal, unseal
+from app.teaching.event_log.log import EventLog
+from app.teaching.sessions.records import SessionRecord
+from app.teaching.sessions.retention import Retention
+from app.teaching.sessions.state import SessionState
 
 
-class RosterSession(RoomOwner, Protocol):
+class RunningSession(RoomOwner, Protocol):
     """A running lecture or homework assignment. `lock` serializes changes to its roster."""
 
     lock: asyncio.Lock
 
     @property
-    def log(self) -> EventLog[RosterRecord]:
+    def log(self) -> EventLog[SessionRecord]:
         """The log, which takes at least the records that lectures and homework share."""
 
     @property
-    def state(self) -> RosterState:
+    def state(self) -> SessionState:
         """The state computed from the log."""
 
     def disconnect(self, member: str) -> None:
         """Close the connections of a member whose key version has changed."""
 
 
-S = TypeVar("S", bound=RosterSession)
+S = TypeVar("S", bound=RunningSession)
 
 
 class Registry(ABC, Generic[S]):

@@ -12,7 +12,7 @@ from time import monotonic
 from typing import Final
 
 from app.common.errors import RequestError
-from app.teaching.roster.login_throttle import LoginThrottle
+from app.teaching.auth.login_throttle import LoginThrottle
 from app.teaching.roster.texts import RosterErrors
 
 SPARE_JOINS: Final = 600

@@ -6,9 +6,10 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Annotated, NotRequired, TypedDict, cast
 
-from app.storage.typed_records import ABSENT, Absent, Personal, PerStudent, Subject, TimedRecord, optional
+from app.storage.typed_records import ABSENT, Absent, Personal, PerStudent, TimedRecord, optional
 from app.storage.unknown_names import NamesOf
-from app.teaching.class_lists.people import Person
+from app.teaching.event_log.records import AttemptDeleted, MemberForgotten, MemberRecord, Tidied
+from app.teaching.roster_files.people import Person
 
 
 class PersonFields(TypedDict):
@@ -46,12 +47,6 @@ class _WeightNames(TypedDict, total=False):
 
 WeightFields = Annotated[dict[str, float], NamesOf(_WeightNames)]
 """The stored weights of a lecture, a homework or an assignment, which `grading.weights` describes."""
-
-
-class MemberRecord(TimedRecord):
-    """A record about one member."""
-
-    member: Subject[str]
 
 
 class SettingsRecord(TimedRecord):
@@ -108,21 +103,7 @@ class DeletionDeclined(MemberRecord, kind="deletion_declined"):
     """Staff declined a request that an earlier release stored."""
 
 
-class AttemptDeleted(TimedRecord, kind="attempt_deleted"):
-    """A member's work was deleted. The fingerprints are salted hashes, which recognize them if they begin again."""
-
-    fingerprints: Sequence[str]
-
-
-class MemberForgotten(MemberRecord, kind="forgotten"):
-    """A member's records were erased. This is applied in memory, and never stored."""
-
-
-class Tidied(TimedRecord, kind="tidied"):
-    """The stream is about to be rewritten. Writing this flushes the earlier records, and it has no other effect."""
-
-
-RosterRecord = (
+SessionRecord = (
     RosterStored
     | StoredRosterRemoved
     | Adopted

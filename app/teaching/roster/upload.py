@@ -1,4 +1,4 @@
-"""Class lists as text: parsing what an instructor uploads, and formatting a list for reuse."""
+"""Rosters as text: parsing what an instructor uploads, and formatting a list for reuse."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from typing import Final
 from app.common.errors import RequestError, message_of
 from app.common.texts import Errors, Legal
 from app.common.wire.courses import TableChoices
-from app.teaching.class_lists.parser import RosterError, RosterTable, RosterTexts, parse_roster
-from app.teaching.class_lists.people import Person, is_same_name, match, plain
 from app.teaching.grading.formats.tables import csv_text
 from app.teaching.roster.conflicts import find_conflicts, restore_spelling
 from app.teaching.roster.entries import Roster
 from app.teaching.roster.names import printable
 from app.teaching.roster.texts import RosterErrors
+from app.teaching.roster_files.parser import RosterError, RosterTable, RosterTexts, parse_roster
+from app.teaching.roster_files.people import Person, is_same_name, match, plain
 from app.teaching.spreadsheets import TooManyRowsError
 
 MAX_ENTRIES: Final = 5_000
@@ -27,7 +27,7 @@ MAX_CELL_LENGTH: Final = 190
 """A name followed by an identifier must fit into the 400 characters of a request to enrol."""
 
 
-def parse_class_list(text: str, choices: TableChoices | None = None) -> RosterTable:
+def parse_upload(text: str, choices: TableChoices | None = None) -> RosterTable:
     """Parse a CSV file or rows copied from a spreadsheet. Raises RequestError if it is no table, or too large."""
     if not text.strip():
         return RosterTable((), 0, (), ())
@@ -75,7 +75,7 @@ def read_replacement(text: str, roster: Roster, choices: TableChoices | None = N
 
     It is refused if a row could take over the entry of another student who has already joined.
     """
-    table = parse_class_list(text, choices)
+    table = parse_upload(text, choices)
     known = [roster.entries[entry].person for entry in roster.matching.holders]
     people = number_namesakes(restore_spelling(checked_students(table), known))
     found = match(people, known)
@@ -86,9 +86,9 @@ def read_replacement(text: str, roster: Roster, choices: TableChoices | None = N
     return people
 
 
-def read_class_list(text: str, choices: TableChoices | None = None) -> list[Person]:
+def read_upload(text: str, choices: TableChoices | None = None) -> list[Person]:
     """Return the students of a lecture or homework. Raises RequestError."""
-    return number_namesakes(checked_students(parse_class_list(text, choices)))
+    return number_namesakes(checked_students(parse_upload(text, choices)))
 
 
 def number_namesakes(people: Iterable[Person]) -> list[Person]:
@@ -102,9 +102,9 @@ def number_namesakes(people: Iterable[Person]) -> list[Person]:
     return people
 
 
-def as_table(class_list: Sequence[Person]) -> str:
-    """Format a class list as CSV that `read_class_list` accepts."""
-    rows = [astuple(person) for person in class_list]
+def as_table(students: Sequence[Person]) -> str:
+    """Format a roster as CSV that `read_upload` accepts."""
+    rows = [astuple(person) for person in students]
     return csv_text([("name", "id", "login", "email", "canvas id"), *rows]) if rows else ""
 
 

@@ -32,6 +32,7 @@ MOVED: Final[Mapping[str, str]] = {
     "protocol.office": "protocol.leadership",
     "script.practice_told": "script.telling",
     "sim.agenda": "sim.scheduled",
+    "sim.settings": "settings",
     "telling": "descriptions",
     "trace.practice": "trace.extensions",
     "transition": "reaction",
@@ -175,4 +176,4 @@ def accept_earlier_arguments(
     kind.__init__ = translating
 
 
-sys.meta_path.insert(0, EarlierNames("raft_core", MOVED, RENAMED))
+sys.meta_path.insert(0, EarlierNames("raft_core", MOVED, RENAMED, {"settings": ["sim.scenario"]}))

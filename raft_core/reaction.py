@@ -1,6 +1,7 @@
 """A server's reaction to one input: the state that handlers read, and the output that they produce."""
 
 from dataclasses import dataclass
+from typing import Any, Final
 
 from raft_core.event import Event, RoleChanged, SteppedDown
 from raft_core.ids import NOBODY, ServerId
@@ -11,29 +12,7 @@ from raft_core.node import Durable, Node, Write
 from raft_core.phrase import Text
 from raft_core.role import FOLLOWER, NEVER, ROLE_NAMES, Follower, Leader, Role
 from raft_core.rules import Rules
-
-
-@dataclass(slots=True, frozen=True)
-class Options:
-    """The settings that the protocol reads. Times are in microseconds, and the drift bound in 1/10,000.
-
-    `snapshot_every=0` disables automatic snapshots.
-    """
-
-    election_timeout_us: tuple[int, int] = (150_000, 300_000)
-    heartbeat_us: int = 50_000
-    noop: bool = True
-    max_append_entries: int = 64
-    max_inflight: int = 16
-    pre_vote: bool = False
-    check_quorum: bool = False
-    leader_stickiness: bool = False
-    snapshot_every: int = 0
-    snapshot_trailing: int = 0
-    snapshot_chunk: int = 16
-    clock_drift_bound: int = 1_000
-    parallel_disk: bool = True
-    parallel_vote: bool = False
+from raft_core.settings import Settings
 
 
 @dataclass(slots=True, eq=False)
@@ -82,7 +61,7 @@ class Reaction:
         self,
         node: Node,
         rules: Rules,
-        options: Options,
+        options: Settings,
         now_us: int,
         position: int,
         events: list[Event],
@@ -106,7 +85,7 @@ class Reaction:
         self.timer_wanted = False
         self.commit_advanced = False
 
-    def begin(self, node: Node, options: Options, now_us: int, position: int, events: list[Event]) -> None:
+    def begin(self, node: Node, options: Settings, now_us: int, position: int, events: list[Event]) -> None:
         """Reset the reaction for a new input, keeping the rules."""
         self.node = node
         self.options = options
@@ -163,7 +142,7 @@ class Reaction:
     @property
     def least_timeout_us(self) -> int:
         """The minimum election timeout, during which a leader is assumed to be alive (4.2.3, 6.2, 6.4.1)."""
-        return self.options.election_timeout_us[0]
+        return self.options.election_timeout[0]
 
     def arm_election_timer(self) -> None:
         """Restart the election timer. The world draws its random duration (5.2)."""
@@ -173,7 +152,7 @@ class Reaction:
         """Restart the leader's heartbeat interval."""
         node = self.node
         node.election_deadline_us = NEVER
-        node.heartbeat_deadline_us = self.now_us + self.options.heartbeat_us
+        node.heartbeat_deadline_us = self.now_us + self.options.heartbeat
         node.timer_armed_at_us = self.now_us
         node.timer_armed_at_position = self.position
         self.timer_wanted = True
@@ -215,3 +194,15 @@ class Reaction:
             else:
                 node.waiting = (*node.waiting, (node.writes_issued, message))
         self.durable_sends = []
+
+
+_OPTIONS: Final = (
+    "election_timeout_us heartbeat_us noop max_append_entries max_inflight pre_vote check_quorum leader_stickiness "
+    "snapshot_every snapshot_trailing snapshot_chunk clock_drift_bound parallel_disk parallel_vote"
+)
+
+
+def Options(*args: Any, **kwargs: Any) -> Settings:  # noqa: ANN401, N802 - it replaces a class
+    """Return the settings for the arguments of the class that a reaction took up to 0.9.0."""
+    given = dict(zip(_OPTIONS.split(), args, strict=False), **kwargs)
+    return Settings(**{name.removesuffix("_us"): value for name, value in given.items()})

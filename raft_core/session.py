@@ -10,8 +10,8 @@ from raft_core.metrics import Meter, Reading
 from raft_core.role import NEVER
 from raft_core.sim.intervention import Intervention, Refusal
 from raft_core.sim.players import Players
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.scheduled import InterventionPlan, Planned, ScheduledInterventions
-from raft_core.sim.settings import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import KEEP, KEEP_EVERY, MAIN, Branch, Timeline
 from raft_core.sim.world import World

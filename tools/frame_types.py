@@ -1,5 +1,7 @@
 """The generator of the browser's frame types, as JSDoc, from the models in `app/common/wire`.
 
+It also writes the constants that the browser shares with the server, such as the presets of a cluster's settings.
+
 `make frame-types` rewrites the files. With `--check`, it fails if they are out of date.
 """
 
@@ -49,6 +51,7 @@ from app.common.wire.events import EVENT_MODELS
 from app.common.wire.fields import Shape
 from app.common.wire.schema import frame_type
 from app.learning.lessons.unexpected import HARMLESS_VERBS
+from raft_core.settings import DEFAULTS, SETTINGS, TIMINGS
 from raft_core.status import model as status
 from raft_core.status.severity import UNSAFE_PROPERTIES
 from tools.environment import ROOT
@@ -206,8 +209,13 @@ class TypeFile:
 
 def _models(module: ModuleType) -> Iterator[type]:
     """Yield the models that a module defines, except the frames that the browser sends."""
-    for value in vars(module).values():
-        if not isinstance(value, type) or value.__module__ != module.__name__ or value in BASE_CLASSES:
+    for name, value in vars(module).items():
+        if (
+            not isinstance(value, type)
+            or value.__module__ != module.__name__
+            or name[0] == "_"
+            or value in BASE_CLASSES
+        ):
             continue
         is_model = is_typeddict(value) or is_dataclass(value) or issubclass(value, BaseModel)
         if is_model and not issubclass(value, browser.BrowserFrame):
@@ -233,6 +241,29 @@ def _fields(model: type[Any]) -> Iterator[tuple[str, Any, bool]]:
         yield key, field.rebuild_annotation(), optional or has_default
 
 
+def format_settings() -> str:
+    """Return the module with the presets and the checkboxes of the form for a new cluster."""
+    switches = "".join(
+        f"  {key}: {{ isOn: {dumps(getattr(DEFAULTS, key))}, label: t({dumps(each.label)}), "
+        f"hint: t({dumps(each.description, ensure_ascii=False)}) }},\n"
+        for key, each in SETTINGS.items()
+        if each.label
+    )
+    return f"""// Generated from raft_core/settings.py by `make frame-types`. Do not edit.
+
+import {{ t }} from "../words/translate.js";
+
+/** @typedef {{Pick<import("./state.js").Settings, {"|".join(map(dumps, TIMINGS["lan"]))}>}} Times */
+
+/** @type {{Record<string, Times>}} */
+export const TIMINGS = {dumps(TIMINGS)};
+
+/** @type {{Record<string, {{isOn: boolean, label: string, hint: string}}>}} */
+export const SWITCHES = {{
+{switches}}};
+"""
+
+
 def generate() -> dict[Path, str]:
     """Return the content of every generated file."""
     files = {path: TypeFile(path) for path in SOURCES}
@@ -247,7 +278,7 @@ def generate() -> dict[Path, str]:
     files["lecture_frames.js"].add_frames(
         "LectureFrame", "A frame from the server.", get_args(lectures.AnyLectureFrame)
     )
-    return {FOLDER / path: file.text() for path, file in files.items()}
+    return {FOLDER / path: file.text() for path, file in files.items()} | {FOLDER / "settings.js": format_settings()}
 
 
 def main() -> None:

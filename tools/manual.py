@@ -13,6 +13,8 @@ from typing import Final
 
 from app.common.settings import Settings
 from app.lab.offline.metrics.recipes import COLLECT
+from raft_core.phrase import listed
+from raft_core.settings import DEFAULTS, SETTINGS, format_setting
 from raft_core.variant import VARIANTS
 from tools.environment import ROOT
 
@@ -57,8 +59,17 @@ def format_settings() -> str:
     return format_table(("setting", "default", "meaning"), rows)
 
 
+def format_cluster_settings() -> str:
+    """Return the table of a cluster's settings, and the sentence that says which of them cannot change."""
+    rows = [(f"`{key}`", format_setting(DEFAULTS, key), each.description) for key, each in SETTINGS.items()]
+    fixed = listed([f"`{key}`" for key, each in SETTINGS.items() if each.is_fixed])
+    table = format_table(("setting", "default", "meaning"), rows)
+    return f"{table}\n\n`set key=value ...` changes these settings in a running cluster, except {fixed}."
+
+
 REGIONS: Final[Mapping[str, Mapping[str, Callable[[], str]]]] = {
     "docs/reference/metrics.md": {"collecting": lambda: f"```bash\n{COLLECT}\n```"},
+    "docs/reference/script.md": {"settings": format_cluster_settings},
     "docs/reference/settings.md": {"settings": format_settings},
     "docs/reference/variants.md": {"variants": format_variants},
 }

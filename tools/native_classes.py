@@ -176,6 +176,8 @@ def _fields(node: ast.ClassDef) -> list[Field] | None:
             if "default_factory" in options:
                 return None
             default = options.get("default")
+        elif isinstance(default, ast.Call) and ast.unparse(default.func) == "setting":
+            default = default.args[0]
         fields.append((field.target.id, annotation, f" = {ast.unparse(default)}" if default is not None else ""))
     return fields
 

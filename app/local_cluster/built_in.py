@@ -23,9 +23,10 @@ from raft_core.protocol.durability import on_write_completed
 from raft_core.protocol.leadership import on_heartbeat_timer
 from raft_core.protocol.pre_votes import on_election_timer
 from raft_core.protocol.snapshots import take_snapshot
-from raft_core.reaction import Options, Reaction
+from raft_core.reaction import Reaction
 from raft_core.role import ROLE_NAMES, Leader
 from raft_core.rules import RAFT
+from raft_core.settings import Settings
 from raft_core.sim.starting import on_start
 from raft_core.snapshot import Snapshot
 
@@ -44,14 +45,16 @@ class BuiltInProgram:
 
     def __init__(self, start: Json) -> None:
         self._members = Configuration(tuple(map(server_number, start["servers"])))
-        self._options = Options(tuple(start["election_timeout"]), start["heartbeat"], pre_vote=True)
+        self._settings = Settings(
+            election_timeout=tuple(start["election_timeout"]), heartbeat=start["heartbeat"], pre_vote=True
+        )
         self._node = Node(server_number(start["you"]), self._load(start["disk"]))
 
     def answer(self, told: Json) -> Json:
         """Handle an input, and return the answer."""
         node, is_start = self._node, "start" in told
         disk, applied = node.disk, 0 if is_start else node.last_applied
-        reaction = Reaction(node, RAFT, self._options, told["now"], 0, [], [], None)
+        reaction = Reaction(node, RAFT, self._settings, told["now"], 0, [], [], None)
         self._handle(reaction, told)
         answer: Json = {"term": node.current_term, "vote": _name(node.voted_for), "role": ROLE_NAMES[node.role.kind]}
         answer |= {"commit": node.commit_index, "send": [_encode(message) for message in reaction.sends]}
@@ -88,8 +91,8 @@ class BuiltInProgram:
 
     def _timers(self) -> Json:
         if isinstance(self._node.role, Leader):
-            return {"election": None, "heartbeat": self._options.heartbeat_us}
-        return {"election": self._options.election_timeout_us, "heartbeat": None}
+            return {"election": None, "heartbeat": self._settings.heartbeat}
+        return {"election": self._settings.election_timeout, "heartbeat": None}
 
     def _load(self, disk: Json) -> Durable:
         index, term, values = disk.get("snapshot", (0, 0, {}))

@@ -120,8 +120,8 @@ class LeaseExclusion(Checker):
         starts = [start for number, start in begun if number == confirmed]
         if not starts:
             return 0
-        options = world.options
-        length_us = options.election_timeout_us[0] * 10_000 // (10_000 + options.clock_drift_bound)
+        settings = world.settings
+        length_us = settings.election_timeout[0] * 10_000 // (10_000 + settings.clock_drift_bound)
         return starts[0] + length_us - server.local_us(world.time_us)
 
     def _on_candidacy(self, world: World, event: ElectionStarted | PreVoteStarted) -> None:
@@ -129,7 +129,7 @@ class LeaseExclusion(Checker):
         server = world.server(event.server)
         heard = server.node.leader_heard_at_us
         silence = server.local_us(world.time_us) - heard
-        if heard != NEVER and silence < world.options.election_timeout_us[0]:
+        if heard != NEVER and silence < world.settings.election_timeout[0]:
             self._hurried[event.server] = event.term
 
     def _on_transfer(self, world: World, event: TransferStarted) -> None:
@@ -144,7 +144,7 @@ class LeaseExclusion(Checker):
         leader, begun = message.source, self._begun[message.source]
         if self._term[leader] == message.term and (not begun or begun[-1][0] < message.round):
             local_us = world.server(leader).local_us(world.time_us)
-            oldest_us = local_us - world.options.election_timeout_us[0]
+            oldest_us = local_us - world.settings.election_timeout[0]
             self._begun[leader] = (*[start for start in begun if start[1] > oldest_us], (message.round, local_us))
 
     def _on_delivered(self, world: World, event: MessageDelivered) -> None:

@@ -32,8 +32,8 @@ from raft_core.event import (
 from raft_core.ids import ServerId, server_names
 from raft_core.quorum import majority
 from raft_core.role import LEADER, NEVER
+from raft_core.settings import Settings
 from raft_core.sim.server import Server
-from raft_core.sim.settings import Settings
 from raft_core.sim.step import BY_INTERVENTION, Step
 from raft_core.sim.world import World
 

@@ -12,6 +12,7 @@ from raft_core.diagnosis.timing import fsync_us, timing_of
 from raft_core.ids import ServerId, server_name
 from raft_core.node import Node, configurations_in
 from raft_core.phrase import Phrase
+from raft_core.settings import Settings
 from raft_core.sim.intervention import (
     ChangeClock,
     ChangeDisk,
@@ -26,7 +27,6 @@ from raft_core.sim.intervention import (
     Resume,
     SetSetting,
 )
-from raft_core.sim.settings import Settings
 from raft_core.sim.world import World
 from raft_core.units import format_range
 

@@ -21,8 +21,8 @@ from raft_core.diagnosis.timing import format_time, fsync_us, latency_us, timing
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
 from raft_core.quorum import majority
+from raft_core.settings import format_setting
 from raft_core.sim.server import Server
-from raft_core.sim.settings import format_setting
 from raft_core.sim.world import World
 from raft_core.units import format_range
 from raft_core.variant import find

@@ -16,7 +16,7 @@ from raft_core.edition import one, two
 from raft_core.edition.base import Edition
 from raft_core.rules import RAFT, Rules
 from raft_core.sim.players import Players
-from raft_core.sim.settings import EDITION, Scenario
+from raft_core.sim.scenario import EDITION, Scenario
 from raft_core.sim.setup import initial_world
 from raft_core.sim.world import RulesFor, World
 from raft_core.variant import Variant, rules_for

@@ -11,8 +11,8 @@ from raft_core.edition.two import MembershipOfTwo
 from raft_core.ids import ServerId
 from raft_core.node import Node
 from raft_core.rules import RAFT, Rules
+from raft_core.settings import Settings
 from raft_core.sim.server import Server
-from raft_core.sim.settings import Settings
 from raft_core.variant import VARIANTS
 from raft_core.variant.base import Variant
 

@@ -11,9 +11,10 @@ from raft_core.explore.schedule import Outcome
 from raft_core.ids import SERVER_NAMES
 from raft_core.role import NEVER
 from raft_core.script.start import format_scenario
+from raft_core.settings import changed
 from raft_core.sim.intervention import Intervention, SetSetting, carry_out
 from raft_core.sim.players import Players
-from raft_core.sim.settings import Scenario, changed
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.step import happen
 from raft_core.sim.world import World
 from raft_core.units import format_duration

@@ -14,7 +14,7 @@ from raft_core.script.directive import Action, Directive, RunFor, RunUntil, Scri
 from raft_core.script.error import Place
 from raft_core.script.parse import parse
 from raft_core.script.run import Outcome, run_silently
-from raft_core.sim.settings import SETTING_KINDS, Settings, changed
+from raft_core.settings import SETTINGS, Settings, changed
 
 PREPARING_VERBS: Final = ("timeout", "settle", "heartbeat")
 """The verbs with which a demonstration gets its first leader."""
@@ -99,7 +99,7 @@ def _splice(challenge: RuleChallenge, at: int, instead: Sequence[Action]) -> Rul
 def _find_needs(challenge: RuleChallenge) -> Iterator[str]:
     scenario = challenge.set_up.scenario
     usual = changed(Settings(), (("timing", scenario.settings.timing),))
-    for key in SETTING_KINDS:
+    for key in SETTINGS:
         if key not in PACE_SETTINGS and getattr(scenario.settings, key) != getattr(usual, key):
             settings: Settings = replace(scenario.settings, **{key: getattr(usual, key)})
             set_up = replace(challenge.set_up, scenario=replace(scenario, settings=settings))

@@ -15,9 +15,10 @@ from raft_core.ids import SERVER_NAMES, ServerId
 from raft_core.messages import RequestVote
 from raft_core.role import LEADER, NEVER
 from raft_core.script.start import format_scenario
+from raft_core.settings import Settings
 from raft_core.sim.intervention import DeliverMessage, carry_out
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.server import Flight
-from raft_core.sim.settings import Scenario, Settings
 from raft_core.sim.step import happen
 from raft_core.sim.world import World
 from raft_core.units import format_duration

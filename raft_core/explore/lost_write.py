@@ -22,7 +22,7 @@ from raft_core.script.parse import parse
 from raft_core.script.run import run_silently
 from raft_core.script.start import format_scenario
 from raft_core.sim.intervention import Intervention
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.world import World
 from raft_core.units import format_duration
 

@@ -23,7 +23,7 @@ from raft_core.sim.intervention import (
     add_server,
     remove,
 )
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.world import World
 
 STEPS: Final = 600

@@ -17,7 +17,7 @@ from raft_core.explore.stories import STORIES, Story
 from raft_core.role import NEVER
 from raft_core.sim.intervention import Intervention, carry_out
 from raft_core.sim.players import Players
-from raft_core.sim.settings import EDITION, Scenario
+from raft_core.sim.scenario import EDITION, Scenario
 from raft_core.sim.step import BY_TIMER, Step, happen
 from raft_core.sim.world import World
 

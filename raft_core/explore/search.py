@@ -15,7 +15,7 @@ from raft_core.check import Finding
 from raft_core.explore.case import case_of, script_of
 from raft_core.explore.schedule import PORTFOLIO, STEPS, Outcome, run_schedule
 from raft_core.explore.shrink import shrink, with_plain_writes
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.variant import find
 
 BATCH: Final = 25

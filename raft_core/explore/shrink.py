@@ -9,9 +9,9 @@ from typing import Any, Final
 
 from raft_core.explore.case import Act, Case, Replay, play, with_servers
 from raft_core.machine import WRITES
+from raft_core.settings import Settings
 from raft_core.sim.intervention import InvokeClient, SetSetting
 from raft_core.sim.players import Players
-from raft_core.sim.settings import Settings
 
 ROUNDS: Final = 600
 """The maximum number of smaller cases to try."""

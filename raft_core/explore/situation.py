@@ -3,8 +3,9 @@
 from dataclasses import replace
 
 from raft_core.explore.seeded_random import SeededRandom
+from raft_core.settings import Settings, format_setting
 from raft_core.sim.intervention import SetSetting
-from raft_core.sim.settings import ClientStart, Scenario, Settings, format_setting
+from raft_core.sim.scenario import ClientStart, Scenario
 
 CLIENTS = ("c1", "c2", "c3")
 

@@ -17,6 +17,7 @@ from raft_core.event import BecameLeader, MessageSent
 from raft_core.ids import ServerId
 from raft_core.messages import AppendEntries, AppendEntriesReply, Message, RequestVoteReply
 from raft_core.role import LEADER, Candidate, Leader
+from raft_core.settings import Settings
 from raft_core.sim.intervention import (
     Crash,
     ExpireElectionTimer,
@@ -26,8 +27,8 @@ from raft_core.sim.intervention import (
     Restart,
     carry_out,
 )
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.server import Flight, Server
-from raft_core.sim.settings import Scenario, Settings
 from raft_core.sim.step import Cause, Step, arrive, begin, finish
 from raft_core.sim.world import World
 

@@ -17,7 +17,7 @@ from raft_core.sim.intervention import (
     Restart,
     TransferLeadership,
 )
-from raft_core.sim.settings import ClientStart, Scenario
+from raft_core.sim.scenario import ClientStart, Scenario
 
 
 @dataclass(slots=True, frozen=True)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from raft_core.script import format_scenario
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Recorded
 from raft_core.units import format_duration

@@ -9,7 +9,8 @@ from raft_core.metrics.meter import INTERVALS_US, WINDOW_INTERVALS, Meter
 from raft_core.metrics.reading import ClusterMetrics, Reading, ServerMetrics
 from raft_core.role import NEVER
 from raft_core.rules import RAFT
-from raft_core.sim.settings import Scenario, Settings, changed
+from raft_core.settings import Settings, changed
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.setup import initial_world
 from raft_core.sim.step import happen
 

@@ -19,8 +19,8 @@ from raft_core.observe.reaction import ObservedReaction
 from raft_core.quorum import majority
 from raft_core.role import NEVER, Leader
 from raft_core.rules import RAFT
+from raft_core.settings import Settings
 from raft_core.sim.server import Flight, Server
-from raft_core.sim.settings import Settings
 from raft_core.sim.step import BY_MESSAGE, START, Cause, Step
 from raft_core.sim.world import MESSAGE, World
 from raft_core.snapshot import Snapshot

@@ -17,7 +17,7 @@ from raft_core.machine import Machine
 from raft_core.node import Durable, Node
 from raft_core.practice.recorder import BY_HAND, PAUSE, Recorder, ScriptFailedError
 from raft_core.script import RunFor
-from raft_core.sim.settings import CLIENT_TIMEOUT_US
+from raft_core.settings import CLIENT_TIMEOUT_US
 from raft_core.sim.setup import seeded_entry
 from raft_core.snapshot import Snapshot
 

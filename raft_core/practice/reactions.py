@@ -13,9 +13,10 @@ from raft_core.node import Node
 from raft_core.protocol.dispatch import receive
 from raft_core.protocol.durability import restarted
 from raft_core.protocol.pre_votes import on_election_timer
-from raft_core.reaction import Options, Reaction
+from raft_core.reaction import Reaction
 from raft_core.role import Leader
 from raft_core.rules import RAFT, Rules
+from raft_core.settings import Settings
 from raft_core.variant import rules_for
 
 
@@ -31,7 +32,7 @@ Input: TypeAlias = "RequestVote | RequestVoteReply | AppendEntries | AppendEntri
 PERSISTENT: Final = ("current_term", "voted_for", "log")
 """The attributes of `CardState` that survive a restart."""
 NO_MESSAGE: Final = "none"
-_FIGURE_2: Final = Options(noop=False)
+_FIGURE_2: Final = Settings(noop=False)
 
 
 @dataclass(frozen=True)

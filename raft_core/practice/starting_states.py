@@ -11,7 +11,7 @@ from raft_core.phrase import Text, Texts
 from raft_core.practice.histories import common_length, log_end
 from raft_core.practice.impossibilities import Place, Proof, Rule, find_proofs
 from raft_core.quorum import majority
-from raft_core.sim.settings import ServerStart
+from raft_core.sim.scenario import ServerStart
 
 
 class StartTexts(Texts):

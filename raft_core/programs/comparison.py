@@ -125,7 +125,7 @@ def _run_reference(
     # Whether the program saves its log is a matter of `durability`, not of how it counts.
     before.durable_index = before.log.last_index
     listener.begin()
-    reaction = Reaction(before, RAFT, world.options, world.time_us, world.position, [], [], listener)
+    reaction = Reaction(before, RAFT, world.settings, world.time_us, world.position, [], [], listener)
     if isinstance(cause, RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply):
         if isinstance(cause, AppendEntriesReply) and isinstance(before.role, Leader):
             before.role = _as_leader(before, match)

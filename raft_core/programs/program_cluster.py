@@ -9,7 +9,7 @@ from raft_core.programs.cluster_context import ClusterContext, Witness
 from raft_core.programs.moment import Conversation, ProgramError, ProgramState
 from raft_core.programs.program_server import ProgramServers
 from raft_core.sim.players import Players
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.world import ExternalCluster
 
 

@@ -23,7 +23,7 @@ from raft_core.script.predicate import NAMES, Name, Predicate, View, operands
 from raft_core.script.run import Failure, Outcome, Refused, run, with_seed
 from raft_core.script.start import format_scenario
 from raft_core.script.words import MAX_BYTES
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 
 __all__ = [
     "FORMS",

@@ -7,7 +7,7 @@ from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.script.error import Place
 from raft_core.script.predicate import Predicate
 from raft_core.sim.intervention import Intervention
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.units import format_duration
 
 WITHIN_US: Final = 60_000_000

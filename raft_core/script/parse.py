@@ -27,7 +27,7 @@ from raft_core.script.predicate import Predicate, PredicateReader
 from raft_core.script.start import ScenarioReader
 from raft_core.script.texts import Diagnostics, Expected, Problems, WordKinds
 from raft_core.script.words import END, Statement, Word, check_size, statements
-from raft_core.sim.settings import EDITION, LESSON_EDITION
+from raft_core.sim.scenario import EDITION, LESSON_EDITION
 from raft_core.text import TextError, text_of
 
 T = TypeVar("T")

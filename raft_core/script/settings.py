@@ -6,32 +6,31 @@ from raft_core.script import arguments as read
 from raft_core.script.error import ScriptError, reason, shown
 from raft_core.script.texts import Expected
 from raft_core.script.words import Word
-from raft_core.sim.settings import MAX_LOAD, SETTING_KINDS, Settings, changed, format_setting, parse_setting
+from raft_core.settings import LIMITS, SETTINGS, Settings, changed, format_setting, parse_setting
 from raft_core.variant import VARIANTS, find
 
-SETTABLE: Final = tuple(key for key in SETTING_KINDS if key not in ("seed", "parallel_vote"))
-"""The settings that `set` can change.
+SETTABLE: Final = tuple(key for key, setting in SETTINGS.items() if not setting.is_fixed)
+"""The settings that `set` can change."""
 
-The seed identifies the history. `parallel_vote` must not change between a candidate's requests and its write.
-"""
-
-_COUNT: Final[str] = Expected.whole_number(lowest=1, highest="10,000")
 _LEGAL: Final[dict[str, str]] = {
     "names": Expected.variants(", ".join(VARIANTS)),
     "range": read.RANGE,
     "duration": read.DURATION,
     "percent": read.PERCENT,
-    "count": _COUNT,
-    "off|count": Expected.off_or(_COUNT),
-    "off|rate": Expected.off_or(Expected.whole_number(lowest=1, highest=MAX_LOAD)),
-    "count0": Expected.whole_number(lowest=0, highest="10,000"),
-    "seed": Expected.whole_number(lowest=0, highest="9,223,372,036,854,775,807"),
 }
+
+
+def describe_kind(kind: str) -> str:
+    """Describe the values that a kind of setting takes."""
+    if kind not in LIMITS:
+        return _LEGAL.get(kind, kind.replace("|", ", "))
+    lowest, highest = LIMITS[kind]
+    number: str = Expected.whole_number(lowest=lowest, highest=f"{highest:,}")
+    return Expected.off_or(number) if kind.startswith("off|") else number
 
 
 def setting_text(key: str, word: Word) -> str:
     """Return the canonical text of a setting's value. Raises ScriptError if it is invalid."""
-    kind = SETTING_KINDS[key]
     try:
         if key != "variant":
             parse_setting(key, word.text)
@@ -39,7 +38,7 @@ def setting_text(key: str, word: Word) -> str:
         names = changed(Settings(), ((key, word.text),)).variant
         return ",".join(find(name).name for name in names) if names else word.text
     except ValueError as error:
-        legal = _LEGAL.get(kind, ", ".join(kind.split("|")))
+        legal = describe_kind(SETTINGS[key].kind)
         raise ScriptError(word.place, shown(word.raw), legal, reason(error, word.text)) from None
 
 
@@ -53,7 +52,7 @@ def differing(settings: Settings) -> list[str]:
     plain = changed(Settings(), (("timing", settings.timing),))
     words = [f"seed={settings.seed}"]
     words += [f"timing={settings.timing}"] if settings.timing != "lan" else []
-    for key in SETTING_KINDS:
+    for key in SETTINGS:
         if key not in ("seed", "timing") and getattr(settings, key) != getattr(plain, key):
             words.append(f"{key}={format_setting(settings, key)}")
     return words

@@ -9,7 +9,8 @@ from raft_core.script.error import ScriptError, shown, unknown_word
 from raft_core.script.settings import differing, settings_of
 from raft_core.script.texts import Expected, Problems, WordKinds
 from raft_core.script.words import Statement, Word
-from raft_core.sim.settings import EDITION, SETTING_KINDS, ClientStart, Scenario, ServerStart
+from raft_core.settings import SETTINGS
+from raft_core.sim.scenario import EDITION, ClientStart, Scenario, ServerStart
 from raft_core.units import format_duration, format_range
 
 MAX_TERM: Final = 1_000_000_000
@@ -31,7 +32,7 @@ class ScenarioReader:
         if not self._members:
             words.take(SERVERS)
             raise ScriptError(statement.words[1].place, shown(statement.words[1].raw), SERVERS)
-        options = words.options(("learners", *SETTING_KINDS, "edition"))
+        options = words.options(("learners", *SETTINGS, "edition"))
         self._learners = self._read_learners(options.pop("learners", None))
         self._edition = read.number(options.pop("edition"), 1, EDITION) if "edition" in options else edition
         self._settings = settings_of(options)

@@ -7,9 +7,9 @@ from typing import Final
 
 from raft_core.ids import NOBODY
 from raft_core.machine import Command
+from raft_core.settings import CLIENT_TIMEOUT_US
 from raft_core.sim.client import Client, Operation
 from raft_core.sim.clients import invoke
-from raft_core.sim.settings import CLIENT_TIMEOUT_US
 from raft_core.sim.world import LOAD, World
 
 LOAD_CLIENTS: Final = ("c901", "c902", "c903", "c904")

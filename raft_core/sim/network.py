@@ -1,7 +1,7 @@
 """The state of the links between servers: which directions are cut, slow or lossy."""
 
 from raft_core.ids import ServerId
-from raft_core.sim.settings import Settings
+from raft_core.settings import Settings
 
 
 class Link:

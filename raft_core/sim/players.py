@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.world import ExternalCluster
 
 

@@ -16,7 +16,7 @@ from raft_core.role import NEVER
 from raft_core.sim.intervention import Intervention, Refusal, carry_out
 from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.players import Players
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.setup import initial_world
 from raft_core.sim.step import Step, advance, happen, settle_one
 from raft_core.sim.step_history import StepHistory

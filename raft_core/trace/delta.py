@@ -75,9 +75,7 @@ class DeltaWriter:
                 if before.clients.get(name) is not client
             }
         if before.settings is not after.settings:
-            # A document leaves this key out while it is off.
-            omitted: Document = {"blocking_disk": False}
-            old, new = omitted | settings_document(before.settings), omitted | settings_document(after.settings)
+            old, new = [settings_document(world.settings, is_complete=True) for world in (before, after)]
             document["settings"] = {key: value for key, value in new.items() if old[key] != value}
         if found:
             document["violations"] = [violation_document(finding) for finding in found]

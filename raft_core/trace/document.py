@@ -16,9 +16,9 @@ from raft_core.node import Node
 from raft_core.phrase import Phrase
 from raft_core.role import NEVER, PROGRESS_MODES, Candidate, Leader, PeerProgress, PreCandidate
 from raft_core.rules.objections import SHORT
+from raft_core.settings import DEFAULTS, SETTINGS, Settings
 from raft_core.sim.client import Client, Operation
 from raft_core.sim.server import Flight, Server
-from raft_core.sim.settings import SETTING_KINDS, Settings
 from raft_core.sim.world import World
 from raft_core.trace.extensions import extension_fields, transfer_progress
 from raft_core.trace.parts import Document, configuration_document, entries_document, rpc_fields
@@ -50,19 +50,17 @@ def name_or_none(server: ServerId) -> str | None:
     return SERVER_NAMES[server] if server != NOBODY else None
 
 
-def settings_document(settings: Settings) -> Document:
+def settings_document(settings: Settings, *, is_complete: bool = False) -> Document:
     """Serialize the settings, with ranges as pairs of microseconds and probabilities in percent."""
     document: Document = {}
-    for key, kind in SETTING_KINDS.items():
+    for key, setting in SETTINGS.items():
         value = getattr(settings, key)
-        if kind == "percent":
+        if setting.omits_default and not is_complete and value == getattr(DEFAULTS, key):
+            continue
+        if setting.kind == "percent":
             document[key] = value // 100 if value % 100 == 0 else value / 100
         else:
             document[key] = list(value) if isinstance(value, tuple) else value
-    # Released documents do not have these keys, and must stay the same.
-    for key in ("parallel_vote", "blocking_disk"):
-        if not document[key]:
-            del document[key]
     return document
 
 

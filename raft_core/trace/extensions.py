@@ -76,7 +76,7 @@ def _leader_fields(server: Server, leader: Leader, world: World) -> Document:
         }
     if world.settings.leader_stickiness and not leader.leases_void:
         now_us = server.local_us(world.time_us)
-        reaction = Reaction(node, world.rules, world.options, now_us, world.position, [], [], None)
+        reaction = Reaction(node, world.rules, world.settings, now_us, world.position, [], [], None)
         until = lease_end_us(reaction, leader)
         fields["lease_until_us"] = server.world_us(until) if until != NEVER else None
     return fields

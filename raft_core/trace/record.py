@@ -13,7 +13,7 @@ from raft_core import ENGINE_VERSION
 from raft_core.check import Finding
 from raft_core.script import format_scenario
 from raft_core.session import Session
-from raft_core.sim.settings import EDITION
+from raft_core.sim.scenario import EDITION
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch, Recorded
 from raft_core.trace.digest import Digest

@@ -12,8 +12,8 @@ from raft_core.explain import Clause, Judgement, with_clause
 from raft_core.rules import RAFT, Rules
 from raft_core.script import parse
 from raft_core.script.run import run
+from raft_core.settings import TIMINGS
 from raft_core.sim.intervention import Crash, Restart, carry_out
-from raft_core.sim.settings import TIMINGS
 from raft_core.sim.setup import initial_world
 from raft_core.sim.step import happen
 from raft_core.sim.world import World

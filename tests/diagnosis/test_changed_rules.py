@@ -48,7 +48,7 @@ def test_a_server_that_ignores_its_latest_configuration_is_described_and_cured(e
 
 def quorums(world, server):
     """Return the groups of voters with the number needed from each, as the protocol itself computes them."""
-    return groups(Reaction(server.node, world.rules, world.options, 0, 0, [], [], None))
+    return groups(Reaction(server.node, world.rules, world.settings, 0, 0, [], [], None))
 
 
 def counted(world, server):

@@ -11,7 +11,7 @@ from app.learning.lessons.load import with_answers
 from app.learning.lessons.revision import scenario_fingerprint
 from app.teaching.grading.judge import Grader
 from raft_core.script import format_scenario
-from raft_core.sim.settings import LESSON_EDITION
+from raft_core.sim.scenario import LESSON_EDITION
 from tests.app.released_data import RELEASES, unpack
 from tests.catalogue import built_in_lessons
 from tests.grading.archives import grade

@@ -33,8 +33,9 @@ const LAYERS = [
   ["input/"],
   ["state/"],
   ["raft/", "page/"],
+  ["generated/"],
   ["words/"],
-  ["types/", "generated/", "vendor/"],
+  ["types/", "vendor/"],
 ];
 
 /** The views that animate their own elements, and may therefore create them without a template. */

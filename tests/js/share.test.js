@@ -2,14 +2,8 @@
 
 import assert from "node:assert/strict";
 import { BadLink, decodeShareLink, fragmentOf } from "../../static/js/room/share.js";
-import {
-  clusterLine,
-  ownTimeout,
-  sandbox,
-  stability,
-  TIMINGS,
-  withOwnTimeout,
-} from "../../static/js/views/side/cluster.js";
+import { clusterLine, ownTimeout, sandbox, stability, withOwnTimeout } from "../../static/js/views/side/cluster.js";
+import { TIMINGS } from "../../static/js/generated/settings.js";
 
 Deno.test("a script and position survive a round trip through a link", async () => {
   const script = `cluster S1 S2 S3 seed=7\n${"client c1 put x Ümläut\nrun 200ms\n".repeat(40)}`;

@@ -15,7 +15,7 @@ from app.checking.own_raft.verdict import of_schedule
 from app.cli import main
 from raft_core.programs.answer import read_answer
 from raft_core.programs.moment import ProgramState
-from raft_core.sim.settings import Settings
+from raft_core.settings import Settings
 from tests.own_raft.faults import fault, source
 from tests.own_raft.in_process import InProcessCluster
 from tests.own_raft.sweep import PLAIN

@@ -13,7 +13,7 @@ from raft_core.practice.given_logs.runs import run_to_goal
 from raft_core.practice.given_logs.search import Refutation, WantedState, find_plan
 from raft_core.practice.recorder import ScriptFailedError
 from raft_core.script import parse, run
-from raft_core.sim.settings import ServerStart
+from raft_core.sim.scenario import ServerStart
 from tests.practice.log_model import reachable, well_formed
 
 FIGURE_7 = "1114455666 111445566 1114 11144556666 111445566677 1114444 11122233333"

@@ -133,6 +133,24 @@ def test_an_unknown_module_is_not_found():
         import_module("app.nowhere")
 
 
+def test_options_take_and_offer_their_earlier_names(session):
+    options = Options((1, 2), 3, False, pre_vote=True)
+    assert (options.election_timeout_us, options.heartbeat_us, options.noop, options.pre_vote) == (
+        (1, 2),
+        3,
+        False,
+        True,
+    )
+    assert Options(heartbeat_us=3).heartbeat == 3
+    world = session.world(session.main)
+    assert world.options == world.settings.options == Options()
+
+
+def test_a_split_module_has_the_names_of_all_its_parts(session):
+    earlier = import_module("raft_core.sim.settings")
+    assert earlier.Scenario((1, 2, 3), settings=earlier.Settings()) == session.timeline.scenario
+
+
 def test_deed_is_recorded_action():
     assert Deed is RecordedAction
 

@@ -17,7 +17,7 @@ class Server:
         outcome = run(parse(f"cluster {cluster} network=manual timers=manual fsync=0us\n{script}"))
         assert outcome.passed, outcome.transcript
         world = outcome.session.world(outcome.branch)
-        self.node, self.rules, self.options = world.server(server).node.copy(), world.rules, world.options
+        self.node, self.rules, self.options = world.server(server).node.copy(), world.rules, world.settings
 
     def handle(self, handler, given=None, *, at_us=0, listener=None):
         """Run a handler, and return the reaction."""

@@ -69,7 +69,7 @@ def test_every_setting_takes_its_default():
     defaults = {key: row[1] for row in rows("Set-up") for key in quoted(row[0])} | {"edition": "3"}
     stated = " ".join(f"{key}={value}" for key, value in defaults.items())
     assert parse(f"cluster S1 S2 S3 {stated}").scenario == parse("cluster S1 S2 S3").scenario
-    fixed = ("seed", "edition", "parallel_vote")
+    fixed = ["edition", *quoted(re.search(r"in a running cluster, except (.*)", section("Set-up"))[1])]
     run_lines("\n".join(f"set {key}={value}" for key, value in defaults.items() if key not in fixed))
 
 

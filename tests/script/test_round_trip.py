@@ -34,6 +34,7 @@ from raft_core.script import (
 from raft_core.script.forms import FORMS, MESSAGE_TYPES
 from raft_core.script.predicate.names import CLIENT_FIELDS, CLUSTER_FIELDS, SERVER_FIELDS
 from raft_core.script.predicate.tree import OPERATORS, And, Compares, Literal, Not, Or, Stands
+from raft_core.settings import TIMINGS, Settings
 from raft_core.sim.intervention import (
     ChangeClock,
     ChangeDisk,
@@ -70,7 +71,7 @@ from raft_core.sim.intervention import (
     reconfigure,
     remove,
 )
-from raft_core.sim.settings import TIMINGS, ClientStart, ServerStart, Settings
+from raft_core.sim.scenario import ClientStart, ServerStart
 
 ANYWHERE = Place("generated", 1, 1)
 MEMBERS = (1, 2, 3, 4, 5)

@@ -3,6 +3,7 @@
 from random import Random
 
 from raft_core.session import Session
+from raft_core.settings import Settings
 from raft_core.sim.intervention import (
     Crash,
     HealEverything,
@@ -14,7 +15,7 @@ from raft_core.sim.intervention import (
     Restart,
     Resume,
 )
-from raft_core.sim.settings import Scenario, Settings
+from raft_core.sim.scenario import Scenario
 
 SERVERS = (1, 2, 3, 4, 5)
 

@@ -5,7 +5,7 @@ import pytest
 from app.learning.explain.why import explain
 from raft_core import parse, run
 from raft_core.event import ElectionStarted, MessageWaiting
-from raft_core.sim.settings import Settings
+from raft_core.settings import Settings
 from raft_core.trace.document import settings_document
 
 CLUSTER = "cluster S1 S2 S3 load=10 election_timeout=1s..2s heartbeat=100ms"

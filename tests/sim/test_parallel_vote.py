@@ -4,7 +4,7 @@ import pytest
 
 from raft_core.practice.recorder import Recorder
 from raft_core.script import ScriptError, parse
-from raft_core.sim.settings import Settings
+from raft_core.settings import Settings
 from raft_core.trace.document import settings_document
 
 CLUSTER = "cluster S1 S2 S3 timers=manual latency=1ms fsync=10ms"

@@ -5,8 +5,9 @@ from typing import Any
 import pytest
 
 from raft_core.session import Session
+from raft_core.settings import Settings
 from raft_core.sim.intervention import Crash, InvokeClient, Isolate, Refusal, Restart
-from raft_core.sim.settings import Scenario, Settings
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.timeline import Branch
 from raft_core.trace.digest import Digest
 from raft_core.trace.document import state_document

@@ -14,7 +14,7 @@ from raft_core.event import EntriesRejected
 from raft_core.rules import RAFT
 from raft_core.script import format_scenario, parse, run
 from raft_core.script.run import run_silently
-from raft_core.sim.settings import LESSON_EDITION
+from raft_core.sim.scenario import LESSON_EDITION
 from raft_core.trace.read import TraceError, read_trace
 from raft_core.trace.record import Header, write_trace
 from raft_core.trace.verify import verify

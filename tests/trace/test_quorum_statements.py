@@ -79,7 +79,7 @@ def record(seed, setting):
 
 
 def reaction_of(world, server):
-    return Reaction(world.server(server).node.copy(), world.rules, world.options, 0, 0, [], [], None)
+    return Reaction(world.server(server).node.copy(), world.rules, world.settings, 0, 0, [], [], None)
 
 
 def commits(world, server, index, more):

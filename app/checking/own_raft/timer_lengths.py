@@ -7,7 +7,7 @@ from collections import defaultdict
 from typing import Final
 
 from raft_core.programs.moment import ProgramState
-from raft_core.sim.settings import Settings
+from raft_core.settings import Settings
 
 MIN_EQUAL_TIMERS: Final = 20
 """The number of equal election timeouts from which a program is not drawing them at random."""

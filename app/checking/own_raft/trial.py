@@ -21,7 +21,7 @@ from raft_core.programs.program_cluster import ProgramCluster
 from raft_core.programs.reference import Reference
 from raft_core.script import Failure, Script
 from raft_core.script import Outcome as Played
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 
 DETERMINISM_INTERVAL = 20
 """The number of schedules between determinism checks, which replay all input in new processes."""

@@ -12,7 +12,7 @@ from raft_core.explore.seeded_random import SeededRandom
 from raft_core.practice.given_logs.origin import find_origin
 from raft_core.practice.histories import Logs, random_histories
 from raft_core.practice.impossibilities import find_proofs
-from raft_core.sim.settings import ServerStart
+from raft_core.sim.scenario import ServerStart
 
 SIZES: Final = ((5, 8, 10, 500), (9, 40, 40, 40))
 """The numbers of servers, terms, entries in a log, and states."""

@@ -5,11 +5,12 @@ The server never instantiates them: it encodes the dictionaries from `raft_core.
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+from typing import Annotated, Any, Final, Literal
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field, create_model
 
 from app.common.wire.fields import OPTIONAL, Shape
+from raft_core.settings import LIMITS, SETTINGS, Setting
 
 ServerName = Annotated[str, Field(pattern=r"^S[1-9]$")]
 TimeUs = Annotated[int, Field(ge=0, description="simulated microseconds")]
@@ -43,34 +44,32 @@ class Spoken(Document):
     said: Said | None = OPTIONAL
 
 
-class Settings(Document):
-    """The cluster's settings. Times are in microseconds, and probabilities in percent."""
+_SETTING_TYPES: Final[dict[str, object]] = {
+    "range": Range,
+    "percent": float,
+    "names": list[str],
+    "on|off": bool,
+    **dict.fromkeys(("duration", *LIMITS), int),
+}
+_REQUIRED_SETTINGS: Final = {
+    *("seed", "timing", "election_timeout", "heartbeat", "latency", "loss", "duplicate", "fsync", "noop"),
+    *("max_append_entries", "max_inflight", "network", "timers", "variant"),
+}
+"""The keys that the published schema requires. More would make the documents of earlier releases invalid."""
 
-    seed: int
-    timing: str
-    election_timeout: Range
-    heartbeat: int
-    latency: Range
-    loss: float
-    duplicate: float
-    fsync: Range
-    pre_vote: bool = OPTIONAL
-    check_quorum: bool = OPTIONAL
-    leader_stickiness: bool = OPTIONAL
-    noop: bool
-    max_append_entries: int
-    max_inflight: int
-    parallel_disk: bool = OPTIONAL
-    parallel_vote: bool = OPTIONAL
-    blocking_disk: bool = OPTIONAL
-    snapshot_every: int = OPTIONAL
-    snapshot_trailing: int = OPTIONAL
-    snapshot_chunk: int = OPTIONAL
-    clock_drift_bound: float = OPTIONAL
-    network: Literal["auto", "manual"]
-    timers: Literal["auto", "manual"]
-    variant: list[str]
-    load: int = OPTIONAL
+
+def _setting_field(key: str, setting: Setting) -> Any:  # noqa: ANN401 - as `create_model` takes it
+    kind = _SETTING_TYPES.get(setting.kind) or Literal[tuple(setting.kind.split("|"))]
+    return kind, ... if key in _REQUIRED_SETTINGS else OPTIONAL
+
+
+_SettingFields: Any = create_model(
+    "Settings", __base__=Document, **{key: _setting_field(key, setting) for key, setting in SETTINGS.items()}
+)
+
+
+class Settings(_SettingFields):
+    """The cluster's settings. Times are in microseconds, and probabilities in percent."""
 
 
 class Command(Document):

@@ -33,7 +33,7 @@ from raft_core.phrase import Phrases
 from raft_core.script import Script, ScriptError, parse
 from raft_core.script.parse import parse_for_lesson
 from raft_core.script.words import MAX_BYTES
-from raft_core.sim.settings import EDITION, Scenario
+from raft_core.sim.scenario import EDITION, Scenario
 from raft_core.sim.timeline import Timeline
 
 SANDBOX: Final = "cluster S1 S2 S3 S4 S5 timing=classroom"

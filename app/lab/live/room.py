@@ -55,7 +55,7 @@ from raft_core.event import ClientCompleted
 from raft_core.role import NEVER
 from raft_core.script import format_scenario
 from raft_core.session import Session
-from raft_core.sim.settings import Scenario
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.status.model import is_reported_stale

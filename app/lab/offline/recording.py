@@ -18,7 +18,7 @@ from app.learning.lessons.recorded import RecordedAnswers
 from app.learning.lessons.spoilers import Spoilers
 from raft_core.check import Checks
 from raft_core.script import View
-from raft_core.sim.settings import Scenario as Setup
+from raft_core.sim.scenario import Scenario as Setup
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import MAIN, Recorded
 from raft_core.sim.world import World

@@ -23,7 +23,8 @@ from app.lab.context import LabContext
 from raft_core import ENGINE_VERSION
 from raft_core.event import Event
 from raft_core.script import FORMS, NAMES, ScriptError, parse_directive
-from raft_core.sim.settings import SETTING_KINDS, Settings, format_setting
+from raft_core.script.settings import describe_kind
+from raft_core.settings import DEFAULTS, SETTINGS, format_setting
 
 TIME: Final = (
     ("step [N]", "Take the next N steps, whenever they are due."),
@@ -80,7 +81,6 @@ def _content() -> dict[str, Any]:
     frames = {frame.__name__ for frame in (*SERVER_FRAMES, *BROWSER_FRAMES)}
     schema = frames_schema()["$defs"]
     documents = [name for name in schema if name not in frames | {"ServerFrame", "BrowserFrame"}]
-    settings = Settings()
     return {
         "engine": ENGINE_VERSION,
         "protocol": PROTOCOL,
@@ -92,7 +92,8 @@ def _content() -> dict[str, Any]:
         "directives": [*[(f"{form.verb} {form.usage}", _meaning(form.verb, form.usage)) for form in FORMS], *TIME],
         "names": NAMES,
         "settings": [
-            FieldRow(key, kind.replace("|", ", "), format_setting(settings, key)) for key, kind in SETTING_KINDS.items()
+            (key, format_setting(DEFAULTS, key), describe_kind(each.kind), each.description)
+            for key, each in SETTINGS.items()
         ],
         "routes": _routes(),
     }

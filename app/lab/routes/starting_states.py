@@ -22,7 +22,8 @@ from raft_core.practice.given_logs.outlook import ElectionOutlook, Safety, find_
 from raft_core.practice.given_logs.runs import CaptionedRun
 from raft_core.practice.starting_states import Contradiction, find_contradictions, with_empty_servers
 from raft_core.script.start import format_scenario
-from raft_core.sim.settings import Scenario, ServerStart, Settings, changed
+from raft_core.settings import Settings, changed
+from raft_core.sim.scenario import Scenario, ServerStart
 from raft_core.variant import find
 
 T = TypeVar("T")

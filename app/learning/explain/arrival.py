@@ -25,6 +25,6 @@ def check_requests(world: World, target: ServerId) -> dict[int, Verdict]:
             node = server.node.copy()
             if request.term > node.current_term:
                 now_us = server.local_us(world.time_us)
-                observe_term(Reaction(node, world.rules, world.options, now_us, world.position, [], [], None), request)
+                observe_term(Reaction(node, world.rules, world.settings, now_us, world.position, [], [], None), request)
             verdicts[flight.number] = world.rules.accepts_entries.explain(node, request)
     return verdicts

@@ -14,7 +14,7 @@ from raft_core.explore.challenge import RuleChallenge, derive_challenge
 from raft_core.explore.demonstration import list_scripts, run_demonstration
 from raft_core.phrase import Text, Texts
 from raft_core.script.format import format_script
-from raft_core.sim.settings import format_setting
+from raft_core.settings import format_setting
 from raft_core.trace.document import settings_document
 from raft_core.variant import VARIANTS
 

@@ -16,7 +16,7 @@ from app.learning.handbook.model import Handbook, Section
 from app.learning.handbook.wordings import load_wordings
 from app.learning.lessons.model import Lesson
 from app.learning.lessons.render import plain_html
-from raft_core.sim.settings import EDITION
+from raft_core.sim.scenario import EDITION
 from raft_core.variant import VARIANTS
 
 MAX_QUERY_LENGTH: Final = 1_000

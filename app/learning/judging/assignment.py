@@ -21,8 +21,8 @@ from app.learning.lessons.questions.registry import KINDS
 from app.learning.lessons.revision import NOT_JUDGED, Revision, scenario_fingerprint
 from raft_core.script import format_scenario
 from raft_core.script.parse import parse_for_lesson
-from raft_core.sim.settings import LESSON_EDITION
-from raft_core.sim.settings import Scenario as Setup
+from raft_core.sim.scenario import LESSON_EDITION
+from raft_core.sim.scenario import Scenario as Setup
 
 FORMAT: Final = "orbital-raft-assignment"
 VERSION: Final = 1

@@ -13,7 +13,7 @@ from raft_core.check import Checks
 from raft_core.export.script import script_text
 from raft_core.script import View, format_scenario, parse_predicate
 from raft_core.session import Session
-from raft_core.sim.settings import LESSON_EDITION, Scenario
+from raft_core.sim.scenario import LESSON_EDITION, Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 from raft_core.trace.read import Trace, read_trace

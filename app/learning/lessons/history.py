@@ -22,7 +22,7 @@ from app.learning.lessons.revision import Revision
 from app.storage import JournalError, JournalUnreachableError, Record
 from app.storage.typed_records import StreamType, TypedRecord
 from raft_core.script import parse
-from raft_core.sim.settings import Scenario as Setup
+from raft_core.sim.scenario import Scenario as Setup
 from raft_core.trace.read import Trace
 
 FORMAT: Final = "orbital-raft-lesson-revision"

@@ -32,7 +32,7 @@ from raft_core.ids import ServerId, server_name
 from raft_core.script import Script, format_scenario
 from raft_core.script.parse import parse_for_lesson
 from raft_core.sim.intervention import ChangeMembership
-from raft_core.sim.settings import LESSON_EDITION
+from raft_core.sim.scenario import LESSON_EDITION
 
 LESSON_FILE: Final = "lesson.md"
 SCENARIO_FILE: Final = "scenario.md"

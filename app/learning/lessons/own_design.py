@@ -21,8 +21,9 @@ from raft_core.phrase import Text, Texts
 from raft_core.script import parse_directive
 from raft_core.script.parse import parse_for_lesson
 from raft_core.script.run import run_silently
+from raft_core.settings import changed
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, SetSetting
-from raft_core.sim.settings import LESSON_EDITION, changed
+from raft_core.sim.scenario import LESSON_EDITION
 
 SEED: Final = 1
 SERVERS: Final = (3, 5)

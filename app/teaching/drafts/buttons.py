@@ -15,7 +15,7 @@ from raft_core.script import format_scenario
 from raft_core.script.parse import parse_for_lesson
 from raft_core.script.run import run_silently
 from raft_core.sim.intervention import Intervention, InvokeClient
-from raft_core.sim.settings import LESSON_EDITION
+from raft_core.sim.scenario import LESSON_EDITION
 
 LAST_WAIT_MS: Final = 5_000
 """The time after the last action if the run ends with it, so that students see its effect."""

@@ -16,7 +16,7 @@ from raft_core.script import ScriptError, View, format_scenario, parse_directive
 from raft_core.script.parse import parse_for_lesson
 from raft_core.session import Session
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, Refusal
-from raft_core.sim.settings import LESSON_EDITION
+from raft_core.sim.scenario import LESSON_EDITION
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
 from raft_core.units import format_duration, quoted

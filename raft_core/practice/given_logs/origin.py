@@ -18,7 +18,7 @@ from raft_core.practice.given_logs.search import (
 from raft_core.practice.impossibilities import entries_of
 from raft_core.practice.starting_states import Contradiction, find_contradictions
 from raft_core.script.words import MAX_DIRECTIVES
-from raft_core.sim.settings import ServerStart
+from raft_core.sim.scenario import ServerStart
 
 Verdict: TypeAlias = Literal["possible", "impossible", "undecided"]
 

@@ -12,7 +12,7 @@ from raft_core.practice.histories import LeadersTerm, Logs, Terms, common_length
 from raft_core.practice.impossibilities import Place
 from raft_core.practice.starting_states import with_empty_servers
 from raft_core.quorum import majority
-from raft_core.sim.settings import ServerStart
+from raft_core.sim.scenario import ServerStart
 
 MAX_LOSS_STATES: Final = 5_000
 

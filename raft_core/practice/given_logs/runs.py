@@ -10,7 +10,7 @@ from raft_core.practice.given_logs.search import Plan, UndecidedError, WantedSta
 from raft_core.practice.histories import SETTINGS, LeadersTerm, Logs, Terms, append_entries, replicate_together
 from raft_core.practice.recorder import PAUSE, Recorder
 from raft_core.script.words import MAX_DIRECTIVES
-from raft_core.sim.settings import ServerStart
+from raft_core.sim.scenario import ServerStart
 
 
 class StoryTexts(Texts):

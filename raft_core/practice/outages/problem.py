@@ -35,7 +35,7 @@ from raft_core.practice.outages.symptoms import Symptom, complaint_about, find_s
 from raft_core.practice.outages.texts import Causes
 from raft_core.practice.problem import Demonstration, Hints, Misconception, Problem, Verdict
 from raft_core.script.predicate.view import leader
-from raft_core.sim.settings import Settings
+from raft_core.settings import Settings
 from raft_core.units import told_duration
 
 _START_SAMPLES: Final = 4

@@ -14,10 +14,10 @@ from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
 from raft_core.role import Candidate, Leader, PeerProgress
 from raft_core.script.predicate.outlook import holds_in_trial, is_idle
 from raft_core.script.predicate.view import View, converged, count_spare_voters, leader, leaders
+from raft_core.settings import SETTINGS, format_setting
 from raft_core.sim.client import Client
 from raft_core.sim.intervention import REFUSAL_RULES
 from raft_core.sim.server import Server
-from raft_core.sim.settings import SETTING_KINDS, format_setting
 from raft_core.sim.world import World
 from raft_core.units import format_duration, quoted
 
@@ -296,7 +296,7 @@ CLUSTER_TABLES: Final[dict[str, FieldWithArgument[View]]] = {
         "KEY",
         "a setting of the cluster, as a script writes it",
         lambda view, key: format_setting(view.world.settings, key),
-        tuple(SETTING_KINDS),
+        tuple(SETTINGS),
     ),
     "refused": FieldWithArgument(
         "RULE",

@@ -4,11 +4,11 @@ from dataclasses import dataclass
 
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.machine import Command
+from raft_core.settings import CLIENT_TIMEOUT_US
 from raft_core.sim.client import Client, Operation
 from raft_core.sim.clients import invoke
 from raft_core.sim.intervention.base import Intervention, Refusal, missing_server
 from raft_core.sim.intervention.texts import Refused
-from raft_core.sim.settings import CLIENT_TIMEOUT_US
 from raft_core.sim.world import World
 from raft_core.units import quoted
 

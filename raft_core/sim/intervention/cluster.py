@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from raft_core.event import SettingChanged
 from raft_core.reaction import Reaction
 from raft_core.role import LEADER, NEVER
+from raft_core.settings import changed, format_setting
 from raft_core.sim.intervention.base import Intervention, Refusal
 from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.load import restart_load
 from raft_core.sim.rule_change import update_derived_state
-from raft_core.sim.settings import changed, format_setting
 from raft_core.sim.starting import start_timers
 from raft_core.sim.step import release_inputs
 from raft_core.sim.world import World

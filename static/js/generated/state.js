@@ -27,7 +27,7 @@
  * The cluster's settings. Times are in microseconds, and probabilities in percent.
  * @typedef {object} Settings
  * @property {number} seed
- * @property {string} timing
+ * @property {"lan"|"classroom"|"wan"} timing
  * @property {[number, number]} election_timeout
  * @property {number} heartbeat
  * @property {[number, number]} latency

@@ -35,7 +35,7 @@ from app.learning.lessons import Lesson, Library, Scenario
 from app.storage import Journal, JournalError, JournalUnreachableError
 from raft_core import ENGINE_VERSION
 from raft_core.script import parse
-from raft_core.sim.settings import Scenario as Setup
+from raft_core.sim.scenario import Scenario as Setup
 
 PACK_FROM: Final = 50
 """A room with more records than this is compacted when it is restored."""

@@ -17,7 +17,7 @@ from app.teaching.lectures.actions import PRESENTING
 from app.teaching.lectures.asked import grades_problems
 from app.teaching.lectures.registry import LectureRegistry
 from app.teaching.routes.lectures.requests import NO_STORE, Body, EmptyRequest, LectureAuth
-from raft_core.sim.settings import LESSON_EDITION
+from raft_core.sim.scenario import LESSON_EDITION
 
 
 class ProblemRequest(Body):

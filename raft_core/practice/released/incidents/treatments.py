@@ -7,7 +7,7 @@ from raft_core.ids import ServerId, server_name
 from raft_core.phrase import Text, Texts
 from raft_core.practice.outages.run import MeteredRun
 from raft_core.practice.released.incidents.symptoms import find_symptoms
-from raft_core.sim.settings import TIMINGS
+from raft_core.settings import TIMINGS
 from raft_core.units import format_range
 
 TIMEOUT_FACTOR: Final = 3

@@ -1,5 +1,9 @@
 // Converts cluster settings to a line of script, and checks whether their timing allows a stable leader (paper 5.6). No DOM access.
 
+/** @import { Times } from "../../generated/settings.js" */
+
+import { SWITCHES, TIMINGS } from "../../generated/settings.js";
+
 /**
  * @typedef {object} Cluster
  * @property {number} servers
@@ -15,41 +19,6 @@
  * @property {number} snapshot_every 0 disables snapshots
  */
 
-/** @typedef {Pick<Cluster, "election_timeout"|"heartbeat"|"latency"|"fsync">} Times */
-
-/**
- * The presets of `timing=`.
- * @type {Record<string, Times>}
- */
-export const TIMINGS = {
-  lan: { election_timeout: [150_000, 300_000], heartbeat: 50_000, latency: [5_000, 15_000], fsync: [1_000, 2_000] },
-  classroom: {
-    election_timeout: [2_000_000, 4_000_000],
-    heartbeat: 1_000_000,
-    latency: [200_000, 500_000],
-    fsync: [50_000, 100_000],
-  },
-  wan: {
-    election_timeout: [1_000_000, 2_000_000],
-    heartbeat: 150_000,
-    latency: [40_000, 120_000],
-    fsync: [1_000, 5_000],
-  },
-};
-
-/**
- * The boolean options and their defaults.
- * @type {Record<string, boolean>}
- */
-export const OPTIONS = {
-  pre_vote: false,
-  check_quorum: false,
-  leader_stickiness: false,
-  noop: true,
-  parallel_disk: true,
-  blocking_disk: false,
-};
-
 /** @returns {Cluster} */
 export const sandbox = () => ({
   servers: 5,
@@ -58,7 +27,7 @@ export const sandbox = () => ({
   ...TIMINGS.classroom,
   loss: 0,
   duplicate: 0,
-  on: { ...OPTIONS },
+  on: Object.fromEntries(Object.entries(SWITCHES).map(([key, { isOn }]) => [key, isOn])),
   snapshot_every: 0,
 });
 
@@ -92,8 +61,8 @@ export function clusterLine(cluster) {
   for (const key of /** @type {const} */ (["loss", "duplicate"])) {
     if (cluster[key] > 0) words.push(`${key}=${cluster[key]}%`);
   }
-  for (const [key, usual] of Object.entries(OPTIONS)) {
-    if (cluster.on[key] !== usual) words.push(`${key}=${usual ? "off" : "on"}`);
+  for (const [key, { isOn }] of Object.entries(SWITCHES)) {
+    if (cluster.on[key] !== isOn) words.push(`${key}=${isOn ? "off" : "on"}`);
   }
   if (cluster.snapshot_every > 0) words.push(`snapshot_every=${cluster.snapshot_every}`);
   return words.join(" ");

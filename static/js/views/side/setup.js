@@ -7,20 +7,8 @@ import { formatDuration } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { html, live, render } from "../../page/html.js";
-import { clusterLine, OPTIONS, ownTimeout, sandbox, stability, TIMINGS, withOwnTimeout } from "./cluster.js";
-
-/** @type {Record<string, [string, string]>} */
-const OPTION_TEXTS = {
-  pre_vote: [t("PreVote"), t("Ask first whether an election could be won. Dissertation 9.6")],
-  check_quorum: [t("CheckQuorum"), t("A leader that hears no quorum steps down. Dissertation 6.2")],
-  leader_stickiness: [
-    t("Leader stickiness"),
-    t("Servers that hear a leader ignore candidates; leases need it. Dissertation 4.2.3"),
-  ],
-  noop: [t("No-op on election"), t("A new leader appends an empty entry of its term. §8")],
-  parallel_disk: [t("Write in parallel"), t("The leader sends entries while it writes them. Dissertation 10.2.1")],
-  blocking_disk: [t("Blocking disk"), t("A server does nothing else while it waits for its disk, as in etcd")],
-};
+import { SWITCHES, TIMINGS } from "../../generated/settings.js";
+import { clusterLine, ownTimeout, sandbox, stability, withOwnTimeout } from "./cluster.js";
 
 /** @type {Record<string, string>} */
 const TIMING_LABELS = {
@@ -162,13 +150,12 @@ function stabilityNote(cluster) {
  * @param {Change} change
  */
 function optionFields({ on, loss, duplicate, snapshot_every, seed }, change) {
-  const checkboxes = Object.keys(OPTIONS).map((key) => {
-    const [title, hint] = OPTION_TEXTS[key];
+  const checkboxes = Object.entries(SWITCHES).map(([key, { label, hint }]) => {
     const toggle = () => change({ on: { ...on, [key]: !on[key] } });
     return html`
       <label class="optrow">
         <input type="checkbox" aria-describedby="hint-${key}" .checked="${on[key]}" @change="${toggle}">
-        <span>${title}<span class="faint" id="hint-${key}">${hint}</span></span>
+        <span>${label}<span class="faint" id="hint-${key}">${hint}</span></span>
       </label>
     `;
   });

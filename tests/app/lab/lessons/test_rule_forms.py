@@ -14,8 +14,8 @@ from app.learning.lessons.attacks import solution_attack
 from app.learning.lessons.document import sheet_document
 from app.storage import MemoryJournal
 from app.teaching.lectures.forking import fork_room
+from raft_core import settings as cluster
 from raft_core.script import parse, parse_directive
-from raft_core.sim import settings as cluster
 from raft_core.trace.read import read_trace
 from tests.app import persistence
 from tests.app.lesson_rooms import opened

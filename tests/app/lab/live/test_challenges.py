@@ -16,7 +16,7 @@ from raft_core.explore.challenge import derive_challenge
 from raft_core.explore.client_harm import HARMS
 from raft_core.explore.demonstration import list_scripts
 from raft_core.script import parse
-from raft_core.sim.settings import Settings
+from raft_core.settings import Settings
 from raft_core.trace.document import settings_document
 from tests.app.telling import PROGRAM, broadcast_of, told
 from tests.app.watching import ask, news, room_of

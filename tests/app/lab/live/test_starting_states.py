@@ -10,7 +10,7 @@ from raft_core.practice.given_logs.search import Refutation, WantedState, find_p
 from raft_core.practice.starting_states import find_contradictions
 from raft_core.script import parse, run
 from raft_core.script.run import run_silently
-from raft_core.sim.settings import ServerStart
+from raft_core.sim.scenario import ServerStart
 
 
 def server(log, term, **others):

@@ -41,6 +41,7 @@ MOVED: Final[Mapping[str, str]] = {
     "cluster_server": "server.shared_database_server",
     "commands": "lab.live.commands",
     "common.wire.classroom": "common.wire.lectures",
+    "common.wire.courses": "common.wire.course.overview",
     "context": "teaching.context",
     "courses": "teaching.courses",
     "courses.kinds.hosted": "teaching.courses.kinds.session_kind",
@@ -313,6 +314,9 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
 }
 """The current names by their old names, under the current path of each moved module."""
 SPLIT: Final[Mapping[str, Sequence[str]]] = {
+    "common.wire.course.overview": [
+        f"common.wire.course.{part}" for part in ("assignments", "base", "changes", "grades", "people", "roster")
+    ],
     "teaching.roster.names": ("teaching.auth.codes",),
 }
 """The modules that have taken over some names of a moved module, under its current path."""

@@ -32,7 +32,6 @@ from pydantic import BaseModel
 
 from app.common.wire import (
     browser,
-    courses,
     diagnosis,
     homework,
     lectures,
@@ -47,6 +46,7 @@ from app.common.wire import (
     understanding,
     uploads,
 )
+from app.common.wire.course import assignments, base, changes, grades, overview, people, roster
 from app.common.wire.events import EVENT_MODELS
 from app.common.wire.fields import Shape
 from app.common.wire.schema import frame_type
@@ -63,7 +63,7 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "saved_work.js": (saved_work,),
     "lecture_frames.js": (lectures,),
     "homework.js": (homework,),
-    "courses.js": (courses, understanding),
+    "courses.js": (base, overview, people, roster, assignments, grades, changes, understanding),
     "uploads.js": (uploads,),
     "lti.js": (lti,),
     "material.js": (material,),
@@ -73,9 +73,9 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
 ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {
     "state.js": {"Role": state.Role, "Range": tuple[int, int]},
     "lecture_frames.js": {"Role": lectures.Role, "Missed": lectures.Missed},
-    "courses.js": {"KindName": courses.KindName, "Status": courses.Status, "Action": courses.Action},
+    "courses.js": {"KindName": assignments.KindName, "Status": grades.Status, "Action": changes.Action},
 }
-BASE_CLASSES: Final = (server.ServerFrame, courses.CourseRequest)
+BASE_CLASSES: Final = (server.ServerFrame, base.CourseRequest)
 RENAMED: Final[Mapping[type, str]] = {lectures.View: "Looked", state.Read: "WaitingRead"}
 BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
     state.State: ("{Status} [status] the engine's verdicts, which frames carry beside the state",),
@@ -173,7 +173,7 @@ class TypeFile:
         return PRIMITIVES[annotation]
 
     def text(self) -> str:
-        sources = " and ".join(f"{module.__name__.replace('.', '/')}.py" for module in SOURCES[self.path])
+        sources = ", ".join(module.__name__.removeprefix("app.common.") for module in SOURCES[self.path])
         header = f"// Generated from {sources} by `make frame-types`. Do not edit."
         imports = [
             f'/** @import {{ {", ".join(sorted(names))} }} from "{path}" */' for path, names in self._imports.items()
@@ -237,7 +237,7 @@ def _fields(model: type[Any]) -> Iterator[tuple[str, Any, bool]]:
     for name, field in model.model_fields.items():
         key = field.alias or name
         optional = field.default_factory is NoneType or key in NOT_RELIED_ON.get(model, ())
-        has_default = issubclass(model, courses.CourseRequest) and not field.is_required()
+        has_default = issubclass(model, base.CourseRequest) and not field.is_required()
         yield key, field.rebuild_annotation(), optional or has_default
 
 

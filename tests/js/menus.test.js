@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { clusterMenu } from "../../static/js/input/cluster_menus.js";
 import { completions } from "../../static/js/input/completions.js";
-import { menuFor, scriptTime } from "../../static/js/input/menus.js";
+import { menuFor } from "../../static/js/input/menus.js";
+import { scriptTime } from "../../static/js/input/script_times.js";
 import { moveItems } from "../../static/js/input/move_menus.js";
 import { Playhead } from "../../static/js/state/playhead.js";
 import { Store } from "../../static/js/state/store.js";

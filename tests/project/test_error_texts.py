@@ -1,4 +1,4 @@
-"""Error messages come from `app/common/texts.py`, so that they can be translated."""
+"""Error messages come from `app/common/texts`, so that they can be translated."""
 
 from __future__ import annotations
 

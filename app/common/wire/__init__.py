@@ -1,7 +1,7 @@
 """The websocket protocol: a typed union of frames for each direction, and the documents inside them.
 
 Read `browser` first, and then `server`: they have the frames of a room in each direction. `state` and `step` describe
-the cluster, and `schema` publishes the frames. Modules such as `courses` and `homework` have the JSON of the HTTP
+the cluster, and `schema` publishes the frames. Modules such as `course` and `homework` have the JSON of the HTTP
 routes.
 """
 

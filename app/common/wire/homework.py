@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal, TypedDict
 
-from app.common.wire.courses import Reading
+from app.common.wire.course.assignments import Reading
 from app.common.wire.problems import ExerciseProgress
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal, TypedDict
 
-from app.common.wire.courses import CourseRequest, Line
+from app.common.wire.course.base import CourseRequest, Line
 
 LinkWarning = Literal["past_due", "copied", "invalid_due", "no_column"]
 """Something about a new assignment that staff should know.

@@ -6,7 +6,8 @@ from typing import Annotated, Final, TypedDict
 
 from pydantic import Field
 
-from app.common.wire.courses import CourseRequest, Reading
+from app.common.wire.course.assignments import Reading
+from app.common.wire.course.base import CourseRequest
 
 MAX_STEPS: Final = 12
 MAX_BUTTONS: Final = 60

@@ -11,7 +11,7 @@ from urllib.parse import urlencode
 from app.learning.lessons.model import Lesson, Scenario, is_private
 
 if TYPE_CHECKING:
-    from app.common.wire.courses import Reading
+    from app.common.wire.course.assignments import Reading
 
 
 class Stop(TypedDict):

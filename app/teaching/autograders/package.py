@@ -21,7 +21,9 @@ from app.teaching.grading.naming import Person
 ENTRY: Final = "app.teaching.autograders.autograder"
 PROGRAM_ENTRY: Final = "app.teaching.autograders.program_autograder"
 SYSTEM: Final = "app.checking.own_raft.system"
-"""The only package whose `__init__.py` is needed. It chooses the module for the system that it runs on."""
+"""The package that chooses the module for the system that it runs on."""
+WITH_INIT: Final = (SYSTEM, "app.common.texts")
+"""The only packages whose `__init__.py` is needed."""
 CORE: Final = "raft_core"
 NOT_FOR_GRADING: Final = ("explore", "export")
 """Subpackages of the core that lesson grading does not need."""
@@ -202,7 +204,7 @@ def _modules(root: Path, entry: str) -> set[Path]:
 
 def _file(root: Path, module: str) -> Path | None:
     path = root.joinpath(*module.split(".")).with_suffix(".py")
-    if module == SYSTEM:
+    if module in WITH_INIT:
         path = path.with_suffix("") / "__init__.py"
     return path if module.startswith("app.") and path.is_file() else None
 

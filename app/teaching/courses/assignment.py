@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
-from app.common.wire.courses import AssignmentState, KindName
+from app.common.wire.course.assignments import AssignmentState, KindName
 from app.learning.judging.rubric import Rubric
 from app.teaching.courses.versions import digest_of
 

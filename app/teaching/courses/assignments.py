@@ -12,7 +12,9 @@ from dataclasses import replace
 from typing import Any, Final, cast
 
 from app.common.errors import RequestError
-from app.common.wire.courses import Effect, KindName, PreviewedChange
+from app.common.wire.course.assignments import KindName
+from app.common.wire.course.base import PreviewedChange
+from app.common.wire.course.changes import Effect
 from app.storage.unknown_names import keep_unknown
 from app.teaching.courses import enrolment
 from app.teaching.courses.assignment import SETTINGS, Assignment, Excuse, Extension

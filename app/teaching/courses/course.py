@@ -10,7 +10,8 @@ from typing import Any, Final, assert_never
 from app.common.errors import RequestError
 from app.common.settings import DAY_S
 from app.common.texts import Errors
-from app.common.wire.courses import Action, Asks, Effect, RequestKind, StaffRole
+from app.common.wire.course.changes import Action, Effect
+from app.common.wire.course.people import Asks, RequestKind, StaffRole
 from app.storage import Journal, Record
 from app.storage.unknown_names import read_known
 from app.teaching.auth.join_throttle import JoinThrottle

@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager, suppress
 from typing import Any, Final
 
 from app.common.errors import RequestError
-from app.common.wire.courses import NewCourse
+from app.common.wire.course.overview import NewCourse
 from app.teaching.courses import enrolment, staff
 from app.teaching.courses.assignment import SETTINGS, Assignment
 from app.teaching.courses.assignments import add_assignment

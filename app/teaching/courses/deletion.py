@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from app.common.errors import RequestError
-from app.common.wire.courses import NameMatch, RequestKind
+from app.common.wire.course.people import NameMatch, RequestKind
 from app.teaching.courses import enrolment, erasure
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student

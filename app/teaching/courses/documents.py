@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from app.common.wire import courses as wire
+from app.common.wire.course import grades as wire_grades
+from app.common.wire.course import overview as wire_overview
+from app.common.wire.course import people as wire_people
+from app.common.wire.course.assignments import Announcement, AssignmentDocument, AssignmentSummary
+from app.common.wire.course.changes import Change, History
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.effects import name_effects
@@ -24,7 +28,7 @@ class Documents:
         self._gradebook = courses.gradebook(course)
         self._now = courses.now()
 
-    def summary(self) -> wire.CourseSummary:
+    def summary(self) -> wire_overview.CourseSummary:
         """Return the course's title and dates."""
         course = self._course
         expires_at = self._courses.expires_at(course)
@@ -40,7 +44,7 @@ class Documents:
             "time_zone": course.time_zone,
         }
 
-    def course(self, you: Staff, *, sign_on: bool) -> wire.Course:
+    def course(self, you: Staff, *, sign_on: bool) -> wire_overview.Course:
         """Return the course as its staff see it."""
         course, students = self._course, self._course.enrolled
         return {
@@ -57,7 +61,7 @@ class Documents:
             "assignments": [self.assignment_summary(each) for each in course.assignments.values()],
         }
 
-    def assignment(self, assignment: Assignment) -> wire.AssignmentDocument:
+    def assignment(self, assignment: Assignment) -> AssignmentDocument:
         """Return an assignment's settings."""
         return {
             "id": assignment.id,
@@ -76,13 +80,13 @@ class Documents:
             "problem_share": self._courses.homework.problem_share(assignment),
         }
 
-    def assignment_summary(self, assignment: Assignment) -> wire.AssignmentSummary:
+    def assignment_summary(self, assignment: Assignment) -> AssignmentSummary:
         """Return an assignment's settings, with counts over the enrolled students."""
         return self._summarize(
             assignment, [self._gradebook.final(assignment, each.id) for each in self._course.enrolled]
         )
 
-    def gradebook(self) -> wire.Gradebook:
+    def gradebook(self) -> wire_grades.Gradebook:
         """Return every student's grades."""
         students = sorted_students(self._course)
         assignments = list(self._course.assignments.values())
@@ -93,7 +97,7 @@ class Documents:
             )
             for assignment, column in zip(assignments, columns, strict=True)
         ]
-        rows: list[wire.Row] = []
+        rows: list[wire_grades.Row] = []
         for at, student in enumerate(students):
             cells = [self._cell(each, student, column[at]) for each, column in zip(assignments, columns, strict=True)]
             total = number(sum(cell["points"] or 0 for cell in cells))
@@ -103,7 +107,7 @@ class Documents:
         possible = number(sum(each["possible"] for each in summaries))
         return {"assignments": summaries, "students": rows, "possible": possible}
 
-    def student(self, student: Student, *, is_verified: bool = True) -> wire.Student:
+    def student(self, student: Student, *, is_verified: bool = True) -> wire_people.Student:
         """Return a roster entry. Anybody can pick a name, so only a client that `is_verified` gets the identifiers."""
         course, request = self._course, student.request
         person = student.person if is_verified else Person(student.person.name)
@@ -121,7 +125,7 @@ class Documents:
             "request": {"kind": request.kind, "assignment": request.assignment, "at": request.at} if request else None,
         }
 
-    def student_page(self, student: Student, *, for_staff: bool, may_release: bool) -> wire.StudentPage:
+    def student_page(self, student: Student, *, for_staff: bool, may_release: bool) -> wire_grades.StudentPage:
         """Return a student's grades. The total covers the assignments that have a score or are missing."""
         assignments = [each for each in self._course.assignments.values() if for_staff or each.is_visible(self._now)]
         grades = [self._grade(each, student, for_staff) for each in assignments]
@@ -144,7 +148,7 @@ class Documents:
             ],
         }
 
-    def grade_details(self, assignment: Assignment, student: Student, *, for_staff: bool) -> wire.GradeDetails:
+    def grade_details(self, assignment: Assignment, student: Student, *, for_staff: bool) -> wire_grades.GradeDetails:
         """Return a grade with its reasons."""
         grade = self._grade(assignment, student, for_staff)
         marks = self._gradebook.store.explained(assignment.id, student.id)
@@ -152,7 +156,7 @@ class Documents:
             return {**grade, "reasons": [], "notes": []}
         return {**grade, "reasons": list(marks.reasons), "notes": list(marks.notes)}
 
-    def history(self, student: str, assignment: str, offset: int, limit: int) -> wire.History:
+    def history(self, student: str, assignment: str, offset: int, limit: int) -> History:
         """Return a page of the record of changes, optionally for one student or assignment."""
         course = self._course
         found = [
@@ -165,7 +169,7 @@ class Documents:
             (each, name_effects(course, (effect for effect in each.effects if student in ("", effect["id"]))))
             for each in found[offset : offset + limit]
         ]
-        changes: list[wire.Change] = [
+        changes: list[Change] = [
             {
                 "at": each.at,
                 "by": each.by,
@@ -181,7 +185,7 @@ class Documents:
         ]
         return {"changes": changes, "total": len(found)}
 
-    def _summarize(self, assignment: Assignment, grades: Sequence[FinalGrade]) -> wire.AssignmentSummary:
+    def _summarize(self, assignment: Assignment, grades: Sequence[FinalGrade]) -> AssignmentSummary:
         points = [each.points for each in grades if each.points is not None]
         return {
             **self.assignment(assignment),
@@ -195,7 +199,7 @@ class Documents:
             "version": assignment.version,
         }
 
-    def _cell(self, assignment: Assignment, student: Student, grade: FinalGrade) -> wire.Cell:
+    def _cell(self, assignment: Assignment, student: Student, grade: FinalGrade) -> wire_grades.Cell:
         marks = grade.marks
         return {
             "status": grade.status,
@@ -207,7 +211,7 @@ class Documents:
             "answered": self._courses.kinds[assignment.kind].answered(self._course, assignment, student.id),
         }
 
-    def _grade(self, assignment: Assignment, student: Student, for_staff: bool) -> wire.Grade:
+    def _grade(self, assignment: Assignment, student: Student, for_staff: bool) -> wire_grades.Grade:
         course, kind = self._course, self._courses.kinds[assignment.kind]
         final = self._gradebook.final(assignment, student.id)
         marks, settings = final.marks, self.assignment(assignment)
@@ -215,7 +219,7 @@ class Documents:
             settings["options"] = {name: value for name, value in assignment.options.items() if name != "notes"}
         extension, correction = assignment.extensions.get(student.id), assignment.corrections.get(student.id)
         catalogue = self._courses.services.library.catalogue
-        grade: wire.Grade = {
+        grade: wire_grades.Grade = {
             **self._cell(assignment, student, final),
             "assignment": settings,
             "readings": assigned_readings(assignment.kind, assignment.options, catalogue),
@@ -252,12 +256,12 @@ def sorted_students(course: Course) -> list[Student]:
     return sorted(course.students.values(), key=lambda student: plain(course.label(student)))
 
 
-def staff_document(staff: Staff) -> wire.Staff:
+def staff_document(staff: Staff) -> wire_people.Staff:
     """Return a staff member's public fields."""
     return {"id": staff.id, "name": staff.name, "role": staff.role, "login": staff.login, "joined": staff.joined}
 
 
-def _announcement(assignment: Assignment, student: Student) -> wire.Announcement:
+def _announcement(assignment: Assignment, student: Student) -> Announcement:
     return {
         "kind": assignment.kind,
         "title": assignment.title,
@@ -267,7 +271,7 @@ def _announcement(assignment: Assignment, student: Student) -> wire.Announcement
     }
 
 
-def _add_up(grades: Sequence[wire.Grade]) -> tuple[float, float]:
+def _add_up(grades: Sequence[wire_grades.Grade]) -> tuple[float, float]:
     """Return the points and the maximum of the grades that have a score or are missing."""
     counted = [each for each in grades if each["points"] is not None or each["status"] == "missing"]
     return number(sum(each["points"] or 0 for each in counted)), number(sum(each["possible"] for each in counted))

@@ -12,7 +12,8 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from app.common.errors import RequestError
-from app.common.wire.courses import Effect, NamedEffect, PreviewedChange, Standing
+from app.common.wire.course.base import PreviewedChange
+from app.common.wire.course.changes import Effect, NamedEffect, Standing
 from app.teaching.courses.course import Course
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.courses.versions import digest_of

@@ -9,7 +9,8 @@ from typing import Any
 
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
-from app.common.wire.courses import Asks, RosterUpdate
+from app.common.wire.course.people import Asks
+from app.common.wire.course.roster import RosterUpdate
 from app.storage.unknown_names import keep_unknown
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.record_fields import LinkedStudentFields, StudentFields

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from app.common.texts import Parts
-from app.common.wire import courses as wire
+from app.common.wire.course import grades as wire
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course
 from app.teaching.courses.documents import sorted_students

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from app.common.wire.courses import Reason
+from app.common.wire.course.grades import Reason
 from app.storage.typed_records import Personal, StreamType, Subject, TypedRecord
 
 

@@ -17,7 +17,9 @@ from itertools import islice
 from typing import Final
 
 from app.common.monitoring.logging_json import LOGGER
-from app.common.wire.courses import Effect, LeftOut, Standing, Status
+from app.common.wire.course.assignments import LeftOut
+from app.common.wire.course.changes import Effect, Standing
+from app.common.wire.course.grades import Status
 from app.storage import Journal, JournalError, JournalUnreachableError
 from app.storage.writing import is_outage
 from app.teaching.courses.assignment import Assignment

@@ -9,7 +9,7 @@ from typing import Final
 
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.texts import Errors
-from app.common.wire.courses import MAX_POINTS
+from app.common.wire.course.base import MAX_POINTS
 from app.teaching.autograders.hand_ins import ID_COLUMN, NOTES_COLUMN, STAGES_COLUMN
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.roster.upload import MAX_ROWS

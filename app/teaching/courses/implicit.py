@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from app.common.wire.courses import Asks
+from app.common.wire.course.people import Asks
 from app.teaching.courses.course import Course, PendingRequest, Student
 from app.teaching.courses.enrolment import linked_fields
 from app.teaching.courses.kinds import homework, lecture

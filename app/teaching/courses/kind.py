@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from app.common.security import Signer
-from app.common.wire.courses import Answered, AssignmentState, KindName, Reason
+from app.common.wire.course.assignments import AssignmentState, KindName
+from app.common.wire.course.grades import Answered, Reason
 from app.common.workers import Workers
 from app.learning.lessons import Library
 from app.learning.practice.service import Practice

@@ -10,7 +10,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import astuple, replace
 from typing import TypeVar
 
-from app.common.wire.courses import Effect, PreviewedChange
+from app.common.wire.course.base import PreviewedChange
+from app.common.wire.course.changes import Effect
 from app.storage import Record
 from app.teaching.courses import enrolment
 from app.teaching.courses.course import Course, Student

@@ -11,7 +11,8 @@ from dataclasses import asdict, dataclass, replace
 from typing import TypeVar
 
 from app.common.errors import RequestError
-from app.common.wire.courses import Effect, MergedEntry, MergePreview, StudentMerge
+from app.common.wire.course.changes import Effect
+from app.common.wire.course.people import MergedEntry, MergePreview, StudentMerge
 from app.storage import Record
 from app.storage.unknown_names import keep_unknown
 from app.teaching.courses import erasure

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any, Literal
 
 from app.common.errors import RequestError
-from app.common.wire.courses import Movable
+from app.common.wire.course.assignments import Movable
 from app.storage import Record
 from app.teaching.courses import enrolment
 from app.teaching.courses.assignment import Assignment

@@ -7,7 +7,8 @@ from typing import Annotated, Any, Final, Literal
 
 from pydantic import Field
 
-from app.common.wire.courses import Comment, CourseRequest, KindName, Line, Percent, Time
+from app.common.wire.course.assignments import KindName
+from app.common.wire.course.base import Comment, CourseRequest, Line, Percent, Time
 from app.learning.practice.exercises import MAX_TRIES
 from app.storage.unknown_names import NamesOf
 

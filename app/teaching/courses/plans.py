@@ -11,7 +11,8 @@ import yaml
 from pydantic import Field
 
 from app.common.monitoring.logging_json import LOGGER
-from app.common.wire.courses import CourseRequest, KindName, Line, Percent, Points
+from app.common.wire.course.assignments import KindName
+from app.common.wire.course.base import CourseRequest, Line, Percent, Points
 from app.learning.lessons import Catalogue
 from app.learning.practice.exercises import Exercise
 from app.teaching.courses.readings import assigned_readings

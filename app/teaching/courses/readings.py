@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from app.common.wire.courses import KindName, Reading
+from app.common.wire.course.assignments import KindName, Reading
 from app.learning.lessons import Catalogue
 from app.learning.lessons.path import reading_of
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import NotRequired, TypedDict
 
-from app.common.wire.courses import Asks, KindName, StaffRole
+from app.common.wire.course.assignments import KindName
+from app.common.wire.course.people import Asks, StaffRole
 from app.teaching.courses.options import OptionFields
 from app.teaching.sessions.records import PersonFields, WeightFields
 

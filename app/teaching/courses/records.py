@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from app.common.wire.courses import Effect, RequestKind
+from app.common.wire.course.changes import Effect
+from app.common.wire.course.people import RequestKind
 from app.storage.typed_records import OfStaff, Personal, PerStudent, StreamType, Subject, TimedRecord, optional
 from app.teaching.courses.record_fields import (
     AssignmentFields,

@@ -16,7 +16,7 @@ from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
 from app.common.security import Signer
 from app.common.settings import DAY_S, Settings
-from app.common.wire.courses import Asks
+from app.common.wire.course.people import Asks
 from app.common.workers import Workers
 from app.learning.lessons import Library
 from app.learning.practice.service import Practice

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from app.common.security import Signer
-from app.common.wire.courses import RunSummary
+from app.common.wire.course.grades import RunSummary
 from app.lab.offline import LONGEST, page_of_trace
 from app.learning.practice.graded import ProblemSet
 from app.teaching.courses.assignment import Assignment

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 
 from app.common.errors import RequestError
-from app.common.wire import courses as wire
+from app.common.wire.course import roster as wire
 from app.teaching.courses import enrolment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.effects import check_accepted, dropping

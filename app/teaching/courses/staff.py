@@ -8,7 +8,7 @@ from dataclasses import asdict
 from typing import Any, cast
 
 from app.common.errors import RequestError
-from app.common.wire.courses import StaffRole
+from app.common.wire.course.people import StaffRole
 from app.teaching.courses.course import Course, Staff
 from app.teaching.courses.record_fields import StaffFields, StaffSettings
 from app.teaching.courses.records import StaffChanged, StaffInvited, StaffJoined, StaffReinvited, StaffRevoked

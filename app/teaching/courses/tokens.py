@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from app.common.security import Signer
-from app.common.wire.courses import LATEST
+from app.common.wire.course.base import LATEST
 from app.teaching.auth.tokens import Capability, seal, unseal
 from app.teaching.courses.course import Course, Staff, Student
 

@@ -9,7 +9,8 @@ from datetime import UTC, date, datetime, time
 from typing import Any, Final
 from urllib.parse import parse_qsl, urlsplit
 
-from app.common.wire.courses import LATEST, KindName
+from app.common.wire.course.assignments import KindName
+from app.common.wire.course.base import LATEST
 from app.learning.lessons import Catalogue
 from app.teaching.lti.launch import Launch
 from app.teaching.lti.records import Selection

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from app.common.texts import Launches
-from app.common.wire.courses import StaffRole
+from app.common.wire.course.people import StaffRole
 from app.teaching.lti.claims import CORE, GRADE_SERVICE, ROSTER_SERVICE, VERSION, read_object, read_person, read_text
 from app.teaching.lti.errors import LaunchError
 from app.teaching.lti.key_sets import KeySets

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Final, TypedDict
 
-from app.common.wire.courses import KindName
+from app.common.wire.course.assignments import KindName
 from app.common.wire.lti import LinkWarning
 from app.storage.typed_records import StreamType, TimedRecord
 from app.teaching.courses.options import OptionFields

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from app.common.wire.courses import StaffRole
+from app.common.wire.course.people import StaffRole
 
 MEMBERSHIP: Final = "http://purl.imsglobal.org/vocab/lis/v2/membership"
 STAFF_ROLES: Final = ("Instructor", "Administrator", "ContentDeveloper", "Manager")

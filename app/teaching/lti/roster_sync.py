@@ -9,7 +9,7 @@ from typing import Final
 
 from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
-from app.common.wire.courses import StaffRole
+from app.common.wire.course.people import StaffRole
 from app.teaching.courses import enrolment, staff
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.deletion import delete_student, started_by

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable
 
 from app.common.errors import as_sentence
-from app.common.wire import courses as wire
+from app.common.wire.course import roster as wire
 from app.teaching.roster.texts import RosterNotes
 from app.teaching.roster_files.parser import RosterRow, RosterTable, RosterTexts
 from app.teaching.roster_files.people import Person, plain

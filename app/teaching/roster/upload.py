@@ -9,7 +9,7 @@ from typing import Final
 
 from app.common.errors import RequestError, message_of
 from app.common.texts import Errors, Legal
-from app.common.wire.courses import TableChoices
+from app.common.wire.course.roster import TableChoices
 from app.teaching.grading.formats.tables import csv_text
 from app.teaching.roster.conflicts import find_conflicts, restore_spelling
 from app.teaching.roster.entries import Roster

@@ -10,7 +10,8 @@ from starlette.responses import Response
 
 from app.common.errors import RequestError
 from app.common.http.forwarded import signed_on_user
-from app.common.wire.courses import Approval, PreviewedChange
+from app.common.wire.course.base import PreviewedChange
+from app.common.wire.course.people import Approval
 from app.teaching.auth.tokens import INSTRUCTOR_COOKIE, cookie_of, read_cookie, set_cookie
 from app.teaching.context import Context
 from app.teaching.courses import assignments, deletion, enrolment, tokens

@@ -14,7 +14,7 @@ from starlette.responses import JSONResponse, RedirectResponse
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import Words
 from app.common.texts import Errors
-from app.common.wire.courses import PreviewedChange
+from app.common.wire.course.base import PreviewedChange
 from app.teaching.context import Context
 from app.teaching.courses import linking
 from app.teaching.courses.ownership import Ownership, ownership_of

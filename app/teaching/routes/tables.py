@@ -12,7 +12,7 @@ from starlette.responses import JSONResponse
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.http.rate_limits import JobLimit
 from app.common.texts import Errors
-from app.common.wire.courses import TableChoices, TablePreview
+from app.common.wire.course.roster import TableChoices, TablePreview
 from app.teaching.context import Context
 from app.teaching.roster.preview import preview_table, translate_preview
 from app.teaching.roster.texts import RosterNotes

@@ -1,4 +1,4 @@
-// Generated from app/common/wire/courses.py and app/common/wire/understanding.py by `make frame-types`. Do not edit.
+// Generated from wire.course.base, wire.course.overview, wire.course.people, wire.course.roster, wire.course.assignments, wire.course.grades, wire.course.changes, wire.understanding by `make frame-types`. Do not edit.
 
 /** @typedef {"lecture"|"homework"|"practice"|"quiz"|"project"} KindName */
 
@@ -14,39 +14,6 @@
  * @typedef {object} PreviewedChange
  * @property {string|null} [accepted_effects]
  * @property {string|null} [accepted_losses]
- */
-
-/**
- * A request to add an assignment. Omitted `weights` get the defaults of the kind.
- *
- * `options` depend on the kind. Lecture: `lesson`, `scenario`, `next_scenarios`, `starts`, `notes`. Homework:
- * `lesson`, `scenarios`, `unsigned`.
- * Project: `stages`, `trust_reports`, and `source`, which is "report" or "gradescope".
- *
- * If `accept_late` is false, the assignment closes when it is due. If it is true, only `closes` closes it. By default,
- * a quiz and a practice set without a late penalty close when they are due.
- * @typedef {object} NewAssignment
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
- * @property {string} title
- * @property {number|null} [opens]
- * @property {number|null} [due]
- * @property {number|null} [closes]
- * @property {number} [late_per_day]
- * @property {{[key: string]: number}} [weights]
- * @property {{[key: string]: unknown}} [options]
- * @property {boolean|null} [accept_late]
- */
-
-/**
- * How to read a roster. `header_line` (0 for none) and `columns` ("" to ignore one) are detected by default.
- *
- * Several columns with the use `name`, `first` or `last` are joined. The lines in `enrol` are students whatever their
- * role or status, and those in `omit` are left out.
- * @typedef {object} TableChoices
- * @property {number|null} [header_line]
- * @property {(""|"name"|"first"|"preferred"|"last"|"id"|"login"|"email"|"canvas_id"|"role"|"status"|"participant")[]|null} [columns]
- * @property {number[]} [enrol]
- * @property {number[]} [omit]
  */
 
 /**
@@ -81,6 +48,72 @@
  */
 
 /**
+ * A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that.
+ *
+ * `platform` is the name of the learning platform from which it opens, or "". If it is only a student view of an
+ * assignment, `preview_of` is the ID of the real course. One that `is_implicit` was made for a single lecture or
+ * homework, and is in no list. `time_zone` is the IANA name of the zone of its dates, or "" if it has none.
+ * @typedef {object} CourseSummary
+ * @property {string} id
+ * @property {string} title
+ * @property {number} ends
+ * @property {number} expires_at
+ * @property {boolean} expires_soon
+ * @property {string} platform
+ * @property {string} preview_of
+ * @property {boolean} is_implicit
+ * @property {string} time_zone
+ */
+
+/**
+ * A course in the list, with the client's role in it.
+ * @typedef {object} ListedCourse
+ * @property {string} id
+ * @property {string} title
+ * @property {number} ends
+ * @property {number} expires_at
+ * @property {boolean} expires_soon
+ * @property {string} platform
+ * @property {string} preview_of
+ * @property {boolean} is_implicit
+ * @property {string} time_zone
+ * @property {"owner"|"assistant"|"student"} role
+ * @property {number} students
+ * @property {number} assignments
+ */
+
+/**
+ * The client's courses, the newest first. `may_create` is true with the instructor key.
+ * @typedef {object} CourseList
+ * @property {ListedCourse[]} courses
+ * @property {boolean} may_create
+ */
+
+/**
+ * A course as its staff see it. `sign_on` is true if a proxy identifies users. `requests` await a decision.
+ * @typedef {object} Course
+ * @property {string} id
+ * @property {string} title
+ * @property {number} ends
+ * @property {number} expires_at
+ * @property {boolean} expires_soon
+ * @property {string} platform
+ * @property {string} preview_of
+ * @property {boolean} is_implicit
+ * @property {string} time_zone
+ * @property {string} version
+ * @property {Staff} you
+ * @property {"name"|"id"|"email"} asks
+ * @property {boolean} self_enrol
+ * @property {boolean} sign_on
+ * @property {Staff[]} staff
+ * @property {number} students
+ * @property {number} joined
+ * @property {Student[]} requests
+ * @property {AssignmentSummary[]} assignments
+ */
+
+/**
  * An invitation. `login` is the user name or e-mail address that a sign-on proxy sends.
  * @typedef {object} NewStaff
  * @property {string} name
@@ -100,30 +133,6 @@
  * The token from the personal link of a student or a staff member.
  * @typedef {object} SignIn
  * @property {string} token
- */
-
-/**
- * A new roster. `drop` marks the students who are not in it as dropped. A `preview` changes nothing.
- *
- * `same_students` confirms the lines that a preview marked as `may_be_same`. With the preview's `version`, the request
- * is refused if the students have changed since.
- *
- * `dropped` decides for each of the preview's `places`, by student ID. Of those that it omits, students with a status
- * such as Withdrawn are dropped, and dropped students stay so. Without it, a status drops nobody, and dropped
- * students who are in the roster are enrolled again.
- * @typedef {object} RosterUpload
- * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
- * @property {number|null} [header_line]
- * @property {(""|"name"|"first"|"preferred"|"last"|"id"|"login"|"email"|"canvas_id"|"role"|"status"|"participant")[]|null} [columns]
- * @property {number[]} [enrol]
- * @property {number[]} [omit]
- * @property {string} text
- * @property {boolean} [drop]
- * @property {boolean} [preview]
- * @property {number[]} [same_students]
- * @property {{[key: string]: boolean}|null} [dropped]
- * @property {string|null} [version]
  */
 
 /**
@@ -177,152 +186,6 @@
  */
 
 /**
- * A request to add an assignment to a course that may have students, for whom it may be overdue.
- * @typedef {object} PreviewedAssignment
- * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
- * @property {string} title
- * @property {number|null} [opens]
- * @property {number|null} [due]
- * @property {number|null} [closes]
- * @property {number} [late_per_day]
- * @property {{[key: string]: number}} [weights]
- * @property {{[key: string]: unknown}} [options]
- * @property {boolean|null} [accept_late]
- */
-
-/**
- * A request to change an assignment. Omitted fields are unchanged, and null removes a date or a weight.
- *
- * If `version` is given, it must still be the assignment's.
- * @typedef {object} AssignmentChange
- * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
- * @property {string|null} [version]
- * @property {string|null} [title]
- * @property {number|null} [opens]
- * @property {number|null} [due]
- * @property {number|null} [closes]
- * @property {number|null} [late_per_day]
- * @property {{[key: string]: number|null}|null} [weights]
- * @property {{[key: string]: unknown}|null} [options]
- * @property {boolean|null} [accept_late]
- */
-
-/**
- * A request to move a stand-alone lecture or homework, with the ID `target`, into the course.
- * @typedef {object} Move
- * @property {"lecture"|"homework"} kind
- * @property {string} target
- */
-
-/**
- * A later due date for one student. Null removes the extension. `version` is as for a correction.
- * @typedef {object} NewExtension
- * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
- * @property {number|null} due
- * @property {string} [reason]
- * @property {string|null} [version]
- */
-
-/**
- * A score that replaces the computed one, and a comment for the student. Null points keep the computed score.
- *
- * Without `allow_extra`, a score above the maximum is refused. If `version` is given, it must still be the grade's.
- * @typedef {object} NewCorrection
- * @property {number|null} points
- * @property {string} [comment]
- * @property {boolean} [allow_extra]
- * @property {string|null} [version]
- */
-
-/**
- * A request to excuse a student from an assignment. They see the reason.
- * @typedef {object} NewExcuse
- * @property {string} [reason]
- */
-
-/**
- * The text of a file of scores, from Gradescope or from `orbital-raft grade-projects`.
- * @typedef {object} Upload
- * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
- * @property {string} text
- */
-
-/**
- * A report of `orbital-raft test --json`, and the text of each source file by its path.
- * @typedef {object} ProjectUpload
- * @property {string} text
- * @property {{[key: string]: string}} [source]
- */
-
-/**
- * A request for the gradebook as a file, with the named `assignments`, or else all that are not `left_out`.
- *
- * `gradebook` is a Canvas export to fill in, and scores are scaled to its columns. `columns` has column names by
- * assignment ID; the default is the title. `maximums` has other maximums to scale to. Missing work is exported as 0 or
- * left blank. With `keep_higher`, a grade in the `gradebook` stays if the score would lower it.
- *
- * With `missing` as "all", work that is not due yet is 0 too. `lessons` limits lectures, by assignment ID, to one of
- * their lessons. With `feedback`, Moodle's file has the points of each part beside every grade.
- * @typedef {object} Export
- * @property {"csv"|"canvas-csv"|"moodle-csv"} form
- * @property {string[]|null} [assignments]
- * @property {{[key: string]: string}} [columns]
- * @property {"zero"|"blank"|"all"} [missing]
- * @property {string|null} [gradebook]
- * @property {{[key: string]: number}} [maximums]
- * @property {boolean} [keep_higher]
- * @property {{[key: string]: string}} [lessons]
- * @property {boolean} [feedback]
- */
-
-/**
- * A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that.
- *
- * `platform` is the name of the learning platform from which it opens, or "". If it is only a student view of an
- * assignment, `preview_of` is the ID of the real course. One that `is_implicit` was made for a single lecture or
- * homework, and is in no list. `time_zone` is the IANA name of the zone of its dates, or "" if it has none.
- * @typedef {object} CourseSummary
- * @property {string} id
- * @property {string} title
- * @property {number} ends
- * @property {number} expires_at
- * @property {boolean} expires_soon
- * @property {string} platform
- * @property {string} preview_of
- * @property {boolean} is_implicit
- * @property {string} time_zone
- */
-
-/**
- * A course in the list, with the client's role in it.
- * @typedef {object} ListedCourse
- * @property {string} id
- * @property {string} title
- * @property {number} ends
- * @property {number} expires_at
- * @property {boolean} expires_soon
- * @property {string} platform
- * @property {string} preview_of
- * @property {boolean} is_implicit
- * @property {string} time_zone
- * @property {"owner"|"assistant"|"student"} role
- * @property {number} students
- * @property {number} assignments
- */
-
-/**
- * The client's courses, the newest first. `may_create` is true with the instructor key.
- * @typedef {object} CourseList
- * @property {ListedCourse[]} courses
- * @property {boolean} may_create
- */
-
-/**
  * A staff member. `joined` is false until the invitation is used. The instructor key has the ID "".
  * @typedef {object} Staff
  * @property {string} id
@@ -352,59 +215,6 @@
  * @typedef {object} SignedIn
  * @property {"owner"|"assistant"|"student"} role
  * @property {string} name
- */
-
-/**
- * An assignment. `target` is the ID of its lecture or homework; a lecture has none until it is first presented.
- *
- * Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
- * its lesson. A lecture is `open` while its session runs. `problem_share` is the percentage of a homework's points
- * that generated problems give, which is 0 whatever its weights if its scenarios have none.
- * @typedef {object} AssignmentDocument
- * @property {string} id
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
- * @property {string} title
- * @property {"scheduled"|"open"|"closed"} state
- * @property {number|null} opens
- * @property {number|null} due
- * @property {number|null} closes
- * @property {number} late_per_day
- * @property {{[key: string]: number}} weights
- * @property {{[key: string]: unknown}} options
- * @property {string} revision
- * @property {string} target
- * @property {number} possible
- * @property {number|null} problem_share
- */
-
-/**
- * An assignment with the number of students who have a score, are missing, excused, or being graded.
- *
- * `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
- * were taught in a lecture, by ID.
- * @typedef {object} AssignmentSummary
- * @property {string} id
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
- * @property {string} title
- * @property {"scheduled"|"open"|"closed"} state
- * @property {number|null} opens
- * @property {number|null} due
- * @property {number|null} closes
- * @property {number} late_per_day
- * @property {{[key: string]: number}} weights
- * @property {{[key: string]: unknown}} options
- * @property {string} revision
- * @property {string} target
- * @property {number} possible
- * @property {number|null} problem_share
- * @property {number} graded
- * @property {number} missing
- * @property {number} excused
- * @property {number} grading
- * @property {number|null} mean
- * @property {"not_begun"|"open_quiz"|null} left_out
- * @property {{[key: string]: string}} lessons
- * @property {string} version
  */
 
 /**
@@ -466,27 +276,58 @@
  */
 
 /**
- * A course as its staff see it. `sign_on` is true if a proxy identifies users. `requests` await a decision.
- * @typedef {object} Course
+ * What a visitor needs to identify themselves. `you` is the label of a student who already has.
+ *
+ * `names` are the unclaimed names, without identifiers, if the course asks for names.
+ * With `sign_on`, only the proxy or a personal link
+ * identifies students, and `user` is the name that the proxy sent.
+ * @typedef {object} Welcome
  * @property {string} id
  * @property {string} title
- * @property {number} ends
- * @property {number} expires_at
- * @property {boolean} expires_soon
- * @property {string} platform
- * @property {string} preview_of
- * @property {boolean} is_implicit
- * @property {string} time_zone
- * @property {string} version
- * @property {Staff} you
  * @property {"name"|"id"|"email"} asks
  * @property {boolean} self_enrol
+ * @property {string[]} names
+ * @property {string|null} you
+ * @property {boolean} is_staff
  * @property {boolean} sign_on
- * @property {Staff[]} staff
- * @property {number} students
- * @property {number} joined
- * @property {Student[]} requests
- * @property {AssignmentSummary[]} assignments
+ * @property {string|null} user
+ * @property {string} platform
+ */
+
+/**
+ * How to read a roster. `header_line` (0 for none) and `columns` ("" to ignore one) are detected by default.
+ *
+ * Several columns with the use `name`, `first` or `last` are joined. The lines in `enrol` are students whatever their
+ * role or status, and those in `omit` are left out.
+ * @typedef {object} TableChoices
+ * @property {number|null} [header_line]
+ * @property {(""|"name"|"first"|"preferred"|"last"|"id"|"login"|"email"|"canvas_id"|"role"|"status"|"participant")[]|null} [columns]
+ * @property {number[]} [enrol]
+ * @property {number[]} [omit]
+ */
+
+/**
+ * A new roster. `drop` marks the students who are not in it as dropped. A `preview` changes nothing.
+ *
+ * `same_students` confirms the lines that a preview marked as `may_be_same`. With the preview's `version`, the request
+ * is refused if the students have changed since.
+ *
+ * `dropped` decides for each of the preview's `places`, by student ID. Of those that it omits, students with a status
+ * such as Withdrawn are dropped, and dropped students stay so. Without it, a status drops nobody, and dropped
+ * students who are in the roster are enrolled again.
+ * @typedef {object} RosterUpload
+ * @property {string|null} [accepted_effects]
+ * @property {string|null} [accepted_losses]
+ * @property {number|null} [header_line]
+ * @property {(""|"name"|"first"|"preferred"|"last"|"id"|"login"|"email"|"canvas_id"|"role"|"status"|"participant")[]|null} [columns]
+ * @property {number[]} [enrol]
+ * @property {number[]} [omit]
+ * @property {string} text
+ * @property {boolean} [drop]
+ * @property {boolean} [preview]
+ * @property {number[]} [same_students]
+ * @property {{[key: string]: boolean}|null} [dropped]
+ * @property {string|null} [version]
  */
 
 /**
@@ -496,13 +337,6 @@
  * @property {string[]} changed
  * @property {string[]} absent
  * @property {number} unchanged
- */
-
-/**
- * The number of a quiz's problems that a student has answered, out of all.
- * @typedef {object} Answered
- * @property {number} done
- * @property {number} of
  */
 
 /**
@@ -572,6 +406,228 @@
  * @property {string[]} notes
  * @property {Place[]} places
  * @property {string} version
+ */
+
+/**
+ * A request to add an assignment. Omitted `weights` get the defaults of the kind.
+ *
+ * `options` depend on the kind. Lecture: `lesson`, `scenario`, `next_scenarios`, `starts`, `notes`. Homework:
+ * `lesson`, `scenarios`, `unsigned`.
+ * Project: `stages`, `trust_reports`, and `source`, which is "report" or "gradescope".
+ *
+ * If `accept_late` is false, the assignment closes when it is due. If it is true, only `closes` closes it. By default,
+ * a quiz and a practice set without a late penalty close when they are due.
+ * @typedef {object} NewAssignment
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {number|null} [opens]
+ * @property {number|null} [due]
+ * @property {number|null} [closes]
+ * @property {number} [late_per_day]
+ * @property {{[key: string]: number}} [weights]
+ * @property {{[key: string]: unknown}} [options]
+ * @property {boolean|null} [accept_late]
+ */
+
+/**
+ * A request to add an assignment to a course that may have students, for whom it may be overdue.
+ * @typedef {object} PreviewedAssignment
+ * @property {string|null} [accepted_effects]
+ * @property {string|null} [accepted_losses]
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {number|null} [opens]
+ * @property {number|null} [due]
+ * @property {number|null} [closes]
+ * @property {number} [late_per_day]
+ * @property {{[key: string]: number}} [weights]
+ * @property {{[key: string]: unknown}} [options]
+ * @property {boolean|null} [accept_late]
+ */
+
+/**
+ * A request to change an assignment. Omitted fields are unchanged, and null removes a date or a weight.
+ *
+ * If `version` is given, it must still be the assignment's.
+ * @typedef {object} AssignmentChange
+ * @property {string|null} [accepted_effects]
+ * @property {string|null} [accepted_losses]
+ * @property {string|null} [version]
+ * @property {string|null} [title]
+ * @property {number|null} [opens]
+ * @property {number|null} [due]
+ * @property {number|null} [closes]
+ * @property {number|null} [late_per_day]
+ * @property {{[key: string]: number|null}|null} [weights]
+ * @property {{[key: string]: unknown}|null} [options]
+ * @property {boolean|null} [accept_late]
+ */
+
+/**
+ * A request to move a stand-alone lecture or homework, with the ID `target`, into the course.
+ * @typedef {object} Move
+ * @property {"lecture"|"homework"} kind
+ * @property {string} target
+ */
+
+/**
+ * An assignment. `target` is the ID of its lecture or homework; a lecture has none until it is first presented.
+ *
+ * Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
+ * its lesson. A lecture is `open` while its session runs. `problem_share` is the percentage of a homework's points
+ * that generated problems give, which is 0 whatever its weights if its scenarios have none.
+ * @typedef {object} AssignmentDocument
+ * @property {string} id
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {"scheduled"|"open"|"closed"} state
+ * @property {number|null} opens
+ * @property {number|null} due
+ * @property {number|null} closes
+ * @property {number} late_per_day
+ * @property {{[key: string]: number}} weights
+ * @property {{[key: string]: unknown}} options
+ * @property {string} revision
+ * @property {string} target
+ * @property {number} possible
+ * @property {number|null} problem_share
+ */
+
+/**
+ * An assignment with the number of students who have a score, are missing, excused, or being graded.
+ *
+ * `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
+ * were taught in a lecture, by ID.
+ * @typedef {object} AssignmentSummary
+ * @property {string} id
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {"scheduled"|"open"|"closed"} state
+ * @property {number|null} opens
+ * @property {number|null} due
+ * @property {number|null} closes
+ * @property {number} late_per_day
+ * @property {{[key: string]: number}} weights
+ * @property {{[key: string]: unknown}} options
+ * @property {string} revision
+ * @property {string} target
+ * @property {number} possible
+ * @property {number|null} problem_share
+ * @property {number} graded
+ * @property {number} missing
+ * @property {number} excused
+ * @property {number} grading
+ * @property {number|null} mean
+ * @property {"not_begun"|"open_quiz"|null} left_out
+ * @property {{[key: string]: string}} lessons
+ * @property {string} version
+ */
+
+/**
+ * The sections of a chapter that follow a scenario. `title` and `path` are those of the first section.
+ * @typedef {object} Reading
+ * @property {string} title
+ * @property {string} path
+ * @property {number} sections
+ * @property {number} minutes
+ */
+
+/**
+ * The title and dates of an assignment that has not opened yet. `due` includes their extension.
+ *
+ * `starts` is the date of a lecture.
+ * @typedef {object} Announcement
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
+ * @property {number|null} opens
+ * @property {number|null} due
+ * @property {number|null} starts
+ */
+
+/**
+ * The page on which an assignment continues, relative to the server's base.
+ * @typedef {object} Destination
+ * @property {string} path
+ */
+
+/**
+ * A stand-alone lecture or homework that can be moved into a course.
+ * @typedef {object} Movable
+ * @property {"lecture"|"homework"} kind
+ * @property {string} target
+ * @property {string} title
+ * @property {number} created
+ * @property {number} students
+ */
+
+/**
+ * A later due date for one student. Null removes the extension. `version` is as for a correction.
+ * @typedef {object} NewExtension
+ * @property {string|null} [accepted_effects]
+ * @property {string|null} [accepted_losses]
+ * @property {number|null} due
+ * @property {string} [reason]
+ * @property {string|null} [version]
+ */
+
+/**
+ * A score that replaces the computed one, and a comment for the student. Null points keep the computed score.
+ *
+ * Without `allow_extra`, a score above the maximum is refused. If `version` is given, it must still be the grade's.
+ * @typedef {object} NewCorrection
+ * @property {number|null} points
+ * @property {string} [comment]
+ * @property {boolean} [allow_extra]
+ * @property {string|null} [version]
+ */
+
+/**
+ * A request to excuse a student from an assignment. They see the reason.
+ * @typedef {object} NewExcuse
+ * @property {string} [reason]
+ */
+
+/**
+ * The text of a file of scores, from Gradescope or from `orbital-raft grade-projects`.
+ * @typedef {object} Upload
+ * @property {string|null} [accepted_effects]
+ * @property {string|null} [accepted_losses]
+ * @property {string} text
+ */
+
+/**
+ * A report of `orbital-raft test --json`, and the text of each source file by its path.
+ * @typedef {object} ProjectUpload
+ * @property {string} text
+ * @property {{[key: string]: string}} [source]
+ */
+
+/**
+ * A request for the gradebook as a file, with the named `assignments`, or else all that are not `left_out`.
+ *
+ * `gradebook` is a Canvas export to fill in, and scores are scaled to its columns. `columns` has column names by
+ * assignment ID; the default is the title. `maximums` has other maximums to scale to. Missing work is exported as 0 or
+ * left blank. With `keep_higher`, a grade in the `gradebook` stays if the score would lower it.
+ *
+ * With `missing` as "all", work that is not due yet is 0 too. `lessons` limits lectures, by assignment ID, to one of
+ * their lessons. With `feedback`, Moodle's file has the points of each part beside every grade.
+ * @typedef {object} Export
+ * @property {"csv"|"canvas-csv"|"moodle-csv"} form
+ * @property {string[]|null} [assignments]
+ * @property {{[key: string]: string}} [columns]
+ * @property {"zero"|"blank"|"all"} [missing]
+ * @property {string|null} [gradebook]
+ * @property {{[key: string]: number}} [maximums]
+ * @property {boolean} [keep_higher]
+ * @property {{[key: string]: string}} [lessons]
+ * @property {boolean} [feedback]
+ */
+
+/**
+ * The number of a quiz's problems that a student has answered, out of all.
+ * @typedef {object} Answered
+ * @property {number} done
+ * @property {number} of
  */
 
 /**
@@ -647,15 +703,6 @@
  * @property {string} reason
  * @property {string} by
  * @property {number} at
- */
-
-/**
- * The sections of a chapter that follow a scenario. `title` and `path` are those of the first section.
- * @typedef {object} Reading
- * @property {string} title
- * @property {string} path
- * @property {number} sections
- * @property {number} minutes
  */
 
 /**
@@ -743,18 +790,6 @@
  */
 
 /**
- * The title and dates of an assignment that has not opened yet. `due` includes their extension.
- *
- * `starts` is the date of a lecture.
- * @typedef {object} Announcement
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
- * @property {string} title
- * @property {number|null} opens
- * @property {number|null} due
- * @property {number|null} starts
- */
-
-/**
  * A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
  *
  * `total` and `possible` cover the assignments that have a score or are missing. `shown_total` and `shown_possible`
@@ -773,38 +808,42 @@
  */
 
 /**
- * What a visitor needs to identify themselves. `you` is the label of a student who already has.
+ * A hand-in that did not build or start, with its student, its time and the end of its error.
+ * @typedef {object} UntestableHandIn
+ * @property {string} name
+ * @property {number} at
+ * @property {string} says
+ */
+
+/**
+ * The number of students who have handed in a project, and the names of those whom staff should look at.
  *
- * `names` are the unclaimed names, without identifiers, if the course asks for names.
- * With `sign_on`, only the proxy or a personal link
- * identifies students, and `user` is the name that the proxy sent.
- * @typedef {object} Welcome
- * @property {string} id
- * @property {string} title
- * @property {"name"|"id"|"email"} asks
- * @property {boolean} self_enrol
- * @property {string[]} names
- * @property {string|null} you
- * @property {boolean} is_staff
- * @property {boolean} sign_on
- * @property {string|null} user
- * @property {string} platform
+ * `untested` counts the hand-ins that could raise a score, including the `untestable` ones.
+ * @typedef {object} HandIns
+ * @property {number} count
+ * @property {number} untested
+ * @property {UntestableHandIn[]} untestable
+ * @property {string[]} without_source
+ * @property {string[][]} same_source
+ * @property {string[][]} same_report
  */
 
 /**
- * The page on which an assignment continues, relative to the server's base.
- * @typedef {object} Destination
- * @property {string} path
+ * The number of imported scores, and the names in the file that are not on the roster.
+ *
+ * If corrections hide some of the new scores, `corrected` names their students.
+ * @typedef {object} ImportedScores
+ * @property {number} imported
+ * @property {string[]} unknown
+ * @property {string[]} [corrected]
  */
 
 /**
- * A stand-alone lecture or homework that can be moved into a course.
- * @typedef {object} Movable
- * @property {"lecture"|"homework"} kind
- * @property {string} target
- * @property {string} title
- * @property {number} created
- * @property {number} students
+ * A file with its content in base64, and warnings about anything that was left out.
+ * @typedef {object} ExportedFile
+ * @property {string} name
+ * @property {string} content
+ * @property {string[]} notes
  */
 
 /**
@@ -852,45 +891,6 @@
  * @typedef {object} History
  * @property {Change[]} changes
  * @property {number} total
- */
-
-/**
- * A hand-in that did not build or start, with its student, its time and the end of its error.
- * @typedef {object} UntestableHandIn
- * @property {string} name
- * @property {number} at
- * @property {string} says
- */
-
-/**
- * The number of students who have handed in a project, and the names of those whom staff should look at.
- *
- * `untested` counts the hand-ins that could raise a score, including the `untestable` ones.
- * @typedef {object} HandIns
- * @property {number} count
- * @property {number} untested
- * @property {UntestableHandIn[]} untestable
- * @property {string[]} without_source
- * @property {string[][]} same_source
- * @property {string[][]} same_report
- */
-
-/**
- * The number of imported scores, and the names in the file that are not on the roster.
- *
- * If corrections hide some of the new scores, `corrected` names their students.
- * @typedef {object} ImportedScores
- * @property {number} imported
- * @property {string[]} unknown
- * @property {string[]} [corrected]
- */
-
-/**
- * A file with its content in base64, and warnings about anything that was left out.
- * @typedef {object} ExportedFile
- * @property {string} name
- * @property {string} content
- * @property {string[]} notes
  */
 
 /**

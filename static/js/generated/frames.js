@@ -1,4 +1,4 @@
-// Generated from app/common/wire/diagnosis.py and app/common/wire/server.py by `make frame-types`. Do not edit.
+// Generated from wire.diagnosis, wire.server by `make frame-types`. Do not edit.
 
 /** @import { Committed, Lamps, Said, State, Status, Step } from "./state.js" */
 

@@ -1,4 +1,4 @@
-// Generated from app/common/wire/homework.py by `make frame-types`. Do not edit.
+// Generated from wire.homework by `make frame-types`. Do not edit.
 
 /** @import { Reading } from "./courses.js" */
 

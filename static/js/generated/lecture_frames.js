@@ -1,4 +1,4 @@
-// Generated from app/common/wire/lectures.py by `make frame-types`. Do not edit.
+// Generated from wire.lectures by `make frame-types`. Do not edit.
 
 /** @import { Option, RuleForm } from "./frames.js" */
 

@@ -1,4 +1,4 @@
-// Generated from app/common/wire/lti.py by `make frame-types`. Do not edit.
+// Generated from wire.lti by `make frame-types`. Do not edit.
 
 /**
  * A request to send the scores again that were refused for one reason.

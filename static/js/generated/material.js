@@ -1,4 +1,4 @@
-// Generated from app/common/wire/material.py by `make frame-types`. Do not edit.
+// Generated from wire.material by `make frame-types`. Do not edit.
 
 /** @import { Reading } from "./courses.js" */
 

@@ -1,4 +1,4 @@
-// Generated from app/common/wire/problems.py by `make frame-types`. Do not edit.
+// Generated from wire.problems by `make frame-types`. Do not edit.
 
 /**
  * One student's progress in an exercise, which takes `needed` correct answers in at most `tries` problems.

@@ -1,4 +1,4 @@
-// Generated from app/common/wire/saved_work.py by `make frame-types`. Do not edit.
+// Generated from wire.saved_work by `make frame-types`. Do not edit.
 
 /**
  * A scenario in the file, with the points that a grader gives it.

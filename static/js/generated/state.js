@@ -1,4 +1,4 @@
-// Generated from app/common/wire/state.py and app/common/wire/metrics.py and app/common/wire/step.py and raft_core/status/model.py by `make frame-types`. Do not edit.
+// Generated from wire.state, wire.metrics, wire.step, raft_core.status.model by `make frame-types`. Do not edit.
 
 /** @typedef {"follower"|"pre_candidate"|"candidate"|"leader"} Role */
 

@@ -1,4 +1,4 @@
-// Generated from app/common/wire/uploads.py by `make frame-types`. Do not edit.
+// Generated from wire.uploads by `make frame-types`. Do not edit.
 
 /**
  * A file that earns no points, and why. `student` is empty if it is unknown whose it is.

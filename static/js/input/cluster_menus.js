@@ -8,7 +8,8 @@ import { disruptsIfRemoved, freeNames, leaderToAsk, membershipStatus } from "../
 import { isFreePlay } from "../state/view_model.js";
 import { list } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
-import { allowedItems, itemByShortcut, whyNoReconfiguration } from "./menus.js";
+import { allowedItems, itemByShortcut } from "./menus.js";
+import { whyNoReconfiguration } from "./server_menu.js";
 
 /** The number of new servers that the list of voters offers at first. Ticking the last one adds another. */
 const NEW_SERVERS = 2;

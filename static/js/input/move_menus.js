@@ -11,7 +11,9 @@ import { describeMove } from "../raft/move_sentences.js";
 import { nextValue } from "../raft/outcomes.js";
 import { MOVE_LABELS } from "../raft/puzzles.js";
 import { t, tc } from "../words/translate.js";
-import { itemByShortcut, messageScript, scriptTime } from "./menus.js";
+import { itemByShortcut } from "./menus.js";
+import { messageScript } from "./network_menus.js";
+import { scriptTime } from "./script_times.js";
 
 /** @typedef {(vm: ViewModel, state: State) => Item[]} ListItems */
 

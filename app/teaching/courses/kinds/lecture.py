@@ -9,7 +9,7 @@ from weakref import WeakKeyDictionary
 
 from app.common.errors import RequestError
 from app.common.texts import Errors
-from app.common.wire.courses import AssignmentState
+from app.common.wire.course.assignments import AssignmentState
 from app.lab.live.room import Room
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student

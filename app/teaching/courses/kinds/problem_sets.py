@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from app.common.errors import RequestError
-from app.common.wire.courses import Answered
+from app.common.wire.course.grades import Answered
 from app.learning.practice.attempt_store import AttemptStore
 from app.learning.practice.exercises import MAX_TRIES, Exercise
 from app.learning.practice.graded import ProblemSet

@@ -15,7 +15,8 @@ from typing import Final
 from app.checking.own_raft.report import FORMAT, VERSION
 from app.checking.own_raft.stage import STAGES
 from app.common.errors import RequestError
-from app.common.wire.courses import ImportedScores, PreviewedChange, Reason, UntestableHandIn
+from app.common.wire.course.base import PreviewedChange
+from app.common.wire.course.grades import ImportedScores, Reason, UntestableHandIn
 from app.learning.judging.assignment import GradedLesson as Stages
 from app.learning.judging.rubric import Rubric
 from app.storage.writing import copy_stream, durably

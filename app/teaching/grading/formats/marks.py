@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TypedDict
 
-from app.common.wire.courses import Reason
+from app.common.wire.course.grades import Reason
 from app.teaching.grading.formats.telling import answer_says, goal_says, number, result_says
 from app.teaching.grading.sheet import Sheet
 

@@ -14,7 +14,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import load_languages
-from app.common.wire.courses import ExportedFile
+from app.common.wire.course.grades import ExportedFile
 from app.learning.judging.compile import NamedRevisions
 from app.learning.judging.results import Result
 from app.learning.judging.rubric import RubricError

@@ -7,7 +7,9 @@ from typing import Final
 from fastapi import APIRouter, Request
 from starlette.responses import HTMLResponse, JSONResponse
 
-from app.common.wire import courses as wire
+from app.common.wire.course.assignments import AssignmentChange, Destination, Move, PreviewedAssignment
+from app.common.wire.course.base import CourseRequest, Line, PreviewedChange
+from app.common.wire.course.grades import NewCorrection, NewExcuse, NewExtension
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.room import Room
 from app.teaching.auth.tokens import delete_cookie
@@ -21,7 +23,7 @@ from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.courses.reports import report_response
 
 DATES: Final = ("opens", "due", "closes")
-PREVIEW_FIELDS: Final = tuple(wire.PreviewedChange.model_fields)
+PREVIEW_FIELDS: Final = tuple(PreviewedChange.model_fields)
 
 
 def assignments_router(context: Context) -> APIRouter:
@@ -35,7 +37,7 @@ def assignments_router(context: Context) -> APIRouter:
     @router.post("/assignments")
     async def add(request: Request, identity: str) -> JSONResponse:
         """Add an assignment."""
-        body = await auth.body(request, wire.PreviewedAssignment)
+        body = await auth.body(request, PreviewedAssignment)
         course, staff = auth.staff(request, identity)
         if course.is_implicit:
             auth.owner(request, identity)
@@ -58,7 +60,7 @@ def assignments_router(context: Context) -> APIRouter:
     @router.patch("/assignments/{assignment}")
     async def change(request: Request, identity: str, assignment: str) -> JSONResponse:
         """Change an assignment. Grades that depend on the change are computed again."""
-        body = await auth.body(request, wire.AssignmentChange)
+        body = await auth.body(request, AssignmentChange)
         course, staff = auth.staff(request, identity)
         given = body.model_dump(exclude_unset=True, exclude={"version", *PREVIEW_FIELDS})
         changes = {name: value for name, value in given.items() if value is not None or name in DATES}
@@ -78,15 +80,15 @@ def assignments_router(context: Context) -> APIRouter:
     @router.post("/assignments/{assignment}/open")
     async def open_assignment(request: Request, identity: str, assignment: str) -> JSONResponse:
         """Return the page on which staff follow an assignment. For a lecture, start its session if necessary."""
-        await auth.body(request, wire.CourseRequest)
+        await auth.body(request, CourseRequest)
         course, staff = auth.staff(request, identity)
         path = await open_for_staff(context, request, course, course.find_assignment(assignment), staff)
-        return respond(wire.Destination(path=path))
+        return respond(Destination(path=path))
 
     @router.post("/assignments/{assignment}/preview")
     async def preview(request: Request, identity: str, assignment: str) -> JSONResponse:
         """Make the client the student of a hidden copy of an assignment, and return the path of their page."""
-        await auth.body(request, wire.CourseRequest)
+        await auth.body(request, CourseRequest)
         course, staff = auth.staff(request, identity)
         found, in_frames = course.find_assignment(assignment), bool(course.platform)
         earlier = [each for each in courses.previews(course) if each.previewer == staff.id]
@@ -94,7 +96,7 @@ def assignments_router(context: Context) -> APIRouter:
             await courses.delete(each)
         hidden, copy, student = await create_preview(courses, course, found, staff)
         await open_for_staff(context, request, hidden, copy, staff)
-        response = respond(wire.Destination(path=f"/courses/{hidden.id}/me"), 201)
+        response = respond(Destination(path=f"/courses/{hidden.id}/me"), 201)
         auth.courses.remember(request, response, hidden, student, in_frames=in_frames)
         for each in earlier:
             delete_cookie(request, response, cookie_name(each, Student), in_frames=in_frames)
@@ -109,7 +111,7 @@ def assignments_router(context: Context) -> APIRouter:
     @router.post("/moves")
     async def move(request: Request, identity: str) -> JSONResponse:
         """Move an implicit course's lecture or homework into this course, with its students and grades."""
-        body = await auth.body(request, wire.Move)
+        body = await auth.body(request, Move)
         auth.check_instructor(request)
         course, owner = auth.owner(request, identity)
         return summary(course, (await moving.move(courses, course, body.kind, body.target, by=owner.name)).id, 201)
@@ -142,7 +144,7 @@ def grading_router(context: Context) -> APIRouter:
     @router.put("/students/{student}/extension")
     async def extend(request: Request, identity: str, assignment: str, student: str) -> JSONResponse:
         """Set or remove a student's extension."""
-        body = await auth.body(request, wire.NewExtension)
+        body = await auth.body(request, NewExtension)
         course, staff = auth.staff(request, identity)
         assignments.check_version(courses, course, assignment, student, body.version)
         await assignments.extend(
@@ -153,7 +155,7 @@ def grading_router(context: Context) -> APIRouter:
     @router.put("/students/{student}/correction")
     async def correct(request: Request, identity: str, assignment: str, student: str) -> JSONResponse:
         """Set or remove a student's corrected score and comment."""
-        body = await auth.body(request, wire.NewCorrection)
+        body = await auth.body(request, NewCorrection)
         course, staff = auth.staff(request, identity)
         assignments.check_version(courses, course, assignment, student, body.version)
         if not body.allow_extra:
@@ -164,21 +166,21 @@ def grading_router(context: Context) -> APIRouter:
     @router.put("/students/{student}/excuse")
     async def excuse(request: Request, identity: str, assignment: str, student: str) -> JSONResponse:
         """Excuse a student from the assignment. Their work and correction are kept."""
-        body = await auth.body(request, wire.NewExcuse)
+        body = await auth.body(request, NewExcuse)
         course, staff = auth.staff(request, identity)
         await assignments.excuse(
-            courses, course, assignment, student, body.reason, by=staff.name, request=wire.PreviewedChange()
+            courses, course, assignment, student, body.reason, by=staff.name, request=PreviewedChange()
         )
         return details(course, assignment, student)
 
     @router.delete("/students/{student}/excuse")
     async def remove_excuse(
-        request: Request, identity: str, assignment: str, student: str, accepted_effects: wire.Line | None = None
+        request: Request, identity: str, assignment: str, student: str, accepted_effects: Line | None = None
     ) -> JSONResponse:
         """Remove a student's excuse."""
         auth.check_origin(request)
         course, staff = auth.staff(request, identity)
-        preview = wire.PreviewedChange(accepted_effects=accepted_effects)
+        preview = PreviewedChange(accepted_effects=accepted_effects)
         await assignments.excuse(courses, course, assignment, student, None, by=staff.name, request=preview)
         return details(course, assignment, student)
 

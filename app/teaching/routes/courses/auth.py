@@ -6,7 +6,7 @@ from fastapi import Request
 from starlette.responses import JSONResponse
 
 from app.common.errors import RequestError
-from app.common.wire.courses import PersonalLink
+from app.common.wire.course.people import PersonalLink
 from app.teaching.context import Context
 from app.teaching.courses import tokens
 from app.teaching.courses.course import Course, Staff, Student

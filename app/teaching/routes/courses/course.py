@@ -10,7 +10,10 @@ from starlette.responses import JSONResponse
 
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.http.forwarded import signed_on_user
-from app.common.wire import courses as wire
+from app.common.wire.course.base import CourseRequest
+from app.common.wire.course.grades import Export, ExportedFile
+from app.common.wire.course.overview import CourseChange, CourseList, ListedCourse, NewCourse
+from app.common.wire.course.people import Invitation, NewStaff, StaffChange
 from app.teaching.context import Context
 from app.teaching.courses import staff
 from app.teaching.courses.course import Course, Staff
@@ -35,7 +38,7 @@ def courses_router(context: Context) -> APIRouter:
     @router.get("")
     async def list_courses(request: Request) -> JSONResponse:
         """List the courses in which the client is a student or on the staff."""
-        listed: list[wire.ListedCourse] = []
+        listed: list[ListedCourse] = []
         for course in (each for each in courses.all if not each.preview_of and not each.is_implicit):
             member = auth.courses.staff(request, course)
             if member is not None or auth.courses.student(request, course) is not None:
@@ -48,10 +51,10 @@ def courses_router(context: Context) -> APIRouter:
                         "assignments": len(visible),
                     }
                 )
-        return respond(wire.CourseList(courses=listed, may_create=auth.is_instructor(request)))
+        return respond(CourseList(courses=listed, may_create=auth.is_instructor(request)))
 
     async def create_from(request: Request, identity: str | None) -> JSONResponse:
-        body = await auth.body(request, wire.NewCourse, MAX_TABLE_BYTES)
+        body = await auth.body(request, NewCourse, MAX_TABLE_BYTES)
         auth.check_instructor(request)
         source = auth.owner(request, identity)[0] if identity is not None else None
         check_time_zone(body.time_zone)
@@ -90,7 +93,7 @@ def course_router(context: Context) -> APIRouter:
     @router.patch("")
     async def change(request: Request, identity: str) -> JSONResponse:
         """Change the course's settings. The end date decides when it is deleted, so only owners may change that."""
-        body = await auth.body(request, wire.CourseChange)
+        body = await auth.body(request, CourseChange)
         course, member = auth.staff(request, identity)
         if body.ends not in (None, course.ends):
             auth.owner(request, identity)
@@ -120,7 +123,7 @@ def course_router(context: Context) -> APIRouter:
     @router.post("/export")
     async def export(request: Request, identity: str) -> JSONResponse:
         """Return the gradebook as a file for Canvas, Moodle or a spreadsheet."""
-        body = await auth.body(request, wire.Export, MAX_TABLE_BYTES)
+        body = await auth.body(request, Export, MAX_TABLE_BYTES)
         course, _ = auth.staff(request, identity)
         if course.is_implicit:
             await auth.link_members(course)
@@ -131,7 +134,7 @@ def course_router(context: Context) -> APIRouter:
             raise RequestError("bad_grades", as_sentence(message_of(error)), where="form", status=422) from None
         name = f"orbital-raft-course-with-names-{FILE_SUFFIXES[body.form]}.csv"
         notes = list(map(context.words(request), exported.notes))
-        return respond(wire.ExportedFile(name=name, content=b64encode(exported.text.encode()).decode(), notes=notes))
+        return respond(ExportedFile(name=name, content=b64encode(exported.text.encode()).decode(), notes=notes))
 
     @router.get("/history")
     async def history(
@@ -155,7 +158,7 @@ def staff_router(context: Context) -> APIRouter:
     auth = CourseAuth(context)
 
     def invitation(course: Course, member: Staff, status: int = 200) -> JSONResponse:
-        document: wire.Invitation = {**auth.link(course, member), "staff": staff_document(member)}
+        document: Invitation = {**auth.link(course, member), "staff": staff_document(member)}
         return respond(document, status)
 
     @router.get("/link")
@@ -167,7 +170,7 @@ def staff_router(context: Context) -> APIRouter:
     @router.post("/staff")
     async def invite(request: Request, identity: str) -> JSONResponse:
         """Add a staff member, and return their personal link."""
-        body = await auth.body(request, wire.NewStaff)
+        body = await auth.body(request, NewStaff)
         course, owner = auth.owner(request, identity)
         await auth.link_members(course)
         context.courses.gradebook(course).request_grades()
@@ -179,7 +182,7 @@ def staff_router(context: Context) -> APIRouter:
     @router.post("/staff/{member}/link")
     async def reinvite(request: Request, identity: str, member: str) -> JSONResponse:
         """Replace a staff member's personal link, which signs out their devices."""
-        await auth.body(request, wire.CourseRequest)
+        await auth.body(request, CourseRequest)
         course, owner = auth.owner(request, identity)
         invited = await staff.reinvite(course, member, by=owner.name)
         response = invitation(course, invited)
@@ -190,7 +193,7 @@ def staff_router(context: Context) -> APIRouter:
     @router.patch("/staff/{member}")
     async def change(request: Request, identity: str, member: str) -> JSONResponse:
         """Change a staff member's name, role or login."""
-        body = await auth.body(request, wire.StaffChange)
+        body = await auth.body(request, StaffChange)
         course, owner = auth.owner(request, identity)
         await staff.change(course, member, body.model_dump(exclude_none=True), by=owner.name)
         return _course(context, course, owner)

@@ -5,7 +5,9 @@ from __future__ import annotations
 from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
-from app.common.wire import courses as wire
+from app.common.wire.course.base import CourseRequest
+from app.common.wire.course.people import Approval, NewStudent, StudentChange, StudentMerge
+from app.common.wire.course.roster import RosterUpload
 from app.teaching.context import Context
 from app.teaching.courses import deletion, enrolment
 from app.teaching.courses.course import Course
@@ -31,7 +33,7 @@ def roster_router(context: Context) -> APIRouter:
     @router.put("/roster")
     async def upload(request: Request, identity: str) -> JSONResponse:
         """Preview or update the roster from a table. Known students keep their IDs and their work."""
-        body = await auth.body(request, wire.RosterUpload, MAX_TABLE_BYTES)
+        body = await auth.body(request, RosterUpload, MAX_TABLE_BYTES)
         course, staff = auth.staff(request, identity)
         result = await upload_roster(course, body, context.words(request), by=staff.name)
         await auth.link_members(course)
@@ -40,7 +42,7 @@ def roster_router(context: Context) -> APIRouter:
     @router.post("/students")
     async def add(request: Request, identity: str) -> JSONResponse:
         """Add one student."""
-        body = await auth.body(request, wire.NewStudent)
+        body = await auth.body(request, NewStudent)
         course, staff = auth.staff(request, identity)
         person = Person(body.name, body.sis_id.strip(), body.login.strip(), body.email.strip())
         return await page(course, (await enrolment.add_student(course, person, by=staff.name)).id, 201)
@@ -54,7 +56,7 @@ def roster_router(context: Context) -> APIRouter:
     @router.patch("/students/{student}")
     async def change(request: Request, identity: str, student: str) -> JSONResponse:
         """Change a roster entry."""
-        body = await auth.body(request, wire.StudentChange)
+        body = await auth.body(request, StudentChange)
         course, staff = auth.staff(request, identity)
         await enrolment.change_student(course, student, body.model_dump(exclude_none=True), by=staff.name)
         return await page(course, student)
@@ -62,7 +64,7 @@ def roster_router(context: Context) -> APIRouter:
     @router.post("/students/{student}/merge")
     async def merge(request: Request, identity: str, student: str) -> JSONResponse:
         """Move a student's work to another entry, and erase theirs."""
-        body = await auth.body(request, wire.StudentMerge)
+        body = await auth.body(request, StudentMerge)
         course, owner = auth.owner(request, identity)
         duplicate, kept = course.find_student(student), course.find_student(body.into)
         await StudentMerger(courses, course, duplicate, kept).apply(body, by=owner.name)
@@ -71,7 +73,7 @@ def roster_router(context: Context) -> APIRouter:
     @router.post("/students/{student}/link")
     async def link(request: Request, identity: str, student: str) -> JSONResponse:
         """Return a student's personal link. Whoever has it can act as the student, so the request is recorded."""
-        await auth.body(request, wire.CourseRequest)
+        await auth.body(request, CourseRequest)
         course, staff = auth.staff(request, identity)
         found = course.find_student(student)
         await course.log.write(PersonalLinkIssued(student=found.id, by=staff.name))
@@ -80,7 +82,7 @@ def roster_router(context: Context) -> APIRouter:
     @router.post("/students/{student}/release")
     async def release(request: Request, identity: str, student: str) -> JSONResponse:
         """Free a student's name and sign out their devices. The work stays with the entry."""
-        await auth.body(request, wire.CourseRequest)
+        await auth.body(request, CourseRequest)
         course, staff = auth.staff(request, identity)
         await enrolment.release(course, student, by=staff.name)
         return await page(course, student)
@@ -88,7 +90,7 @@ def roster_router(context: Context) -> APIRouter:
     @router.post("/students/{student}/request")
     async def approve(request: Request, identity: str, student: str) -> JSONResponse:
         """Approve a student's request, which deletes their work."""
-        body = await auth.body(request, wire.Approval)
+        body = await auth.body(request, Approval)
         course, owner = auth.owner(request, identity)
         found = course.find_student(student)
         await auth.courses.approve_request(course, found, body, by=owner.name)

@@ -16,7 +16,8 @@ from starlette.responses import HTMLResponse, JSONResponse
 from app.common.errors import RequestError
 from app.common.security import POLICY_HEADER, policy_for
 from app.common.wire import material as wire
-from app.common.wire.courses import CourseRequest, ExportedFile
+from app.common.wire.course.base import CourseRequest
+from app.common.wire.course.grades import ExportedFile
 from app.lab.live.opening import SANDBOX, OpenRoomRequest, open_room
 from app.learning.lessons import Catalogue
 from app.learning.lessons.history import read_revision

@@ -13,7 +13,8 @@ from fastapi import APIRouter, Request
 from starlette.responses import HTMLResponse, JSONResponse
 
 from app.common.errors import RequestError
-from app.common.wire.courses import CourseRequest, KindName
+from app.common.wire.course.assignments import KindName
+from app.common.wire.course.base import CourseRequest
 from app.common.wire.understanding import MisconceptionSummary, Understanding
 from app.learning.practice.documents import translate
 from app.learning.practice.examples import Example

@@ -8,7 +8,7 @@ from typing import Annotated
 from fastapi import APIRouter, Query, Request
 from starlette.responses import JSONResponse, Response
 
-from app.common.wire import courses as wire
+from app.common.wire.course import grades as wire
 from app.teaching.autograders.hand_ins import find_identical, write_hand_ins
 from app.teaching.context import Context
 from app.teaching.routes.courses.auth import CourseAuth, respond

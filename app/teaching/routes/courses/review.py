@@ -7,7 +7,7 @@ from starlette.responses import HTMLResponse, JSONResponse
 
 from app.common.errors import RequestError
 from app.common.security import POLICY_HEADER
-from app.common.wire.courses import Work
+from app.common.wire.course.grades import Work
 from app.lab.offline.page import policy_of
 from app.learning.practice.documents import translate
 from app.learning.practice.graded import GradedProblems

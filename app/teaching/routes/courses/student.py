@@ -12,7 +12,10 @@ from starlette.responses import HTMLResponse, JSONResponse
 from app.common.errors import RequestError
 from app.common.http.forwarded import signed_on_user
 from app.common.http.rate_limits import address_of
-from app.common.wire import courses as wire
+from app.common.wire.course.assignments import Destination
+from app.common.wire.course.base import CourseRequest
+from app.common.wire.course.grades import ProjectUpload
+from app.common.wire.course.people import Identify, Release, SignedIn, SignIn, Welcome
 from app.teaching.auth.tokens import cookie_of, delete_cookie, read_cookie
 from app.teaching.context import Context
 from app.teaching.courses import assignments, deletion, enrolment
@@ -42,7 +45,7 @@ def entry_router(context: Context) -> APIRouter:
         offers_names = (
             student is None and course.asks == "name" and not (course.platform or course.is_implicit or has_sign_on)
         )
-        document: wire.Welcome = {
+        document: Welcome = {
             "id": course.id,
             "title": course.title,
             "asks": course.asks,
@@ -59,7 +62,7 @@ def entry_router(context: Context) -> APIRouter:
     @router.post("/me")
     async def identify(request: Request, identity: str) -> JSONResponse:
         """Claim a roster entry, or enrol. A client that is already identified stays who it is."""
-        body = await auth.body(request, wire.Identify)
+        body = await auth.body(request, Identify)
         course, user = courses.find(identity), signed_on_user(request)
         if (known := auth.courses.student(request, course)) is not None:
             return await _page(context, request, course, known)
@@ -82,13 +85,13 @@ def entry_router(context: Context) -> APIRouter:
     @router.post("/sign-in")
     async def sign_in(request: Request, identity: str) -> JSONResponse:
         """Sign in with a personal link."""
-        body = await auth.body(request, wire.SignIn)
+        body = await auth.body(request, SignIn)
         course = courses.find(identity)
         person = await auth.courses.sign_in(course, body.token)
         if isinstance(person, Staff):
-            response = respond(wire.SignedIn(role=person.role, name=person.name))
+            response = respond(SignedIn(role=person.role, name=person.name))
         else:
-            response = respond(wire.SignedIn(role="student", name=_own_label(request, course, person)))
+            response = respond(SignedIn(role="student", name=_own_label(request, course, person)))
         auth.courses.remember(request, response, course, person)
         return response
 
@@ -103,7 +106,7 @@ def entry_router(context: Context) -> APIRouter:
     @router.post("/sign-out")
     async def sign_out(request: Request, identity: str) -> JSONResponse:
         """Delete this browser's cookies for the course. The personal link stays valid."""
-        await auth.body(request, wire.CourseRequest)
+        await auth.body(request, CourseRequest)
         return _signed_out(context, request, courses.find(identity), Student, Staff)
 
     return router
@@ -127,7 +130,7 @@ def student_router(context: Context) -> APIRouter:
     @router.post("/release")
     async def release(request: Request, identity: str) -> JSONResponse:
         """Give up a wrongly chosen name. If work was done under it, ask staff to delete that and free the name."""
-        body = await auth.body(request, wire.Release)
+        body = await auth.body(request, Release)
         course, student = auth.student(request, identity)
         if _is_verified(request, course, student):
             raise RequestError("identity_fixed", CourseErrors.cannot_release(), where="student", status=409)
@@ -181,9 +184,9 @@ def work_router(context: Context) -> APIRouter:
     @router.post("/open")
     async def open_assignment(request: Request, identity: str, assignment: str) -> JSONResponse:
         """Admit the student to the assignment's lecture or homework, and return the page on which they work."""
-        await auth.body(request, wire.CourseRequest)
+        await auth.body(request, CourseRequest)
         path = await assignments.open_assignment(courses, *authorize(request, identity, assignment))
-        return respond(wire.Destination(path=path))
+        return respond(Destination(path=path))
 
     @router.get("/submission")
     async def commands(request: Request, identity: str, assignment: str) -> JSONResponse:
@@ -194,7 +197,7 @@ def work_router(context: Context) -> APIRouter:
     @router.post("/submission")
     async def submit(request: Request, identity: str, assignment: str) -> JSONResponse:
         """Submit a project's test report and source code."""
-        body = await auth.body(request, wire.ProjectUpload, MAX_TABLE_BYTES)
+        body = await auth.body(request, ProjectUpload, MAX_TABLE_BYTES)
         course, found, student = authorize(request, identity, assignment)
         warning = await courses.project.upload(course, found, student.id, body.text, body.source)
         courses.work_arrived(course, found, student.id)

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from app.common.errors import RequestError
 from app.common.texts import Errors
-from app.common.wire.courses import TableChoices
+from app.common.wire.course.roster import TableChoices
 from app.common.wire.lectures import Role
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.room import Room

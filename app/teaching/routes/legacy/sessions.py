@@ -7,7 +7,7 @@ from collections.abc import Callable
 from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
-from app.common.wire.courses import TableChoices
+from app.common.wire.course.roster import TableChoices
 from app.teaching.context import Context
 from app.teaching.courses import deletion, linking
 from app.teaching.courses.ownership import ownership_of

@@ -7,7 +7,7 @@ from starlette.responses import JSONResponse
 
 from app.common.errors import RequestError, message_of
 from app.common.texts import Launches
-from app.common.wire.courses import CourseRequest
+from app.common.wire.course.base import CourseRequest
 from app.common.wire.lti import Dismiss, Resend
 from app.teaching.context import Context
 from app.teaching.courses.course import Course

@@ -7,7 +7,7 @@
 /** @import { Ring } from "./layout.js" */
 /** @import { Way } from "./ways.js" */
 
-import { linkNote } from "../../input/menus.js";
+import { linkNote } from "../../input/network_menus.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { groupsOf, pairId, pairsOf } from "../../raft/links.js";
 import { isRemoved } from "../../raft/status.js";

@@ -1,0 +1,40 @@
+"""Short texts that are inserted into other texts."""
+
+from raft_core.phrase import Text, Texts
+
+
+class Parts(Texts):
+    """Fragments that are combined with the engine's texts or inserted into other texts."""
+
+    sentence = Text("{clause}.")
+    lines = Text("{first}\n{rest}")
+    syntax_error = Text("syntax error")
+    system_error = Text("system error {code}")
+    edge_only = Text("{directive} lets time pass, and time passes at the live edge only")
+    does_not_hold = Text("{predicate} does not hold here")
+    forked = Text("You changed what happens after {seconds} s. This new run is branch {name}, and the old run is kept.")
+    roster_unreadable = Text("the roster cannot be read: {reason}")
+    the_sandbox = Text("the sandbox")
+    answered_already = Text("question {question} is already answered; the first answer counts")
+    other_question_open = Text("question {question} is not open; the open question is {open}")
+    no_question_open = Text("question {question} is not open; no question is open")
+    not_an_answer = Text("{choice} is not an answer to {question}; answers are {answers}")
+    nothing_to_pick = Text("nothing: there is nothing to pick from")
+    items_in_order = Text("{items}, each once, in an order, with commas")
+    a_number = Text("a number such as 3 or 0.5")
+    gradebook_unreadable = Text("the gradebook cannot be read: {reason}")
+    not_a_gradebook = Text("this is not a Canvas gradebook, whose first line has the columns {columns}")
+    one_lesson_only = Text("{form} covers one lesson; choose it with --lesson")
+    unknown_to_moodle = Text("Moodle cannot identify any of these students; use a roster with login, id or email")
+    attempts_deleted = Text("{name}: {count:earlier attempt was|earlier attempts were} deleted under this name.")
+    other_attempts_deleted = Text("{count:attempt was|attempts were} deleted by students who have not begun again.")
+    began_as = Text("{name}: began the work as {former}.")
+
+
+class ClassRoles(Texts):
+    """The names of the roles in a lecture."""
+
+    learner = Text("learner")
+    presenter = Text("presenter")
+    owner = Text("owner")
+    viewer = Text("viewer")

@@ -314,6 +314,7 @@ RENAMED: Final[Mapping[str, Mapping[str, str]]] = {
 }
 """The current names by their old names, under the current path of each moved module."""
 SPLIT: Final[Mapping[str, Sequence[str]]] = {
+    "checking.own_raft.verdict": ("checking.own_raft.results",),
     "common.wire.course.overview": [
         f"common.wire.course.{part}" for part in ("assignments", "base", "changes", "grades", "people", "roster")
     ],

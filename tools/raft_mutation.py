@@ -42,10 +42,11 @@ from typing import Final
 from app.checking.own_raft.in_process import TICK_S, SourceProcess, SourceProcesses, tick
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.profile import Profile
+from app.checking.own_raft.results import FailedCheck
 from app.checking.own_raft.stage import SCHEDULES, STAGES, Stage, quickest_first, scenes
 from app.checking.own_raft.talk import interview
 from app.checking.own_raft.trial import schedules_break, seed_of, try_once
-from app.checking.own_raft.verdict import Check, of_scene, of_schedule
+from app.checking.own_raft.verdict import of_scene, of_schedule
 from app.common.memory import tune_garbage_collector
 from raft_core.programs.moment import ProgramError
 from tools.environment import ROOT
@@ -118,12 +119,12 @@ def _mutants_of(design: str, source: str) -> Iterator[Mutant]:
             yield Mutant(name if seen[name] == 1 else f"{name} ({seen[name]})", source, changed, stage)
 
 
-def find_failure(source: str, last_stage: str, more_schedules: int = 0) -> tuple[str, Check | None]:
+def find_failure(source: str, last_stage: str, more_schedules: int = 0) -> tuple[str, FailedCheck | None]:
     """Return "caught" and the first failure up to a stage, "late" and one from further tests, or "harmless"."""
     with SourceProcesses(source, TIMEOUTS) as program:
         talk = interview(program, STAGES[0], scenes("talk")[0], seed_of(1, 1))
     with SourceProcesses(source, TIMEOUTS, use_cache=False) as program:
-        if failed := [check for check in talk.checks if check.state == "failed"]:
+        if failed := [check for check in talk.checks if isinstance(check, FailedCheck)]:
             return "caught", failed[0]
         stages = [talk.profile.fit(stage) for stage in STAGES[1:] if not talk.profile.skips_stage(stage)]
         taught = [stage.name for stage in STAGES].index(last_stage)
@@ -138,7 +139,7 @@ def find_failure(source: str, last_stage: str, more_schedules: int = 0) -> tuple
     return "harmless", None
 
 
-def _run_scripts(program: SourceProcesses, stages: Sequence[Stage], profile: Profile) -> Check | None:
+def _run_scripts(program: SourceProcesses, stages: Sequence[Stage], profile: Profile) -> FailedCheck | None:
     """Run each script once, in the order in which `orbital-raft test` looks for its first failure."""
     for stage, scene in quickest_first(stages):
         if not profile.skips_scene(scene) and (broken := try_once(program, stage, scene, seed_of(1, 1)).broken):
@@ -146,12 +147,12 @@ def _run_scripts(program: SourceProcesses, stages: Sequence[Stage], profile: Pro
     return None
 
 
-def _run_schedules(program: SourceProcesses, stage: Stage, seed: int, count: int) -> Check | None:
+def _run_schedules(program: SourceProcesses, stage: Stage, seed: int, count: int) -> FailedCheck | None:
     broken = schedules_break(program, stage, seed, range(count))
     return of_schedule(program, SCHEDULES, seed, broken, shrinks=False, stage=stage) if broken else None
 
 
-def judge_step(mutant: Mutant, check: Check) -> str:
+def judge_step(mutant: Mutant, check: FailedCheck) -> str:
     """Judge the step that a failure shows, by giving the same inputs to the correct Raft."""
     if check.step is None:
         return "no step"

@@ -22,9 +22,9 @@ if TYPE_CHECKING:
     from concurrent.futures import Executor
 
     from app.checking.own_raft.live import FailedRun
+    from app.checking.own_raft.results import FailedCheck
     from app.checking.own_raft.running import RunPlan, StageReport
     from app.checking.own_raft.stage import Stage
-    from app.checking.own_raft.verdict import Check
     from app.checking.own_raft.wrong_step import WrongStep
 
 FAILED: Final = 1
@@ -137,7 +137,7 @@ def _open_lab(command: tuple[str, ...], reports: list[StageReport]) -> None:
     from app.common.settings import Settings
     from app.server.serving import serve
 
-    check = next((check for report in reports for check in report.checks if check.script), None)
+    check = next((check for report in reports for check in report.failures if check.script), None)
     if check is None or check.script is None:
         print("There is no failed run to open in the lab.")
         return
@@ -147,7 +147,7 @@ def _open_lab(command: tuple[str, ...], reports: list[StageReport]) -> None:
         serve(settings, guest=GuestProgram(command, failure=failure))
 
 
-def failed_run(check: Check, code: Sequence[str]) -> FailedRun:
+def failed_run(check: FailedCheck, code: Sequence[str]) -> FailedRun:
     """Describe a failed check for the lab. Its own title fits only if the program has broken the check's own rule."""
     from app.checking.own_raft.live import FailedRun
     from app.checking.own_raft.verdict import heading_of
@@ -196,7 +196,7 @@ def _run(plan: RunPlan, named: tuple[str, ...], out: Path | None, executor: Exec
         for line in lines:
             print(line, flush=True)
 
-    def fails(stage: Stage, check: Check) -> None:
+    def fails(stage: Stage, check: FailedCheck) -> None:
         path = console.path_of(stage, check)
         if path is not None and check.script is not None:
             write_text(str(path), check.script)

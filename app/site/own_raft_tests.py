@@ -13,12 +13,13 @@ from app.checking.own_raft.in_process import COMMAND, FILE, SourceProgram
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.profile import REPLIES
 from app.checking.own_raft.report import document
+from app.checking.own_raft.results import FailedCheck
 from app.checking.own_raft.running import RETRY, STOPPED, RunPlan, StageReport, StageRunner
 from app.checking.own_raft.selection import select
 from app.checking.own_raft.stage import Stage, StageScript, scenes
 from app.checking.own_raft.starter_wording import StarterWording
 from app.checking.own_raft.trial import try_once
-from app.checking.own_raft.verdict import Check, heading_of, of_scene
+from app.checking.own_raft.verdict import heading_of, of_scene
 from app.lab.offline.imported_log import recording_of_log
 from app.site.own_raft_runs import inputs_of
 from raft_core.observe.observation import LogError
@@ -61,7 +62,7 @@ def run_tests(
         is_retrying = last is not None and _is_retry(stage, check, last)
         emit({"type": "check", "stage": stage.name, "title": check})
 
-    def fails(stage: Stage, check: Check) -> None:
+    def fails(stage: Stage, check: FailedCheck) -> None:
         nonlocal is_retrying
         is_retrying = False
         # The console has no lines for a failure whose cause it has shown.
@@ -99,7 +100,7 @@ def _is_retry(stage: Stage, check: str, last: Event) -> bool:
     return len(titles) == 1 or titles.isdisjoint(scene.title for scene in scenes(stage.name))
 
 
-def _repeat(plan: RunPlan, stage: Stage, last: Event) -> Check | None:
+def _repeat(plan: RunPlan, stage: Stage, last: Event) -> FailedCheck | None:
     """Run the shrunk schedule of a violation, and return its check if the same property is still violated.
 
     The runner would repeat the original schedule and shrink it again, which takes many times as long.
@@ -135,7 +136,7 @@ def _emit_stages(
     emit({"type": "report", "text": json.dumps(document(COMMAND, SEED, reports), ensure_ascii=False, indent=1)})
 
 
-def _describe(check: Check) -> Event:
+def _describe(check: FailedCheck) -> Event:
     try:
         recording = recording_of_log(check.log, FILE) if check.log else ""
     except LogError:

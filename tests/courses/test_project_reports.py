@@ -1,13 +1,14 @@
 """An uploaded report earns the points that the grader gives the same file."""
 
 import json
+from dataclasses import replace
 
 import pytest
 
 from app.checking.own_raft.report import document
+from app.checking.own_raft.results import FailedCheck, PassedCheck, SkippedCheck, passed
 from app.checking.own_raft.running import StageReport
 from app.checking.own_raft.stage import SCHEDULES, STAGES, scenes
-from app.checking.own_raft.verdict import Check
 from app.teaching.courses.kinds.project_uploads import read_upload
 from app.teaching.grading.stages import assignment_of_stages, grade_report
 
@@ -31,11 +32,12 @@ def missed_goals(report):
     ],
 )
 def test_a_stored_report_keeps_every_check_that_decides_a_point(name, state, missed):
-    checks = [
-        Check(each.name, state if each.name == name else "passed", goal=each.goal) for each in scenes("replication")
+    result = {"passed": PassedCheck(name), "skipped": SkippedCheck(name, ""), "failed": FailedCheck(name, None, "")}[
+        state
     ]
+    checks = [replace(result, goal=each.goal) if each.name == name else passed(each) for each in scenes("replication")]
     stage = StageReport(
-        STAGES[2], checks=[*(each for each in checks if each.state != "skipped"), Check(f"300 {SCHEDULES}")]
+        STAGES[2], checks=[*(each for each in checks if each.state != "skipped"), PassedCheck(f"300 {SCHEDULES}")]
     )
     stage.skipped = [each for each in checks if each.state == "skipped"]
     report = document(["raft"], 1, [stage])

@@ -10,11 +10,11 @@ from app.checking.own_raft.in_process import COMMAND, SourceProgram
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.profile import REASONS, Profile
 from app.checking.own_raft.report import document
+from app.checking.own_raft.results import PassedCheck, SkippedCheck
 from app.checking.own_raft.running import RunPlan, StageReport, StageRunner
 from app.checking.own_raft.stage import STAGES
 from app.checking.own_raft.timing import find_missed_requirements
 from app.checking.own_raft.trial import Tried, schedules_break, try_once
-from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wrong_step import variables_behind
 from app.teaching.courses.kinds.project_uploads import read_upload
 from app.teaching.grading.formats.document import gradescope_document
@@ -130,8 +130,8 @@ def test_the_first_stage_names_a_requirement_that_a_program_misses(missed, chang
 
 @pytest.mark.parametrize(("untested", "state"), [(2, "passed"), (3, "incomplete")])
 def test_a_stage_is_incomplete_if_more_than_a_fifth_of_its_checks_could_not_run(untested, state):
-    skipped = [Check("", "skipped", says="no vote arrived")] * untested
-    report = StageReport(STAGES[1], checks=[Check("")] * (10 - untested), skipped=skipped)
+    skipped = [SkippedCheck("", says="no vote arrived")] * untested
+    report = StageReport(STAGES[1], checks=[PassedCheck("")] * (10 - untested), skipped=skipped)
     report.conclude()
     assert (report.state, "What the tests assume" in report.says) == (state, state == "incomplete")
 
@@ -159,7 +159,9 @@ def test_an_incomplete_stage_says_what_to_change_everywhere():
 
 @pytest.mark.parametrize(("extra", "is_met"), [({"switched_off": True}, False), ({}, True)], ids=["new", "released"])
 def test_a_check_that_the_program_switches_off_costs_the_point_that_it_shares(extra, is_met):
-    written = document([], 1, [StageReport(STAGES[1], checks=[Check("somebody leads"), Check("a vote counts once")])])
+    written = document(
+        [], 1, [StageReport(STAGES[1], checks=[PassedCheck("somebody leads"), PassedCheck("a vote counts once")])]
+    )
     hidden = {"name": "other", "goal": "a vote counts once", "says": "it reports no vote", "counts": False}
     written["stages"][0]["skipped"] = [hidden | extra]
     result = grade_report(assignment_of_stages(), "", json.dumps(written).encode())[1]
@@ -167,8 +169,10 @@ def test_a_check_that_the_program_switches_off_costs_the_point_that_it_shares(ex
 
 
 def test_a_check_that_shares_the_first_point_and_is_switched_off_costs_no_other_point():
-    hidden = Check("other", "skipped", goal="somebody leads", is_lacking=True)
-    report = StageReport(STAGES[1], checks=[Check("somebody leads"), Check("a vote counts once")], skipped=[hidden])
+    hidden = SkippedCheck("other", "", goal="somebody leads", is_lacking=True)
+    report = StageReport(
+        STAGES[1], checks=[PassedCheck("somebody leads"), PassedCheck("a vote counts once")], skipped=[hidden]
+    )
     written, assignment = document([], 1, [report]), assignment_of_stages()
     for each in (written, written | {"stages": read_upload(assignment, json.dumps(written), {}, 0)[0].stages}):
         goals = grade_report(assignment, "", json.dumps(each).encode())[1].goals

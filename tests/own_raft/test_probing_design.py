@@ -7,10 +7,10 @@ import pytest
 
 from app.checking.own_raft.console import Console
 from app.checking.own_raft.explanations import Explanations
+from app.checking.own_raft.results import FailedCheck, PassedCheck
 from app.checking.own_raft.running import StageReport
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import try_once
-from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wording import Wording
 from app.cli import main
 from app.cli.test_program import failed_run
@@ -101,7 +101,7 @@ def test_a_solution_of_the_mit_lab_is_not_sent_on_to_membership():
 
 
 def test_the_lab_names_what_has_broken_and_shows_the_rule_and_lines_without_a_cause():
-    check = Check("a", "failed", "commit_backing", "Too few copies.", "cluster S1", "A majority.", title="another rule")
+    check = FailedCheck("a", "commit_backing", "Too few copies.", "cluster S1", "A majority.", title="another rule")
     shown = failed_run(check, ["raft.py:7"])
     assert (shown.title, shown.says) == ("commit backing is broken", "Too few copies. A majority.")
     assert (shown.cause, shown.code) == ("", ("raft.py:7",))
@@ -139,7 +139,8 @@ def test_a_cause_is_printed_once_although_other_scripts_have_survived_it():
     ],
 )
 def test_a_run_ends_with_its_total_and_the_next_step(states, is_partial, total, next_step):
-    reports = [StageReport(stage, state, [Check("a", state)]) for stage, state in zip(STAGES, states, strict=False)]
+    checks = {"passed": [PassedCheck("a")], "failed": [FailedCheck("a", None, "")]}
+    reports = [StageReport(stage, state, checks.get(state, [])) for stage, state in zip(STAGES, states, strict=False)]
     *_, first, last = Console(["raft"], [], None).total(reports, is_partial=is_partial)
     assert first.startswith(f"Total: {total}")
     assert re.search(next_step, last)

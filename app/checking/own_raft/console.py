@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import Final
 
 from app.checking.own_raft.profile import STATE, TIMING, Profile
+from app.checking.own_raft.results import Check, FailedCheck
 from app.checking.own_raft.running import StageReport
 from app.checking.own_raft.stage import SCHEDULES, STAGES, Stage
-from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wording import Wording
 from app.checking.own_raft.wrong_step import WrongStep
 from app.common import shell
@@ -60,13 +60,13 @@ class Console:
         self._deviations: set[str] = set()
         self._steps: set[str] = set()
 
-    def path_of(self, stage: Stage, check: Check) -> Path | None:
+    def path_of(self, stage: Stage, check: FailedCheck) -> Path | None:
         """Return the file for a failed check's script, or None if there is none."""
         if self._out is None or check.script is None:
             return None
         return self._out / f"{stage.name}-{check.name.replace(' ', '-')}.raft"
 
-    def failure(self, stage: Stage, check: Check) -> list[str]:
+    def failure(self, stage: Stage, check: FailedCheck) -> list[str]:
         """Return the lines for a failure, or none if its cause has been shown."""
         is_known = not self._causes.isdisjoint(check.causes)
         self._causes |= check.causes
@@ -75,7 +75,7 @@ class Console:
         self._shown.add((stage.name, check.name))
         return ["", *self._failure(stage, check), ""]
 
-    def _failure(self, stage: Stage, check: Check) -> Iterator[str]:
+    def _failure(self, stage: Stage, check: FailedCheck) -> Iterator[str]:
         yield f"  {stage.name}: {check.says}"
         if check.property is not None:
             yield f"  Broken: {check.property}"
@@ -118,7 +118,7 @@ class Console:
         if report.state == "not_attempted":
             yield f"    Because {report.says}."
         elif report.state == "failed":
-            failed = [check for check in report.checks if check.state == "failed"]
+            failed = report.failures
             if shown := [_title(check) for check in failed if (stage.name, check.name) in self._shown]:
                 yield f"    Shown above: {'; '.join(shown)}."
             if others := [_title(check) for check in failed if (stage.name, check.name) not in self._shown]:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
+from app.checking.own_raft.results import FailedCheck
 from app.checking.own_raft.stage import Stage, StageScript
 from app.checking.own_raft.trial import Broken
-from app.checking.own_raft.verdict import Check, of_scene, of_schedule
+from app.checking.own_raft.verdict import of_scene, of_schedule
 from app.checking.own_raft.wording import Wording
 from raft_core.programs.exchange import Deviation
 from raft_core.programs.program_cluster import ProgramCluster
@@ -20,7 +21,7 @@ class Explanations:
         self._wording = wording
         self._seed = seed
         self._schedules_name = schedules_name
-        self._checks: dict[tuple[str, str, int, bool], Check] = {}
+        self._checks: dict[tuple[str, str, int, bool], FailedCheck] = {}
         self._causes: set[str] = set()
         self._harmless: dict[str, Deviation] = {}
 
@@ -30,7 +31,7 @@ class Explanations:
 
     def explain(
         self, players: ProgramCluster, stage: Stage, scene: StageScript | None, broken: Broken, *, shrinks: bool = True
-    ) -> Check:
+    ) -> FailedCheck:
         """Explain the failure of a script, or of a fault schedule if `scene` is None."""
         name = scene.name if scene is not None else self._schedules_name
         key = stage.name, name, broken.number, shrinks
@@ -47,7 +48,9 @@ class Explanations:
         harmless = {kind for kind, each in self._harmless.items() if kind != blamed or each.is_cautious}
         return replace(check, causes=check.causes - harmless)
 
-    def explain_next(self, players: ProgramCluster, stage: Stage, scene: StageScript | None, broken: Broken) -> Check:
+    def explain_next(
+        self, players: ProgramCluster, stage: Stage, scene: StageScript | None, broken: Broken
+    ) -> FailedCheck:
         """Explain the report's next failure, and shrink it only if no earlier one had the same cause."""
         causes = self.explain(players, stage, scene, broken, shrinks=False).causes
         check = self.explain(players, stage, scene, broken, shrinks=self._causes.isdisjoint(causes))

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any, Final
 
+from app.checking.own_raft.results import Check, FailedCheck
 from app.checking.own_raft.running import StageReport
-from app.checking.own_raft.verdict import Check
 from raft_core import ENGINE_VERSION
 
 FORMAT: Final = "orbital-raft-test"
@@ -31,12 +31,7 @@ def _stage(report: StageReport) -> dict[str, Any]:
     return {
         "name": report.stage.name,
         "state": report.state,
-        "checks": [
-            _names(check)
-            | {"state": check.state, "property": check.property, "says": check.says, "script": check.script}
-            | ({"cause": asdict(check.cause)} if check.cause else {})
-            for check in report.checks
-        ],
+        "checks": [_names(check) | {"state": check.state} | _failure(check) for check in report.checks],
         "says": report.says,
         "skipped": [
             _names(check) | {"says": check.says, "counts": report.earns_point(check), "switched_off": check.is_lacking}
@@ -46,6 +41,13 @@ def _stage(report: StageReport) -> dict[str, Any]:
         "covered": dict(sorted(report.coverage.items())),
         "differences": [deviation.says for deviation in report.deviations.values()],
     }
+
+
+def _failure(check: Check) -> dict[str, Any]:
+    if not isinstance(check, FailedCheck):
+        return {"property": None, "says": "", "script": None}
+    cause = {"cause": asdict(check.cause)} if check.cause else {}
+    return {"property": check.property, "says": check.says, "script": check.script, **cause}
 
 
 def _names(check: Check) -> dict[str, Any]:

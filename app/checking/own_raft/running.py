@@ -19,10 +19,10 @@ from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.remote import in_current_folder
+from app.checking.own_raft.results import FailedCheck, PassedCheck, SkippedCheck, passed, skipped
 from app.checking.own_raft.stage import SCHEDULES, SEEDS, STAGES, Stage, StageScript, quickest_first, scenes
 from app.checking.own_raft.talk import interview
 from app.checking.own_raft.trial import Broken, Program, Tried, seed_of, try_once, try_scene, try_schedules
-from app.checking.own_raft.verdict import Check, passed
 from app.checking.own_raft.wording import Wording
 from app.common.memory import tune_garbage_collector
 from raft_core.programs.exchange import Deviation
@@ -53,24 +53,28 @@ class StageReport:
 
     stage: Stage
     state: str = "passed"
-    checks: list[Check] = field(default_factory=list)
+    checks: list[PassedCheck | FailedCheck] = field(default_factory=list)
     says: str = ""
-    skipped: list[Check] = field(default_factory=list)
+    skipped: list[SkippedCheck] = field(default_factory=list)
     unchecked: dict[str, str] = field(default_factory=dict)
     coverage: Counter[str] = field(default_factory=Counter)
     deviations: dict[str, Deviation] = field(default_factory=dict)
 
-    def earns_point(self, skipped: Check) -> bool:
+    @property
+    def failures(self) -> list[FailedCheck]:
+        return [check for check in self.checks if isinstance(check, FailedCheck)]
+
+    def earns_point(self, check: SkippedCheck) -> bool:
         """Return whether a skipped check earns its point.
 
         A correct design may avoid a situation, but so may a mistake. So the rest of the stage has to pass.
         """
-        return self.state in ("passed", "incomplete") and not skipped.is_lacking
+        return self.state in ("passed", "incomplete") and not check.is_lacking
 
     def conclude(self) -> None:
         """Set the state of a stage whose checks have all had their turn."""
         count = len(self.checks) + len(self.skipped)
-        if any(check.state == "failed" for check in self.checks):
+        if self.failures:
             self.state = "failed"
         elif len(self.skipped) > MAX_UNTESTED * count:
             lacks = [each.says for each in self.skipped if each.is_lacking]
@@ -112,7 +116,7 @@ class StageRunner:
         self,
         plan: RunPlan,
         begins: Callable[[Stage, str], None] | None = None,
-        fails: Callable[[Stage, Check], None] | None = None,
+        fails: Callable[[Stage, FailedCheck], None] | None = None,
         earlier: EarlierFailures | None = None,
         executor: Executor | None = None,
     ) -> None:
@@ -127,7 +131,7 @@ class StageRunner:
         self._is_remote = executor is not None
         self._running: ProgramProcesses | None = None
         self._explanations = Explanations(plan.wording, plan.seed, f"{plan.schedules} {SCHEDULES}")
-        self._fatal: tuple[str, Check] | None = None
+        self._fatal: tuple[str, FailedCheck] | None = None
         self._first_runs: dict[tuple[str, str], Tried] = {}
 
     def stages(self) -> Iterator[StageReport]:
@@ -149,8 +153,8 @@ class StageRunner:
         result = interview(self._processes, stage, scenes(stage.name)[0], seed_of(self._plan.seed, 1))
         wording, lacks = self._plan.wording, result.profile.lacks
         self.profile = Profile(lacks if self._plan.crashes else lacks | {"crashes"}, wording.reasons)
-        checks = [wording.failure(check, None) if check.state == "failed" else check for check in result.checks]
-        failed = [check for check in checks if check.state == "failed"]
+        checks = [wording.failure(check, None) if isinstance(check, FailedCheck) else check for check in result.checks]
+        failed = [check for check in checks if isinstance(check, FailedCheck)]
         if not result.can_answer:
             self._cannot_answer(stage, failed[0], was_slow=self._processes.was_slow)
         if stage in self._plan.stages or self._fatal is not None:
@@ -194,7 +198,7 @@ class StageRunner:
         for scene in self._scenes(stage):
             if self._fatal is None:
                 self._run_scene(report, scene)
-        lacks_all = bool(report.skipped) and all(each.is_lacking for each in report.checks + report.skipped)
+        lacks_all = bool(report.skipped) and not report.checks and all(each.is_lacking for each in report.skipped)
         if not lacks_all and self._has_schedules(stage) and self._fatal is None:
             self._run_schedules(report)
         if report.skipped and not report.checks:
@@ -205,7 +209,7 @@ class StageRunner:
     def _run_scene(self, report: StageReport, scene: StageScript) -> None:
         stage = report.stage
         if says := self.profile.skips_scene(scene):
-            report.skipped.append(replace(passed(scene), state="skipped", says=says, is_lacking=True))
+            report.skipped.append(skipped(scene, says))
             return
         self._begins(stage, scene.title)
         tried = first = self._first_run(stage, scene)
@@ -221,37 +225,38 @@ class StageRunner:
             return
         self._earlier.record(stage.name, scene.name, None)
         check = self._judge_pass(scene, first if tried.unmet else tried)
-        (report.checks if check.state == "passed" else report.skipped).append(check)
+        if isinstance(check, SkippedCheck):
+            report.skipped.append(check)
+        else:
+            report.checks.append(check)
         for deviation in first.deviations:
             report.deviations.setdefault(deviation.kind, replace(deviation, place=f", in the check {scene.title!r}"))
 
-    def _judge_pass(self, scene: StageScript, tried: Tried) -> Check:
+    def _judge_pass(self, scene: StageScript, tried: Tried) -> PassedCheck | SkippedCheck:
         """Return the result of a script that did not fail. It has passed only if it could have failed."""
-        skipped = replace(passed(scene), state="skipped")
         if says := self.profile.why_not(scene.reads):
-            return replace(skipped, says=says, is_lacking=True)
+            return skipped(scene, says)
         if not tried.unmet:
             return passed(scene)
         if tried.stopped_at is None and (says := self.profile.why_not(scene.event_needs)):
-            return replace(skipped, says=says, is_lacking=True)
+            return skipped(scene, says)
         if is_kind(tried.unmet, HIDDEN):
-            return replace(skipped, says=tried.unmet, is_lacking=True)
+            return skipped(scene, tried.unmet)
         missed = self.profile.explain_premise(scene)
-        return replace(
-            skipped, says=f"{tried.unmet}. Probably {missed}" if missed else tried.unmet, missed_timing=missed
-        )
+        says = f"{tried.unmet}. Probably {missed}" if missed else tried.unmet
+        return skipped(scene, says, is_lacking=False, missed_timing=missed)
 
     def _run_schedules(self, report: StageReport) -> None:
         stage, name = report.stage, f"{self._plan.schedules} {SCHEDULES}"
-        if self._plan.stops and any(check.state == "failed" for check in report.checks):
-            report.skipped.append(Check(name, "skipped", says="a script of the stage failed", is_lacking=True))
+        if self._plan.stops and report.failures:
+            report.skipped.append(SkippedCheck(name, says="a script of the stage failed", is_lacking=True))
             return
         self._begins(stage, name)
         tried = self._schedules(stage, range(self._plan.schedules))
         report.coverage += tried.coverage
         if tried.broken is None:
             self._earlier.record(stage.name, SCHEDULES, None)
-        report.checks.append(Check(name) if tried.broken is None else self._failed(stage, None, tried.broken))
+        report.checks.append(PassedCheck(name) if tried.broken is None else self._failed(stage, None, tried.broken))
 
     def _scenes(self, stage: Stage) -> list[StageScript]:
         return [scene for scene in scenes(stage.name) if self._plan.check in ("", scene.name)]
@@ -293,7 +298,7 @@ class StageRunner:
                 return Tried(tried.broken, coverage)
         return Tried(None, coverage, reasons[0] if reasons and all(reasons) else "")
 
-    def _failed(self, stage: Stage, scene: StageScript | None, broken: Broken) -> Check:
+    def _failed(self, stage: Stage, scene: StageScript | None, broken: Broken) -> FailedCheck:
         """Explain and record a failure."""
         if not (broken.was_slow or broken.was_garbled):
             self._run_each_once(stage)
@@ -308,18 +313,18 @@ class StageRunner:
             if broken is not None and (broken.was_slow or broken.was_garbled):
                 return
 
-    def _record(self, stage: Stage, scene: StageScript | None, broken: Broken, check: Check) -> None:
+    def _record(self, stage: Stage, scene: StageScript | None, broken: Broken, check: FailedCheck) -> None:
         """Remember a failure for the next run, and report it."""
         self._earlier.record(stage.name, scene.name if scene is not None else SCHEDULES, broken.number)
         if broken.was_slow or broken.was_garbled:
             self._cannot_answer(stage, check, was_slow=broken.was_slow)
         self._report_failure(stage, check)
 
-    def _report_failure(self, stage: Stage, check: Check) -> None:
+    def _report_failure(self, stage: Stage, check: FailedCheck) -> None:
         if self._fails is not None:
             self._fails(stage, check)
 
-    def _cannot_answer(self, stage: Stage, check: Check, *, was_slow: bool) -> None:
+    def _cannot_answer(self, stage: Stage, check: FailedCheck, *, was_slow: bool) -> None:
         """Stop the run, or else wait less for a program that has timed out."""
         if self._plan.stops:
             self._fatal = stage.name, check

@@ -8,10 +8,11 @@ from typing import Final
 from app.checking.own_raft.attempt import FoundError
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.profile import Profile
+from app.checking.own_raft.results import FailedCheck, PassedCheck, passed
 from app.checking.own_raft.stage import Stage, StageScript
 from app.checking.own_raft.timing import find_missed_requirements
 from app.checking.own_raft.trial import play
-from app.checking.own_raft.verdict import Check, passed, unanswered, watch
+from app.checking.own_raft.verdict import unanswered, watch
 from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.edition import first_world
 from raft_core.programs import failures
@@ -32,7 +33,7 @@ CHECKS: Final = {
 class Interview:
     """The checks of the first stage, and what they showed about the program."""
 
-    checks: list[Check]
+    checks: list[PassedCheck | FailedCheck]
     profile: Profile
 
     @property
@@ -41,7 +42,7 @@ class Interview:
         return self.checks[0].state == "passed"
 
 
-def talk(processes: ProgramProcesses, stage: Stage, scene: StageScript, seed: int) -> list[Check]:
+def talk(processes: ProgramProcesses, stage: Stage, scene: StageScript, seed: int) -> list[PassedCheck | FailedCheck]:
     """Run the checks of the first stage."""
     return interview(processes, stage, scene, seed).checks
 
@@ -62,12 +63,12 @@ def interview(processes: ProgramProcesses, stage: Stage, scene: StageScript, see
     noisy = processes.find_noisy_server(QUIET_S)
     noise = f"{noisy} printed to stdout without an input. Print exactly one line for each input." if noisy else ""
     checks = [
-        Check(name, "failed" if says else "passed", None, says, causes=frozenset({name}), title=title)
+        FailedCheck(name, None, says, causes=frozenset({name}), title=title) if says else PassedCheck(name, title=title)
         for (name, title), says in zip(CHECKS.items(), (contradiction, noise, _idle(processes, scene)), strict=True)
     ]
     starts = [each for each in reference.duties.omissions if each.exchange.moment.starts]
-    if checks[-1].state == "failed" and starts:
-        checks[-1] = replace(checks[-1], step=WrongStep.from_exchange(starts[0].exchange, starts[0]))
+    if isinstance(last := checks[-1], FailedCheck) and starts:
+        checks[-1] = replace(last, step=WrongStep.from_exchange(starts[0].exchange, starts[0]))
     has_leader = any(server.node.role.kind == LEADER for server in world.members())
     if has_leader and all(check.state == "passed" for check in checks):
         commits = any(server.node.machine.values for server in world.members())

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final
 
 from app.checking.own_raft.advice import is_supported
 from app.checking.own_raft.attempt import FoundError
 from app.checking.own_raft.cause import FailureCause, can_lead_to_error, find_suspects, is_flood
 from app.checking.own_raft.observations import Observations
+from app.checking.own_raft.results import FailedCheck
 from app.checking.own_raft.run_limit import RunLimit, RunLimitError
 from app.checking.own_raft.stage import STAGES, Stage, StageScript
 from app.checking.own_raft.trial import Broken, play
@@ -65,51 +66,11 @@ missing here has several parts, and its finding names the broken one.
 """
 
 
-@dataclass(slots=True, frozen=True)
-class Check:
-    """The result of one check. `figure_2`, `log`, `rule` and `causes` are empty unless it failed.
-
-    `figure_2` has a line for each kind of difference. If a script timed out without a cause, `waits` explains what each
-    server was waiting for. Two failures that share one of their `causes` probably come from the same mistake. `title`,
-    `goal` and `rule` are those of the script. A check is skipped for something that the program lacks if `is_lacking`
-    is set, and otherwise because it does not apply to the program's design. `cause` is the earlier step that led to the
-    failure, if one is known, and `index` the log entry that the failure is about. `step` has the details of the cause,
-    or else of the step that failed. `rule` is empty unless that rule is what the program broke. `position` is the step
-    of `script` at which the failure shows, and `server` the one whose program could not answer. `missed_timing` is the
-    requirement of the scripts that probably kept a skipped check from its situation.
-    """
-
-    name: str
-    state: str = "passed"
-    property: str | None = None
-    says: str = ""
-    script: str | None = None
-    figure_2: str = ""
-    log: str = ""
-    waits: str = ""
-    causes: frozenset[str] = frozenset()
-    title: str = ""
-    goal: str = ""
-    rule: str = ""
-    is_lacking: bool = False
-    cause: FailureCause | None = None
-    index: int | None = None
-    step: WrongStep | None = None
-    position: int | None = None
-    server: str = ""
-    missed_timing: str = ""
-
-
-def heading_of(check: Check) -> str:
+def heading_of(check: FailedCheck) -> str:
     """Return what broke in a failed check, which need not be what the check is named after."""
     if check.property not in (None, "liveness"):
         return f"{check.property} is broken".replace("_", " ")
     return re.split(r"(?<=[.?])\s", check.says, maxsplit=1)[0].removesuffix(".")
-
-
-def passed(scene: StageScript) -> Check:
-    """Return the result of a script that passed."""
-    return Check(scene.name, title=scene.title, goal=scene.goal)
 
 
 def unanswered(
@@ -119,7 +80,7 @@ def unanswered(
     finding: Finding,
     reference: Reference,
     transcript: Transcript,
-) -> Check:
+) -> FailedCheck:
     """Return the result of a watched script in which the program could not answer, without running it again."""
     check = _of_finding(players, scene.name, finding, _until(scene, seed, None), reference, transcript)
     return replace(check, title=scene.title, goal=scene.goal, log=check.log if check.cause else "")
@@ -127,7 +88,7 @@ def unanswered(
 
 def of_scene(
     players: ProgramCluster, stage: Stage, scene: StageScript, broken: Broken, *, shrinks: bool = True
-) -> Check:
+) -> FailedCheck:
     """Build the report for a failed script."""
     played = scene if broken.script is None else scene.as_played(broken.script)
     check = _of_scene(players, stage, played, broken, shrinks=shrinks and not scene.runs_once)
@@ -135,14 +96,18 @@ def of_scene(
     return replace(check, title=scene.title, goal=scene.goal, rule=rule)
 
 
-def _breaks_own_rule(players: ProgramCluster, stage: Stage, scene: StageScript, broken: Broken, check: Check) -> bool:
+def _breaks_own_rule(
+    players: ProgramCluster, stage: Stage, scene: StageScript, broken: Broken, check: FailedCheck
+) -> bool:
     """Return whether a script failed because of the rule that it tests, and not on its way there."""
     if check.step is not None and check.step.kind:
         return is_supported(players, stage, scene, check.step.kind, broken.number)
     return broken.finding is not None and is_supported(players, stage, scene, broken.finding.property, broken.number)
 
 
-def _of_scene(players: ProgramCluster, stage: Stage, scene: StageScript, broken: Broken, *, shrinks: bool) -> Check:
+def _of_scene(
+    players: ProgramCluster, stage: Stage, scene: StageScript, broken: Broken, *, shrinks: bool
+) -> FailedCheck:
     whole = _until(scene, broken.number, None)
     if broken.finding is not None and not _can_repeat(broken):
         return _of_program(scene.name, broken.finding, whole)
@@ -170,7 +135,7 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: StageScript, broken:
         return _with_observations(check, observations)
     if failure is None:
         says = "It failed once, and passed when it was repeated. Does the program always do the same?"
-        return Check(scene.name, "failed", None, says, whole, causes=frozenset({says}))
+        return FailedCheck(scene.name, None, says, whole, causes=frozenset({says}))
     line = (failure.monitor or failure.place).line
     observed = scene.sentences.get(line) or f"{failure.directive} {failure.says}."
     is_waiting, names = isinstance(failure.action, RunUntil), [name for name, _ in failure.values]
@@ -185,9 +150,8 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: StageScript, broken:
         if broken.missed and not (more or is_waiting):
             more = [f"It never happened that {broken.missed}."]
     says = failures.with_remarks(observed, more)
-    return Check(
+    return FailedCheck(
         scene.name,
-        "failed",
         "liveness" if is_waiting else None,
         says,
         _until(scene, broken.number, failure.place.line),
@@ -204,7 +168,7 @@ def _of_scene(players: ProgramCluster, stage: Stage, scene: StageScript, broken:
 
 def of_schedule(
     players: ProgramCluster, name: str, seed: int, broken: Broken, *, shrinks: bool = True, stage: Stage = STAGES[-1]
-) -> Check:
+) -> FailedCheck:
     """Build the report for a failed fault schedule."""
     if broken.outcome is None or broken.finding is None:
         raise ValueError("a schedule fails with a finding")
@@ -215,12 +179,12 @@ def of_schedule(
     if broken.was_slow or broken.was_garbled:
         return _of_program(name, finding, _script(case, Replay(finding, case.acts, case.tail), origin))
     check = of_case(players, name, case, origin, SCHEDULE_STEPS if shrinks else 0, stage)
-    return check or Check(name, "failed", _name(finding), finding.says, causes=_causes([], _symptom(finding)))
+    return check or FailedCheck(name, _name(finding), finding.says, causes=_causes([], _symptom(finding)))
 
 
 def of_case(
     players: ProgramCluster, name: str, case: Case, origin: str, steps: int = SCHEDULE_STEPS, stage: Stage = STAGES[-1]
-) -> Check | None:
+) -> FailedCheck | None:
     """Shrink a failing case and replay it to build a report. Return None if the failure does not recur."""
     length = sum(act.steps + 1 for act in case.acts) + case.tail
     rounds = min(FEW_ROUNDS if case.breaks == "program" else ROUNDS, steps // max(1, length))
@@ -242,7 +206,7 @@ def of_case(
     return _with_observations(check, observations) if is_flood(replay.finding) else check
 
 
-def _with_observations(check: Check, observations: Observations) -> Check:
+def _with_observations(check: FailedCheck, observations: Observations) -> FailedCheck:
     """Describe a stall or a flood that has no cause. The step at which it passed a limit has nothing to do with it."""
     if check.cause is not None:
         return check
@@ -276,9 +240,9 @@ def watch(players: ProgramCluster, stage: Stage) -> tuple[Reference, Transcript]
     return reference, transcript
 
 
-def _of_program(name: str, finding: Finding, script: str) -> Check:
+def _of_program(name: str, finding: Finding, script: str) -> FailedCheck:
     causes = _causes([], _symptom(finding))
-    return Check(name, "failed", None, finding.says, script, causes=causes, server=_failed_server(finding))
+    return FailedCheck(name, None, finding.says, script, causes=causes, server=_failed_server(finding))
 
 
 def _failed_server(finding: Finding) -> str:
@@ -287,7 +251,7 @@ def _failed_server(finding: Finding) -> str:
 
 def _of_finding(
     players: ProgramCluster, name: str, finding: Finding, script: str, reference: Reference, transcript: Transcript
-) -> Check:
+) -> FailedCheck:
     deviations = find_suspects(reference, finding)
     figure_2 = _describe(deviations) or PROPERTY_RULES.get(finding.property, "")
     failed, blamed = reference.exchanges.get(finding.position), deviations
@@ -303,7 +267,7 @@ def _of_finding(
     if isinstance(finding.says, Phrase) and failures.is_kind(finding.says, Found.not_live):
         finding = replace(finding, says=failures.STALLED(**finding.says.values))
     log = transcript.of_failure(finding.says, blamed[0] if blamed else None)
-    check = Check(name, "failed", _name(finding), finding.says, script, figure_2, log)
+    check = FailedCheck(name, _name(finding), finding.says, script, figure_2, log)
     return replace(
         check,
         causes=_causes(deviations, _symptom(finding)),

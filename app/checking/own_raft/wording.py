@@ -7,8 +7,8 @@ from dataclasses import replace
 from types import MappingProxyType
 
 from app.checking.own_raft.profile import REASONS
+from app.checking.own_raft.results import FailedCheck
 from app.checking.own_raft.stage import StageScript
-from app.checking.own_raft.verdict import Check
 from app.checking.own_raft.wrong_step import WrongStep, describe_answer, describe_input
 from raft_core.phrase import Phrase, Text
 from raft_core.programs.failures import WITH_PERIOD, as_sentence, is_kind
@@ -40,7 +40,7 @@ class Wording:
         words = next((own for kind, own in self.table.items() if is_kind(says, kind)), says.english)
         return words(values) if callable(words) else str(Text(words)(**values))
 
-    def failure(self, check: Check, scene: StageScript | None) -> Check:
+    def failure(self, check: FailedCheck, scene: StageScript | None) -> FailedCheck:
         """Return the failure of a script, or of a fault schedule if `scene` is None, in these terms."""
         return replace(check, says=self.message(check.says), title=self.titles.get(check.name, check.title))
 

@@ -22,6 +22,7 @@ from typing import Any, Final
 from app.checking.own_raft import isolation
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.report import document
+from app.checking.own_raft.results import FailedCheck
 from app.checking.own_raft.running import RunPlan, StageRunner
 from app.checking.own_raft.sandbox import SandboxedProgram, large_entries, sandboxed
 from app.checking.own_raft.stage import STAGES, scenes
@@ -94,8 +95,8 @@ def check_starter(starter: Path) -> None:
         raise UnrunnableError(f"{starter} is not a starter project.")
     with built(starter, toolchain.build) as folder, _program(folder, toolchain.run, MEMORY_MIB).start() as processes:
         result = interview(processes, STAGES[0], scenes(STAGES[0].name)[0], 1)
-    if not result.can_answer:
-        raise UnrunnableError(result.checks[0].says)
+    if isinstance(first := result.checks[0], FailedCheck):
+        raise UnrunnableError(first.says)
 
 
 def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:

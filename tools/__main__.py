@@ -33,7 +33,7 @@ COMMANDS: Final = {
     "bench-lab": "measure the lab in a real browser, and print a table",
     "bench-load": "measure the server with hundreds of viewers, and print a table",
     "compare-etcd": "cause incidents in a real etcd on loopback and in the simulator, and print a table",
-    "frame-types": "generate the browser's frame types from app/common/wire",
+    "frame-types": "generate the browser's types and shared constants from the Python code",
     "manual": "generate the tables of variants and settings in the docs",
     "translations": "update the PO catalogues, and list missing and outdated translations",
     "screenshot": "take the screenshots in the docs again",

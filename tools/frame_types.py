@@ -75,7 +75,7 @@ ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {
     "lecture_frames.js": {"Role": lectures.Role, "Missed": lectures.Missed},
     "courses.js": {"KindName": assignments.KindName, "Status": grades.Status, "Action": changes.Action},
 }
-BASE_CLASSES: Final = (server.ServerFrame, base.CourseRequest)
+BASE_CLASSES: Final = (server.ServerFrame, base.CourseRequest, assignments.AssignmentRequest)
 RENAMED: Final[Mapping[type, str]] = {lectures.View: "Looked", state.Read: "WaitingRead"}
 BROWSER_FIELDS: Final[Mapping[type, Sequence[str]]] = {
     state.State: ("{Status} [status] the engine's verdicts, which frames carry beside the state",),
@@ -140,6 +140,11 @@ class TypeFile:
 
     def add_set(self, name: str, description: str, members: Iterable[str]) -> None:
         self._blocks.append(f"/** {description} */\nexport const {name} = new Set({dumps([*members])});")
+
+    def add_defaults(self, name: str, description: str, document: type, instance: BaseModel) -> None:
+        """Add a constant of the type `document`, with the values that `instance` has for its keys."""
+        values = dumps(instance.model_dump(include=set(document.__annotations__)))
+        self._blocks.append(f"/** {description} @type {{{document.__name__}}} */\nexport const {name} = {values};")
 
     def inline(self, model: type, *omitted: str) -> str:
         """Return a model as an object type on one line."""
@@ -275,6 +280,10 @@ def generate() -> dict[Path, str]:
     room.add_set("NUMBERED", "The types of the frames that need a `request` number, which the reply repeats.", numbered)
     room.add_set("HARMLESS_VERBS", "The verbs of Raft script that disturb no lesson and need no undo.", HARMLESS_VERBS)
     room.add_set("UNSAFE_PROPERTIES", "The properties whose violation is harm.", sorted(UNSAFE_PROPERTIES))
+    new = assignments.NewAssignment(kind="homework", title="")
+    files["courses.js"].add_defaults(
+        "ASSIGNMENT_DEFAULTS", "The settings of a new assignment.", assignments.AssignmentSettings, new
+    )
     files["lecture_frames.js"].add_frames(
         "LectureFrame", "A frame from the server.", get_args(lectures.AnyLectureFrame)
     )

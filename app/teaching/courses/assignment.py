@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
-from typing import Any, Final
+from typing import Any, cast
 
-from app.common.wire.course.assignments import AssignmentState, KindName
+from app.common.wire.course.assignments import AssignmentSettings, AssignmentState, KindName
 from app.learning.judging.rubric import Rubric
 from app.teaching.courses.versions import digest_of
-
-SETTINGS: Final = ("title", "opens", "due", "closes", "late_per_day", "weights", "options")
 
 
 @dataclass(slots=True, frozen=True)
@@ -79,9 +77,14 @@ class Assignment:
     voids_late_work: bool = False
 
     @property
+    def settings(self) -> AssignmentSettings:
+        """The attributes that staff can change."""
+        return cast("AssignmentSettings", {name: getattr(self, name) for name in AssignmentSettings.__annotations__})
+
+    @property
     def version(self) -> str:
         """A text that changes with the settings."""
-        return digest_of([getattr(self, name) for name in SETTINGS])
+        return digest_of(list(self.settings.values()))
 
     @property
     def penalty_per_day(self) -> float:

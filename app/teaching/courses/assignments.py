@@ -9,7 +9,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any, Final, cast
+from typing import Any, Final
 
 from app.common.errors import RequestError
 from app.common.wire.course.assignments import KindName
@@ -17,11 +17,10 @@ from app.common.wire.course.base import PreviewedChange
 from app.common.wire.course.changes import Effect
 from app.storage.unknown_names import keep_unknown
 from app.teaching.courses import enrolment
-from app.teaching.courses.assignment import SETTINGS, Assignment, Excuse, Extension
+from app.teaching.courses.assignment import Assignment, Excuse, Extension
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.effects import check_accepted
 from app.teaching.courses.kind import Kind
-from app.teaching.courses.record_fields import AssignmentFields, AssignmentSettings
 from app.teaching.courses.records import (
     AssignmentAdded,
     AssignmentChanged,
@@ -56,7 +55,7 @@ async def add_assignment(
     by: str,
     request: PreviewedChange | None = None,
 ) -> Assignment:
-    """Add an assignment. `settings` has any of its dates, `late_per_day`, `accept_late`, `weights` and `options`."""
+    """Add an assignment. `settings` has any of the other fields of `NewAssignment`."""
     if kind not in courses.kinds:
         says = CourseErrors.bad_option("kind")
         raise RequestError("bad_option", says, where="kind", legal=list(courses.kinds), status=422)
@@ -68,12 +67,9 @@ async def add_assignment(
         if request is not None:
             check_accepted(course, courses.gradebook(course).preview_new(assignment), request)
         await courses.kinds[kind].configure(course, assignment, None)
-        fields = {
-            name: getattr(assignment, name) for name in ("kind", *SETTINGS, "revision", "target", "voids_late_work")
-        }
-        await course.log.write(
-            AssignmentAdded(assignment=assignment.id, fields=cast("AssignmentFields", fields), by=by)
-        )
+        names = ("kind", *assignment.settings, "revision", "target", "voids_late_work")
+        fields = {name: getattr(assignment, name) for name in names}
+        await course.log.write(AssignmentAdded(assignment=assignment.id, fields=fields, by=by))
         courses.kinds[kind].load(course)
         assignment = course.assignments[assignment.id]
     await courses.apply_change(course, assignment)
@@ -105,14 +101,16 @@ async def change_assignment(
     async with course.lock:
         assignment = course.find_assignment(identity)
         updated = await _with_changes(courses, course, assignment, changes, version)
-        names = [name for name in (*SETTINGS, "revision") if getattr(updated, name) != getattr(assignment, name)]
+        names = [
+            name for name in (*assignment.settings, "revision") if getattr(updated, name) != getattr(assignment, name)
+        ]
         if names:
             values = {name: keep_unknown(getattr(updated, name), getattr(assignment, name)) for name in names}
             possible = courses.gradebook(course).possible(assignment)
             await course.log.write(
                 AssignmentChanged(
                     assignment=identity,
-                    changes=cast("AssignmentSettings", values),
+                    changes=values,
                     possible=possible,
                     voids_late_work=updated.voids_late_work,
                     effects=effects,

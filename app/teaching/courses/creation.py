@@ -9,7 +9,7 @@ from typing import Any, Final
 from app.common.errors import RequestError
 from app.common.wire.course.overview import NewCourse
 from app.teaching.courses import enrolment, staff
-from app.teaching.courses.assignment import SETTINGS, Assignment
+from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.assignments import add_assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.records import TimeZoneSet
@@ -50,7 +50,7 @@ async def create_preview(
     Work in a course of its own cannot reach the real gradebook, the summaries or a learning platform.
     """
     now, by = int(courses.now()), member.name
-    settings = {name: getattr(assignment, name) for name in (*SETTINGS, "revision") if name != "title"}
+    settings = {name: getattr(assignment, name) for name in (*assignment.settings, "revision") if name != "title"}
     dates = {name: settings[name] for name in ("due", "closes") if settings[name] is not None}
     first = min(dates.values(), default=None)
     delay = now + PREVIEW_S - first if first is not None and first <= now else 0

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from typing import NotRequired, TypedDict
+from typing import Annotated, Any, NotRequired, TypedDict
 
-from app.common.wire.course.assignments import KindName
+from app.common.wire.course.assignments import AssignmentSettings, KindName
 from app.common.wire.course.people import Asks, StaffRole
+from app.storage.unknown_names import NamesOf
 from app.teaching.courses.options import OptionFields
 from app.teaching.sessions.records import PersonFields, WeightFields
 
@@ -58,26 +59,23 @@ class LinkedStudentFields(StudentFields):
     members: list[str]
 
 
-class AssignmentSettings(TypedDict, total=False):
-    """The attributes of an `Assignment` that can change."""
-
-    title: str
-    opens: int | None
-    due: int | None
-    closes: int | None
-    late_per_day: float
+class ChangedNames(AssignmentSettings):
     weights: WeightFields
     options: OptionFields
     revision: str
 
 
-class AssignmentFields(AssignmentSettings):
-    """A new `Assignment`. Only the releases before 0.5.0 stored its `members` here."""
-
+class AssignmentNames(ChangedNames):
     kind: KindName
-    target: NotRequired[str]
-    voids_late_work: NotRequired[bool]
-    members: NotRequired[dict[str, list[str]]]
+    target: str
+    voids_late_work: bool
+    members: dict[str, list[str]]
+
+
+AssignmentChanges = Annotated[dict[str, Any], NamesOf(ChangedNames)]
+"""The attributes of an `Assignment` that have changed."""
+AssignmentFields = Annotated[dict[str, Any], NamesOf(AssignmentNames)]
+"""The attributes of a new `Assignment`. Only the releases before 0.5.0 stored its `members` here."""
 
 
 class DeletedScore(TypedDict):

@@ -9,8 +9,8 @@ from app.common.wire.course.changes import Effect
 from app.common.wire.course.people import RequestKind
 from app.storage.typed_records import OfStaff, Personal, PerStudent, StreamType, Subject, TimedRecord, optional
 from app.teaching.courses.record_fields import (
+    AssignmentChanges,
     AssignmentFields,
-    AssignmentSettings,
     CourseSettings,
     DeletedScore,
     LinkedStudentFields,
@@ -199,7 +199,7 @@ class AssignmentAdded(ChangeRecord, AssignmentRecord, kind="assigned"):
 class AssignmentChanged(ScoresChange, AssignmentRecord, kind="assignment_changed"):
     """Settings of an assignment have changed. `possible` is its maximum before the change."""
 
-    changes: AssignmentSettings
+    changes: AssignmentChanges
     possible: float = 0
     voids_late_work: bool = False
 

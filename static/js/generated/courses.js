@@ -409,6 +409,20 @@
  */
 
 /**
+ * The settings that staff can change. Their names are stored, so they never change.
+ *
+ * Students see an assignment from `opens`, and can submit until `closes`. `late_per_day` is a percentage.
+ * @typedef {object} AssignmentSettings
+ * @property {string} title
+ * @property {number|null} opens
+ * @property {number|null} due
+ * @property {number|null} closes
+ * @property {number} late_per_day
+ * @property {{[key: string]: number}} weights
+ * @property {{[key: string]: unknown}} options
+ */
+
+/**
  * A request to add an assignment. Omitted `weights` get the defaults of the kind.
  *
  * `options` depend on the kind. Lecture: `lesson`, `scenario`, `next_scenarios`, `starts`, `notes`. Homework:
@@ -418,15 +432,15 @@
  * If `accept_late` is false, the assignment closes when it is due. If it is true, only `closes` closes it. By default,
  * a quiz and a practice set without a late penalty close when they are due.
  * @typedef {object} NewAssignment
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
- * @property {string} title
  * @property {number|null} [opens]
  * @property {number|null} [due]
  * @property {number|null} [closes]
+ * @property {boolean|null} [accept_late]
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
  * @property {number} [late_per_day]
  * @property {{[key: string]: number}} [weights]
  * @property {{[key: string]: unknown}} [options]
- * @property {boolean|null} [accept_late]
  */
 
 /**
@@ -434,15 +448,15 @@
  * @typedef {object} PreviewedAssignment
  * @property {string|null} [accepted_effects]
  * @property {string|null} [accepted_losses]
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
- * @property {string} title
  * @property {number|null} [opens]
  * @property {number|null} [due]
  * @property {number|null} [closes]
+ * @property {boolean|null} [accept_late]
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {string} title
  * @property {number} [late_per_day]
  * @property {{[key: string]: number}} [weights]
  * @property {{[key: string]: unknown}} [options]
- * @property {boolean|null} [accept_late]
  */
 
 /**
@@ -452,15 +466,15 @@
  * @typedef {object} AssignmentChange
  * @property {string|null} [accepted_effects]
  * @property {string|null} [accepted_losses]
- * @property {string|null} [version]
- * @property {string|null} [title]
  * @property {number|null} [opens]
  * @property {number|null} [due]
  * @property {number|null} [closes]
+ * @property {boolean|null} [accept_late]
+ * @property {string|null} [version]
+ * @property {string|null} [title]
  * @property {number|null} [late_per_day]
  * @property {{[key: string]: number|null}|null} [weights]
  * @property {{[key: string]: unknown}|null} [options]
- * @property {boolean|null} [accept_late]
  */
 
 /**
@@ -473,20 +487,19 @@
 /**
  * An assignment. `target` is the ID of its lecture or homework; a lecture has none until it is first presented.
  *
- * Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
- * its lesson. A lecture is `open` while its session runs. `problem_share` is the percentage of a homework's points
- * that generated problems give, which is 0 whatever its weights if its scenarios have none.
+ * `revision` is that of its lesson. A lecture is `open` while its session runs. `problem_share` is the percentage of a
+ * homework's points that generated problems give, which is 0 whatever its weights if its scenarios have none.
  * @typedef {object} AssignmentDocument
- * @property {string} id
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
  * @property {string} title
- * @property {"scheduled"|"open"|"closed"} state
  * @property {number|null} opens
  * @property {number|null} due
  * @property {number|null} closes
  * @property {number} late_per_day
  * @property {{[key: string]: number}} weights
  * @property {{[key: string]: unknown}} options
+ * @property {string} id
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {"scheduled"|"open"|"closed"} state
  * @property {string} revision
  * @property {string} target
  * @property {number} possible
@@ -499,16 +512,16 @@
  * `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
  * were taught in a lecture, by ID.
  * @typedef {object} AssignmentSummary
- * @property {string} id
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
  * @property {string} title
- * @property {"scheduled"|"open"|"closed"} state
  * @property {number|null} opens
  * @property {number|null} due
  * @property {number|null} closes
  * @property {number} late_per_day
  * @property {{[key: string]: number}} weights
  * @property {{[key: string]: unknown}} options
+ * @property {string} id
+ * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {"scheduled"|"open"|"closed"} state
  * @property {string} revision
  * @property {string} target
  * @property {number} possible
@@ -1011,4 +1024,5 @@
  * @property {RoundSummary[]} rounds
  */
 
-export {};
+/** The settings of a new assignment. @type {AssignmentSettings} */
+export const ASSIGNMENT_DEFAULTS = {"opens": null, "due": null, "closes": null, "title": "", "late_per_day": 0, "weights": {}, "options": {}};

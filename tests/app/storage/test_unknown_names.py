@@ -16,7 +16,7 @@ from app.storage.unknown_names import as_stored, declared_names, keep_unknown, r
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff
 from app.teaching.courses.grades import GradeStore
-from app.teaching.courses.record_fields import AssignmentSettings, CourseSettings, StaffSettings
+from app.teaching.courses.record_fields import AssignmentNames, CourseSettings, StaffSettings
 from app.teaching.homework.inbox import Inbox, SubmittedTrace
 from app.teaching.lti.connection import Connection, PlatformLink
 from app.teaching.lti.records import ConnectionFields, LinkFields
@@ -71,7 +71,7 @@ def test_every_released_name_is_declared_and_every_other_is_set_aside(tmp_path):
     [
         (CourseSettings, Course("1", MemoryJournal(), int)),
         (StaffSettings, Staff),
-        (AssignmentSettings, Assignment),
+        (AssignmentNames, Assignment),
         (ConnectionFields, Connection("1", MemoryJournal(), int)),
         (LinkFields, PlatformLink),
     ],

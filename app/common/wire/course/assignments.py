@@ -20,7 +20,31 @@ LeftOut = Literal["not_begun", "open_quiz"]
 AssignmentState = Literal["scheduled", "open", "closed"]
 
 
-class NewAssignment(CourseRequest):
+class AssignmentSettings(TypedDict):
+    """The settings that staff can change. Their names are stored, so they never change.
+
+    Students see an assignment from `opens`, and can submit until `closes`. `late_per_day` is a percentage.
+    """
+
+    title: str
+    opens: int | None
+    due: int | None
+    closes: int | None
+    late_per_day: float
+    weights: dict[str, float]
+    options: dict[str, Any]
+
+
+class AssignmentRequest(CourseRequest):
+    """The fields that take the same values in a request to add an assignment and in one to change it."""
+
+    opens: Time | None = None
+    due: Time | None = None
+    closes: Time | None = None
+    accept_late: bool | None = None
+
+
+class NewAssignment(AssignmentRequest):
     """A request to add an assignment. Omitted `weights` get the defaults of the kind.
 
     `options` depend on the kind. Lecture: `lesson`, `scenario`, `next_scenarios`, `starts`, `notes`. Homework:
@@ -33,20 +57,16 @@ class NewAssignment(CourseRequest):
 
     kind: KindName
     title: Line
-    opens: Time | None = None
-    due: Time | None = None
-    closes: Time | None = None
     late_per_day: Percent = 0
     weights: dict[str, Points] = Field(default_factory=dict, max_length=20)
     options: dict[str, Any] = Field(default_factory=dict, max_length=20)
-    accept_late: bool | None = None
 
 
 class PreviewedAssignment(NewAssignment, PreviewedChange):
     """A request to add an assignment to a course that may have students, for whom it may be overdue."""
 
 
-class AssignmentChange(PreviewedChange):
+class AssignmentChange(AssignmentRequest, PreviewedChange):
     """A request to change an assignment. Omitted fields are unchanged, and null removes a date or a weight.
 
     If `version` is given, it must still be the assignment's.
@@ -54,13 +74,9 @@ class AssignmentChange(PreviewedChange):
 
     version: Line | None = None
     title: Line | None = None
-    opens: Time | None = None
-    due: Time | None = None
-    closes: Time | None = None
     late_per_day: Percent | None = None
     weights: dict[str, Points | None] | None = Field(None, max_length=20)
     options: dict[str, Any] | None = Field(None, max_length=20)
-    accept_late: bool | None = None
 
 
 class Move(CourseRequest):
@@ -70,24 +86,16 @@ class Move(CourseRequest):
     target: Line
 
 
-class AssignmentDocument(TypedDict):
+class AssignmentDocument(AssignmentSettings):
     """An assignment. `target` is the ID of its lecture or homework; a lecture has none until it is first presented.
 
-    Students see it from `opens`, and can submit until `closes`. `late_per_day` is a percentage. `revision` is that of
-    its lesson. A lecture is `open` while its session runs. `problem_share` is the percentage of a homework's points
-    that generated problems give, which is 0 whatever its weights if its scenarios have none.
+    `revision` is that of its lesson. A lecture is `open` while its session runs. `problem_share` is the percentage of a
+    homework's points that generated problems give, which is 0 whatever its weights if its scenarios have none.
     """
 
     id: str
     kind: KindName
-    title: str
     state: AssignmentState
-    opens: int | None
-    due: int | None
-    closes: int | None
-    late_per_day: float
-    weights: dict[str, float]
-    options: dict[str, Any]
     revision: str
     target: str
     possible: float

@@ -7,7 +7,13 @@ from typing import Final
 from fastapi import APIRouter, Request
 from starlette.responses import HTMLResponse, JSONResponse
 
-from app.common.wire.course.assignments import AssignmentChange, Destination, Move, PreviewedAssignment
+from app.common.wire.course.assignments import (
+    AssignmentChange,
+    AssignmentRequest,
+    Destination,
+    Move,
+    PreviewedAssignment,
+)
 from app.common.wire.course.base import CourseRequest, Line, PreviewedChange
 from app.common.wire.course.grades import NewCorrection, NewExcuse, NewExtension
 from app.lab.live.opening import OpenRoomRequest, open_room
@@ -22,7 +28,6 @@ from app.teaching.routes.course_access import cookie_name
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.courses.reports import report_response
 
-DATES: Final = ("opens", "due", "closes")
 PREVIEW_FIELDS: Final = tuple(PreviewedChange.model_fields)
 
 
@@ -63,7 +68,8 @@ def assignments_router(context: Context) -> APIRouter:
         body = await auth.body(request, AssignmentChange)
         course, staff = auth.staff(request, identity)
         given = body.model_dump(exclude_unset=True, exclude={"version", *PREVIEW_FIELDS})
-        changes = {name: value for name, value in given.items() if value is not None or name in DATES}
+        nullable = AssignmentRequest.model_fields
+        changes = {name: value for name, value in given.items() if value is not None or name in nullable}
         await assignments.change_assignment(
             courses, course, assignment, changes, by=staff.name, version=body.version, request=body
         )

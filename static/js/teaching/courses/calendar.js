@@ -1,10 +1,11 @@
 // The dates of assignments, and how they move in the calendar. Pure functions of wall times, in no time zone.
 
-/** @import { AssignmentDocument } from "../../generated/courses.js" */
+/** @import { AssignmentSettings, KindName } from "../../generated/courses.js" */
 
+import { ASSIGNMENT_DEFAULTS } from "../../generated/courses.js";
 import { DAY_S, lectureDate, startOfDay, wallTimeIn } from "../../words/dates.js";
 
-/** @typedef {Pick<AssignmentDocument, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Entry */
+/** @typedef {AssignmentSettings & {kind: KindName}} Entry */
 /**
  * @typedef {Pick<Entry, "kind"|"title"|"late_per_day"|"options"> &
  *   {day: number, opens: number|null, points: number}} Planned
@@ -96,6 +97,7 @@ export function datePlanned({ kind, title, day, opens, points, late_per_day, opt
   const date = (number, time) => addWorkdays(Number(wallTimeIn(`${firstDay}T${time}`)), number - 1);
   const due = kind === "lecture" ? null : date(day, "23:59");
   return {
+    ...ASSIGNMENT_DEFAULTS,
     kind,
     title,
     opens: opens === null ? null : date(opens, "08:00"),
@@ -117,7 +119,8 @@ export function datePlanned({ kind, title, day, opens, points, late_per_day, opt
  * @returns {Entry}
  */
 export function shift(entry, from, to, earliest = -Infinity) {
-  const { kind, title, opens, due, closes, late_per_day, weights, options } = entry;
+  const { kind, options } = entry;
+  const settings = Object.fromEntries(Object.entries(entry).filter(([name]) => name in ASSIGNMENT_DEFAULTS));
   const usesWeekend = [from, to, ...datesOf(entry)].some(isWeekend);
   /** @param {number} date */
   function move(date) {
@@ -127,5 +130,5 @@ export function shift(entry, from, to, earliest = -Infinity) {
     return addWorkdays(addDays(date, 7 * Math.trunc(days / 5)), days % 5);
   }
   const filled = kind === "project" ? { trust_reports: false, ...options } : options;
-  return mapDates({ kind, title, opens, due, closes, late_per_day, weights, options: filled }, move);
+  return mapDates({ ...ASSIGNMENT_DEFAULTS, ...settings, kind, options: filled }, move);
 }

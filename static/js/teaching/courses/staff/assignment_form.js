@@ -1,10 +1,11 @@
 // The form that creates an assignment (#assignments/new/KIND, optionally /LESSON), duplicates one
 // (#assignments/ID/copy) or edits one (#assignments/ID).
 
-/** @import { AssignmentDocument, AssignmentSummary, KindName } from "../../../generated/courses.js" */
+/** @import { AssignmentDocument, AssignmentSettings, AssignmentSummary, KindName } from "../../../generated/courses.js" */
 /** @import { MaterialSummary } from "../../../generated/material.js" */
 /** @import { Context } from "./view.js" */
 
+import { ASSIGNMENT_DEFAULTS } from "../../../generated/courses.js";
 import { at } from "../../../page/base.js";
 import { button, linkButton } from "../../../page/buttons.js";
 import { confirmAction } from "../../shared/dialog.js";
@@ -31,7 +32,7 @@ import {
 import { sendWithPreview } from "./effects.js";
 import { viewHead } from "./view.js";
 
-/** @typedef {Pick<AssignmentDocument, "kind"|"title"|"opens"|"due"|"closes"|"late_per_day"|"weights"|"options">} Draft */
+/** @typedef {AssignmentSettings & {kind: KindName}} Draft */
 
 /** @type {Record<string, string>} */
 const HEADINGS = {
@@ -62,16 +63,7 @@ function newDraft(kind, lessonId) {
   const lesson = choices.lessons.find(({ id }) => id === lessonId);
   const options = lesson ? { lesson: lesson.id, scenario: lesson.scenarios[0].id } : {};
   const due = kind === "lecture" ? null : inAWeek(Date.now());
-  return {
-    kind,
-    title: "",
-    opens: null,
-    due,
-    closes: due,
-    late_per_day: 0,
-    weights: choices.weights[kind],
-    options,
-  };
+  return { ...ASSIGNMENT_DEFAULTS, kind, due, closes: due, weights: choices.weights[kind], options };
 }
 
 /**
@@ -81,7 +73,9 @@ function newDraft(kind, lessonId) {
  */
 function assignmentForm(draft, saved, showsAll = false) {
   const { kind } = draft;
-  const state = { title: draft.title, proposed: draft.title ? null : "" };
+  // These values are sent as the user has entered them.
+  const state = { title: draft.title };
+  let lastProposed = draft.title ? null : "";
   // The lesson cannot change once students may have worked with it.
   const isFixed = saved && (kind === "homework" || (kind === "lecture" && saved.state !== "scheduled"));
   const options = isFixed ? null : OPTION_FIELDS[kind]({ ...(!saved && { trust_reports: false }), ...draft.options });
@@ -94,13 +88,13 @@ function assignmentForm(draft, saved, showsAll = false) {
 
   function add() {
     const filled = Object.fromEntries(Object.entries(weights.values()).filter(([, value]) => value !== null));
-    const body = { kind, title: state.title, ...dates?.values(), options: optionValues(), weights: filled };
+    const body = { kind, ...state, ...dates?.values(), options: optionValues(), weights: filled };
     return sendWithPreview("POST", "/assignments", body);
   }
   const change = (/** @type {AssignmentSummary} */ { id, version }) =>
     sendWithPreview("PATCH", `/assignments/${id}`, {
       version,
-      ...changedValues(draft, { title: state.title }),
+      ...changedValues(draft, state),
       ...dates?.changes(),
       options: changedValues(initial.options, optionValues()),
       weights: changedValues(initial.weights, weights.values()),
@@ -109,7 +103,7 @@ function assignmentForm(draft, saved, showsAll = false) {
   /** Return the title's field, which follows the chosen content until the user types another title. */
   function titleField() {
     const proposed = options?.title?.().slice(0, MAX_TITLE) ?? "";
-    if (state.title === state.proposed) state.title = state.proposed = proposed;
+    if (state.title === lastProposed) state.title = lastProposed = proposed;
     const hint = t("Students see it, and it names the column in exports.");
     return field(t("Title"), state, "title", { required: true, maxlength: MAX_TITLE, hint });
   }

@@ -1,4 +1,6 @@
-"""Raft, a deterministic simulator for it, and tools to explain, check and replay a run. Standard library only.
+"""Raft, a deterministic simulator with its `settings`, and tools to explain, check and replay a run.
+
+It needs only the standard library.
 
 `docs/reference/library.md` describes the names that this module exports. From the bottom up, the package has:
 

@@ -1,4 +1,4 @@
-"""Everything for instructors: lectures, homework, courses, rosters and grades, with their routes.
+"""Lectures, homework, courses, rosters and grades, with their routes for staff and students.
 
 Read `sessions` first: it is the base of `lectures` and `homework`. `courses` gives them, and the other kinds of
 assignment, one `roster` and one gradebook, and `lti` connects a course to a learning platform. They store their changes

@@ -53,7 +53,7 @@ CHARTS: Final = {
     "failures": Chart("Failed sends", "per s"),
     "transfers": Chart("Snapshots received", "per s"),
 }
-"""The charts of values, which follow that of the states. static/js/views/dashboard/charts.js has the same names."""
+"""The charts of values, which follow that of the states. static/js/views/metrics/charts.js has the same names."""
 
 
 def values_of(samples: Sequence[Sample], chart: str, server: str = "") -> list[float]:

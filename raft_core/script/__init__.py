@@ -1,4 +1,4 @@
-"""The Raft script: one text language for scenarios, lessons, copied sessions and bug reports (`*.raft`).
+"""The Raft script: one text language for scenarios, lessons, copied runs and bug reports (`*.raft`).
 
 Read `directive` first: it has the parts of a script. `parse` reads them, `format` writes them, and `run` executes them.
 """

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 
+import { ASSIGNMENT_DEFAULTS } from "../../static/js/generated/courses.js";
 import { shift } from "../../static/js/teaching/courses/calendar.js";
 import { typedWallTime, wallTimeIn } from "../../static/js/words/dates.js";
 
@@ -12,14 +13,7 @@ const at = (/** @type {string} */ day) => Number(wallTimeIn(`2027-${day}T10:00`)
  */
 function moved([opens, due], [from, to, earliest]) {
   const dates = { opens: at(opens), due: at(due), closes: null };
-  const entry = {
-    kind: /** @type {const} */ ("homework"),
-    title: "",
-    ...dates,
-    late_per_day: 0,
-    weights: {},
-    options: {},
-  };
+  const entry = { ...ASSIGNMENT_DEFAULTS, kind: /** @type {const} */ ("homework"), ...dates };
   const result = shift(entry, at(from), at(to), earliest ? at(earliest) : undefined);
   return [result.opens, result.due].map((date) => typedWallTime(date).slice(5).replace("T10:00", ""));
 }

@@ -1,9 +1,9 @@
 // The selection of samples, and the geometry of their charts.
 
 import assert from "node:assert/strict";
-import { CHARTS, formatValue } from "../../static/js/views/dashboard/charts.js";
-import { groupMarkers } from "../../static/js/views/dashboard/dashboard.js";
-import { annotate } from "../../static/js/views/dashboard/figure.js";
+import { CHARTS, formatValue } from "../../static/js/views/metrics/charts.js";
+import { groupMarkers } from "../../static/js/views/metrics/dashboard.js";
+import { annotate } from "../../static/js/views/metrics/figure.js";
 import {
   groupEnds,
   isFlat,
@@ -12,7 +12,7 @@ import {
   periodsOf,
   ticksOf,
   topOf,
-} from "../../static/js/views/dashboard/geometry.js";
+} from "../../static/js/views/metrics/geometry.js";
 import { emptyHistory, MAX_SAMPLES, takeStep, visibleRange } from "../../static/js/views/inspector/metric_history.js";
 
 /** @import { Sample, Step } from "../../static/js/generated/state.js" */

@@ -1,4 +1,4 @@
-"""Write a golden data folder: a release is used in every way that stores something, and records what it shows.
+"""The recorder of a release's test data. It uses every feature that stores something, and saves the expected results.
 
     python -m tools.golden_data OUT.zip
 

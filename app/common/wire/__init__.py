@@ -1,4 +1,4 @@
-"""The websocket protocol: a typed union of frames for each direction, and the documents inside them.
+"""The models of the JSON that server and browser exchange: WebSocket frames, and HTTP requests and responses.
 
 Read `browser` first, and then `server`: they have the frames of a room in each direction. `state` and `step` describe
 the cluster, and `schema` publishes the frames. Modules such as `course` and `homework` have the JSON of the HTTP

@@ -1,4 +1,4 @@
-"""The page *Your Raft*: its `texts`, the stages' `briefs`, and the `preparation` of its editor on a server.
+"""The page *Your Raft*: its texts, the instructions for each stage, and the build of its editor on a server.
 
 Read `preparation` first.
 """

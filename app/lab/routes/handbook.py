@@ -157,7 +157,7 @@ def handbook_router(context: LabContext) -> APIRouter:
         if shown is None:
             raise HTTPException(HTTPStatus.NOT_FOUND)
         endings, ending_texts = section_endings(shown, words), TranslatedTexts(SectionTexts, words)
-        return render(request, "handbook/chapter.html", chapter=shown, endings=endings, ending_texts=ending_texts)
+        return render(request, "chapters/page.html", chapter=shown, endings=endings, ending_texts=ending_texts)
 
     return router
 

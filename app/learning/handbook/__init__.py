@@ -1,4 +1,4 @@
-"""The handbook: one short page for each idea, to revise from.
+"""The handbook, with one short page for each idea, and the lessons' chapters.
 
 Read `model` first: it has the pages, questions and runs, and `load` reads them from `lessons/handbook`. `chapters`
 reads the longer texts beside the lessons, and `drawings` lists the drawings of their arguments. `search` lists all

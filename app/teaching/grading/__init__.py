@@ -1,4 +1,4 @@
-"""Grades traces by replaying them to determine which goals were met and which answers were correct.
+"""The grading of a class: from the traces that students hand in to scores, reports and grade files.
 
 Results claimed in a trace are never trusted, and its author is trusted only if the server's signature is valid. The
 core modules (`judge`, `sheet`, `sources`) depend only on the standard library, `raft_core` and

@@ -41,7 +41,7 @@ NEEDS_S: Final = 5.0
 VIEW_S: Final = 0.1
 """The presenter's view is sent at most this often."""
 MAX_UNSENT: Final = 32
-"""A watcher with more unsent frames gets the whole lecture again instead."""
+"""A watcher with more unsent frames gets the whole state again instead."""
 
 
 class Watcher:
@@ -59,7 +59,7 @@ class Watcher:
 
     @property
     def is_behind(self) -> bool:
-        """Whether the queue is long enough that resending the whole lecture is cheaper."""
+        """Whether the queue is long enough that resending the whole state is cheaper."""
         return len(self._texts) > MAX_UNSENT
 
     def begin(self, text: str) -> None:

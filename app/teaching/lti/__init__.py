@@ -1,4 +1,4 @@
-"""The lab as an LTI 1.3 tool for learning platforms such as Canvas and Moodle.
+"""The lab as an LTI 1.3 tool for learning platforms such as Canvas and Moodle: launches, rosters and grades.
 
 The protocol: `platforms` are the registrations, `login` and `launch` verify a user, and `services` calls a platform.
 The courses: `connections` ties a platform's context to a course, `links` turns each resource link into an assignment,

@@ -28,7 +28,7 @@ MAX_AGE_FOR_STAFF_S: Final = 600
 MAX_AGE_S: Final = 86_400
 RETRY_S: Final = 60.0
 VISIT_S: Final = 3 * 3_600
-"""The time after a launch in which a student is not dropped. Rosters omit test students, and may be outdated."""
+"""The time after a launch in which a student is not dropped. Platforms omit test students, and may lag behind."""
 
 
 class RosterSync:

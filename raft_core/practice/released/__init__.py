@@ -1,4 +1,4 @@
-"""The generators of earlier releases, which stored keys need. Only `catalogue` imports them.
+"""The generators of earlier releases, which recreate the problems of stored attempts. Only `catalogue` imports them.
 
 Their problems must look exactly as they did, and accept every answer that they accepted. Read `version_1` first.
 """

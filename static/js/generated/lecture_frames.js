@@ -283,7 +283,7 @@
  */
 
 /**
- * The first frame: the whole lecture. Students get no rows, and only the splits that were revealed to them.
+ * The first frame: the lecture's whole state. Students get no rows, and only the splits that were revealed to them.
  *
  * `now_ms` is the server's time, so that a browser can tell how long a vote stays open.
  * @typedef {object} LectureDocument

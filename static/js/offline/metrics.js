@@ -1,8 +1,8 @@
 // The page of imported metrics. It draws the embedded samples, and moves the cursor to a line of the summary.
 
-import { measuredCharts, STATES } from "../views/dashboard/charts.js";
-import { Dashboard } from "../views/dashboard/dashboard.js";
-import { isFlat } from "../views/dashboard/geometry.js";
+import { measuredCharts, STATES } from "../views/metrics/charts.js";
+import { Dashboard } from "../views/metrics/dashboard.js";
+import { isFlat } from "../views/metrics/geometry.js";
 import { html, mount } from "../page/html.js";
 import { t } from "../words/translate.js";
 

@@ -1,4 +1,4 @@
-"""Saving rooms and restoring them.
+"""The loading and unloading of saved rooms, by replaying their logs or from checkpoints.
 
 A room is saved as notes in the journal. `RoomStore.begin` writes its setup and any earlier actions (`first_notes`).
 From then on the room appends to its own write-ahead log. The log and the format of the notes are in `app.lab.saving`,

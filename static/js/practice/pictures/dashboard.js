@@ -1,12 +1,12 @@
 // The picture of an incident. After the verdict, time goes on, and notes then mark what revealed the cause.
 
 import { html, mount } from "../../page/html.js";
-import { Dashboard } from "../../views/dashboard/dashboard.js";
-import { relativeClock } from "../../views/dashboard/numbers.js";
+import { Dashboard } from "../../views/metrics/dashboard.js";
+import { relativeClock } from "../../views/metrics/numbers.js";
 import { Notes } from "../../views/figure/notes.js";
 
 /**
- * @import { Shown } from "../../views/dashboard/dashboard.js"
+ * @import { Shown } from "../../views/metrics/dashboard.js"
  * @import { PictureView } from "../types.js"
  */
 

@@ -1,13 +1,13 @@
 // The picture of an incident from the generators 1 to 4. The dashboard charts the metrics that these were posed with.
 
-import { SCALE, STATES } from "../../views/dashboard/charts.js";
+import { SCALE, STATES } from "../../views/metrics/charts.js";
 import { formatDuration } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { drawDashboard } from "../pictures/dashboard.js";
 
 /**
  * @import { ClusterMetrics, Reading, Report, ServerMetrics } from "../../generated/state.js"
- * @import { Chart } from "../../views/dashboard/charts.js"
+ * @import { Chart } from "../../views/metrics/charts.js"
  * @typedef {{readings: Reading[], treated_at_us: number|null, evidence: string[]}} MetricsPicture
  */
 

@@ -5,9 +5,9 @@ import { html, render } from "../../page/html.js";
 import { setData } from "../../page/shell.js";
 import { formatDuration } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
-import { measuredCharts, SCALE } from "../dashboard/charts.js";
-import { Dashboard } from "../dashboard/dashboard.js";
-import { annotate } from "../dashboard/figure.js";
+import { measuredCharts, SCALE } from "../metrics/charts.js";
+import { Dashboard } from "../metrics/dashboard.js";
+import { annotate } from "../metrics/figure.js";
 import { countUpTo, createFold } from "../fold.js";
 import { describeAction, emptyHistory, markersOf, spanOf, takeStep, visibleRange } from "./metric_history.js";
 

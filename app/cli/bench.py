@@ -6,6 +6,7 @@ import argparse
 from pathlib import Path
 from typing import Final
 
+from app.cli.argument_types import whole_number
 from app.cli.files import not_started, print_error
 
 BAD_INPUT: Final = 2
@@ -16,9 +17,14 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser = commands.add_parser(
         "bench", help="measure, and print a table", description="Measures; ratios count, seconds depend on the machine."
     )
-    parser.add_argument("--rounds", type=_rounds, default=3, metavar="N", help="how often each is measured (3)")
     parser.add_argument(
-        "--grading", type=_sessions, metavar="N", help="instead, make N sessions of a class and grade them"
+        "--rounds", type=whole_number(1, 100), default=3, metavar="N", help="how often each is measured (3)"
+    )
+    parser.add_argument(
+        "--grading",
+        type=whole_number(1, 100_000),
+        metavar="N",
+        help="instead, make N sessions of a class and grade them",
     )
     parser.add_argument("--program", metavar="COMMAND", help="instead, schedules of faults on your own Raft")
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the engine with an earlier commit")
@@ -86,15 +92,3 @@ def execute(args: argparse.Namespace) -> int:
     from app.cli.benchmarks.report import main
 
     return main(args.rounds)
-
-
-def _sessions(text: str) -> int:
-    if not (text.isascii() and text.isdigit() and 1 <= int(text) <= 100_000):
-        raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from 1 to 100,000")
-    return int(text)
-
-
-def _rounds(text: str) -> int:
-    if not (text.isascii() and text.isdigit() and 1 <= int(text) <= 100):
-        raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from 1 to 100")
-    return int(text)

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from app.cli.explore import seconds_above_zero
+from app.cli.argument_types import seconds_above_zero
 from app.cli.files import FileError, check_writable, print_error, read_text, tell, write_text
 from app.cli.other_commands import suggest_command
 

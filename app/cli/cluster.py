@@ -12,7 +12,7 @@ from pathlib import Path
 from tempfile import mkdtemp
 from typing import Final
 
-from app.cli.explore import seconds_above_zero
+from app.cli.argument_types import seconds_above_zero
 from app.cli.files import not_started, print_error
 
 BAD_INPUT: Final = 2

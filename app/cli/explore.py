@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from app.cli.argument_types import seconds_above_zero, whole_number
 from app.cli.dask_option import add_dask_option, pool_of
 from app.cli.explore_flp import play
 from app.cli.files import print_error, tell
@@ -33,21 +34,24 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
             "script. Exit code 0: nothing found, 1: found, 2: bad input."
         ),
     )
-    parser.add_argument("--servers", type=_servers, metavar="N", help="clusters of this size (2 to 7, at random)")
+    count, seed, workers = whole_number(1, 100_000_000), whole_number(0, 2**40), whole_number(1, 64)
+    parser.add_argument(
+        "--servers", type=whole_number(1, 7), metavar="N", help="clusters of this size (2 to 7, at random)"
+    )
     parser.add_argument("--variant", default="none", metavar="V", help="variants, separated by commas (none)")
-    parser.add_argument("--schedules", type=_count, default=2_000, metavar="N", help="how many to run (2,000)")
+    parser.add_argument("--schedules", type=count, default=2_000, metavar="N", help="how many to run (2,000)")
     parser.add_argument("--seconds", type=seconds_above_zero, metavar="S", help="stop after this many seconds")
-    parser.add_argument("--seed", type=_seed, default=1, metavar="N", help="random seed (1)")
-    parser.add_argument("--from", type=_seed, default=0, dest="first", metavar="N", help="the first schedule (0)")
-    parser.add_argument("--workers", type=_workers, default=os.cpu_count() or 1, metavar="N", help="processes (all)")
+    parser.add_argument("--seed", type=seed, default=1, metavar="N", help="random seed (1)")
+    parser.add_argument("--from", type=seed, default=0, dest="first", metavar="N", help="the first schedule (0)")
+    parser.add_argument("--workers", type=workers, default=os.cpu_count() or 1, metavar="N", help="processes (all)")
     add_dask_option(parser)
     parser.add_argument("--strategy", default="portfolio", metavar="NAME", help="use only this strategy (all)")
-    parser.add_argument("--steps", type=_count, default=200, metavar="N", help="steps of each schedule (200)")
+    parser.add_argument("--steps", type=count, default=200, metavar="N", help="steps of each schedule (200)")
     parser.add_argument("--out", type=Path, metavar="DIR", help="write each counterexample as a script into DIR")
     parser.add_argument(
         "--exhaustive", action="store_true", help="instead, try every schedule of a very small cluster (see the manual)"
     )
-    parser.add_argument("--flp", type=_count, metavar="TERMS", help="instead, prevent an election for this many terms")
+    parser.add_argument("--flp", type=count, metavar="TERMS", help="instead, prevent an election for this many terms")
     parser.add_argument("--bound", type=_bound, metavar="TIME", help="with --flp: longest delay of a message (any)")
     parser.add_argument("--randomized", action="store_true", help="with --flp: timeouts are random, as in 5.2")
     parser.set_defaults(execute=execute)
@@ -150,41 +154,8 @@ def _run_exhaustive(names: tuple[str, ...], args: argparse.Namespace) -> int:
     return FOUND
 
 
-def _integer(text: str, lowest: int, highest: int) -> int:
-    if not (text.isascii() and text.isdigit() and lowest <= int(text) <= highest):
-        raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from {lowest} to {highest:,}")
-    return int(text)
-
-
 def _bound(text: str) -> int:
     try:
         return parse_duration(text)
     except ValueError as error:
         raise argparse.ArgumentTypeError(str(error)) from None
-
-
-def _servers(text: str) -> int:
-    return _integer(text, 1, 7)
-
-
-def _count(text: str) -> int:
-    return _integer(text, 1, 100_000_000)
-
-
-def _seed(text: str) -> int:
-    return _integer(text, 0, 2**40)
-
-
-def _workers(text: str) -> int:
-    return _integer(text, 1, 64)
-
-
-def seconds_above_zero(text: str) -> float:
-    """Parse a positive time limit in seconds."""
-    try:
-        seconds = float(text)
-    except ValueError:
-        seconds = -1.0
-    if not 0 < seconds < 1e7:
-        raise argparse.ArgumentTypeError(f"{text!r} is not a number of seconds")
-    return seconds

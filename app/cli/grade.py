@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from app.cli.argument_types import whole_number
 from app.cli.dask_option import add_dask_option, pool_of
 from app.cli.files import ExpandPatterns, FileError, check_writable, print_error, read_whole, write_text
 from app.cli.keys import add_key_options, key_advice, key_of
@@ -70,7 +71,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument(
         "--tests", action="store_true", help="grade your own reports of `orbital-raft test --json`, one a student"
     )
-    parser.add_argument("--workers", type=_workers, default=0, metavar="N", help="processes (all processors)")
+    parser.add_argument(
+        "--workers", type=whole_number(1, 64), default=0, metavar="N", help="processes (all processors)"
+    )
     add_dask_option(parser)
     parser.set_defaults(execute=execute)
 
@@ -414,9 +417,3 @@ def _text(path: Path) -> str:
 
 def _names(text: str) -> list[str]:
     return text.replace(",", " ").split()
-
-
-def _workers(text: str) -> int:
-    if not (text.isascii() and text.isdigit() and 1 <= int(text) <= 64):
-        raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from 1 to 64")
-    return int(text)

@@ -6,6 +6,7 @@ import argparse
 import json
 from typing import TYPE_CHECKING, Any
 
+from app.cli.argument_types import whole_number
 from app.cli.files import FileError, check_writable, print_error, read_bytes, write_text
 from app.cli.other_commands import suggest_command
 
@@ -25,7 +26,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         description="Runs a Raft script. Exit code 0: all expectations hold, 1: one fails, 2: bad input.",
     )
     parser.add_argument("file", metavar="FILE", help="the script; - reads stdin")
-    parser.add_argument("--seed", type=_seed, metavar="N", help="replaces the script's own seed")
+    parser.add_argument("--seed", type=whole_number(0, MAX_SEED), metavar="N", help="replaces the script's own seed")
     parser.add_argument("--state", metavar="OUT", help="write the state at the end, as JSON")
     parser.add_argument("--trace", metavar="OUT", help="write the trace, for `orbital-raft verify`")
     instead = parser.add_mutually_exclusive_group()
@@ -63,12 +64,6 @@ def execute(args: argparse.Namespace) -> int:
             print(json.dumps(_bad_input(name, error), indent=2))
         return 2
     return code
-
-
-def _seed(text: str) -> int:
-    if not (text.isascii() and text.isdigit() and int(text) <= MAX_SEED):
-        raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from 0 to {MAX_SEED}")
-    return int(text)
 
 
 def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:

@@ -14,6 +14,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Final
 
+from app.cli.argument_types import whole_number
 from app.cli.dask_option import add_dask_option, pool_of
 from app.cli.files import FileError, check_writable, not_started, print_error, read_bytes, write_text
 from raft_core import ENGINE_VERSION
@@ -51,13 +52,14 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--check", metavar="NAME", help="only this check; a part of its name is enough")
     parser.add_argument("--no-crashes", action="store_true", help="restart no server, for a program without a disk")
     parser.add_argument("--keep-going", action="store_true", help="run every check, even if the program hangs")
+    count, seed = whole_number(1, 1_000_000), whole_number(0, 2**32)
     parser.add_argument(
-        "--seed", type=_number, default=DEFAULT_SEED, metavar="N", help="what everything is drawn from (1)"
+        "--seed", type=seed, default=DEFAULT_SEED, metavar="N", help="what everything is drawn from (1)"
     )
     parser.add_argument(
-        "--schedules", type=_count, default=DEFAULT_SCHEDULES, metavar="N", help="schedules of faults a stage (200)"
+        "--schedules", type=count, default=DEFAULT_SCHEDULES, metavar="N", help="schedules of faults a stage (200)"
     )
-    parser.add_argument("--workers", type=_count, default=os.cpu_count() or 1, metavar="N", help="processes (all)")
+    parser.add_argument("--workers", type=count, default=os.cpu_count() or 1, metavar="N", help="processes (all)")
     add_dask_option(parser)
     parser.add_argument("--json", metavar="OUT", help="write the report as JSON")
     parser.add_argument("--out", type=Path, metavar="DIR", help="write each counterexample into DIR, as script and log")
@@ -270,17 +272,3 @@ def _replay(name: str, plan: RunPlan, out: Path | None) -> int:
     except OSError as error:
         print_error(f"orbital-raft: {not_started(plan.program.command[0], error)}")
     return BAD_INPUT
-
-
-def _integer(text: str, lowest: int, highest: int) -> int:
-    if not (text.isascii() and text.isdigit() and lowest <= int(text) <= highest):
-        raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from {lowest} to {highest:,}")
-    return int(text)
-
-
-def _number(text: str) -> int:
-    return _integer(text, 0, 2**32)
-
-
-def _count(text: str) -> int:
-    return _integer(text, 1, 1_000_000)

@@ -83,6 +83,13 @@ class Digest:
         return known
 
 
+def digest_step(step: Step) -> str:
+    """Return the digest of a single step, in hexadecimal."""
+    digest = Digest()
+    digest.update(step)
+    return digest.hexdigest()
+
+
 class _Form:
     """The canonical form of one type of event or message: its name, and the repr of its fields as a tuple.
 

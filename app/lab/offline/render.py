@@ -23,7 +23,7 @@ from raft_core.script import format_scenario
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
-from raft_core.trace.digest import Digest
+from raft_core.trace.digest import digest_step
 from raft_core.trace.replay import ReplayError, replay
 from raft_core.trace.texts import Differences
 
@@ -166,13 +166,7 @@ class _Renderer:
 def _compare(recorded: list[Step], again: list[Step]) -> Difference | None:
     """Return the first difference between the recorded and the replayed steps, if any."""
     for one, other in zip_longest(recorded, again):
-        if one is None or other is None or _digest(one) != _digest(other):
+        if one is None or other is None or digest_step(one) != digest_step(other):
             position = (one or other).position
             return Difference(position, Differences.other_step())
     return None
-
-
-def _digest(step: Step) -> str:
-    digest = Digest()
-    digest.update(step)
-    return digest.hexdigest()

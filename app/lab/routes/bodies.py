@@ -1,4 +1,4 @@
-"""Validation of the JSON bodies that carry scripts and traces."""
+"""Validation of the JSON bodies of the lab's routes."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ MAX_BODY_BYTES: Final = max(6 * MAX_BYTES, 2 * MAX_TRACE)
 Body = TypeVar("Body", bound=BaseModel)
 
 
-async def parse_body(request: Request, model: type[Body], examples: str) -> Body:
+async def parse_body(request: Request, model: type[Body], examples: str | None, largest: int = MAX_BODY_BYTES) -> Body:
     """Read and validate a request's body. Raises RequestError, which shows the `examples` of valid bodies."""
     check_type(request)
-    body = check_json_size(await read_body(request, MAX_BODY_BYTES))
+    body = check_json_size(await read_body(request, largest))
     try:
         return model.model_validate_json(body)
     except ValidationError as error:

@@ -8,16 +8,15 @@ from dataclasses import replace
 from typing import Any, Final, TypeVar
 
 from fastapi import APIRouter, Request
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
+from pydantic import BaseModel, ConfigDict, Field
 from starlette.responses import HTMLResponse, JSONResponse
 
 from app.common.errors import RequestError
-from app.common.http.own_pages import check_origin, check_type
+from app.common.http.own_pages import check_origin
 from app.common.http.rate_limits import JobLimit, TokenBucket, address_of, too_many
-from app.common.http.request_body import read_body
 from app.common.templates import TranslatedTexts
-from app.common.wire.validation import invalid_field
 from app.lab.context import LabContext
+from app.lab.routes.bodies import parse_body
 from app.learning.handbook.load import handbook
 from app.learning.lessons import Catalogue
 from app.learning.practice.documents import Document, translate
@@ -29,7 +28,6 @@ from raft_core.practice import MISCONCEPTIONS, TYPES, ProblemKey
 from raft_core.practice.catalogue import EARLIER_VERSIONS, VERSION
 
 T = TypeVar("T")
-Body = TypeVar("Body", bound=BaseModel)
 
 REQUESTS_PER_MINUTE: Final = 3_000
 """The limit for one address. It lets 250 students behind it each fetch and answer a problem every ten seconds."""
@@ -162,7 +160,8 @@ def practice_router(context: LabContext) -> APIRouter:
     async def read_run(request: Request, bucket: TokenBucket) -> PartResponse:
         check_origin(request, context.settings, PracticeErrors.foreign_origin)
         _check_rate(request, bucket)
-        body = await _parse_body(request, AnswerBody, '{"digest": "..", "response": {"answer": ["timeout S1"]}}')
+        example = '{"digest": "..", "response": {"answer": ["timeout S1"]}}'
+        body = await parse_body(request, AnswerBody, example, MAX_BODY_BYTES)
         return PartResponse(body.digest, body.response)
 
     return router
@@ -263,14 +262,4 @@ def _parse_key(type_name: str, query: Mapping[str, str]) -> ProblemKey:
 
 async def _parse_submission(request: Request) -> PracticeSubmission:
     legal = '{"level": 1, "seed": 7, "answers": [{"digest": "..", "response": {..}}]}'
-    return await _parse_body(request, PracticeSubmission, legal)
-
-
-async def _parse_body(request: Request, model: type[Body], legal: str) -> Body:
-    check_type(request)
-    try:
-        return model.model_validate_json(await read_body(request, MAX_BODY_BYTES))
-    except ValidationError as error:
-        found = error.errors(include_url=False)[0]
-        where = ".".join(["body", *map(str, found["loc"])])
-        raise RequestError("bad_body", invalid_field(where, found), where=where, legal=legal, status=422) from None
+    return await parse_body(request, PracticeSubmission, legal, MAX_BODY_BYTES)

@@ -6,16 +6,13 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Annotated, Final, Self, TypeVar
 
 from fastapi import APIRouter, Request
-from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_validator
+from pydantic import BaseModel, ConfigDict, Field, model_validator
 from starlette.responses import JSONResponse
 
-from app.common.errors import RequestError
-from app.common.http.own_pages import check_type
 from app.common.http.rate_limits import JobLimit
-from app.common.http.request_body import read_body
 from app.common.languages import Words
-from app.common.wire.validation import invalid_field
 from app.lab.context import LabContext
+from app.lab.routes.bodies import parse_body
 from raft_core.ids import MAX_SERVERS, NOBODY, SERVER_NAMES, ServerId, server_number
 from raft_core.practice.given_logs.origin import Origin, find_origin
 from raft_core.practice.given_logs.outlook import ElectionOutlook, Safety, find_electable, find_safe
@@ -103,7 +100,7 @@ def starting_states_router(context: LabContext) -> APIRouter:
     @router.post("/api/starting-states")
     async def check(request: Request) -> JSONResponse:
         """Return a state's script, the reasons why Raft cannot reach it, and the answers that were requested."""
-        state, words = await _parse_body(request), context.words(request)
+        state, words = await parse_body(request, StartingState, None, MAX_BODY_BYTES), context.words(request)
         starts, size = state.starts(), state.size
         found: Sequence[Contradiction] = find_contradictions(starts, size)
         has_script = not any(each.is_malformed for each in found)
@@ -190,13 +187,3 @@ def _run_document(run: CaptionedRun, words: Words) -> dict[str, object]:
 
 def _places(places: Iterable[tuple[ServerId, int | str]]) -> list[tuple[str, int | str]]:
     return [(SERVER_NAMES[server], part) for server, part in sorted(places)]
-
-
-async def _parse_body(request: Request) -> StartingState:
-    check_type(request)
-    try:
-        return StartingState.model_validate_json(await read_body(request, MAX_BODY_BYTES))
-    except ValidationError as error:
-        found = error.errors(include_url=False)[0]
-        where = ".".join(["body", *map(str, found["loc"])])
-        raise RequestError("bad_body", invalid_field(where, found), where=where, status=422) from None

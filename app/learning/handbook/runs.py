@@ -5,8 +5,7 @@ from __future__ import annotations
 from app.learning.handbook.model import Ending, RuleRun
 from raft_core.script import parse
 from raft_core.script.run import run_silently
-from raft_core.sim.step import Step
-from raft_core.trace.digest import Digest
+from raft_core.trace.digest import digest_step
 
 
 def opening_position(ending: Ending) -> int:
@@ -22,12 +21,6 @@ def deciding_position(pair: RuleRun) -> int:
         run_silently(parse(ending.script)).branch.steps[:] for ending in (pair.with_rule, pair.without_rule)
     )
     for one, other in zip(kept, broken, strict=False):
-        if one.time_us >= pair.from_us and _digest(one) != _digest(other):
+        if one.time_us >= pair.from_us and digest_step(one) != digest_step(other):
             return one.position
     raise ValueError(f"the rule decides nothing in {pair.id}")
-
-
-def _digest(step: Step) -> str:
-    digest = Digest()
-    digest.update(step)
-    return digest.hexdigest()

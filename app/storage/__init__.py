@@ -1,4 +1,4 @@
-"""Durable storage for named streams of records, independent of rooms and lectures.
+"""Durable storage for named streams of records, in SQLite or PostgreSQL, independent of rooms and lectures.
 
 Read `record` first: it has the journal's interface. `journal` implements it with SQLite (`store`, `batching`), and
 `memory` without a disk. `copy` makes backups, and `repair` recovers a damaged file. `typed_records` is the base

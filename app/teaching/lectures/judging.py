@@ -48,7 +48,7 @@ class CachedJudge:
 
     async def _run_once(self, name: str, job: Callable[[], Coroutine[Any, Any, T]]) -> T:
         if name not in self._jobs:
-            self._jobs[name] = asyncio.create_task(job(), name="problem of a class")
+            self._jobs[name] = asyncio.create_task(job(), name="problem of a lecture")
             self._jobs[name].add_done_callback(partial(self._evict_failed, name))
         # A request that is cancelled must not cancel the job of the others.
         result: T = await asyncio.shield(self._jobs[name])

@@ -164,7 +164,7 @@ class Subscribers:
     def show(self) -> None:
         """Schedule sending the presenter's view."""
         if self._showing is None:
-            self._showing = asyncio.create_task(self._show(), name="view of a class")
+            self._showing = asyncio.create_task(self._show(), name="view of a lecture")
 
     def call(self, member: str | None = None) -> None:
         """Call back everyone who explores alone, or only the student who gets control."""
@@ -183,7 +183,7 @@ class Subscribers:
 
     def _beat(self) -> None:
         if self._beating is None:
-            self._beating = asyncio.create_task(self._run(), name="beat of a class")
+            self._beating = asyncio.create_task(self._run(), name="beat of a lecture")
 
     async def _run(self) -> None:
         """Send changes periodically, until there are no watchers and no pending changes."""

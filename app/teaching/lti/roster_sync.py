@@ -86,7 +86,7 @@ class RosterSync:
                 await self._drop_absent(course, set(people))
             await connection.update(roster_fetched_at=int(self._courses.now()))
         except (PlatformError, RequestError) as error:
-            self._log.warning("no class list: %s", error)
+            self._log.warning("no roster: %s", error)
 
     async def _drop_absent(self, course: Course, listed: set[str]) -> None:
         """Mark students as dropped if the platform no longer lists them. Their next launch would enrol them again."""

@@ -21,7 +21,7 @@ from app.teaching.sessions.registry import RunningSession
 from app.teaching.sessions.roster_documents import roster_document
 
 
-class ClassListRequest(Body):
+class RosterRequest(Body):
     """A request to set the roster. Empty text removes it."""
 
     text: str
@@ -63,7 +63,7 @@ def _router(context: Context, prefix: str, managed: Callable[[Request, str], Run
     @router.put("/list")
     async def replace_list(request: Request, identity: str) -> JSONResponse:
         """Replace the roster."""
-        body = await auth.body(request, ClassListRequest, MAX_TABLE_BYTES)
+        body = await auth.body(request, RosterRequest, MAX_TABLE_BYTES)
         session = managed(request, identity)
         async with session.lock:
             owner = implicit_owner(session)

@@ -9,7 +9,7 @@ import { offerSavedRosters } from "../../shared/saved_rosters.js";
 import { createRosterField } from "../../shared/roster_field.js";
 import { watchInstructor } from "../../shared/instructor.js";
 
-const classList = createRosterField({
+const roster = createRosterField({
   id: "students",
   label: t("Roster"),
   hint: t(
@@ -24,7 +24,7 @@ watchInstructor((isKnown) => {
   known = isKnown;
   const field = input("key").closest(".field");
   if (field instanceof HTMLElement) field.hidden = known;
-  if (known) void offerSavedRosters(classList.setText);
+  if (known) void offerSavedRosters(roster.setText);
 });
 
 async function open() {
@@ -39,7 +39,7 @@ async function open() {
     await ask("POST", "/instructor", { key });
     known = true;
   }
-  const { text: students, choices } = classList.confirmed();
+  const { text: students, choices } = roster.confirmed();
   const opened = await ask("POST", "/classes", {
     title,
     name,
@@ -58,7 +58,7 @@ listenToForm(/** @type {HTMLFormElement} */ (byId("open")), t("Opening"), {
   bad_name: "presenter",
   bad_list: "students",
 }, open);
-byId("lists").after(classList.node);
+byId("lists").after(roster.node);
 // A presenter who comes from a step has chosen the scenario, and only has to fill in the rest.
 if (new URLSearchParams(location.search).has("step")) input("title").focus();
 

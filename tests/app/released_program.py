@@ -10,7 +10,8 @@ import pytest
 from tests.app.classmates import LESSON
 from tests.app.released_data import RELEASES
 
-SOURCES = ("app", "raft_core", "static", "templates", "own_raft", "lessons")
+# The releases differ in their folders, and Git refuses a path that does not exist.
+SOURCES = (".", ":!tests", ":!docs/pictures")
 
 
 def check_out_release(folder):

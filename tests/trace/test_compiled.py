@@ -41,8 +41,9 @@ MODULES = (
     "reaction.py",
     "role.py",
     "rules/__init__.py",
+    "settings.py",
     "sim/chance.py",
-    "sim/settings.py",
+    "sim/scenario.py",
     "sim/timeline.py",
     "sim/world.py",
     "trace/delta.py",
@@ -99,6 +100,7 @@ def main() -> None:
 @pytest.fixture(scope="module")
 def compiled(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the folder of the build under test, or else compile part of the package, without optimization."""
+    assert [name for name in MODULES if not (ROOT / "raft_core" / name).exists()] == []
     if IS_COMPILED:
         return Path(log.__file__).parents[1]
     compiler = (sysconfig.get_config_var("CC") or "cc").split()[0]

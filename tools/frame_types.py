@@ -63,7 +63,13 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "saved_work.js": (saved_work,),
     "lecture_frames.js": (lectures,),
     "homework.js": (homework,),
-    "courses.js": (base, overview, people, roster, assignments, grades, changes, understanding),
+    "course.js": (overview,),
+    "people.js": (people,),
+    "roster.js": (roster,),
+    "assignments.js": (assignments,),
+    "grades.js": (grades,),
+    "course_changes.js": (base, changes),
+    "understanding.js": (understanding,),
     "uploads.js": (uploads,),
     "lti.js": (lti,),
     "material.js": (material,),
@@ -73,7 +79,9 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
 ALIASES: Final[Mapping[str, Mapping[str, Any]]] = {
     "state.js": {"Role": state.Role, "Range": tuple[int, int]},
     "lecture_frames.js": {"Role": lectures.Role, "Missed": lectures.Missed},
-    "courses.js": {"KindName": assignments.KindName, "Status": grades.Status, "Action": changes.Action},
+    "assignments.js": {"KindName": assignments.KindName},
+    "grades.js": {"Status": grades.Status},
+    "course_changes.js": {"Action": changes.Action},
 }
 BASE_CLASSES: Final = (server.ServerFrame, base.CourseRequest, assignments.AssignmentRequest)
 RENAMED: Final[Mapping[type, str]] = {lectures.View: "Looked", state.Read: "WaitingRead"}
@@ -281,7 +289,7 @@ def generate() -> dict[Path, str]:
     room.add_set("HARMLESS_VERBS", "The verbs of Raft script that disturb no lesson and need no undo.", HARMLESS_VERBS)
     room.add_set("UNSAFE_PROPERTIES", "The properties whose violation is harm.", sorted(UNSAFE_PROPERTIES))
     new = assignments.NewAssignment(kind="homework", title="")
-    files["courses.js"].add_defaults(
+    files["assignments.js"].add_defaults(
         "ASSIGNMENT_DEFAULTS", "The settings of a new assignment.", assignments.AssignmentSettings, new
     )
     files["lecture_frames.js"].add_frames(

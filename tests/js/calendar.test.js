@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 
-import { ASSIGNMENT_DEFAULTS } from "../../static/js/generated/courses.js";
+import { ASSIGNMENT_DEFAULTS } from "../../static/js/generated/assignments.js";
 import { shift } from "../../static/js/teaching/courses/calendar.js";
 import { typedWallTime, wallTimeIn } from "../../static/js/words/dates.js";
 

@@ -1,6 +1,6 @@
 // Generated from wire.homework by `make frame-types`. Do not edit.
 
-/** @import { Reading } from "./courses.js" */
+/** @import { Reading } from "./assignments.js" */
 
 /** @import { ExerciseProgress } from "./problems.js" */
 

@@ -1,6 +1,6 @@
 // Generated from wire.material by `make frame-types`. Do not edit.
 
-/** @import { Reading } from "./courses.js" */
+/** @import { Reading } from "./assignments.js" */
 
 /**
  * A button that carries out Raft script, which may be empty, and then lets time run.

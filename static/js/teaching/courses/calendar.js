@@ -1,8 +1,8 @@
 // The dates of assignments, and how they move in the calendar. Pure functions of wall times, in no time zone.
 
-/** @import { AssignmentSettings, KindName } from "../../generated/courses.js" */
+/** @import { AssignmentSettings, KindName } from "../../generated/assignments.js" */
 
-import { ASSIGNMENT_DEFAULTS } from "../../generated/courses.js";
+import { ASSIGNMENT_DEFAULTS } from "../../generated/assignments.js";
 import { DAY_S, lectureDate, startOfDay, wallTimeIn } from "../../words/dates.js";
 
 /** @typedef {AssignmentSettings & {kind: KindName}} Entry */

@@ -1,6 +1,6 @@
 // The fields that describe a course, for creating one and for its settings.
 
-/** @import { Course } from "../../generated/courses.js" */
+/** @import { Course } from "../../generated/course.js" */
 
 import { dateIn, typedDate, zoneName } from "../../words/dates.js";
 import { field, fieldRow } from "../shared/fields.js";

@@ -1,6 +1,6 @@
 // Links to the user's courses.
 
-/** @import { ListedCourse } from "../../generated/courses.js" */
+/** @import { ListedCourse } from "../../generated/course.js" */
 
 import { html } from "../../page/html.js";
 import { shownDay } from "../../words/dates.js";

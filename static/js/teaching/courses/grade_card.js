@@ -1,9 +1,8 @@
 // One student's grade for an assignment, as both the student and staff see it.
 
 /**
- * @import {
- *   Announcement, Answered, AssignmentDocument, Cell, Grade, GradeDetails, Reason
- * } from "../../generated/courses.js"
+ * @import { Announcement, AssignmentDocument } from "../../generated/assignments.js"
+ * @import { Answered, Cell, Grade, GradeDetails, Reason } from "../../generated/grades.js"
  */
 
 import { lectureDate, shownDate, shownDeadline } from "../../words/dates.js";

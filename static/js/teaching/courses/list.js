@@ -1,6 +1,6 @@
 // The Teach page's list of the user's courses, and its form that creates one.
 
-/** @import { CourseList, ListedCourse } from "../../generated/courses.js" */
+/** @import { CourseList, ListedCourse } from "../../generated/course.js" */
 
 import { ApiError, ask } from "../../api/client.js";
 import { html, render } from "../../page/html.js";

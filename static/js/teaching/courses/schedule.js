@@ -1,7 +1,7 @@
 // The assignments that a new course starts with, from a plan or an earlier course, as an editable schedule.
 // It has wall times, which become times in the course's zone when the course is created.
 
-/** @import { Course, ListedCourse } from "../../generated/courses.js" */
+/** @import { Course, ListedCourse } from "../../generated/course.js" */
 /** @import { Entry, Planned } from "./calendar.js" */
 
 import { ask } from "../../api/client.js";

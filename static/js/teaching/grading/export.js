@@ -1,6 +1,6 @@
 // The downloads of an upload's grades, in the formats of `orbital-raft grade`.
 
-/** @import { ExportedFile } from "../../generated/courses.js" */
+/** @import { ExportedFile } from "../../generated/grades.js" */
 
 import { ask, saveFile } from "../../api/client.js";
 import { html } from "../../page/html.js";

@@ -1,7 +1,7 @@
 // The dialog for moving a class to another scenario.
 
 /** @import { LectureDocument } from "../../generated/lecture_frames.js" */
-/** @import { AssignmentDocument } from "../../generated/courses.js" */
+/** @import { AssignmentDocument } from "../../generated/assignments.js" */
 /** @import { Offered } from "./scenarios.js" */
 
 import { html } from "../../page/html.js";

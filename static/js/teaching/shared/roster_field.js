@@ -1,6 +1,6 @@
 // The field for a roster, wherever one can be given: pasted text or a file, always with the table as it was read.
 
-/** @import { TablePreview } from "../../generated/courses.js" */
+/** @import { TablePreview } from "../../generated/roster.js" */
 /** @import { Choices, TableView } from "./roster_table.js" */
 /** @import { TableFile } from "./table_files.js" */
 

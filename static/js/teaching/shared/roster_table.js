@@ -1,6 +1,6 @@
 // A roster as it was read, with the controls that correct the header, the columns and the rows.
 
-/** @import { PreviewRow, TablePreview } from "../../generated/courses.js" */
+/** @import { PreviewRow, TablePreview } from "../../generated/roster.js" */
 
 import { button } from "../../page/buttons.js";
 import { classes, html, live, repeat } from "../../page/html.js";

@@ -1,11 +1,15 @@
 // The form that creates an assignment (#assignments/new/KIND, optionally /LESSON), duplicates one
 // (#assignments/ID/copy) or edits one (#assignments/ID).
 
-/** @import { AssignmentDocument, AssignmentSettings, AssignmentSummary, KindName } from "../../../generated/courses.js" */
+/**
+ * @import {
+ *   AssignmentDocument, AssignmentSettings, AssignmentSummary, KindName
+ * } from "../../../generated/assignments.js"
+ */
 /** @import { MaterialSummary } from "../../../generated/material.js" */
 /** @import { Context } from "./view.js" */
 
-import { ASSIGNMENT_DEFAULTS } from "../../../generated/courses.js";
+import { ASSIGNMENT_DEFAULTS } from "../../../generated/assignments.js";
 import { at } from "../../../page/base.js";
 import { button, linkButton } from "../../../page/buttons.js";
 import { confirmAction } from "../../shared/dialog.js";

@@ -1,6 +1,6 @@
 // The list of a course's assignments.
 
-/** @import { AssignmentSummary } from "../../../generated/courses.js" */
+/** @import { AssignmentSummary } from "../../../generated/assignments.js" */
 /** @import { Context } from "./view.js" */
 
 import { button, linkButton } from "../../../page/buttons.js";

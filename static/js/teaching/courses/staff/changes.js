@@ -1,6 +1,6 @@
 // The record of who changed what, for the course (#changes) or one student (#changes/ID).
 
-/** @import { Change, History } from "../../../generated/courses.js" */
+/** @import { Change, History } from "../../../generated/course_changes.js" */
 /** @import { Context } from "./view.js" */
 
 import { button } from "../../../page/buttons.js";

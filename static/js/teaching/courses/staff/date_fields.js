@@ -1,6 +1,6 @@
 // The dates of an assignment and its rule for late work, as form fields.
 
-/** @import { AssignmentDocument } from "../../../generated/courses.js" */
+/** @import { AssignmentDocument } from "../../../generated/assignments.js" */
 /** @import { Options } from "../../shared/fields.js" */
 
 import { html } from "../../../page/html.js";

@@ -1,7 +1,7 @@
 // The preview of a change, which names the students whose score, missing work or place it would change.
 
 /** @import { ask } from "../../../api/client.js" */
-/** @import { NamedEffect } from "../../../generated/courses.js" */
+/** @import { NamedEffect } from "../../../generated/course_changes.js" */
 
 import { ApiError } from "../../../api/client.js";
 import { html } from "../../../page/html.js";

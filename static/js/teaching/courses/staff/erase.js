@@ -1,6 +1,6 @@
 // The dialog that erases a student, and asks about the participants of lectures who only have the same name.
 
-/** @import { NameMatch, Student } from "../../../generated/courses.js" */
+/** @import { NameMatch, Student } from "../../../generated/people.js" */
 
 import { shownDate } from "../../../words/dates.js";
 import { clauses } from "../../../words/punctuation.js";

@@ -1,6 +1,7 @@
 // The dialog that exports the gradebook for a spreadsheet, Canvas or Moodle.
 
-/** @import { AssignmentSummary, ExportedFile } from "../../../generated/courses.js" */
+/** @import { AssignmentSummary } from "../../../generated/assignments.js" */
+/** @import { ExportedFile } from "../../../generated/grades.js" */
 
 import { saveFile } from "../../../api/client.js";
 import { html } from "../../../page/html.js";

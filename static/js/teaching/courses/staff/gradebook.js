@@ -1,6 +1,7 @@
 // The gradebook: all students by all assignments.
 
-/** @import { AssignmentSummary, Cell, Gradebook, Row } from "../../../generated/courses.js" */
+/** @import { AssignmentSummary } from "../../../generated/assignments.js" */
+/** @import { Cell, Gradebook, Row } from "../../../generated/grades.js" */
 /** @import { Column, Filters } from "./student_table.js" */
 /** @import { Context } from "./view.js" */
 

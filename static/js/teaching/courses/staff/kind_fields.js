@@ -1,6 +1,6 @@
 // The options and weights of each kind of assignment, as form fields.
 
-/** @import { KindName } from "../../../generated/courses.js" */
+/** @import { KindName } from "../../../generated/assignments.js" */
 /** @import { OfferedLesson, OfferedScenario } from "../../../generated/material.js" */
 
 import { button, iconButton } from "../../../page/buttons.js";

@@ -1,6 +1,7 @@
 // Entry point of the staff's page. The URL's fragment names the view, such as #gradebook or #students/ID.
 
-/** @import { Course, Welcome } from "../../../generated/courses.js" */
+/** @import { Course } from "../../../generated/course.js" */
+/** @import { Welcome } from "../../../generated/people.js" */
 /** @import { Context, View } from "./view.js" */
 
 import { ApiError } from "../../../api/client.js";

@@ -1,6 +1,7 @@
 // The dialogs that merge two roster entries that are one student.
 
-/** @import { Gradebook, MergePreview, Student } from "../../../generated/courses.js" */
+/** @import { Gradebook } from "../../../generated/grades.js" */
+/** @import { MergePreview, Student } from "../../../generated/people.js" */
 
 import { ApiError } from "../../../api/client.js";
 import { html } from "../../../page/html.js";

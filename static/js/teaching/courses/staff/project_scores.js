@@ -1,6 +1,7 @@
 // The dialogs that give a project its scores: from Gradescope, or by testing what students handed in.
 
-/** @import { AssignmentSummary, HandIns, UntestableHandIn } from "../../../generated/courses.js" */
+/** @import { AssignmentSummary } from "../../../generated/assignments.js" */
+/** @import { HandIns, UntestableHandIn } from "../../../generated/grades.js" */
 /** @import { Context } from "./view.js" */
 
 import { linkButton } from "../../../page/buttons.js";

@@ -1,6 +1,7 @@
 // Students' requests to delete their work or to give up their name, which staff approve or decline.
 
-/** @import { Course, Student } from "../../../generated/courses.js" */
+/** @import { Course } from "../../../generated/course.js" */
+/** @import { Student } from "../../../generated/people.js" */
 
 import { button, linkButton } from "../../../page/buttons.js";
 import { html, repeat } from "../../../page/html.js";

@@ -1,6 +1,7 @@
 // The roster: who is in the course, and who has opened it.
 
-/** @import { Gradebook, Student } from "../../../generated/courses.js" */
+/** @import { Gradebook } from "../../../generated/grades.js" */
+/** @import { Student } from "../../../generated/people.js" */
 /** @import { Column, Filters } from "./student_table.js" */
 /** @import { Context } from "./view.js" */
 

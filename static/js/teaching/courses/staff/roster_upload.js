@@ -1,7 +1,7 @@
 // The dialog for a new roster. Before anything is saved, it shows the table and who would leave or return.
 
 /** @import { Choices } from "../../shared/roster_table.js" */
-/** @import { Place, RosterPreview } from "../../../generated/courses.js" */
+/** @import { Place, RosterPreview } from "../../../generated/roster.js" */
 
 import { ApiError } from "../../../api/client.js";
 import { html, repeat } from "../../../page/html.js";

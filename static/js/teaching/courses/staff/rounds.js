@@ -1,6 +1,6 @@
 // The first rules, tries and hints in rounds, for one student and for the class.
 
-/** @import { CommonMistake, RoundSummary, RoundWork } from "../../../generated/courses.js" */
+/** @import { CommonMistake, RoundSummary, RoundWork } from "../../../generated/understanding.js" */
 
 import { classes, html, icon } from "../../../page/html.js";
 import { at } from "../../../page/base.js";

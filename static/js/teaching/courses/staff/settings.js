@@ -1,6 +1,6 @@
 // The course's settings, copying it, moving work into it, and deleting it.
 
-/** @import { Movable } from "../../../generated/courses.js" */
+/** @import { Movable } from "../../../generated/assignments.js" */
 /** @import { Context } from "./view.js" */
 
 import { hasInstructorKey } from "../../../api/client.js";

@@ -1,6 +1,6 @@
 // The parts of the page for an implicit course, which has one lecture or homework that students join by name.
 
-/** @import { Course } from "../../../generated/courses.js" */
+/** @import { Course } from "../../../generated/course.js" */
 /** @import { Context } from "./view.js" */
 
 import { ask, saveFile } from "../../../api/client.js";

@@ -1,6 +1,6 @@
 // The course's owners and assistants, and their invitations.
 
-/** @import { Invitation, Staff } from "../../../generated/courses.js" */
+/** @import { Invitation, Staff } from "../../../generated/people.js" */
 /** @import { Context } from "./view.js" */
 
 import { button } from "../../../page/buttons.js";

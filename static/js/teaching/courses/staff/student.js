@@ -1,6 +1,7 @@
 // One student's grades (#students/ID), with extensions, corrections, excuses and the student's access.
 
-/** @import { Grade, Student, StudentPage } from "../../../generated/courses.js" */
+/** @import { Grade, StudentPage } from "../../../generated/grades.js" */
+/** @import { Student } from "../../../generated/people.js" */
 /** @import { Context } from "./view.js" */
 
 import { ApiError } from "../../../api/client.js";

@@ -1,6 +1,6 @@
 // A table of students that can be searched, filtered and sorted. It shows one page at a time, so a large course opens at once.
 
-/** @import { Row } from "../../../generated/courses.js" */
+/** @import { Row } from "../../../generated/grades.js" */
 /** @import { Template } from "../../../page/html.js" */
 
 import { button } from "../../../page/buttons.js";

@@ -1,7 +1,9 @@
 // The class's mastery of each outcome, and its most common misconceptions.
 
 /**
- * @import { MisconceptionSummary, NamedStudent, OutcomeSummary, Understanding } from "../../../generated/courses.js"
+ * @import {
+ *   MisconceptionSummary, NamedStudent, OutcomeSummary, Understanding
+ * } from "../../../generated/understanding.js"
  */
 
 import { at } from "../../../page/base.js";

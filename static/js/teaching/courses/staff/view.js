@@ -1,6 +1,6 @@
 // The types and templates that the views of the staff's page share.
 
-/** @import { Course } from "../../../generated/courses.js" */
+/** @import { Course } from "../../../generated/course.js" */
 /** @import { Template } from "../../../page/html.js" */
 
 import { html } from "../../../page/html.js";

@@ -1,6 +1,6 @@
 // The work behind a student's grade: replays of their runs, and the problems that they answered.
 
-/** @import { AnsweredExercise, RunSummary, Work } from "../../../generated/courses.js" */
+/** @import { AnsweredExercise, RunSummary, Work } from "../../../generated/grades.js" */
 
 import { iconButton } from "../../../page/buttons.js";
 import { shownDate } from "../../../words/dates.js";

@@ -1,6 +1,6 @@
 // The student's controls for their identity: another device, a wrongly chosen name, and deleting their work.
 
-/** @import { StudentPage } from "../../../generated/courses.js" */
+/** @import { StudentPage } from "../../../generated/grades.js" */
 
 import { button } from "../../../page/buttons.js";
 import { html } from "../../../page/html.js";

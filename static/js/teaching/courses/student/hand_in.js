@@ -1,6 +1,6 @@
 // The dialog in which a student hands in a project: the report of the tests, and the source code.
 
-/** @import { Grade } from "../../../generated/courses.js" */
+/** @import { Grade } from "../../../generated/grades.js" */
 
 import { html } from "../../../page/html.js";
 import { openDialog } from "../../shared/dialog.js";

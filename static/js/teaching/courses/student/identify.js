@@ -1,6 +1,6 @@
 // The form in which a student says who they are, once for the whole course.
 
-/** @import { Welcome } from "../../../generated/courses.js" */
+/** @import { Welcome } from "../../../generated/people.js" */
 
 import { html } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";

@@ -1,6 +1,8 @@
 // Entry point of the student's page: what is due, scores and feedback.
 
-/** @import { Announcement, Grade, StudentPage, Welcome } from "../../../generated/courses.js" */
+/** @import { Announcement } from "../../../generated/assignments.js" */
+/** @import { Grade, StudentPage } from "../../../generated/grades.js" */
+/** @import { Welcome } from "../../../generated/people.js" */
 
 import { button, linkButton } from "../../../page/buttons.js";
 import { lectureDate, setTimeZone, shownDay } from "../../../words/dates.js";

@@ -1,7 +1,7 @@
 // The presenter's notes for the lecture and for the current step. They appear only on the dashboard, never on the projector.
 
 /** @import { DashView } from "./view_types.js" */
-/** @import { Course } from "../../../generated/courses.js" */
+/** @import { Course } from "../../../generated/course.js" */
 
 import { ask } from "../../../api/client.js";
 import { html, render } from "../../../page/html.js";

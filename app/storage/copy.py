@@ -83,9 +83,11 @@ def restored_at(folder: Path) -> int:
 def is_backup(folder: Path) -> bool:
     """Return whether a folder is a backup.
 
-    Backups of earlier versions have no note. They lack the lock file, which every server leaves in its folder.
+    Backups of earlier versions have no note. They lack the lock file, which every server leaves in its folder. A
+    restored folder lacks it too, but counts as a backup only if a version before 0.10.0 has put a working copy into it.
     """
-    return (folder / FILE).is_file() and ((folder / BACKUP_NOTE).exists() or not (folder / LOCK).exists())
+    is_data_folder = (folder / LOCK).exists() or ((folder / RESTORED_AT).exists() and folder_in_use(folder) == folder)
+    return (folder / FILE).is_file() and ((folder / BACKUP_NOTE).exists() or not is_data_folder)
 
 
 def folder_in_use(folder: Path) -> Path:

@@ -187,6 +187,20 @@ def test_restore_fills_an_empty_folder_in_place(tmp_path):
     assert sorted(file.name for file in target.iterdir()) == ["journal.sqlite", "restored-at"]
 
 
+@pytest.mark.parametrize("has_working_copy", [False, True])
+def test_a_restored_folder_is_served_itself_unless_an_earlier_version_worked_on_a_copy(
+    tmp_path, monkeypatch, has_working_copy
+):
+    backup, restored, started = tmp_path / "backup", tmp_path / "restored", []
+    SqliteJournal(backup).close()
+    assert main(["restore", str(backup), str(restored)]) == 0
+    if has_working_copy:
+        assert main(["restore", str(restored), str(restored / WORKING_COPY)]) == 0
+    monkeypatch.setattr("app.server.serving.serve", lambda settings, *_, **__: started.append(settings) or 0)
+    assert main(["serve", "--data-dir", str(restored)]) == 0
+    assert started[0].data_dir == (restored / WORKING_COPY if has_working_copy else restored)
+
+
 def test_restore_overwrites_nothing(tmp_path, capsys):
     assert main(["restore", str(tmp_path), str(tmp_path / "copy")]) == 2
     assert "holds no journal" in capsys.readouterr().err

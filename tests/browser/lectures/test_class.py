@@ -64,7 +64,9 @@ def everybody_answers(dashboard: Dashboard, presenter: Person, amara: Person, be
     expect(chidi.lab.lesson.get_by_text("Predict before you see it")).to_be_visible()
     expect(presenter.lab.stage.get_by_text("The class is voting. Close the vote to continue.")).to_be_visible()
     expect(presenter.lab.time.get_by_text("Waiting for the vote")).to_be_visible()
-    close_vote(presenter)
+    presenter.lab.lesson.get_by_role("button", name="Close the vote").click()
+    expect(presenter.lab.stage.get_by_text("The vote is closed. Show the outcome to continue.")).to_be_visible()
+    presenter.lab.lesson.get_by_role("button", name="Show the outcome").click()
     time_out_s4(presenter)
     for each in (amara, ben, chidi):
         expect_role(each, "S4", "candidate")

@@ -16,9 +16,10 @@ function whyNoStart({ role, held, inAssignment, recorded }) {
   if (recorded) return t("This trace is empty.");
   if (role === "watch") return inAssignment?.begins || t("Waiting for the room's owner to press play.");
   if (!held) return "";
-  return inAssignment?.vote?.closes
-    ? t("The class is voting. Close the vote to continue.")
-    : t("Answer the question to continue.");
+  if (!inAssignment?.vote?.closes) return t("Answer the question to continue.");
+  return inAssignment.vote.isClosed
+    ? t("The vote is closed. Show the outcome to continue.")
+    : t("The class is voting. Close the vote to continue.");
 }
 
 /** @param {Send} send */

@@ -69,7 +69,7 @@ IN_SCENARIO = [
     (
         "because: It stands in a term after {before}.\n",
         "",
-        "found the right option stands without because",
+        "found no 'because' in the right option 'stands'",
         "the reason",
     ),
     ("when: S1.role = candidate\n", "", "found an option without when", "when: and its value"),

@@ -61,7 +61,7 @@ WRITTEN = [
     ),
     ("a-design", "within: 20s", "within: soon", "found 'soon'", "a time such as 500ms or 10s"),
     ("a-design", "answer: pre-vote", "answer: pre-vote, luck", "found 'luck': that is no option", "check-quorum"),
-    ("a-design", "answer: pre-vote", "answer: nothing", "the right option nothing without because", "the reason"),
+    ("a-design", "answer: pre-vote", "answer: nothing", "no 'because' in the right option 'nothing'", "the reason"),
     ("a-design", "do: set pre_vote=on", "do: set pre_vote=maybe", "found 'maybe'", "on"),
     ("a-design", "do: set pre_vote=on", "when: quiet", "'when': that is no field of an option", "do, because, instead"),
     ("a-design", "::: option nothing", "::: item nothing", "found 'item': that is no part of a design", "option"),

@@ -102,4 +102,4 @@ def require_explanations(source: QuestionSource, options: Sequence[Option], answ
         source.check_answer(answer, list(explanations), "option of this question")
         if not explanations[answer]:
             place = source.required("answer").place
-            raise LessonError(place, f"the right option {answer} without because", "because: and the reason")
+            raise LessonError(place, f"no 'because' in the right option '{answer}'", "because: and the reason")

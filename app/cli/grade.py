@@ -173,7 +173,7 @@ def _warnings(chosen: argparse.Namespace, grades: ClassGrades) -> Iterator[str]:
 
 
 def _maximum_advice(chosen: argparse.Namespace, submissions: Submissions, book: Book) -> Iterator[str]:
-    """Explain a maximum that includes scenarios which nobody has handed in, unless somebody has chosen them."""
+    """Explain a maximum that includes scenarios which no student handed in, unless the instructor chose them."""
     if chosen.tests or submissions.lecture is not None or not (handed_in := submissions.handed_in):
         return
     missing = {

@@ -132,7 +132,7 @@ class _Renderer:
             self.reasons.withheld.append(run.branch.id)
             return
         limit = MAX_SUBJECTS if run.branch.id == recording.shown else MAX_SUBJECTS // len(recording.strands)
-        # A lesson may go on to ask what happens with Raft's rule.
+        # A later question of a lesson may ask what happens with Raft's rule.
         self.reasons.answers += answer_rows(run, subjects, limit, recording.words, tries_raft=recording.lesson is None)
 
     def _count(self) -> None:

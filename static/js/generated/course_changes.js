@@ -5,8 +5,8 @@
 /**
  * A request that can change students' scores or places. Without `accepted_effects`, it has no preview.
  *
- * With "", it is refused if it affects anybody. The error has the `effects`, and the `digest` that accepts them.
- * `accepted_losses` does the same for the `losses` among them.
+ * If that field is "", the request is refused if it affects a student. The error has the `effects`, and the `digest`
+ * that accepts them. `accepted_losses` does the same for the `losses` among them.
  * @typedef {object} PreviewedChange
  * @property {string|null} [accepted_effects]
  * @property {string|null} [accepted_losses]
@@ -15,7 +15,7 @@
 /**
  * A student's points and maximum before and after a change, or None where they have no score.
  *
- * `was` and `becomes` are their standing, if that changes.
+ * `was` and `becomes` are their status, such as `excused`, if that changes.
  * @typedef {object} Effect
  * @property {string} id
  * @property {number[]|null} before

@@ -26,8 +26,8 @@ class CourseRequest(BaseModel):
 class PreviewedChange(CourseRequest):
     """A request that can change students' scores or places. Without `accepted_effects`, it has no preview.
 
-    With "", it is refused if it affects anybody. The error has the `effects`, and the `digest` that accepts them.
-    `accepted_losses` does the same for the `losses` among them.
+    If that field is "", the request is refused if it affects a student. The error has the `effects`, and the `digest`
+    that accepts them. `accepted_losses` does the same for the `losses` among them.
     """
 
     accepted_effects: Line | None = None

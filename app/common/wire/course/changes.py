@@ -38,7 +38,7 @@ Action = Literal[
 class Effect(TypedDict):
     """A student's points and maximum before and after a change, or None where they have no score.
 
-    `was` and `becomes` are their standing, if that changes.
+    `was` and `becomes` are their status, such as `excused`, if that changes.
     """
 
     id: str

@@ -179,11 +179,10 @@ class NameMatch(TypedDict):
 
 
 class Welcome(TypedDict):
-    """What a visitor needs to identify themselves. `you` is the label of a student who already has.
+    """The data of the form with which a student joins a course. `you` is their label if they have already joined.
 
-    `names` are the unclaimed names, without identifiers, if the course asks for names.
-    With `sign_on`, only the proxy or a personal link
-    identifies students, and `user` is the name that the proxy sent.
+    `names` are the unclaimed names, without identifiers, if the course asks for names. With `sign_on`, only the proxy
+    or a personal link identifies students, and `user` is the name that the proxy sent.
     """
 
     id: str

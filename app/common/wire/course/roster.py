@@ -19,8 +19,9 @@ RowResult = Literal["added", "changed", "unchanged", "merged", "skipped", "refus
 
 
 class TableChoices(CourseRequest):
-    """How to read a roster. `header_line` (0 for none) and `columns` ("" to ignore one) are detected by default.
+    """The options for reading a roster.
 
+    `header_line` is 0 if there is no header, and a column with the use "" is ignored. Both are detected by default.
     Several columns with the use `name`, `first` or `last` are joined. The lines in `enrol` are students whatever their
     role or status, and those in `omit` are left out.
     """
@@ -89,7 +90,7 @@ class PreviewRow(TypedDict):
 
 
 class TablePreview(TypedDict):
-    """How an uploaded roster was read. It can be saved if no row is refused and the columns have no `problem`.
+    """The preview of an uploaded roster. It can be saved if no row is refused and the columns have no `problem`.
 
     If the header and columns are only guessed, the request to save it must name them. `notes` point out what staff
     should check.

@@ -2,5 +2,5 @@
 
 Read `recording` first, which uses the others in this order: `formats` recognises the input, `scrapes` parses it,
 `cluster` finds the members, `timing` decides what the times of their scrapes prove, and `points` computes their values.
-Then `samples` prepares the charts, and `changes` the summary of the `periods` that stand out.
+Then `samples` prepares the charts, and `changes` the summary of the unusual `periods`.
 """

@@ -1,4 +1,4 @@
-// The picture of an incident. After the verdict, time goes on, and notes then mark what revealed the cause.
+// The picture of an incident. After the verdict, the charts continue, and notes mark what revealed the cause.
 
 import { html, mount } from "../../page/html.js";
 import { Dashboard } from "../../views/metrics/dashboard.js";

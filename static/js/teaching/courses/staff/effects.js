@@ -23,7 +23,7 @@ const STANDINGS = {
 };
 
 /**
- * Format a score and a standing for the table.
+ * Format a score and a status, such as "Excused", for the table.
  * @param {number[]|null} score
  * @param {string} [standing]
  */

@@ -18,7 +18,7 @@ import { main } from "../page.js";
 import { dateField, editedDate } from "./date_fields.js";
 
 /**
- * What the server offers for assignments.
+ * The lessons, problem types and stages from which an assignment can be made.
  * @typedef {object} Choices
  * @property {OfferedLesson[]} lessons
  * @property {{name: string, title: string, lab_answers: boolean, levels: {summary: string}[]}[]} types

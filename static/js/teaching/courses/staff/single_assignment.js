@@ -53,7 +53,7 @@ export function detailButtons(course) {
 }
 
 /**
- * Return the button that says who somebody is, if anybody used another name or joined twice.
+ * Return the button that matches a name to a student, for those who used another name or joined twice.
  * @param {Context} context
  */
 export async function matchButton({ course, refresh }) {

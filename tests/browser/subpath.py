@@ -10,6 +10,7 @@ from typing import Self
 from urllib.parse import urlsplit
 
 HEAD = b"\r\n\r\n"
+TURNS_TO_ACCEPT = 10
 
 
 class SubPath:
@@ -21,7 +22,7 @@ class SubPath:
     def __init__(self, target: str, path: str) -> None:
         self._host, self._port = urlsplit(target).hostname or "", urlsplit(target).port or 80
         self._path = path
-        self._loop = asyncio.new_event_loop()
+        self._loop = asyncio.SelectorEventLoop()
         self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
         self.astray: list[str] = []
         self.port = 0
@@ -40,6 +41,10 @@ class SubPath:
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
         async def stop() -> None:
+            # An accepted connection takes a few turns of the loop to reach `_serve`, and nothing else would close it.
+            self._loop.remove_reader(self._server.sockets[0].fileno())
+            for _ in range(TURNS_TO_ACCEPT):
+                await asyncio.sleep(0)
             self._server.close()
             mine = asyncio.current_task()
             tasks = [task for task in asyncio.all_tasks() if task is not mine]

@@ -82,7 +82,11 @@ def test_class_answers_a_problem_and_watches_the_consequence(new_context: NewCon
     expect(ada.page.locator(".problem-verdict")).to_have_attribute("data-verdict", "wrong")
 
     overlay.get_by_role("button", name="Another like this").click()
-    expect(ada.page.locator(".problem")).to_have_attribute("data-state", "open")
+    # A page that is still loading the problem when it is dismissed gets status 404, which the browser logs.
+    for page in (ada.page, ben.page):
+        expect(page.locator(".problem")).to_have_attribute("data-state", "open")
+    for page in (projector, dashboard.page):
+        expect(page.locator(".problem")).to_have_attribute("data-state", "read-only")
     overlay.get_by_role("button", name="Back to the scenario").click()
     expect(ada.page.locator(".problem-overlay")).to_be_hidden()
     expect(ada.lab.lesson.get_by_role("radio", name=STANDS)).to_be_checked()

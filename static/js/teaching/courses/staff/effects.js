@@ -15,7 +15,7 @@ import { api } from "../page.js";
 import { simpleTable } from "./view.js";
 
 /** @type {Record<string, string>} */
-const STANDINGS = {
+const STATUSES = {
   ...GRADE_STATUSES,
   collected: t("Collected"),
   enrolled: t("Enrolled"),
@@ -25,10 +25,10 @@ const STANDINGS = {
 /**
  * Format a score and a status, such as "Excused", for the table.
  * @param {number[]|null} score
- * @param {string} [standing]
+ * @param {string} [status]
  */
-const scoreText = (score, standing = "") =>
-  clauses([score && score.map(shownPoints).join(" / "), STANDINGS[standing]]) || t("No score");
+const scoreText = (score, status = "") =>
+  clauses([score && score.map(shownPoints).join(" / "), STATUSES[status]]) || t("No score");
 
 /** @param {NamedEffect} effect */
 function effectRow({ name, before, after, was, becomes }) {

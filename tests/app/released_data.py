@@ -20,6 +20,7 @@ RELEASES = (
     "2b54c065",
     "ecfc47e2",
     "080a7934",
+    "12995433",
 )
 FOREVER = {"keep_days": 36_500, "grade_days": 36_500}
 

@@ -1,7 +1,8 @@
 """The archive of a release.
 
-It has the folders `data` and `cluster`, the exported `traces` and `archives`, and `expected.json`, which says what the
-release showed. The platform's registration is outside `data`, so that a server on that folder contacts nobody.
+It has the folders `data` and `cluster`, the exported `traces`, `archives` and `saved` work, and `expected.json`, which
+says what the release showed. The platform's registration is outside `data`, so that a server on that folder contacts
+nobody.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from typing import Final
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from app.teaching.lti.platforms import FILE as PLATFORMS_FILE
-from tools.golden_data import exports, jumps, rooms, upgrades
+from tools.golden_data import exports, jumps, rooms, saved_work, upgrades
 from tools.golden_data.administration import administer_course
 from tools.golden_data.course import teach_course, teach_rounds
 from tools.golden_data.homework import change_homework, set_homework
@@ -24,7 +25,7 @@ from tools.golden_data.lti import teach_on_platform
 from tools.golden_data.material import write_material
 from tools.golden_data.recorder import LESSON, ROUNDS, ROUNDS_LESSON, SCENARIOS, Json, Recorder, serve
 
-STORED_SUFFIXES: Final = (".sqlite", ".key", ".json", ".jsonl", ".toml", ".zip")
+STORED_SUFFIXES: Final = (".sqlite", ".key", ".json", ".jsonl", ".toml", ".zip", ".html")
 """Locks, logs and the checkpoints of rooms are left out."""
 
 
@@ -66,6 +67,9 @@ def record(folder: Path) -> None:
             "instructor_key": key,
             "upgraded": upgraded,
             "branches": rooms.finish_branching(recorder, restored),
+            "sandbox": rooms.play_in_sandbox(recorder, folder / "sandbox.trace.jsonl"),
+            "saved_alone": saved_work.save_alone(recorder, folder / "saved"),
+            "zoned": saved_work.work_in_course(recorder, folder / "saved"),
             **teach(recorder, folder / "archives"),
         }
         played = rooms.open_lessons(recorder)

@@ -2,7 +2,13 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+from typing import Final
+
 from tools.golden_data.recorder import GIVES_UP, ROUNDS, SCENARIOS, Json, Recorder
+
+SANDBOX: Final = ("timeout S1", "run 9s", "client c1 put x 1", "run 9s", "crash S2", "wipe S2", "restart S2", "run 9s")
+"""A write, and the repair of a follower that has lost it."""
 
 
 def open_lessons(recorder: Recorder) -> dict[str, Json]:
@@ -37,3 +43,13 @@ def finish_branching(recorder: Recorder, seat: Json) -> Json:
     renamed = {"type": "rename_branch", "branch": room.branch.id, "name": "Without S1"}
     recorder.tell(seat, renamed, {"type": "select_branch", "branch": "main"})
     return {each.id: [each.name, each.last_position] for each in room.session.timeline.branches.values()}
+
+
+def play_in_sandbox(recorder: Recorder, trace: Path) -> Json:
+    """Play in a sandbox, which has the newest edition of the rules. Save its trace and return its seat."""
+    opened = recorder.post("", "/api/rooms")
+    seat = {"room": opened["room"], "key": opened["control"]}
+    for line in SANDBOX:
+        recorder.send(seat, "intervene", directive=line, branch="main", position=None)
+    trace.write_text(recorder.trace(seat), encoding="utf-8")
+    return {**seat, "last_position": recorder.context.rooms.find(seat["room"]).branch.last_position}

@@ -39,9 +39,7 @@ IN_NO_FOLDER = {
     "homework serviced": BEFORE_COURSES,
     "homework scored": BEFORE_COURSES,
     "homework told": BEFORE_COURSES,
-    "course time_zone_set": "It is new in 0.10.0. test_rollback.py restores a course that has one.",
     "homework graded": "It was a cache, and is not read.",
-    "homework answer_locked": "It is new in 0.10.0. tests/app/teaching/homework/test_jumps.py reads it back.",
 }
 """The reason for each kind that no folder has. List a new kind here until the folder of its first release has it."""
 

@@ -11,7 +11,7 @@ import pytest
 from app.lab.saving.notes import unpacked
 from app.local_cluster.supervisor import run_cluster
 from app.teaching.lti.platforms import FILE as PLATFORMS_FILE
-from tests.app.classmates import person
+from tests.app.classmates import act, person
 from tests.app.line import NO_CERTIFICATES
 from tests.app.released_data import FOREVER, RELEASES, check_rooms, unpack
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
@@ -81,7 +81,7 @@ def totals_of(admin, path):
     return totals | {"scores": {each["student"]: [each["score"], each["possible"]] for each in totals["students"]}}
 
 
-def test_answers_after_a_jump_or_a_skip_keep_their_points(release, expected, admin, tmp_path, capsys):
+def test_answers_after_a_jump_a_skip_or_a_new_start_keep_their_points(release, expected, admin, tmp_path, capsys):
     then, rooms = expected["jumps"], expected["rooms"]
     both = {"what-a-timeout-does": ["stands", True], "two-of-two": ["no", True]}
     first = {"what-a-timeout-does": ["stands", True]}
@@ -104,9 +104,41 @@ def test_answers_after_a_jump_or_a_skip_keep_their_points(release, expected, adm
     for token in then["tokens"].values():
         sign_in(term, token)[0].ask("POST", f"{then['homework']}/hand-in", {})
     assert term.column() == {A: jumped + 1, B: jumped + 1, C: skipped, D: skipped}
+    if release in RELEASES[11:]:
+        check_saved_work(expected, admin, tmp_path, capsys)
 
 
-def test_a_restored_and_packed_room_keeps_its_branches(expected, admin):
+def check_saved_work(expected, admin, folder, capsys):
+    """Check the locked answers, the files of Save my work, the time zone and the test report."""
+    then = expected["zoned"]
+    term = open_course(admin, then)
+    assert term.course.time_zone == "Asia/Tokyo"
+    # Student b answered rightly after starting over, but had locked in a wrong answer before.
+    assert term.column() == {A: 2, B: 1, C: "started", D: "none"}
+    assert term.column(1)[A] == 3, "the report's passed checks"
+    student = sign_in(term, then["token"])[0]
+    seat = student.ask("POST", f"{then['homework']}/room", {"scenario": "an-election", "anew": True})["seat"]
+    act(student.enter(seat), "run 1ms")
+    assert admin.served.room(seat["room"]).guide.locked_answers() == {"what-a-timeout-does": "asks"}
+
+    assert (then["saved"], expected["saved_alone"]) == ({"an-election": 2}, {"an-election": 4})
+    points = grade(folder / "saved", capsys, folder / "data")
+    assert {name: each["an-election"] for name, each in points.items()} == {A: 2, "student m": 4}
+
+
+def check_sandbox(then, admin, folder):
+    """Check that a run with edition 3 opens from its room and from its trace."""
+    admin.ask("GET", f"/api/rooms/{then['room']}?key={then['key']}")
+    trace = (folder / "sandbox.trace.jsonl").read_text(encoding="utf-8")
+    for identity in (then["room"], admin.ask("POST", "/api/rooms", {"trace": trace}, 201)["room"]):
+        room = admin.served.room(identity)
+        found = room.standing, room.session.timeline.scenario.edition, room.branch.last_position
+        assert found == (None, 3, then["last_position"])
+
+
+def test_restored_rooms_keep_their_branches_and_editions(release, expected, admin, tmp_path):
+    if release in RELEASES[11:]:
+        check_sandbox(expected["sandbox"], admin, tmp_path)
     check_rooms({"restored": expected["rooms"]["restored"]}, admin)
     room = admin.served.room(expected["rooms"]["restored"]["room"])
     branches = {each.id: [each.name, each.last_position] for each in room.session.timeline.branches.values()}

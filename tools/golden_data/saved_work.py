@@ -1,0 +1,90 @@
+"""Work that students do in several runs or on their own computers, and the files that they hand in."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Final
+
+from app.checking.own_raft.stage import STAGES
+from tools.golden_data.exports import COMMAND
+from tools.golden_data.recorder import ELECTION, ELECTION_LESSON, FUTURE, ROSTER, STUDENTS, Json, Recorder
+
+TIME_ZONE: Final = "Asia/Tokyo"
+LONE_STUDENT: Final = "student m"
+
+
+def save_alone(recorder: Recorder, folder: Path) -> Json:
+    """Play two runs outside homework, and save both in one file. Return the file's points by scenario.
+
+    The first run only locks in a wrong answer. The second is told so, and plays two steps.
+    """
+    first, second = (recorder.open_room(ELECTION_LESSON, ELECTION) for _ in range(2))
+    earlier = {"shown_outcomes": [], "locked_answers": _lock_in(recorder, first, is_right=False)}
+    recorder.tell(second, {"type": "earlier_answers", **earlier})
+    for step in range(2):
+        recorder.play_step(second, step)
+    runs = [recorder.get("", f"/api/rooms/{seat['room']}/work?key={seat['key']}") for seat in (first, second)]
+    traces = [trace for run in runs for trace in run["traces"]]
+    return _write(recorder.post("", "/api/saved-work", traces=traces, name=LONE_STUDENT), folder / "alone.html")
+
+
+def work_in_course(recorder: Recorder, folder: Path) -> Json:
+    """Set homework and a project in a course with a time zone. Return what its staff then see.
+
+    Student a locks in a right answer, and b a wrong one. Both start over before its outcome. Student c stops after
+    locking in a wrong answer. Student a also saves their work, and hands in a real test report.
+    """
+    settings = {"owner": "instructor", "ends": FUTURE, "roster": ROSTER, "time_zone": TIME_ZONE}
+    path = f"/api/courses/{recorder.post('instructor', '/api/courses', title='Zoned', **settings)['id']}"
+
+    def assign(kind: str, options: Json, **more: Json) -> Json:
+        wanted = {"kind": kind, "title": kind.title(), "options": options, "due": FUTURE, **more}
+        return recorder.post("instructor", f"{path}/assignments", **wanted)
+
+    options = {"lesson": ELECTION_LESSON, "scenarios": [ELECTION]}
+    homework = assign("homework", options, weights={"problems": 0, "total": 15})
+    work, (a, b, c, _) = f"/api/homework/{homework['target']}", STUDENTS
+    for name in (a, b, c):
+        recorder.post(name, f"{path}/me", identity=name)
+        recorder.post(name, f"{path}/me/assignments/{homework['id']}/open")
+        _lock_in(recorder, recorder.post(name, f"{work}/room", scenario=ELECTION)["seat"], is_right=name == a)
+    for name in (a, b):
+        recorder.play_step(recorder.post(name, f"{work}/room", scenario=ELECTION, anew=True)["seat"], 0)
+        recorder.post(name, f"{work}/hand-in")
+    project = assign("project", {"stages": [STAGES[0].name]})
+    recorder.post(a, f"{path}/me/assignments/{project['id']}/submission", text=_test_starter())
+    return {
+        "path": path,
+        "homework": work,
+        "gradebook": recorder.gradebook(path),
+        "saved": _write(recorder.get(a, f"{work}/saved-work"), folder / "homework.html"),
+        "token": recorder.get(c, f"{path}/me/link")["token"],
+    }
+
+
+def _lock_in(recorder: Recorder, seat: Json, *, is_right: bool) -> dict[str, str]:
+    """Answer the open question without playing on to its outcome. Return the choice by the question's ID."""
+    room = recorder.context.rooms.find(seat["room"])
+    question = room.guide.held(room.branch)
+    choice = next(each.id for each in question.options if (each.id == question.right_choice) == is_right)
+    recorder.send(seat, "answer", question=question.id, choice=choice)
+    recorder.tell(seat, {"type": "pause"})
+    return {question.id: choice}
+
+
+def _write(saved: Json, path: Path) -> dict[str, float]:
+    path.parent.mkdir(exist_ok=True)
+    path.write_text(saved["page"], encoding="utf-8")
+    return {each["id"]: each["points"] for each in saved["scenarios"]}
+
+
+def _test_starter() -> str:
+    """Return the report of the first stage's tests for the starter project in Python."""
+    with TemporaryDirectory() as temporary:
+        project, report = Path(temporary, "my-raft"), Path(temporary, "report.json")
+        subprocess.run([*COMMAND, "new", "python", project], check=True, capture_output=True)
+        options = ["--only", STAGES[0].name, "--json", str(report)]
+        subprocess.run([*COMMAND, "test", *options, COMMAND[0], project / "my_raft.py"], check=False)
+        return report.read_text(encoding="utf-8")

@@ -27,6 +27,7 @@ from app.cli import (
     lessons,
     lti,
     new,
+    new_key,
     practice,
     restore,
     run,
@@ -41,6 +42,7 @@ from raft_core import ENGINE_VERSION
 
 COMMANDS: Final = (
     serve,
+    new_key,
     site,
     run,
     practice,

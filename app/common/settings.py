@@ -65,7 +65,9 @@ class Settings(BaseModel):
     authoring: bool = Field(
         False, description="reload lessons and static files when they change, and show the lessons' errors"
     )
-    log_level: str = Field("info", description="debug, info, warning or error")
+    log_level: str = Field(
+        "info", description="debug, info, warning or error; unless it is set, a terminal shows only warnings and errors"
+    )
     origins: tuple[str, ...] = Field(
         (), description="other origins whose pages may connect, such as https://lab.example"
     )

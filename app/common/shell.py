@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from typing import Final
 
 IS_WINDOWS: Final = sys.platform == "win32"
+PROGRAM: Final = "orbital-raft"
 
 
 def quote(word: str) -> str:
@@ -27,6 +28,16 @@ def quote(word: str) -> str:
 def quote_program(path: str) -> str:
     """Quote the absolute path that begins a command. PowerShell takes a leading quotation mark for a mere string."""
     return "\\".join(part and quote(part) for part in path.split("\\")) if IS_WINDOWS else quote(path)
+
+
+def find_program() -> str:
+    """Return the command that starts this installation. After `make run`, it is not on the PATH."""
+    # Imported here, because the static site loads this module and needs neither.
+    import shutil
+    import sysconfig
+
+    own = shutil.which(PROGRAM, path=sysconfig.get_path("scripts"))
+    return PROGRAM if own is None or own == shutil.which(PROGRAM) else quote_program(own)
 
 
 def join(words: Iterable[str]) -> str:

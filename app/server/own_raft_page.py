@@ -2,10 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
-import sysconfig
-from typing import Final
-
 from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
@@ -19,8 +15,6 @@ from app.lab.own_raft.briefs import load_briefs
 from app.lab.own_raft.texts import OwnRaftTexts
 from app.server.site_files import PREFIX
 from app.teaching.context import Context
-
-PROGRAM: Final = "orbital-raft"
 
 
 def own_raft_router(context: Context) -> APIRouter:
@@ -42,15 +36,9 @@ def own_raft_router(context: Context) -> APIRouter:
             state=context.editor.state,
             steps=PREPARATION_STEPS,
             is_local=is_local,
-            program=_find_program() if is_local else PROGRAM,
+            program=shell.find_program() if is_local else shell.PROGRAM,
             stages=STAGES,
             briefs=load_briefs(words.tag, base),
         )
 
     return router
-
-
-def _find_program() -> str:
-    """Return the command that starts this installation. After `make run`, it is not on the PATH."""
-    own = shutil.which(PROGRAM, path=sysconfig.get_path("scripts"))
-    return PROGRAM if own is None or own == shutil.which(PROGRAM) else shell.quote_program(own)

@@ -10,7 +10,6 @@ import logging
 import signal
 import socket
 import sys
-import webbrowser
 from collections.abc import Sequence
 from typing import cast
 
@@ -23,15 +22,17 @@ from uvicorn.protocols.utils import ClientDisconnected
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
 from app.checking.own_raft.live import GuestProgram
+from app.common import shell
 from app.common.http import local_network
 from app.common.http.request_timeout import HttpConnection
 from app.common.http.websocket_frames import DIRECT, framed
 from app.common.memory import ServerCollector, tune_garbage_collector
 from app.common.monitoring.logging_json import LOGGER, start_logging
-from app.common.settings import Settings
-from app.common.shell import has_screen
+from app.common.settings import Settings, default_data_dir
 from app.server.application import create_app
+from app.server.opening import open_page, open_secret_page
 from app.storage.lock import FolderLock
+from app.teaching.auth.instructor_key import TOKEN_S
 from app.teaching.context import Context
 
 EVERYWHERE = ("0.0.0.0", "::")  # noqa: S104 - only compared with other addresses
@@ -142,10 +143,11 @@ def serve(
 ) -> int:
     """Run the server until it is stopped, and return the exit code.
 
-    If `open_browser` is None, a browser opens when a display is available. `guest` is a program that runs the Raft
-    servers of new sandboxes. `for_class` prints instructions for joining from a phone.
+    If `open_browser` is None, a browser opens when a display is available. It is signed in as the instructor, unless
+    there is a `guest`, which is a program that runs the Raft servers of new sandboxes. `for_class` prints instructions
+    for joining from a phone.
     """
-    start_logging(settings.log_level)
+    configure_logging(settings)
     tune_garbage_collector()
     allow_many_connections()
     try:
@@ -160,22 +162,28 @@ def serve(
         return report_failed_start(error, settings)
     url = print_address(settings, listener, for_class=for_class) + ("lab" if guest is not None else "")
     server = LabServer(config)
+    instructor = server.context.lectures.instructor
     if guest is not None and guest.failure is not None:
         sys.stdout.write(f"{guest.name} repeats the failed test: {url}\n")
     else:
         if guest is not None:
             sys.stdout.write(f"{guest.name} plays the servers of every new sandbox: {url}\n")
-        print_instructor_key(server.context.lectures.instructor.fresh)
+        folder = "" if settings.data_dir == default_data_dir() else shell.join(["--data-dir", str(settings.data_dir)])
+        print_instructor_key(instructor.fresh, folder)
     if for_class:
         sys.stdout.write(join_instructions(url))
     sys.stdout.flush()
-    if open_browser if open_browser is not None else has_screen():
-        webbrowser.open(url)
     # uvicorn raises SIGTERM again after it has shut down. By default, that would end the process before Python has
     # released the semaphores of its workers.
     previous_handler = signal.signal(signal.SIGTERM, server.handle_exit)
     try:
-        asyncio.run(server.serve_alone(listener))
+        with contextlib.ExitStack() as stack:
+            opens = open_browser if open_browser is not None else shell.has_screen()
+            if opens and guest is not None:
+                open_page(url)
+            elif opens:
+                stack.enter_context(open_secret_page(f"{url}sign-in?token={instructor.issue_token()}", url, TOKEN_S))
+            asyncio.run(server.serve_alone(listener))
     except KeyboardInterrupt:
         logging.getLogger(LOGGER).info("stopped by hand")
     finally:
@@ -184,6 +192,11 @@ def serve(
         signal.signal(signal.SIGTERM, previous_handler)
         lock.release()
     return 0
+
+
+def configure_logging(settings: Settings) -> None:
+    """Start logging as the settings say."""
+    start_logging(settings.log_level, is_chosen="log_level" in settings.model_fields_set)
 
 
 def report_failed_start(error: Exception, settings: Settings) -> int:
@@ -222,10 +235,16 @@ def print_address(settings: Settings, listener: socket.socket, *, for_class: boo
     return url
 
 
-def print_instructor_key(fresh: str | None) -> None:
-    """Print the instructor key if it was just generated. Only its hash is stored, so it cannot be shown later."""
+def print_instructor_key(fresh: str | None, options: str = "") -> None:
+    """Print the instructor key if it was just generated. Otherwise, tell a terminal's user how to get a new one.
+
+    Only the key's hash is stored, so it cannot be shown again. `options` make `new-key` find this server's data.
+    """
     if fresh is not None:
         sys.stdout.write(f"The instructor key is {fresh}  (it starts lectures and is shown only once)\n")
+    elif sys.stdout.isatty():
+        command = f"{shell.find_program()} new-key {options}".rstrip()
+        sys.stdout.write(f"The instructor key hasn't changed. If you've lost it, run: {command}\n")
 
 
 def join_instructions(url: str) -> str:

@@ -12,7 +12,6 @@ from functools import partial
 from urllib.parse import urlsplit
 
 from app.common.memory import tune_garbage_collector
-from app.common.monitoring.logging_json import start_logging
 from app.common.settings import Settings
 from app.server import serving as server
 from app.server.several_servers.application import RoutingApplication
@@ -54,7 +53,7 @@ class SharedDatabaseServer(server.LabServer):
 
 def serve(settings: Settings, *, for_class: bool = False) -> int:
     """Run `settings.processes` servers until they are stopped, and return the exit code."""
-    start_logging(settings.log_level)
+    server.configure_logging(settings)
     try:
         # Listen first, so that a port in use cannot cost the only sight of a new instructor key.
         listener = server.listen(settings)
@@ -64,7 +63,7 @@ def serve(settings: Settings, *, for_class: bool = False) -> int:
     except (JournalError, OSError, ValueError) as error:
         return server.report_failed_start(error, settings)
     url = server.print_address(settings, listener, for_class=for_class)
-    server.print_instructor_key(instructor_key)
+    server.print_instructor_key(instructor_key, "--database URL")
     if for_class:
         sys.stdout.write(server.join_instructions(url))
     sys.stdout.flush()
@@ -75,7 +74,7 @@ def serve(settings: Settings, *, for_class: bool = False) -> int:
 
 
 def _serve_process(settings: Settings, listener: socket.socket, number: int) -> int:
-    start_logging(settings.log_level)
+    server.configure_logging(settings)
     tune_garbage_collector()
     server.allow_many_connections()
     # Until uvicorn handles it, SIGTERM would end a server that has joined, and the others would wait for its lease.

@@ -6,11 +6,13 @@ from contextlib import ExitStack, closing
 import psycopg
 import pytest
 
+from app.cli import main
 from app.server.several_servers.database import Database
 from app.server.several_servers.leases import Leases, LiveServer
 from app.server.several_servers.shared_files import SharedFiles
 from app.storage import JournalError, Record
 from app.storage.record import JournalUnreachableError
+from app.teaching.auth.instructor_key import Instructor
 from app.teaching.lti.signing_keys import SigningKeys
 from tests.app.waiting import wait_until
 from tests.several_servers.servers import postgres_journal
@@ -126,6 +128,22 @@ def test_failed_write_ends_the_lease_only_if_it_was_committed(journals, monkeypa
 
 def test_nonce_is_used_once(db):
     assert [Leases(db, 5).use_once(nonce, 60) for nonce in "aab"] == [True, False, True]
+
+
+def test_a_new_instructor_key_reaches_running_and_stopped_servers(database, tmp_path, capsys):
+    command = ["new-key", "--database", database]
+    assert main(command) == 2
+    with closing(Database(database)) as db:
+        db.prepare()
+        running = SharedFiles(db, tmp_path / "running")
+        old, holder = running.open(), Instructor(tmp_path / "running")
+        SharedFiles(db, tmp_path / "stopped").open()
+        assert main(command) == 0
+        key = capsys.readouterr().out.split()[4]
+        running.synchronize()
+        assert SharedFiles(db, tmp_path / "stopped").open() is None
+    for each in (holder, Instructor(tmp_path / "stopped")):
+        assert (each.holds(key), each.holds(old)) == (True, False)
 
 
 def test_keys_and_registrations_are_shared(db, tmp_path):

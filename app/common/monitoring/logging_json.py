@@ -1,4 +1,4 @@
-"""Structured logging: one JSON object per line on stderr.
+"""Structured logging: one JSON object per line on stderr, or only the problems in a terminal.
 
 Requests are logged here rather than by uvicorn, because query strings can contain room keys.
 """
@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import logging
 import re
+import sys
 import time
 from datetime import UTC, datetime
 from typing import Final
@@ -18,7 +19,7 @@ LOGGER: Final = "orbital"
 
 _PRIVATE: Final = re.compile(r"(/(?:lti/report|lti/register|imports)/).+", re.DOTALL)
 """Paths that contain a secret token, which grants access to a report, a log or platform registration."""
-_PLAIN: Final = frozenset(vars(logging.makeLogRecord({})))
+_PLAIN: Final = frozenset({*vars(logging.makeLogRecord({})), "message", "color_message"})
 
 
 class JsonFormatter(logging.Formatter):
@@ -31,17 +32,36 @@ class JsonFormatter(logging.Formatter):
             "logger": record.name,
             "message": record.getMessage(),
         }
-        line.update({key: value for key, value in vars(record).items() if key not in _PLAIN and key != "color_message"})
+        line.update(_extra_fields(record))
         if record.exc_info:
             line["traceback"] = self.formatException(record.exc_info)
         return json.dumps(line, default=str, ensure_ascii=False)
 
 
-def start_logging(level: str) -> None:
-    """Configure JSON logging. uvicorn and websockets log only warnings and errors."""
+class TerminalFormatter(logging.Formatter):
+    """A formatter for a person: the level, the message and the `extra` fields in one line, and any traceback."""
+
+    def formatMessage(self, record: logging.LogRecord) -> str:  # noqa: N802 - overrides the base class
+        fields = ", ".join(f"{key}: {value}" for key, value in _extra_fields(record).items())
+        line = f"orbital-raft: {record.levelname.lower()}: {record.message.strip()}{fields and f' ({fields})'}"
+        # A message can quote a visitor or a learning platform, which must not send control sequences to the terminal.
+        return "".join(each if each.isprintable() else repr(each)[1:-1] for each in line)
+
+
+def _extra_fields(record: logging.LogRecord) -> dict[str, object]:
+    return {key: value for key, value in vars(record).items() if key not in _PLAIN}
+
+
+def start_logging(level: str, *, is_chosen: bool) -> None:
+    """Configure logging. uvicorn and websockets log only warnings and errors.
+
+    Unless the user has chosen the level, a terminal gets only warnings and errors, so that the address and the
+    instructor key stay on the screen.
+    """
+    is_brief = not is_chosen and sys.stderr is not None and sys.stderr.isatty()
     handler = logging.StreamHandler()
-    handler.setFormatter(JsonFormatter())
-    logging.basicConfig(level=level.upper(), handlers=[handler], force=True)
+    handler.setFormatter(TerminalFormatter() if is_brief else JsonFormatter())
+    logging.basicConfig(level=logging.WARNING if is_brief else level.upper(), handlers=[handler], force=True)
     for name in ("uvicorn", "uvicorn.error", "uvicorn.access", "websockets"):
         logging.getLogger(name).setLevel(logging.WARNING)
 

@@ -26,6 +26,10 @@ class Errors(Texts):
     body_not_json = Text("The body must be JSON.")
     origin_not_allowed = Text("Pages from {origin} are not allowed here.")
     instructor_key_needed = Text("Enter the instructor key. The server printed it the first time it started.")
+    sign_in_link_used = Text(
+        "This sign-in link has expired or was already used. Open Teach and enter the instructor key, "
+        "or run “orbital-raft new-key” on the server to get a new key."
+    )
     not_in_class = Text("You are not in this lecture. Join it with the lecture code.")
     list_too_long = Text("The list is too long. It may have at most {most} students.")
     table_too_long = Text("The table is too long. It may have at most {most} rows.")

@@ -89,7 +89,9 @@ class Pages(Texts):
     your_name = Text("Your name")
     students_follow_you = Text("Students follow you by this name.")
     instructor_key = Text("Instructor key")
-    key_was_printed = Text("The server printed it the first time it started.")
+    key_was_printed = Text(
+        "The server printed the key at its first start. To get a new one, run “orbital-raft new-key” on the server."
+    )
     open_the_class = Text("Start the lecture")
     try_instead = Text("Try {legal}.")
     all_lessons = Text("All lessons")

@@ -6,12 +6,11 @@ therefore works on the folder of any running server.
 
 from __future__ import annotations
 
-import os
-import tempfile
 import threading
 from pathlib import Path
 from typing import Final
 
+from app.common.private_files import write_private
 from app.common.security import KEY_FILE as SIGNING_KEY
 from app.common.security import Signer
 from app.server.several_servers.database import SCHEMA_LOCK, Database
@@ -84,9 +83,9 @@ class SharedFiles:
             return None
 
 
-def write_private(path: Path, content: bytes) -> None:
-    """Replace a file atomically with one that only its owner can read."""
-    handle, temporary = tempfile.mkstemp(dir=path.parent)
-    with os.fdopen(handle, "wb") as file:
-        file.write(content)
-    Path(temporary).replace(path)
+def replace_instructor_key(database: Database, content: bytes) -> None:
+    """Store the file of a new key, which running servers then fetch. Raises ValueError if no server has run yet."""
+    [(has_table,)] = database.query("SELECT to_regclass('orbital.file') IS NOT NULL")
+    if not has_table:
+        raise ValueError("no server has used this database yet; the first one prints the key")
+    database.query(STORE, INSTRUCTOR_KEY, content)

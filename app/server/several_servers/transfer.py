@@ -9,9 +9,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
 
+from app.common.private_files import write_private
 from app.server.several_servers.database import Database
 from app.server.several_servers.journal import BATCH, NetChanges
-from app.server.several_servers.shared_files import NAMES, STORE, write_private
+from app.server.several_servers.shared_files import NAMES, STORE
 from app.storage import JournalError
 from app.storage.copy import is_backup, restore_folder
 from app.storage.journal import FILE

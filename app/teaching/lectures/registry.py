@@ -209,6 +209,15 @@ class LectureRegistry(Registry[LectureSession]):
             self.throttle.count(address)
             says = Errors.wrong_instructor_key()
             raise RequestError("bad_instructor_key", says, where="key", status=403)
+        return self._seal_instructor()
+
+    def redeem_sign_in(self, secret: str) -> str:
+        """Exchange a single-use sign-in token for an instructor's token. Raises RequestError if it is invalid."""
+        if not self.instructor.redeem_token(secret):
+            raise RequestError("bad_ticket", Errors.sign_in_link_used(), where="token", status=403)
+        return self._seal_instructor()
+
+    def _seal_instructor(self) -> str:
         expires = int(self._clock()) + INSTRUCTOR_S
         return seal(Capability(INSTRUCTOR, self.instructor.mark, "instructor", expires), self._signer)
 

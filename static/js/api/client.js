@@ -10,6 +10,10 @@ import { t } from "../words/translate.js";
 /** The largest request that any route accepts, from app/common/http/request_body.py. */
 const MAX_UPLOAD_BYTES = 32 * MIB;
 
+export const KEY_HINT = t(
+  "The server printed the key at its first start. To get a new one, run “orbital-raft new-key” on the server.",
+);
+
 /**
  * A title and advice for each error code.
  * @type {Record<string, [string, string]>}
@@ -29,14 +33,8 @@ const COMMON_ERRORS = {
     t("Join it with its code. If you were in it before, your instructor can let you back in."),
   ],
   too_many_tries: [t("Too many attempts"), t("Wait a minute, then try again.")],
-  instructor_only: [
-    t("The instructor key is needed"),
-    t("The server printed the instructor key the first time it started."),
-  ],
-  bad_instructor_key: [
-    t("This is not the instructor key"),
-    t("The server printed the instructor key the first time it started."),
-  ],
+  instructor_only: [t("The instructor key is needed"), KEY_HINT],
+  bad_instructor_key: [t("This is not the instructor key"), KEY_HINT],
 };
 
 /** A request that the server rejected. `message` states the problem, and `advice` what the user can do. */

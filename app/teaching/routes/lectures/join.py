@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from fastapi import APIRouter, Request
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, RedirectResponse
 
 from app.common.errors import RequestError
 from app.common.http.rate_limits import address_of
@@ -52,6 +52,18 @@ def instructor_router(context: Context, lectures: LectureRegistry) -> APIRouter:
         token = lectures.instructor_token(body.key, address_of(request))
         answer = JSONResponse({"known": True})
         set_cookie(request, answer, INSTRUCTOR_COOKIE, token, INSTRUCTOR_S)
+        return answer
+
+    @router.get("/sign-in")
+    async def sign_in(request: Request, token: str = "") -> RedirectResponse:
+        """Sign in the browser that the server has opened, and redirect to the home page, which drops the token."""
+        answer = RedirectResponse(f"{context.settings.root_path}/", 303, NO_STORE)
+        try:
+            set_cookie(request, answer, INSTRUCTOR_COOKIE, lectures.redeem_sign_in(token), INSTRUCTOR_S)
+        except RequestError:
+            # The Back button can lead the browser that is signed in here again.
+            if not auth.is_instructor(request):
+                raise
         return answer
 
     @router.delete("/api/instructor")

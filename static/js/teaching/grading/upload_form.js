@@ -3,7 +3,7 @@
 /** @import { UnusedFile } from "../../generated/uploads.js" */
 /** @import { ChosenFile } from "./upload.js" */
 
-import { ask } from "../../api/client.js";
+import { ask, KEY_HINT } from "../../api/client.js";
 import { MIB } from "../../input/file_size.js";
 import { button } from "../../page/buttons.js";
 import { html } from "../../page/html.js";
@@ -27,7 +27,7 @@ export function createKeyForm() {
         type: "password",
         required: true,
         autocomplete: "current-password",
-        hint: t("The server printed the instructor key the first time it started."),
+        hint: KEY_HINT,
       }),
     submit: t("Continue"),
     async onSubmit() {

@@ -87,9 +87,13 @@ class Server:
     @functools.cached_property
     def instructor_key(self) -> str:
         """The instructor key, which the server prints on its first start."""
-        said = self._output.readline()
+        said = self.read_line()
         assert said.startswith("The instructor key is "), f"the server said {said!r}"
         return said.split()[4]
+
+    def read_line(self) -> str:
+        """Return the next line that the server or its children have printed."""
+        return self._output.readline()
 
     def stop(self) -> None:
         """Terminate the process."""
@@ -276,6 +280,7 @@ class Profile:
     def __init__(self, browser: Browser, site: str, options: dict[str, Any], config: pytest.Config) -> None:
         self.context = browser.new_context(accept_downloads=True, **options)
         self.context.set_default_timeout(TIMEOUT_MS)
+        self.context.add_init_script(path=HERE / "lazy_chapters.js")
         if not config.option.save_frames:
             self.context.add_init_script(path=NO_PAINTING)
         if config.option.late_frames:

@@ -2,26 +2,25 @@
 
 import "./home.js";
 import { connectFigures } from "../framed/chapter_figures.js";
-import { drawPictures, printWithPictures } from "../framed/page_pictures.js";
+import { drawAhead, drawPictures, printWithPictures } from "../framed/page_pictures.js";
 import { showSectionEndings } from "../practice/page/section_endings.js";
 import { fetchTrials } from "../room/election_trials.js";
 import { showDrawings } from "../views/drawings/drawings.js";
+import { showAdjustablePicture } from "../views/pictures/adjustable.js";
 
 /**
  * Draw an adjustable picture when the reader comes near, because one of them runs an experiment on the server.
  * @param {HTMLElement} root
- * @returns {() => Promise<void>} a function that draws it at once, and waits for its experiment
+ * @returns {() => Promise<void>} a function that draws it before it returns, and then waits for its experiment
  */
 function drawWhenNear(root) {
   /** @type {Promise<unknown>|undefined} */
   let trials;
-  /** @type {Promise<void>|undefined} */
-  let drawn;
+  let isDrawn = false;
   async function draw() {
     observer.disconnect();
-    await (drawn ??= import("../views/pictures/adjustable.js").then(({ showAdjustablePicture }) =>
-      showAdjustablePicture(root, (minimum, spread) => trials = fetchTrials(minimum, spread))
-    ));
+    if (!isDrawn) showAdjustablePicture(root, (minimum, spread) => trials = fetchTrials(minimum, spread));
+    isDrawn = true;
     await trials;
   }
   const observer = new IntersectionObserver((entries) => entries.some((each) => each.isIntersecting) && draw(), {
@@ -35,4 +34,6 @@ const adjustable = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("
 showDrawings(document);
 showSectionEndings(document);
 connectFigures();
-printWithPictures(/** @type {HTMLElement} */ (document.getElementById("print")), drawPictures(), adjustable);
+const drawPicture = drawPictures();
+printWithPictures(/** @type {HTMLElement} */ (document.getElementById("print")), drawPicture, adjustable);
+void drawAhead(drawPicture, adjustable);

@@ -13,6 +13,8 @@ import { t } from "../words/translate.js";
 const FRAME_TIMEOUT_MS = 60_000;
 /** The distance from the window at which a picture is drawn, so that it is usually ready when the reader arrives. */
 const MARGIN_PX = 200;
+/** How long a reader must stay before the pictures that are out of view are drawn. */
+const STAY_MS = 3_000;
 
 /**
  * Open the frame for a run. Without `step`, it is ready with a `Capture`, and otherwise with the step's `StepPlayer`.
@@ -73,7 +75,12 @@ export function drawPictures() {
     const content = picture
       ? html`<img src="${picture.src}" alt="${picture.alt}" width="${picture.width}" height="${picture.height}">`
       : t("The figure could not be loaded. Reload the page to try again.");
+    const { bottom, height } = place.getBoundingClientRect();
     render(content, place);
+    // Safari does not keep the reader's place when something above it changes its height.
+    if (bottom < 0 && !CSS.supports("overflow-anchor", "auto")) {
+      scrollBy({ top: place.getBoundingClientRect().height - height, behavior: "instant" });
+    }
     empty.delete(place);
     filled.get(place)?.resolve();
   }
@@ -100,7 +107,9 @@ export function drawPictures() {
   }, { rootMargin: `${MARGIN_PX}px` });
   const placeholder = html`
     <span class="on-screen">${t("Drawing the picture…")}</span>
-    <span class="on-paper">${t("To print all pictures, use the print button on the page.")}</span>
+    <span class="on-paper">${t(
+      "This picture wasn't ready. Use the page's print button, which waits for all pictures.",
+    )}</span>
   `;
   for (const place of empty) {
     render(placeholder, place);
@@ -112,6 +121,22 @@ export function drawPictures() {
     void drawWanted();
     await filled.get(place)?.promise;
   };
+}
+
+/**
+ * Draw the remaining pictures while the page is being read, because the browser's print menu cannot wait for them.
+ * Only one is requested at a time, so that a picture which comes into view is drawn next.
+ * @param {ReturnType<typeof drawPictures>} draw
+ * @param {(() => Promise<void>)[]} others the functions that draw the page's other figures
+ */
+export async function drawAhead(draw, others) {
+  if (/** @type {{connection?: {saveData: boolean}}} */ (navigator).connection?.saveData) return;
+  await new Promise((resolve) => setTimeout(resolve, STAY_MS));
+  for (const drawNext of [...listPlaces().map((place) => () => draw(place)), ...others]) {
+    // This waits while the tab is hidden.
+    await new Promise(requestAnimationFrame);
+    await drawNext();
+  }
 }
 
 /**

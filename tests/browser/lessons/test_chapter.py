@@ -69,7 +69,19 @@ def small_chapter(chromium, tmp_path):
 
 @pytest.mark.slow
 def test_a_switch_shows_one_side_with_at_most_one_live_frame_and_prints_both(small_chapter, page):
+    size = page.viewport_size
+    page.set_viewport_size({"width": 320, "height": 1})
     page.goto(small_chapter)
+    # The browser's print menu waits for nothing, and the reader has not scrolled.
+    printed = "dispatchEvent(new Event('beforeprint')), document.querySelectorAll('.majorities-server').length"
+    assert page.evaluate(printed) == 5
+    page.evaluate("sessionStorage.drawsAhead = true")
+    page.reload()
+    assert page.locator(".clip").first.bounding_box()["y"] > 201, "the figure must be far from the window"
+    expect(page.locator(".clip img")).to_have_count(2)
+
+    page.evaluate("sessionStorage.clear()")
+    page.set_viewport_size(size)
     without, with_rule = page.locator(".clip").all()
     expect(with_rule).to_be_hidden()
     without.get_by_role("slider").press("ArrowLeft")

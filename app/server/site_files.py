@@ -60,4 +60,4 @@ class SiteFiles(StaticFiles):
     def _editor_page(self, path: str) -> Response:
         """Return the editor with its link to the courses, which is hidden on a site without a server."""
         page = (self._context.editor.folder / path).read_text(encoding="utf-8")
-        return HTMLResponse(page.replace("data-teach hidden", f'href="{self._context.settings.root_path}/courses"'))
+        return HTMLResponse(page.replace("data-teach hidden", f'href="{self._context.settings.root_path}/classroom"'))

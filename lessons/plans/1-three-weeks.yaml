@@ -132,7 +132,8 @@ assignments:
     points: 15
     options:
       exercises:
-        - {type: who-can-win, level: 2, count: 2}
+        - {type: trace-a-write, level: 1}
+        - {type: catch-up, level: 1}
         - {type: commit-index, level: 2, count: 2}
         - {type: after-the-partition, level: 2}
         - {type: is-it-linearizable, level: 1}

@@ -61,7 +61,7 @@ assignments:
     points: 20
     options:
       exercises:
-        - {type: who-can-win, level: 2, count: 2}
+        - {type: catch-up, level: 1, count: 2}
         - {type: commit-index, level: 2, count: 2}
         - {type: after-the-partition, level: 1}
   - kind: project

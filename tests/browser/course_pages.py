@@ -16,6 +16,13 @@ def read_link(page: Page) -> str:
     return link
 
 
+def unfold_course_form(page: Page) -> None:
+    """Show all fields of the form that creates a course."""
+    expect(page.get_by_label("Title of the course")).to_be_visible()
+    for summary in page.locator("#new-course summary").all():
+        summary.click()
+
+
 def submit_dialog(page: Page, button: str, **fields: str) -> None:
     """Fill in the open dialog's fields by the start of their labels, and submit it."""
     dialog = page.locator("dialog.course-dialog")

@@ -5,6 +5,7 @@ import time
 import pytest
 
 from app.common.data import data_folder
+from app.learning.practice.syllabus import LAB_ANSWERS
 from app.teaching.courses.plans import expected_hours, read_plans
 from app.teaching.courses.readings import assigned_readings
 from app.teaching.courses.records import TimeZoneSet
@@ -74,7 +75,7 @@ def test_the_plans_stay_on_the_core_path_and_the_rounds_and_the_long_one_covers_
 
 
 @pytest.mark.parametrize("plan", PLANS, ids=lambda plan: plan.title)
-def test_quiz_asks_only_types_of_problem_that_were_due_earlier(plan):
+def test_quiz_asks_only_types_that_were_due_earlier_and_that_the_lab_does_not_answer(plan):
     (quiz,), lessons = of_kind(plan, "quiz"), built_in_lessons()
     posed = {
         each["type"] for work in of_kind(plan, "practice") if work.day < quiz.day for each in work.options["exercises"]
@@ -82,7 +83,7 @@ def test_quiz_asks_only_types_of_problem_that_were_due_earlier(plan):
     for options in (each.options for each in of_kind(plan, "homework") if each.day < quiz.day):
         scenarios = [lessons.lesson(options["lesson"]).scenario(each) for each in options["scenarios"]]
         posed |= {each.type for each in exercises_for(scenarios, lessons)}
-    assert {each["type"] for each in quiz.options["exercises"]} <= posed
+    assert {each["type"] for each in quiz.options["exercises"]} <= posed - LAB_ANSWERS
 
 
 def test_the_load_of_three_weeks_is_spread_and_estimated():

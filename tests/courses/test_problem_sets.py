@@ -42,6 +42,12 @@ def wait(term, days):
     term.served.context.courses.clock = lambda: time.time() + days * DAY
 
 
+def own_total(term, who):
+    """Return whether a student's only assignment is in progress, and the total that their page shows."""
+    page = who.ask("GET", f"{term.path}/me")
+    return page["grades"][0]["in_progress"], page["shown_total"], page["shown_possible"]
+
+
 @pytest.mark.slow
 def test_practice_is_graded_by_mastery_until_it_is_due(term, keys):
     options = {"exercises": [{**WHO_CAN_WIN, "needed": 2, "window": 3}, {"type": "who-votes", "level": 1}]}
@@ -51,6 +57,7 @@ def test_practice_is_graded_by_mastery_until_it_is_due(term, keys):
     for number, respond in enumerate([right, wrong, wrong, right], 1):
         ada.solve("who-can-win-2", number, respond)
     assert term.grade(ada.who, practice)["points"] == 0
+    assert own_total(term, ada.who) == (True, 0, 0), "practice that is not due yet is not in the student's total"
     ada.solve("who-can-win-2", 5, right)
     assert ada.progress()["who-can-win-2"]["next"] is None
     grade = term.grade(ada.who, practice)
@@ -59,6 +66,7 @@ def test_practice_is_graded_by_mastery_until_it_is_due(term, keys):
 
     wait(term, 2)
     assert ada.who.refused("GET", f"{ada.path}/who-votes-1/1") == (403, "assignment_closed")
+    assert own_total(term, ada.who) == (False, 50, 100)
     term.change(practice, due=in_days(3), weights={"total": 10})
     assert ada.show("who-votes-1")["results"] == []
     assert term.column()["Ada Lovelace"] == 5

@@ -125,7 +125,8 @@ class Documents:
         grades = [self._grade(each, student, for_staff) for each in assignments]
         visible = (each for each in assignments if each.is_visible(self._now))
         shown = [self._grade(each, student, for_staff=False) for each in visible] if for_staff else grades
-        (total, possible), (shown_total, shown_possible) = _add_up(grades), _add_up(shown)
+        total, possible = _add_up(grades)
+        shown_total, shown_possible = _add_up([each for each in shown if not each["in_progress"]])
         return {
             "course": self.summary(),
             "student": self.student(student, is_verified=for_staff or not may_release),
@@ -229,7 +230,9 @@ class Documents:
             "correction": None,
             "excuse": None,
             "version": self._gradebook.version(assignment, student.id) if for_staff else "",
+            "in_progress": False,
         }
+        grade["in_progress"] = _is_in_progress(grade, self._now)
         if (excuse := assignment.excuses.get(student.id)) is not None:
             grade["excuse"] = {"reason": excuse.reason, "by": excuse.by, "at": excuse.at}
         if extension is not None:
@@ -263,6 +266,14 @@ def _announcement(assignment: Assignment, student: Student) -> Announcement:
         "due": assignment.due_for(student.id) or assignment.closes_for(student.id),
         "starts": assignment.options.get("starts"),
     }
+
+
+def _is_in_progress(grade: wire_grades.Grade, now: float) -> bool:
+    """Return whether a low score only means that the student has not finished work that is not due yet."""
+    kind, points, due = grade["assignment"]["kind"], grade["points"], grade["due"]
+    if points is None or grade["corrected"] or grade["state"] != "open" or (due is not None and due <= now):
+        return False
+    return points < grade["possible"] and (kind == "practice" or (kind == "homework" and points == 0))
 
 
 def _add_up(grades: Sequence[wire_grades.Grade]) -> tuple[float, float]:

@@ -161,7 +161,8 @@
  * `computed` is the score before a correction. While `withheld`, the student sees neither points nor reasons.
  * `awaits_hand_in` is true if homework has work that is not handed in. Staff send `version` with a correction or an
  * extension, so that it cannot undo a newer one. `readings` follow the scenarios of a lecture or homework, and earn no
- * points.
+ * points. Work is `in_progress` if it is not due yet and its score says little: a practice set that is not complete,
+ * or homework that has no points so far.
  * @typedef {object} Grade
  * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"|"handed_in"} status
  * @property {number|null} points
@@ -184,6 +185,7 @@
  * @property {Correction|null} correction
  * @property {Excuse|null} excuse
  * @property {string} version
+ * @property {boolean} in_progress
  */
 
 /**
@@ -210,6 +212,7 @@
  * @property {Correction|null} correction
  * @property {Excuse|null} excuse
  * @property {string} version
+ * @property {boolean} in_progress
  * @property {Reason[]} reasons
  * @property {string[]} notes
  */
@@ -243,8 +246,8 @@
  * A student's grades, for the student or for staff. `may_release` is false if a platform or proxy named them.
  *
  * `total` and `possible` cover the assignments that have a score or are missing. `shown_total` and `shown_possible`
- * are those that the student sees, without the scores that are withheld. A student's `grades` lack the assignments
- * that open later, which are `announced` instead.
+ * are those that the student sees, without the scores that are withheld or in progress. A student's `grades` lack the
+ * assignments that open later, which are `announced` instead.
  * @typedef {object} StudentPage
  * @property {CourseSummary} course
  * @property {Student} student

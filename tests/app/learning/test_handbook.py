@@ -79,7 +79,7 @@ def test_practice_links_to_the_page_on_its_rule(client):
     assert client.get("/api/practice/retries/example").json()["scenario"]["path"] == "/handbook/retries"
 
 
-@pytest.mark.parametrize(("path", "page"), [("/lessons", "/#lessons"), ("/sandbox", "/lab"), ("/teach", "/courses")])
+@pytest.mark.parametrize(("path", "page"), [("/lessons", "/#lessons"), ("/sandbox", "/lab"), ("/teach", "/classroom")])
 def test_the_words_of_the_navigation_lead_to_their_pages(client, path, page):
     assert client.get(path, follow_redirects=False).headers["location"] == page
     assert client.get(page).status_code == 200

@@ -24,7 +24,14 @@ from tests.browser.classes import (
     time_out_s4,
 )
 from tests.browser.conftest import LIMIT_S, NewContext, Server
-from tests.browser.course_pages import StaffPage, StudentPage, accept_preview, read_link, submit_dialog
+from tests.browser.course_pages import (
+    StaffPage,
+    StudentPage,
+    accept_preview,
+    read_link,
+    submit_dialog,
+    unfold_course_form,
+)
 from tests.browser.course_states import create_course
 from tests.browser.lab import Lab
 from tests.browser.states import Visitor
@@ -41,8 +48,10 @@ def plan(page: Page, server: Server) -> StaffPage:
     """Create the course with two lectures, homework and a quiz."""
     page.goto(server.url)
     page.get_by_role("link", name="Teach", exact=True).click()
+    page.get_by_role("link", name="Create a course").click()
     page.get_by_label("Start with").select_option(label="An empty course")
     page.get_by_label("Title of the course").fill("CS 451")
+    unfold_course_form(page)
     page.get_by_label("Your name").fill("Dr. Okafor")
     paste_list(page.get_by_label("Roster"), ROSTER)
     page.get_by_label("Instructor key").fill(server.instructor_key)

@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from tests.browser.axe import violations
 from tests.browser.class_states import ask
 from tests.browser.classes import paste_list
-from tests.browser.course_pages import StaffPage, read_link
+from tests.browser.course_pages import StaffPage, StudentPage, read_link, unfold_course_form
 from tests.browser.course_states import create_course
 from tests.browser.lab import Lab
 from tests.browser.states import Visitor
@@ -34,14 +34,16 @@ def schedule_of(page):
     }
 
 
-def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_context, server):
+def test_three_week_course_with_a_roster_and_a_later_start_can_be_copied(new_context, server):
     page = new_context(1440, 900, timezone_id="Asia/Shanghai").new_page()
     staff = StaffPage(page)
     page.goto(server.url)
     expect(page.locator(".mainnav").get_by_role("link", name=re.compile("Teach|Classroom|Courses"))).to_have_count(1)
     page.get_by_role("link", name="Teach", exact=True).click()
-    expect(page.get_by_role("link", name="Start a lecture")).to_be_visible()
+    expect(page.get_by_role("button", name="Start the lecture")).to_be_visible()
+    page.get_by_role("link", name="Create a course").click()
     page.get_by_label("Title of the course").fill("Planned")
+    unfold_course_form(page)
     page.get_by_label("Your name").fill("Dr. Okafor")
     paste_list(page.get_by_label("Roster"), "Name,ID\nAmara Diallo,1\nBen Kowalski,2\n")
     expect(page.get_by_label("Time zone")).to_have_value("Asia/Shanghai")
@@ -54,6 +56,7 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     staff.press("Link for students")
     assert read_link(page).endswith("/me")
     expect(page.get_by_text("0 of 2 students joined")).to_be_visible()
+    expect(page.locator(".first-steps")).to_contain_text(f"Nothing is open yet. “{HOMEWORK}” opens on Thu, Mar 21")
     planned = schedule_of(page)
     assert (len(planned), sum(points for _, points in planned.values())) == (14, 100)
     assert planned["Lecture 2: Elections and replication"] == ("Mon 2041-03-25 10:00", 2)
@@ -85,7 +88,7 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     staff.open("Settings")
     page.get_by_role("link", name="Copy for a new term").click()
     expect(page.get_by_label("Title of the course")).to_have_value("Planned")
-    page.get_by_label("Your name").fill("Dr. Okafor")
+    unfold_course_form(page)
     page.get_by_label("First day").fill("2042-01-09")
     page.get_by_role("checkbox", name=HOMEWORK).uncheck()
     page.get_by_label("Points for Final quiz").fill("27")
@@ -95,6 +98,37 @@ def test_three_week_course_takes_eight_clicks_and_entries_and_can_be_copied(new_
     assert planned.keys() - copied.keys() == {HOMEWORK}
     assert copied["Lecture 6: Running a cluster"] == ("Mon 2042-01-27 10:00", 2)
     assert copied["Final quiz"] == ("Mon 2042-01-20 12:00", 27)
+    staff.press("Open it now: Invent Raft")
+    expect(page.locator(".first-steps li")).to_have_text(["Invent Raft"])
+
+
+def test_a_title_is_enough_for_a_course_that_students_can_start_today(new_context, server):
+    page, student = new_context(1366, 625).new_page(), StudentPage(new_context(360, 640).new_page())
+    ask(page.request, server.url, "/api/instructor", {"key": server.instructor_key})
+    page.goto(f"{server.url}/courses")
+    page.get_by_label("Title of the course").fill("Quick")
+    expect(page.locator("#new-course").locator("input:visible, select:visible, textarea:visible")).to_have_count(3)
+    page.keyboard.press("Enter")
+    notice = page.locator(".first-steps")
+    expect(notice.locator("li")).to_have_text([HOMEWORK, "Invent Raft"])
+    expect(notice).to_contain_text("orbital-raft serve --class")
+
+    student.page.goto(notice.get_by_text(re.compile("^http")).inner_text())
+    student.page.get_by_label("Your name").fill("Amara Diallo")
+    student.page.keyboard.press("Enter")
+    expect(student.item(HOMEWORK)).to_be_visible()
+    expect(student.page.locator(".mainnav [aria-current]")).to_have_count(0)
+    student.press(f"Start: {HOMEWORK}")
+    student.page.get_by_role("link", name="Start: FLP").click()
+    expect(student.page.get_by_role("group", name="Homework")).to_contain_text(re.compile(r"^\s*Homework 1"))
+
+    StaffPage(page).open("Gradebook")
+    expect(page.get_by_role("columnheader", name="Project 1: Elect a leader")).to_be_visible()
+    expect(page.get_by_role("columnheader").last).to_be_in_viewport(ratio=1)
+    expect(page.locator(".students thead b", has_text="Project 1")).to_have_text("Project 1")
+    StaffPage(page).open("Assignments")
+    expect(StaffPage(page).item(HOMEWORK)).to_be_visible()
+    expect(notice).to_have_count(0)
 
 
 def test_homework_needs_only_a_lesson_and_can_be_duplicated(page, server):
@@ -132,7 +166,7 @@ def test_schedule_keeps_edits_and_makes_room_for_a_holiday(new_context, server):
     page = new_context(1440, 900, timezone_id=ZONE).new_page()
     page.goto(f"{server.url}/courses")
     page.get_by_label("Title of the course").fill("Planned")
-    page.get_by_label("Your name").fill("Dr. Okafor")
+    unfold_course_form(page)
     page.get_by_label("Instructor key").fill(server.instructor_key)
     summary, quiz = page.get_by_text("Besides the lectures"), page.get_by_role("listitem").filter(has_text="Final quiz")
     hours = float(re.search(r"about ([\d.]+) h", summary.inner_text())[1])
@@ -142,6 +176,7 @@ def test_schedule_keeps_edits_and_makes_room_for_a_holiday(new_context, server):
     page.get_by_label("Due date of Final quiz").fill("2041-04-06T12:00")
     page.get_by_label("First day").fill("2041-04-08")
     expect(quiz).to_contain_text(re.compile("Sat.*This is before the first day"))
+    expect(page.get_by_role("status").filter(has_text="Check the schedule: 1 date has a warning.")).to_be_visible()
     page.get_by_label("First day").fill("2041-03-18")
     expect(quiz).not_to_contain_text("before the first day")
 

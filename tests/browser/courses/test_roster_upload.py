@@ -5,7 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from tests.browser.classes import open_class, paste_list, wait_for_list
-from tests.browser.course_pages import StaffPage, submit_dialog
+from tests.browser.course_pages import StaffPage, submit_dialog, unfold_course_form
 
 ROSTERS = "tests/golden/rosters"
 
@@ -14,7 +14,7 @@ def fill_course(page, own_server):
     open_class(page, own_server)
     page.goto(f"{own_server.url}/courses")
     page.get_by_label("Title").fill("CS 451")
-    page.get_by_label("Your name").fill("Dr. Okafor")
+    unfold_course_form(page)
     expect(page.get_by_text("until you test the code").first).to_be_visible()
 
 

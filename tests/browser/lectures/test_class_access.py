@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 from typing import Final
 
 import pytest
@@ -43,6 +44,35 @@ def test_codes_ignore_case_and_separators(page: Page, new_context: NewContext, s
     learner.keyboard.press("Enter")
     expect(dashboard.row("Amara")).to_be_visible()
     Lab(learner).ready()
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="uses echo as the browser")
+def test_the_browser_that_the_server_opens_starts_a_lecture_without_the_key(
+    page: Page, new_context: NewContext, watch: Watch, tmp_path, monkeypatch, request
+) -> None:
+    monkeypatch.setenv("BROWSER", "echo")
+    server = Server(tmp_path, "--open", "--root-path", "/raft")
+    request.addfinalizer(server.stop)
+    key, opened = server.instructor_key, server.read_line().strip()
+    page.goto(opened)
+    expect(page).to_have_url(f"{server.url}/raft/")
+    page.get_by_role("navigation", name="Main").get_by_role("link", name="Teach").click()
+    expect(page.get_by_label("Instructor key")).to_be_hidden()
+    page.get_by_role("textbox", name="Name of the lecture").fill("Tuesday group")
+    page.get_by_role("textbox", name="Your name").fill("Dr. Okafor")
+    page.get_by_role("button", name="Start the lecture").click()
+    expect(Dashboard(page).students).to_contain_text("Nobody has joined yet")
+
+    other = new_context().new_page()
+    other.goto(opened)
+    expect(other.get_by_text("This sign-in link has expired or was already used")).to_be_visible()
+    token = other.url.partition("token=")[2]
+    other.get_by_role("navigation", name="Main").get_by_role("link", name="Teach").click()
+    expect(other.get_by_label("Instructor key")).to_have_accessible_description(re.compile("orbital-raft new-key"))
+    log = (tmp_path / "journal").read_text(encoding="utf-8")
+    assert "/raft/sign-in" in log
+    assert not any(secret in log + opened for secret in (token, key))
+    forgive_refusals(watch)
 
 
 def test_a_wrong_instructor_key_is_rejected(page: Page, server: Server, watch: Watch) -> None:

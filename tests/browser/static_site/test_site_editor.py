@@ -254,7 +254,9 @@ def test_a_server_offers_the_page_and_the_code_cannot_reach_it(browser, built_si
             lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=capstone&scenario=write-it")
             link = lab.lesson.get_by_role("link", name="write it in your browser").get_attribute("href")
             editor = Editor(lab.page, server.url + link)
-            expect(lab.page.locator(".mainnav").get_by_role("link", name="Teach")).to_have_attribute("href", "/courses")
+            expect(lab.page.locator(".mainnav").get_by_role("link", name="Teach")).to_have_attribute(
+                "href", "/classroom"
+            )
             for width, height in ((1280, 720), (1440, 900)):
                 lab.page.set_viewport_size({"width": width, "height": height})
                 heights = lab.page.locator("#source .cm-line").evaluate_all("(all) => all.map((e) => e.offsetHeight)")

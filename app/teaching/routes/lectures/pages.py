@@ -20,8 +20,8 @@ def lecture_pages_router(context: Context) -> APIRouter:
 
     @router.get("/teach")
     async def teach() -> RedirectResponse:
-        """Redirect to the page that the navigation calls Teach."""
-        return RedirectResponse(f"{context.settings.root_path}/courses")
+        """Redirect to the first tab of the Teach page."""
+        return RedirectResponse(f"{context.settings.root_path}/classroom")
 
     @router.get("/classroom")
     async def new_lecture(request: Request, lesson: str = "", scenario: str = "") -> HTMLResponse:

@@ -105,10 +105,13 @@ function showList(set, unanswered) {
       all: exercises.length,
     })
     : `${describePoints({ earned: sum((each) => each.earned ?? 0), points: sum((each) => each.points) })}.`;
+  const rule = exercises.some((each) => each.window > 0)
+    ? t("Each answer is saved right away. Wrong answers cost no points, so keep trying until you master each level.")
+    : t("Each answer is saved right away, and your first answer to each problem counts.");
   const facts = [
     standing,
-    open &&
-    t("Your problems are different from everybody else's. Each answer is saved at once, and the first one counts."),
+    open && t("Your problems are different from everybody else's."),
+    open && rule,
     isHeld && t("You will see the results when the quiz closes."),
   ];
   document.title = `${title} | Orbital Raft`;

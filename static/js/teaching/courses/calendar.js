@@ -100,7 +100,8 @@ export function datePlanned({ kind, title, day, opens, points, late_per_day, opt
     ...ASSIGNMENT_DEFAULTS,
     kind,
     title,
-    opens: opens === null ? null : date(opens, "08:00"),
+    // A course that begins today has something to do, however early it is created.
+    opens: opens === null ? null : date(opens, opens === 1 ? "00:00" : "08:00"),
     due,
     closes: late_per_day > 0 ? null : due,
     late_per_day,

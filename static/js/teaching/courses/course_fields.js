@@ -40,23 +40,28 @@ function zoneChoices(current) {
   return [...names].sort().map((name) => [name, name.replaceAll("_", " ") || t("None: each browser's own")]);
 }
 
+/** @param {CourseState} state */
+export const titleField = (state) =>
+  field(t("Title of the course"), state, "title", {
+    required: true,
+    maxlength: 80,
+    placeholder: t("Distributed Systems, spring term"),
+  });
+
 /**
+ * Return the fields that have defaults.
  * @param {CourseState} state
  * @param {{zoneHint: string, mayChangeEnd?: boolean, onZoneChange?: () => unknown}} options
  */
-export function courseFields(state, { zoneHint, mayChangeEnd = true, onZoneChange }) {
-  const placeholder = t("Distributed Systems, spring term");
+export function settingFields(state, { zoneHint, mayChangeEnd = true, onZoneChange }) {
   const hint = t("Grades are kept for a while after it.");
-  return [
-    field(t("Title of the course"), state, "title", { required: true, maxlength: 80, placeholder }),
-    fieldRow(
-      mayChangeEnd && field(t("Last day"), state, "ends", { type: "date", required: true, hint }),
-      field(t("Time zone"), state, "time_zone", {
-        choices: zoneChoices(state.time_zone),
-        hint: zoneHint,
-        onInput: onZoneChange,
-      }),
-      field(t("Students identify themselves by"), state, "asks", { choices: IDENTITY_OPTIONS }),
-    ),
-  ];
+  return fieldRow(
+    mayChangeEnd && field(t("Last day"), state, "ends", { type: "date", required: true, hint }),
+    field(t("Time zone"), state, "time_zone", {
+      choices: zoneChoices(state.time_zone),
+      hint: zoneHint,
+      onInput: onZoneChange,
+    }),
+    field(t("Students identify themselves by"), state, "asks", { choices: IDENTITY_OPTIONS }),
+  );
 }

@@ -118,19 +118,25 @@ export function describeWeights(assignment) {
   ).join(" ");
 }
 
-/** @param {Reason} reason */
-const reasonRow = ({ title, says, points, possible }) =>
+/**
+ * @param {Reason} reason
+ * @param {boolean} isFinal whether missing points are lost
+ */
+const reasonRow = ({ title, says, points, possible }, isFinal) =>
   html`
     <tr>
       <th scope="row">${title}${says && html`<span class="muted">${says}</span>`}</th>
-      <td class="${classes("num", points < possible && "lost")}">${`${shownPoints(points)} / ${
+      <td class="${classes("num", isFinal && points < possible && "lost")}">${`${shownPoints(points)} / ${
         shownPoints(possible)
       }`}</td>
     </tr>
   `;
 
-/** @param {Reason[]} reasons */
-function reasonsTable(reasons) {
+/**
+ * @param {Reason[]} reasons
+ * @param {boolean} isFinal
+ */
+function reasonsTable(reasons, isFinal) {
   const groups = [...Map.groupBy(reasons, ({ group }) => group)].map(([group, lines]) =>
     html`
       <tbody>
@@ -139,7 +145,7 @@ function reasonsTable(reasons) {
             <th scope="rowgroup" colspan="2">${group}</th>
           </tr>
         `}
-        ${lines.map(reasonRow)}
+        ${lines.map((line) => reasonRow(line, isFinal))}
       </tbody>
     `
   );
@@ -150,12 +156,12 @@ function reasonsTable(reasons) {
  * @param {GradeDetails} details
  * @param {unknown[]} more
  */
-const feedback = ({ reasons, notes }, more) =>
+const feedback = ({ reasons, notes, in_progress }, more) =>
   html`
     ${notes.map((note) => html`<p class="strip err grade-warning">${note}</p>`)}
     ${more}
     ${more.length > 0 && reasons.length > 0 && html`<h4>${t("Points for each part")}</h4>`}
-    ${reasons.length > 0 && reasonsTable(reasons)}
+    ${reasons.length > 0 && reasonsTable(reasons, !in_progress)}
   `;
 
 /**
@@ -190,7 +196,16 @@ function explanation({ assignment }, path, { isCurrent, loadMore }) {
 }
 
 /** @param {Grade} grade */
-function score({ points, possible, status, withheld, excuse }) {
+function score({ points, possible, status, withheld, excuse, in_progress }) {
+  if (in_progress) {
+    const all = Math.round(possible * 100) / 100;
+    const earned = points
+      ? t("{points} of {all:point|points} so far", { points: shownPoints(points), all })
+      : t("{n:point|points}", { n: all });
+    return html`<p class="grade-score"><span class="chip">${
+      t("In progress")
+    }</span><span class="faint">${earned}</span></p>`;
+  }
   // Only staff get the points while they are withheld.
   const heldBack = points === null ? t("Score after it closes") : t("Hidden until it closes");
   const label = status === "graded" ? withheld && heldBack : status !== "none" && GRADE_STATUSES[status];
@@ -237,6 +252,7 @@ function facts(grade) {
     t("Closes {date}", { date: shownDeadline(Math.max(assignment.closes, extension?.due ?? 0)) }),
     state === "open" && due !== null && assignment.closes === assignment.due && t("no late work"),
     lastWork(grade),
+    grade.in_progress && assignment.kind === "practice" && t("keep trying: wrong answers cost no points"),
     answered && !isUnfinished(grade) && describeAnswered(answered),
     ...remarksOn(grade, grade.possible),
   ];

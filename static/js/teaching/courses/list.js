@@ -2,22 +2,22 @@
 
 /** @import { CourseList, ListedCourse } from "../../generated/course.js" */
 
-import { ApiError, ask } from "../../api/client.js";
+import { ApiError, ask, KEY_HINT } from "../../api/client.js";
 import { html, render } from "../../page/html.js";
-import { field } from "../shared/fields.js";
+import { field, foldedFields } from "../shared/fields.js";
 import { byId, createForm } from "../shared/form.js";
 import { at } from "../../page/base.js";
 import { zoneName } from "../../words/dates.js";
 import { t } from "../../words/translate.js";
 import { authenticate } from "../shared/instructor.js";
 import { muted } from "../shared/templates.js";
-import { courseFields, courseState, courseValues } from "./course_fields.js";
+import { courseState, courseValues, settingFields, titleField } from "./course_fields.js";
 import { courseLinks } from "./course_links.js";
 import { createRosterField } from "../shared/roster_field.js";
 import { createSchedule } from "./schedule.js";
 
 const TERM_S = 120 * 86_400;
-const KEY_INPUT = { look: "mono", type: "password", required: true, autocomplete: "current-password" };
+const KEY_INPUT = { look: "mono", type: "password", required: true, autocomplete: "current-password", hint: KEY_HINT };
 
 const newCourse = document.getElementById("new-course");
 const plans = JSON.parse(newCourse?.dataset.plans ?? "[]");
@@ -43,20 +43,25 @@ function creationForm(hasKey, courses) {
     label: t("Roster (optional)"),
     hint: t("Paste it from a spreadsheet, Canvas or Moodle. Without one, anyone with the link can join."),
   });
-  const keyHint = t("The server printed the instructor key the first time it started.");
+  const defaultOwner = t("Instructor");
   const form = createForm({
     fields: () => [
       html`<h2 class="vh">${t("Create a course")}</h2>`,
-      courseFields(state, { zoneHint: t("You enter all dates in it."), onZoneChange: schedule.followZone }),
-      field(t("Your name"), state, "owner", {
-        required: true,
-        maxlength: 40,
-        autocomplete: "name",
-        hint: t("Students see it in lectures and next to your comments."),
-      }),
-      students.node,
+      titleField(state),
       schedule.fields(),
-      !hasKey && field(t("Instructor key"), state, "key", { ...KEY_INPUT, hint: keyHint }),
+      foldedFields(t("Roster"), false, students.node),
+      foldedFields(
+        t("Your name, time zone and other settings"),
+        false,
+        field(t("Your name"), state, "owner", {
+          maxlength: 40,
+          autocomplete: "name",
+          placeholder: defaultOwner,
+          hint: t("Students see it in lectures and next to your comments."),
+        }),
+        settingFields(state, { zoneHint: t("You enter all dates in it."), onZoneChange: schedule.followZone }),
+      ),
+      !hasKey && field(t("Instructor key"), state, "key", KEY_INPUT),
     ],
     submit: t("Create the course"),
     async onSubmit() {
@@ -64,7 +69,8 @@ function creationForm(hasKey, courses) {
       if (!hasKey) await ask("POST", "/instructor", { key: state.key.trim() });
       const { path, assignments, last } = await schedule.values();
       const values = courseValues(state);
-      const wanted = { ...values, ends: Math.max(values.ends ?? 0, last), owner: state.owner, assignments };
+      const owner = state.owner.trim() || defaultOwner;
+      const wanted = { ...values, ends: Math.max(values.ends ?? 0, last), owner, assignments };
       const { id } = await ask("POST", path, { ...wanted, roster, choices, self_enrol: !roster.trim() });
       location.assign(at(`/courses/${id}`));
     },

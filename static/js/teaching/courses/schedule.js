@@ -17,7 +17,7 @@ import {
   wallTimeIn,
   zoneName,
 } from "../../words/dates.js";
-import { checkbox, control, field, fieldId, fieldRow } from "../shared/fields.js";
+import { checkbox, control, field, fieldId, fieldRow, foldedFields } from "../shared/fields.js";
 import { byId } from "../shared/form.js";
 import { KIND_LABELS } from "./labels.js";
 import { t } from "../../words/translate.js";
@@ -38,8 +38,6 @@ import { factLine } from "./templates.js";
 
 /** @typedef {{title: string, assignments: (Planned & {hours: number|null})[]}} Plan */
 /** @typedef {{entryFrom: (firstDay: string) => Entry, hours: number|null}} Source what a row is made from */
-
-const MONDAY = 1;
 
 /** @param {number} hours */
 const describeHours = (hours) =>
@@ -178,7 +176,7 @@ function scheduleRow(row, later, firstDay, zone) {
 function summarize(rows) {
   const points = rows.reduce((sum, row) => sum + Number(row.points), 0);
   const hours = rows.reduce((sum, row) => sum + (row.source.hours ?? 0), 0);
-  const size = t("{n:assignment|assignments}, {points}. Each row has a lecture's date or a due date, and the points.", {
+  const size = t("{n:assignment|assignments}, {points}.", {
     n: rows.length,
     points: t("{n:point|points}", { n: Math.round(points * 100) / 100 }),
   });
@@ -218,7 +216,7 @@ export function createSchedule(plans, courses, copied, zone, onLoad) {
     const chosen = state.source;
     const [type, id] = chosen.split("/");
     const planned = type === "plan" ? plans[Number(id)].assignments : [];
-    state.firstDay ||= nextWeekday(MONDAY);
+    state.firstDay ||= typedWallTime(toWallTime(Date.now() / 1000, zone())).slice(0, 10);
     hasDates = type === "plan";
     isZoneAssumed = false;
     rows = rowsFrom(planned.map((each) => ({ entryFrom: (day) => datePlanned(each, day), hours: each.hours })));
@@ -252,6 +250,30 @@ export function createSchedule(plans, courses, copied, zone, onLoad) {
     for (const row of rows) if (state.firstDay && !row.isEdited) row.reset(row.source.entryFrom(state.firstDay));
   }
   reload();
+  function table() {
+    const hint = t("Each row has a lecture's date or a due date, and the points. All times are in {zone}.", {
+      zone: zoneName(zone()),
+    });
+    return html`
+      <div>
+        <p class="field-h">${hint}</p>
+        <ul class="schedule" aria-label="${t("Schedule")}">
+          ${rows.map((row, at) => scheduleRow(row, rows.slice(at + 1), state.firstDay, zone()))}
+        </ul>
+      </div>
+    `;
+  }
+  /** Return the text that stands for the schedule while it is folded, with a warning if a row has one. */
+  function status() {
+    const n = rows.filter((row) => dateWarning(row, state.firstDay, zone())).length;
+    const warning = n > 0 && t("Check the schedule: {n:date has|dates have} a warning.", { n });
+    return html`
+      <div role="status">
+        <p class="field-h">${rows.length > 0 ? summarize(included()) : failure}</p>
+        ${warning && html`<p class="field-h field-warning">${warning}</p>`}
+      </div>
+    `;
+  }
   const hint = t("The dates move with it, except those that you have changed.");
   return {
     followZone: () => isZoneAssumed && reload(),
@@ -260,16 +282,8 @@ export function createSchedule(plans, courses, copied, zone, onLoad) {
         field(t("Start with"), state, "source", { choices, onInput: reload }),
         hasDates && field(t("First day"), state, "firstDay", { type: "date", hint, onChange: followFirstDay }),
       ),
-      html`
-        <div>
-          ${rows.length > 0 &&
-            html`<p class="field-h">${t("All times are in {zone}.", { zone: zoneName(zone()) })}</p>`}
-          <ul class="schedule" aria-label="${t("Schedule")}">
-            ${rows.map((row, at) => scheduleRow(row, rows.slice(at + 1), state.firstDay, zone()))}
-          </ul>
-          <p class="field-h" role="status">${rows.length > 0 ? summarize(included()) : failure}</p>
-        </div>
-      `,
+      status(),
+      rows.length > 0 && foldedFields(t("Schedule and points"), false, table()),
     ],
     /** Return the route that creates the course, its assignments, and their last date. */
     async values() {

@@ -135,9 +135,11 @@ export class Working {
     const text = [state, due === null ? "" : `${t("Due {date}", { date: shownDeadline(due) })}.`].filter(Boolean).join(
       " ",
     );
+    // The built-in plans have English titles in every language.
+    const namesItsKind = /homework/i.test(title) || title.includes(t("Homework"));
     this.#bar?.update({
       key: "homework",
-      title: t("Homework: {title}", { title }),
+      title: namesItsKind ? title : t("Homework: {title}", { title }),
       text,
       button: { says: t("Hand in"), does: () => void this.#handIn() },
     }, overview);

@@ -6,12 +6,11 @@ import { html, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { ask } from "../../api/client.js";
 import { lecturePath } from "./addresses.js";
+import { describeReach, isLoopback } from "./reach.js";
 import { muted } from "./templates.js";
 
 /** The width of a QR code's quiet zone, in modules. It must be light in both themes for scanners to work. */
 const QUIET = 4;
-/** Addresses that work only on this machine. */
-const LOCAL = /^(127\.|localhost$|\[::1\]$)/;
 
 /** @param {string[]} rows the modules of the code, as "0" and "1" */
 function qrCode(rows) {
@@ -47,12 +46,11 @@ export function showLink(draws, title, body, link, say) {
     say(copied);
   }
   const close = () => dialog.close();
-  const onlyHere = t("Only this computer can open this link. Start the lab with: orbital-raft serve --class");
   const content = () =>
     html`
       <h2>${title}</h2>
       ${body}${rows && qrCode(rows)}
-      ${LOCAL.test(location.hostname) && html`<p class="warning">${onlyHere}</p>`}
+      ${isLoopback(location.hostname) && html`<p class="warning">${describeReach(location.hostname)}</p>`}
       <p class="faint">${copied}</p>
       <div class="ways">
         ${button(t("Copy the link"), copy)}${button(t("Close"), close, { look: "primary", autofocus: true })}

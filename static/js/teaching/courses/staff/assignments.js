@@ -12,6 +12,7 @@ import { t, tc } from "../../../words/translate.js";
 import { follow, reporting } from "../page.js";
 import { byDate } from "../calendar.js";
 import { emptyList, factLine, rowTitle } from "../templates.js";
+import { firstSteps } from "./first_steps.js";
 import { checkScores, importScores } from "./project_scores.js";
 import { courseNote } from "./single_assignment.js";
 import { meter, viewHead } from "./view.js";
@@ -93,6 +94,7 @@ export function assignmentsView(context) {
   const rows = repeat(assignments, ({ id }) => id, (assignment) => assignmentRow(context, assignment));
   return html`
     ${viewHead(t("Assignments"))}
+    ${firstSteps(context)}
     ${assignments.length > 0
       ? html`<ul class="card course-list">${rows}</ul>`
       : emptyList(t("This course has no assignments yet. Add one below, then give your students the link."))}

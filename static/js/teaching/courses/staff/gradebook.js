@@ -66,6 +66,16 @@ function gradeCell(row, assignment, cell) {
 }
 
 /**
+ * Return "Project 1" for "Project 1: Elect a leader", unless another assignment begins in the same way.
+ * @param {string} title
+ * @param {AssignmentSummary[]} assignments
+ */
+function shorten(title, assignments) {
+  const labelOf = (/** @type {string} */ text) => text.split(/: |：/)[0] || text;
+  return assignments.filter((each) => labelOf(each.title) === labelOf(title)).length > 1 ? title : labelOf(title);
+}
+
+/**
  * @param {Gradebook} gradebook
  * @returns {Column[]}
  */
@@ -91,6 +101,7 @@ function columnsOf({ assignments, students, possible }) {
     total,
     ...assignments.map((assignment, i) => ({
       title: assignment.title,
+      shortTitle: shorten(assignment.title, assignments),
       subtitle: t("out of {points}", { points: shownPoints(assignment.possible) }),
       numeric: true,
       cell: (/** @type {Row} */ row) => gradeCell(row, assignment, row.cells[i]),

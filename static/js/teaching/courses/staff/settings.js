@@ -13,7 +13,7 @@ import { at } from "../../../page/base.js";
 import { guard, html } from "../../../page/html.js";
 import { KIND_LABELS } from "../labels.js";
 import { t } from "../../../words/translate.js";
-import { courseFields, courseState, courseValues } from "../course_fields.js";
+import { courseState, courseValues, settingFields, titleField } from "../course_fields.js";
 import { api, main, say } from "../page.js";
 import { viewHead } from "./view.js";
 
@@ -48,7 +48,8 @@ function settingsForm({ course, isOwner, refresh }) {
   const zoneHint = t("Changing it moves no deadline, only how dates are shown.");
   return createForm({
     fields: () => [
-      courseFields(state, { zoneHint, mayChangeEnd: isOwner }),
+      titleField(state),
+      settingFields(state, { zoneHint, mayChangeEnd: isOwner }),
       checkbox(t("Let students join who are not on the roster"), state, "self_enrol"),
     ],
     submit: t("Save"),

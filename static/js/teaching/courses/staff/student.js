@@ -149,7 +149,7 @@ function totals({ grades, total, possible, shown_total, shown_possible }) {
     <dl class="course-totals">
       ${item(t("Work that is graded or missing"), total, possible)}
       ${shown_possible !== possible &&
-        item(t("As the student sees it, without hidden scores"), shown_total, shown_possible)}
+        item(t("As the student sees it, without hidden scores and work in progress"), shown_total, shown_possible)}
       ${item(t("All assignments, as in the gradebook"), total, all)}
     </dl>
   `;

@@ -16,6 +16,7 @@ const PAGE_SIZE = 100;
 /**
  * @typedef {object} Column
  * @property {string} title
+ * @property {string} [shortTitle] shown in place of the title, which remains the tooltip and the accessible name
  * @property {string} [subtitle]
  * @property {boolean} [numeric]
  * @property {(row: Row) => Template} cell
@@ -73,14 +74,16 @@ function selectRows(rows, columns, filters, state) {
  * @param {TableState} state
  * @param {Choose} choose
  */
-function heading({ title, subtitle, numeric }, index, { column, descending }, choose) {
+function heading({ title, shortTitle = title, subtitle, numeric }, index, { column, descending }, choose) {
+  const isShortened = shortTitle !== title;
   const isSorted = index === column;
   const sort = () => choose({ column: index, descending: isSorted && !descending, page: 0 });
   const order = isSorted && (descending ? "descending" : "ascending");
   return html`
     <th scope="col" class="${numeric && "numeric"}" aria-sort="${order}">
       <button type="button" title="${title}" @click="${sort}">
-        <span>${title}</span>
+        <b aria-hidden="${isShortened && "true"}" .style="--letters: ${shortTitle.length}">${shortTitle}</b>
+        ${isShortened && html`<span class="vh">${title}</span>`}
         ${subtitle && html`<small>${subtitle}</small>`}
       </button>
     </th>

@@ -27,7 +27,7 @@ function entryButton(grade, path) {
   const { assignment: { kind, title, options }, state, status } = grade;
   const isNew = ["none", "missing", "excused"].includes(status) && grade.computed === null && !grade.awaits_hand_in;
   const isPrimary = state === "open" &&
-    (!["graded", "handed_in"].includes(status) || kind === "lecture" || isUnfinished(grade));
+    (!["graded", "handed_in"].includes(status) || kind === "lecture" || isUnfinished(grade) || grade.in_progress);
   const create = (/** @type {string} */ label, /** @type {() => unknown} */ click) =>
     button(label, click, { look: isPrimary && "primary", subject: title });
   const enter = reporting(() => follow(`${path}/open`));
@@ -105,7 +105,7 @@ const staffNotice = () =>
 
 /** @param {StudentPage} page */
 function gradesPage(page) {
-  const { course, grades, announced, total, possible } = page;
+  const { course, grades, announced, shown_total: total, shown_possible: possible } = page;
   const inPhase = (/** @type {Grade["state"]} */ wanted) => grades.filter((grade) => phaseOf(grade) === wanted);
   const deletion = t("This course and its grades will be deleted on {date}.", { date: shownDay(course.expires_at) });
   const sum = html`

@@ -51,13 +51,26 @@ class FakeWebSocket {
  *   void, pass: (seconds: number) => void}) => void} test
  */
 function withFakeSocket(test) {
-  const real = { WebSocket, setTimeout, setInterval, clearInterval };
+  const real = {
+    WebSocket,
+    setTimeout,
+    setInterval,
+    clearInterval,
+    addEventListener,
+    removeEventListener,
+    dispatchEvent,
+  };
   /** @type {number[]} */
   const waits = [];
   /** @type {() => void} */
   let pending = () => {};
   const fake = /** @type {Record<string, unknown>} */ (/** @type {unknown} */ (globalThis));
   fake.WebSocket = FakeWebSocket;
+  // The sockets of earlier tests still wait for the network.
+  const events = new EventTarget();
+  for (const name of /** @type {const} */ (["addEventListener", "removeEventListener", "dispatchEvent"])) {
+    fake[name] = events[name].bind(events);
+  }
   fake.setTimeout = (/** @type {() => void} */ does, /** @type {number} */ wait_ms) => {
     waits.push(wait_ms);
     pending = does;
@@ -123,6 +136,24 @@ Deno.test("retries back off by 1, 2, 4, 8, 15 and 15 s, and reset after a succes
     assert.equal(connections.at(-1)?.state, "open");
     line.onclose({ code: 1006 });
     assert.equal(waits.at(-1), 1000);
+  });
+});
+
+Deno.test("when the network returns, a lost socket connects at once and backs off from the start", () => {
+  withFakeSocket(({ socket, waits, runTimer }) => {
+    const last = () => FakeWebSocket.made[FakeWebSocket.made.length - 1];
+    socket.connect();
+    for (let i = 0; i < 5; i++) {
+      if (i > 0) runTimer();
+      last().onclose({ code: 1006 });
+    }
+    dispatchEvent(new Event("online"));
+    last().onclose({ code: 1006 });
+    assert.deepEqual([FakeWebSocket.made.length, waits.slice(-2)], [6, [15_000, 1000]]);
+    runTimer();
+    last().says({ type: "welcome" });
+    dispatchEvent(new Event("online"));
+    assert.equal(FakeWebSocket.made.length, 7);
   });
 });
 

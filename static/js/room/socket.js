@@ -4,17 +4,17 @@
 /** @import { Connection } from "../types/view.js" */
 
 import { KNOWN, NUMBERED } from "../generated/frames.js";
+import { Backoff } from "../page/backoff.js";
 import { WatchedSocket } from "../page/watched_socket.js";
 
-const RETRY_S = [1, 2, 4, 8, 15];
 /** Close codes that are not retried: the room no longer exists, or the key is wrong. */
 const FINAL = new Set([1008, 4401, 4404, 4410]);
 /** The close code for a server restart. */
 const RESTARTS = 1012;
 /** Maximum random delay after a restart, so that clients do not all reconnect at once. */
 const SPREAD_MS = 1000;
-/** The highest index into `RETRY_S` that is used while the server restarts. */
-const MAX_RESTART_RETRY_INDEX = 2;
+/** The longest delay while the server restarts. */
+const MAX_RESTART_DELAY_S = 4;
 const MAX_PENDING_REQUESTS = 200;
 
 /**
@@ -27,11 +27,9 @@ const MAX_PENDING_REQUESTS = 200;
 
 export class Socket {
   #socket = new WatchedSocket({ message: (text) => this.#receive(text), close: (code) => this.#closed(code) });
-  #tries = 0;
+  #backoff = new Backoff(() => this.connect());
   #request = 0;
   #restarting = false;
-  /** @type {ReturnType<typeof setTimeout>|undefined} */
-  #timer;
   /** @type {Map<number, BrowserFrame>} */
   #asked = new Map();
 
@@ -45,7 +43,6 @@ export class Socket {
   }
 
   connect() {
-    clearTimeout(this.#timer);
     this.#socket.connect(this.url());
   }
 
@@ -54,7 +51,7 @@ export class Socket {
     const frame = /** @type {ServerFrame} */ (JSON.parse(text));
     if (!KNOWN.has(frame.type)) throw new TypeError(`a frame of unknown type: ${text.slice(0, 80)}`);
     if (frame.type === "welcome") {
-      this.#tries = 0;
+      this.#backoff.reset();
       this.#restarting = false;
       this.listeners.connection({ state: "open", retry_at_ms: null, caught_up: null });
     }
@@ -67,25 +64,24 @@ export class Socket {
     for (const [request, frame] of this.#asked) this.listeners.lost?.({ request, frame });
     this.#asked.clear();
     if (FINAL.has(code)) {
+      this.#backoff.reset();
       this.listeners.connection({ state: "ended", retry_at_ms: null, caught_up: null });
       return;
     }
     this.#restarting ||= code === RESTARTS;
-    const longest = this.#restarting ? MAX_RESTART_RETRY_INDEX : RETRY_S.length - 1;
-    const spread_ms = this.#restarting ? Math.round(SPREAD_MS * Math.random()) : 0;
-    const wait_ms = 1000 * RETRY_S[Math.min(this.#tries, longest)] + spread_ms;
-    this.#tries += 1;
+    const wait_ms = this.#restarting
+      ? this.#backoff.schedule(MAX_RESTART_DELAY_S, SPREAD_MS)
+      : this.#backoff.schedule();
     this.listeners.connection({
       state: "lost",
       retry_at_ms: Date.now() + wait_ms,
       caught_up: null,
       restarting: this.#restarting,
     });
-    this.#timer = setTimeout(() => this.connect(), wait_ms);
   }
 
   retry() {
-    if (this.#socket.isClosed) this.connect();
+    if (this.#socket.isClosed) this.#backoff.tryNow();
   }
 
   /**

@@ -2,12 +2,12 @@
 
 /** @import { LectureFrame, Looked } from "../../generated/lecture_frames.js" */
 
+import { Backoff } from "../../page/backoff.js";
 import { at } from "../../page/base.js";
 import { WatchedSocket } from "../../page/watched_socket.js";
 import { setClock } from "../../page/server_clock.js";
 import { KNOWN } from "../../generated/lecture_frames.js";
 
-const RETRY_S = [1, 2, 4, 8, 15];
 /** Close codes that are not retried: the user is not a member, or the lecture no longer exists. */
 const FINAL = new Set([1008, 4401, 4404, 4410]);
 
@@ -19,7 +19,7 @@ const FINAL = new Set([1008, 4401, 4404, 4410]);
 
 export class LectureSocket {
   #socket = new WatchedSocket({ message: (text) => this.#receive(text), close: (code) => this.#closed(code) });
-  #tries = 0;
+  #backoff = new Backoff(() => this.connect());
   #isOver = false;
 
   /**
@@ -43,7 +43,7 @@ export class LectureSocket {
     if (/** @type {{type: string}} */ (frame).type === "error") return;
     if (!KNOWN.has(frame.type)) throw new TypeError(`a frame of unknown type: ${text.slice(0, 80)}`);
     if (frame.type === "class") {
-      this.#tries = 0;
+      this.#backoff.reset();
       setClock(frame.now_ms);
       this.listeners.line("open", 0);
     }
@@ -54,10 +54,10 @@ export class LectureSocket {
 
   /** @param {number} code */
   #closed(code) {
-    if (this.#isOver || FINAL.has(code)) return this.listeners.line("ended", code);
-    this.listeners.line("lost", code);
-    setTimeout(() => this.connect(), 1000 * RETRY_S[Math.min(this.#tries, RETRY_S.length - 1)]);
-    this.#tries += 1;
+    const hasEnded = this.#isOver || FINAL.has(code);
+    if (hasEnded) this.#backoff.reset();
+    else this.#backoff.schedule();
+    this.listeners.line(hasEnded ? "ended" : "lost", code);
   }
 
   /**

@@ -2,6 +2,7 @@
 
 import json
 import sys
+from random import Random
 
 import pytest
 from playwright.sync_api import expect
@@ -24,6 +25,18 @@ STUDENT = WHOLE.with_name("student.py").read_text(encoding="utf-8")
 IN_INIT = '        self.role = "follower"  # or "candidate" or "leader"\n'
 LINE = STARTER[: STARTER.index(IN_INIT)].count("\n") + 2
 """The line at which `with_code` inserts."""
+LAPTOP = {"width": 1366, "height": 768}
+WINDOWS = {
+    "phone": ((320, 430), (560, 760)),
+    "phone, sideways": ((640, 930), (320, 390)),
+    "tablet": ((700, 1030), (900, 1290)),
+    "half a screen": ((640, 1000), (620, 980)),
+    "frame or zoomed": ((640, 1000), (380, 620)),
+    "laptop": ((1000, 1540), (560, 830)),
+    "monitor": ((1600, 2560), (880, 1320)),
+}
+"""The ranges of the width and the height for each kind of window."""
+MIN_CODE_LINES = 7
 
 
 def with_code(code):
@@ -64,7 +77,7 @@ class Editor:
 
 @pytest.fixture(scope="module")
 def shared(browser, host):
-    with open_context(browser, watch := Watch(), viewport={"width": 1366, "height": 768}) as context:
+    with open_context(browser, watch := Watch(), viewport=LAPTOP) as context:
         yield Editor(context.new_page(), f"{host.url}/own-raft.html"), watch
 
 
@@ -74,6 +87,7 @@ def editor(shared):
     opened, watch = shared
     watch.errors.clear()
     yield opened
+    opened.page.set_viewport_size(LAPTOP)
     assert (watch.errors, watch.strangers) == ([], [])
 
 
@@ -172,6 +186,30 @@ def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     expect(editor.page.locator("#cluster iframe")).to_have_count(0)
 
 
+def test_the_verdict_and_the_code_are_in_view_in_any_window(editor, pytestconfig):
+    page, random = editor.page, Random(pytestconfig.option.walk_seed or 0)  # noqa: S311 - not a secret
+    lines = page.locator("#source .cm-line")
+    editor.write(with_code("self.set_timer(election=self.election_timeout)"))
+    page.locator("#last-stage").select_option("election")
+    for width, height in [(320, 560), *((random.randint(*x), random.randint(*y)) for x, y in WINDOWS.values())]:
+        print(f"{width}x{height}")  # noqa: T201
+        page.set_viewport_size({"width": width, "height": height})
+        page.evaluate("scrollTo(0, 0)")
+        expect(page.locator("#test")).to_be_in_viewport(ratio=1)
+        page.locator("#test").click()
+        expect(editor.status).to_have_text("Stopped at the first failure.", timeout=START_MS)
+        expect(editor.lab.locator(".node").first).to_be_attached()
+        for part in ("#test", "#status", ".own-failure[open] > summary", ".own-steps > p", ".debug-bar"):
+            expect(page.locator(part).first).to_be_in_viewport(ratio=0.99)
+        expect(page.locator("#source")).to_be_in_viewport(ratio=0.99)
+        heights = lines.evaluate_all("(all) => all.map((line) => line.offsetHeight)")
+        assert page.locator("#source").bounding_box()["height"] >= MIN_CODE_LINES * min(heights)
+        assert page.evaluate("document.documentElement.scrollWidth") == width
+        if width >= 1280:
+            starter = lines.filter(has_not_text="self.set_timer").and_(page.locator(":not([data-note])"))
+            assert max(starter.evaluate_all("(all) => all.map((line) => line.offsetHeight)")) < 1.5 * min(heights)
+
+
 def test_a_failure_opens_in_the_handler_with_the_mistake_and_a_variable_leads_to_its_line(editor):
     page, mistake = editor.page, "self.match[sender] = self.last()"
     current, variable = page.locator("#source .cm-line.current"), page.locator("[data-variable=match]")
@@ -257,10 +295,6 @@ def test_a_server_offers_the_page_and_the_code_cannot_reach_it(browser, built_si
             expect(lab.page.locator(".mainnav").get_by_role("link", name="Teach")).to_have_attribute(
                 "href", "/classroom"
             )
-            for width, height in ((1280, 720), (1440, 900)):
-                lab.page.set_viewport_size({"width": width, "height": height})
-                heights = lab.page.locator("#source .cm-line").evaluate_all("(all) => all.map((e) => e.offsetHeight)")
-                assert max(heights) < 1.5 * min(heights), "a line of the starter wraps"
             editor.test(reaching_out(server.url))
             expect(editor.failure).to_contain_text(REACHED_NOTHING)
             editor.test(with_code("self.set_timer(election=self.election_timeout)"), "election")

@@ -34,6 +34,8 @@ import { lastChange, linesOf, mainFunction, marksOf } from "./trace.js";
 
 /** The time for which a trace stays while the cluster plays, so that it can be seen. */
 const PLAYING_MS = 300;
+/** In a lower pane, the debugger starts folded, so that the code stays usable. */
+const MIN_PANE_PX = 400;
 
 export class Debugger {
   #root = byId("debugger");
@@ -57,6 +59,11 @@ export class Debugger {
   #next = null;
   /** @type {Request|null} */
   #underWay = null;
+  /**
+   * Whether the user has folded the panel, or undefined before their first choice.
+   * @type {boolean|undefined}
+   */
+  #wantsFolded;
   #isFolded = false;
   #isWaiting = false;
 
@@ -74,6 +81,8 @@ export class Debugger {
   open(run, lab) {
     this.close();
     [this.#run, this.#lab] = [run, lab];
+    this.#isFolded = this.#wantsFolded ?? (editor.closest("section")?.clientHeight || Infinity) < MIN_PANE_PX;
+    this.#drawPanel();
     if (!lab) this.follow({ branch: "main", position: 0, isPlaying: false });
   }
 
@@ -117,7 +126,9 @@ export class Debugger {
   }
 
   #send() {
-    if (!this.#run || !this.#next || this.#underWay || this.#isWaiting || this.#isFolded) return;
+    if (!this.#run || !this.#next || this.#underWay || this.#isWaiting) return;
+    // Without a lab, only the trace tells whether there is anything to unfold.
+    if (this.#isFolded && this.#lab) return;
     const [python, request] = [this.python(), this.#underWay = this.#next];
     this.#next = null;
     const id = python.call({ type: "trace", ...this.#run, ...request }, ({ type, text }) => {
@@ -215,7 +226,7 @@ export class Debugger {
       goToChange: (variable) => this.#goToChange(variable),
       reveal: (name) => this.#reveal(name),
       fold: () => {
-        this.#isFolded = !this.#isFolded;
+        this.#isFolded = this.#wantsFolded = !this.#isFolded;
         this.#send();
         this.#draw();
       },

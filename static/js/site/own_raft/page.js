@@ -102,6 +102,7 @@ function begin(next, says) {
   editor.markLine(0, "");
   byId("fixed").hidden = true;
   byId("guide").removeAttribute("open");
+  document.querySelector("main")?.scrollIntoView({ block: "end" });
   setActivity(next, says);
 }
 

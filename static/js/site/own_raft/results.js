@@ -187,12 +187,12 @@ export class FailureEntry {
     });
     const content = html`
       <summary><b>${stage}</b>${" "}<span lang="en">${heading}</span></summary>
-      <div class="own-actions">
-        ${button(t("Read the brief"), null, { look: "ghost sm", "data-brief": stage })}
-        ${recording && script && button(t("Play from here"), play, { look: "sm", icon: "play", title: help })}
-      </div>
       <div class="${classes("own-view", recording && "with-lab")}">
         <div class="own-steps">${steps}</div>
+        <div class="own-actions">
+        ${button(t("Read the brief"), null, { look: "ghost sm", "data-brief": stage })}
+        ${recording && script && button(t("Play from here"), play, { look: "sm", icon: "play", title: help })}
+        </div>
         <div class="own-lab">${this.#run && drawCluster(this.#run, t("The failed run"))}</div>
         <dl class="own-rules">
           ${figure_2.filter((line) => line !== this.cause?.says).map((line) => drawFact(t("The paper"), line))}

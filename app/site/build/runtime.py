@@ -32,6 +32,8 @@ UNUSED: Final = (
     # FastAPI imports this only to refuse its models, and does without it.
     "pydantic/v1/*",
 )
+BUILT: Final = (".pyc", ".so", ".pyd", ".c")
+"""The endings of the files that Python and the simulator's compiler leave beside the source."""
 COMPRESSION_LEVEL: Final = 9
 NOTICE: Final = """The files in this folder contain software of others.
 
@@ -81,12 +83,13 @@ def _own_files() -> Iterator[tuple[str, bytes]]:
     package = Path(app.__file__).parent
     patterns = {
         package: ("*.py", *(f"{folder}/**/*.py" for folder in APP_FOLDERS)),
-        Path(raft_core.__file__).parent: ("**/*.py", "**/*.tla", "**/*.toml"),
+        Path(raft_core.__file__).parent: ("**/*",),
         **{data_folder(name): each for name, each in DATA.items()},
     }
     for folder, each in patterns.items():
         for path in sorted(path for pattern in each for path in folder.glob(pattern) if path.is_file()):
-            yield path.relative_to(folder.parent).as_posix(), path.read_bytes()
+            if path.suffix not in BUILT:
+                yield path.relative_to(folder.parent).as_posix(), path.read_bytes()
     yield "orjson.py", (package / "site" / "orjson.py").read_bytes()
     yield "prometheus_client.py", (package / "site" / "null_metrics.py").read_bytes()
     for words in load_languages():

@@ -38,14 +38,22 @@ from tests.browser.site import (  # noqa: F401 - fixtures
     room_of,
 )
 from tests.browser.stage import Stage
+from tests.browser.static_site.controls import Visitor
 from tests.browser.walk import Walk
 from tools.bench.static_host import static_host
+from tools.environment import ROOT
 
 # ruff: noqa: F811
 pytestmark = pytest.mark.slow
 
 LESSONS = load(data_folder("lessons")).working
 FIRST = "lab.html?lesson=first-steps&scenario=your-first-cluster"
+EVENTFUL = """
+cluster S1 S2 S3 timing=classroom
+timeout S1; run 3s; crash S3; client c1 put x 1; run 2s; client c1 put x 2; run 50ms
+"""
+"""A run with a leader, a crashed server, a committed write and messages in flight, whose menus all differ."""
+OPEN_ROOM = "(body) => fetch(orbitalRaftSite.url('/api/rooms'), { method: 'POST', body }).then((sent) => sent.json())"
 NOT_VISITED = re.compile("handbook|zh-CN|/api/(scenario|demonstrations)/|^(scenario|recap|challenge)/")
 """The files that a second build leaves out, so that there is less to download."""
 
@@ -95,6 +103,14 @@ class Links(HTMLParser):
 def test_every_file_has_a_short_and_plain_name(built_site):
     for path in built_site.rglob("*"):
         assert re.fullmatch(r"[A-Za-z0-9_./-]{1,140}", path.relative_to(built_site).as_posix())
+
+
+def test_the_manual_has_the_size_of_the_offline_copy(built_site):
+    build = json.loads((built_site / SERVICE_WORKER).read_text(encoding="utf-8").partition("=")[2].partition(";")[0])
+    size_mb = sum((built_site / path).stat().st_size for path in build["files"]) / 1e6
+    [said] = re.findall(r"about (\d+) MB", (ROOT / "docs/operators/site.md").read_text(encoding="utf-8"))
+    # The tests' build is compressed less than a real one.
+    assert 0.9 * int(said) < size_mb < 1.25 * int(said)
 
 
 def test_every_link_is_relative_and_leads_to_a_file(built_site):
@@ -167,10 +183,47 @@ def test_given_logs_get_their_run(page, host):
     expect(page.get_by_text("Raft can reach these logs.")).to_be_visible()
 
 
-def test_a_broken_rule_is_demonstrated(page, host):
+@pytest.mark.timeout(1_800)
+def test_every_menu_item_and_kind_of_control_works(page, host, watch):
+    resident = page.context.pages[0]
+
+    def open_sandbox():
+        resident.evaluate("localStorage.clear()")
+        room = resident.evaluate(OPEN_ROOM, json.dumps({"script": EVENTFUL}))["room"]
+        Lab(page).open(f"{host.url}/lab.html#room={room}&key=control")
+
+    visitor = Visitor(page, watch)
+    try:
+        visitor.visit(open_sandbox, lambda: page.goto(f"{host.url}/"))
+    finally:
+        # The other tests share this profile.
+        resident.evaluate("localStorage.clear()")
+    # These lie behind other controls, or on other pages.
+    assert {
+        "menuitem Drop",
+        "menuitem Restart",
+        "menuitem Perfetto",
+        "menuitem forever (hangs)",
+        "button protocol.py",
+    } <= set(visitor.used)
+
+
+def test_a_challenge_is_won_and_its_rule_is_demonstrated(page, host):
     lab = Lab(page).open(f"{host.url}/lab.html")
     lab.top.get_by_role("button", name="Break a rule").click()
-    page.get_by_role("button", name="Watch it").click()
+    rules = page.get_by_role("region", name="Rules")
+    rules.get_by_role("searchbox").fill("votes_for_any_log")
+    rules.get_by_role("article", name="Votes without comparing logs").get_by_text("Change it").click()
+    for name in ("Give me a hint", "Show the moves", "Set up that cluster"):
+        rules.get_by_role("button", name=name).click()
+    moves = rules.locator(".challenge-moves button")
+    expect(moves.first).to_be_visible()
+    for move in moves.all():
+        expect(move).to_have_attribute("aria-current", "step")
+        move.click()
+    expect(rules.get_by_text("Goal reached. A confirmed write is gone.")).to_be_visible()
+
+    rules.get_by_role("button", name="Watch it").first.click()
     expect(page.get_by_role("region", name="Show me").get_by_role("button", name="Pause")).to_be_visible()
     page.keyboard.press("End")
     expect(page.locator(".demonstration")).to_contain_text("A confirmed write is gone")

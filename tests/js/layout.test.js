@@ -2,12 +2,13 @@
 
 import assert from "node:assert/strict";
 import { withLinksAfter } from "../../static/js/raft/partitions.js";
+import { arrange } from "../../static/js/views/stage/arranged.js";
 import { dropAt } from "../../static/js/views/stage/drag.js";
 import { frameOf, placeEdgeCaption, placeMainCaption } from "../../static/js/views/stage/frames.js";
 import { boxAround, centroid, distance, overlaps, shifted, touches } from "../../static/js/views/stage/geometry.js";
-import { placeAt, ringLayout } from "../../static/js/views/stage/layout.js";
+import { ringLayout } from "../../static/js/views/stage/layout.js";
 import { afterDrop, isMainSide } from "../../static/js/views/stage/places.js";
-import { isObstructed } from "../../static/js/views/stage/seating.js";
+import { isObstructed, placeAt } from "../../static/js/views/stage/seating.js";
 import { along, wayBetween } from "../../static/js/views/stage/ways.js";
 import { groupsOf } from "../../static/js/raft/links.js";
 import { initialState } from "./fixtures/cluster_story.js";
@@ -177,6 +178,33 @@ Deno.test("a side stays where it was put, when a server joins it or leaves it an
       assert.ok(distance(middle, at) < (sides === joined ? 3 : 1.5) * ring.timer, `${sides[1]} at ${x}`);
     }
     assert.deepEqual(ringLayout(ids, [ids], { ...space, dropped }), whole);
+  }
+});
+
+Deno.test("dragging a server moves no other, and leaves none on top of another", () => {
+  let seed = 1;
+  const random = () => (seed = seed * 16_807 % 2_147_483_647) / 2_147_483_647;
+  // On the lowest stage, the outline of a side that stays behind can need the place of another server.
+  for (const [width, height] of STAGES.filter(([, height]) => height >= 350)) {
+    const [ids, space] = [names(5), { ...stage(width, height), hasStrip: false }];
+    let [state, ring] = [withLinksAfter(initialState(), "heal"), ringLayout(ids, [ids], space)];
+    /** @type {import("../../static/js/views/stage/arranged.js").Arranged} */
+    let arranged = new Map();
+    for (let drops = 0; drops < 4;) {
+      const [id, at] = [ids[Math.floor(random() * ids.length)], { x: random() * width, y: random() * height }];
+      const { script } = dropAt(id, at, state, ring);
+      if (!script) continue;
+      drops++;
+      state = withLinksAfter(state, script);
+      arranged = arrange(arranged, id, at, ring, groupsOf(state));
+      const next = ringLayout(ids, groupsOf(state), { ...space, arranged });
+      for (const other of ids.filter((one) => one !== id)) {
+        const where = `${other} after ${script} at ${width}×${height}`;
+        assert.ok(distance(spotOf(ring, other), spotOf(next, other)) < 0.01, where);
+        assert.ok(distance(spotOf(next, id), spotOf(next, other)) > 2 * next.timer, where);
+      }
+      ring = next;
+    }
   }
 });
 

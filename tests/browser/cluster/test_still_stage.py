@@ -116,12 +116,17 @@ def test_a_random_walk_hides_no_commit_index_and_moves_no_server_without_a_reaso
             assert without_scale(picture) == pytest.approx(without_scale(pictures[0]), abs=0.01)
 
 
-def test_dragged_servers_stay_through_an_answer_another_run_and_a_rewind(page, server):
+def test_dragged_servers_move_no_other_and_stay_through_an_answer_another_run_and_a_rewind(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 S4 S5 timing=classroom\ntimeout S1\nrun 3s\n")
     stage = Stage(lab)
+    seats = places(lab)
     stage.drag_away("S5")
+    expect(stage.side("S5")).to_be_visible()
+    apart = places(lab)
+    assert apart[:4] == seats[:4]
     stage.drag("S1", "S5")
     expect(stage.side("S1", "S5")).to_be_visible()
+    assert places(lab)[1:] == apart[1:]
     stage.write()
     before = places(lab)
     lab.client.get_by_role("button", name="waits for S1").click()

@@ -1,11 +1,13 @@
 // Scales the picture of places.js to the stage, with servers as large as the stage allows. It never turns or rearranges
 // the picture: to make room, tags change sides and lose detail. Pure functions.
 
+/** @import { Arranged } from "./arranged.js" */
 /** @import { Box, Point } from "./geometry.js" */
 /** @import { Dropped, Place } from "./places.js" */
 /** @import { Ellipse, Seating, Spot } from "./seating.js" */
 /** @import { Audience, Size } from "./sizes.js" */
 
+import { partitionKey, seatArranged } from "./arranged.js";
 import { boxAround, grown, overlaps, union } from "./geometry.js";
 import { placesOf } from "./places.js";
 import { arrangementsOf, seat } from "./seating.js";
@@ -23,12 +25,13 @@ import { withSpareLines } from "./spare_room.js";
  * @property {boolean} [hasStrip]
  * @property {number} [room] the height that the subjects need in a tag, which then replaces its lines and strip
  * @property {Dropped} [dropped]
+ * @property {Arranged} [arranged]
  */
 
 /**
  * @typedef {Size & {width: number, height: number, top: number, obstacles: Box[], ellipse: Ellipse,
- *   spots: Map<string, Spot>}} Ring
- * `spots` is in the order of the servers' names.
+ *   connected: Ellipse, spots: Map<string, Spot>}} Ring
+ * `connected` is the ellipse that the cluster has without a partition. `spots` is in the order of the servers' names.
  */
 
 /** The minimum gap to the edge of the stage. */
@@ -127,11 +130,19 @@ export function ringLayout(ids, sides, space) {
     const grouped = sides.map((side) => spots.filter(({ id }) => side.includes(id)));
     const ordered = withSpareLines(grouped, { left: 0, right: width, top, bottom: height }, size, obstacles)
       .toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
-    return { ...size, width, height, top, obstacles, ellipse, spots: new Map(ordered.map((spot) => [spot.id, spot])) };
+    const byId = new Map(ordered.map((spot) => [spot.id, spot]));
+    return { ...size, width, height, top, obstacles, ellipse, connected: connected?.ellipse ?? ellipse, spots: byId };
   };
   const padded = obstacles.map((obstacle) => grown(obstacle, MARGIN));
-  for (const size of sizes) {
-    if (connected && size.body > connected.body) continue;
+  const allowed = sizes.filter(({ body }) => body <= (connected?.body ?? Infinity));
+  const arrangement = space.arranged?.get(partitionKey(sides));
+  if (connected && arrangement) {
+    for (const size of allowed) {
+      const spots = seatArranged(sides, arrangement, area, { size, obstacles: padded, connected });
+      if (spots) return ring(size, { ellipse: connected.ellipse, spots });
+    }
+  }
+  for (const size of allowed) {
     const seating = bestSeating(places, area, { size, obstacles: padded, connected: connected?.ellipse });
     if (seating) return ring(size, seating);
   }
@@ -141,17 +152,6 @@ export function ringLayout(ids, sides, space) {
     .sort((one, two) => sizeOf(two) - sizeOf(one));
   return ring(smallest, squeeze(places.flat(), free, smallest));
 }
-
-/**
- * Return the point of the picture without a size that a point of the stage shows.
- * @param {Point} point
- * @param {Ring} ring
- * @returns {Point}
- */
-export const placeAt = ({ x, y }, { ellipse }) => ({
-  x: (x - ellipse.x) / ellipse.rx,
-  y: (y - ellipse.y) / ellipse.ry,
-});
 
 /**
  * Return a ring in which some servers are elsewhere.

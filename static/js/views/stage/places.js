@@ -61,7 +61,7 @@ function circle(count) {
  * @param {Point} from
  * @param {Point} to
  */
-function direction(from, to) {
+export function direction(from, to) {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   return { x: Math.cos(angle), y: Math.sin(angle) };
 }

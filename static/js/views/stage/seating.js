@@ -148,8 +148,9 @@ export const isObstructed = (a, b, spots, { body, lines }) =>
  * @param {Box} area
  * @param {Size} size
  * @param {Box[]} obstacles
+ * @param {{needsCaption?: boolean}} [options]
  */
-function isClear(sides, main, area, size, obstacles) {
+export function isClear(sides, main, area, size, obstacles, { needsCaption = true } = {}) {
   const spots = sides.flat();
   const tags = size.lines < 0 ? [] : spots.map((spot) => shifted(spot.tag, spot));
   const boxes = [...tags.map((tag) => grown(tag, TAG_MARGIN)), ...obstacles];
@@ -166,8 +167,8 @@ function isClear(sides, main, area, size, obstacles) {
     unframed.some((spot) => touches(outline, spot, size.timer + 2) || overlaps(outline, shifted(spot.tag, spot))) ||
     (isTidy && pairs(unframed).some(([a, b]) => crosses(a, b, outline)));
   if (outlines.some(isCovering)) return false;
-  const needsCaption = main >= 0 && outlines.length > 0 && size.lines >= 0;
-  return !needsCaption || placeMainCaption(unframed, [...outlines, ...obstacles], area, size) !== null;
+  const hasCaption = needsCaption && main >= 0 && outlines.length > 0 && size.lines >= 0;
+  return !hasCaption || placeMainCaption(unframed, [...outlines, ...obstacles], area, size) !== null;
 }
 
 /**
@@ -254,3 +255,14 @@ export function seat({ tagged, main, across, down, weight }, box, { size, obstac
   }
   return null;
 }
+
+/**
+ * Return the point of the picture without a size that a point of the stage shows.
+ * @param {Point} point
+ * @param {{ellipse: Ellipse}} ring
+ * @returns {Point}
+ */
+export const placeAt = ({ x, y }, { ellipse }) => ({
+  x: (x - ellipse.x) / ellipse.rx,
+  y: (y - ellipse.y) / ellipse.ry,
+});

@@ -13,6 +13,7 @@ import { t } from "../../words/translate.js";
 import { currentHarm } from "../harm.js";
 import { showNoRoom } from "../no_room.js";
 import { markTargets } from "../pointing.js";
+import { arrange, partitionKey } from "./arranged.js";
 import { drawAttempt } from "./attempt.js";
 import { Clients } from "./clients.js";
 import { dropAt } from "./drag.js";
@@ -23,7 +24,7 @@ import { Glide } from "./glide.js";
 import { createHeader } from "./header.js";
 import { Hint } from "./hint.js";
 import { shownEnd } from "../../state/other_run.js";
-import { placeAt, ringLayout, withPlaces } from "./layout.js";
+import { ringLayout, withPlaces } from "./layout.js";
 import { Links } from "./links.js";
 import { Losses } from "./losses.js";
 import { Messages } from "./messages.js";
@@ -33,6 +34,7 @@ import { OneWayButton } from "./one_way.js";
 import { afterDrop } from "./places.js";
 import { Preview } from "./preview.js";
 import { Regions } from "./regions.js";
+import { placeAt } from "./seating.js";
 import { Servers } from "./servers.js";
 import { StageSpace } from "./space.js";
 import { audienceOf, tagNeeds } from "./tags.js";
@@ -94,6 +96,8 @@ class Stage {
   #drag = null;
   /** @type {import("./places.js").Dropped} */
   #dropped = new Map();
+  /** @type {import("./arranged.js").Arranged} */
+  #arranged = new Map();
   #tabStop = "";
   #frame = 0;
 
@@ -166,6 +170,7 @@ class Stage {
     if (script || isAlone) {
       const sides = groupsOf(this.#preview.after(confirmed, script));
       this.#dropped = afterDrop(this.#dropped, drag.id, placeAt(drag.at, ring), groupsOf(confirmed), sides);
+      this.#arranged = arrange(this.#arranged, drag.id, drag.at, ring, sides);
     }
     if (script) this.#act(script, { ...at, radius: ring.timer });
   }
@@ -208,7 +213,10 @@ class Stage {
     const ids = Object.keys(state.servers);
     const sides = groupsOf(state);
     const [audience, needs, dropped] = [audienceOf(vm), tagNeeds(vm), this.#dropped];
-    const key = JSON.stringify([sides, audience, needs, [...dropped]]);
+    const arranged = this.#arranged;
+    const key = JSON.stringify([sides, audience, needs, [...dropped], [
+      ...arranged.get(partitionKey(sides))?.places ?? [],
+    ]]);
     const before = this.#layout;
     if (before?.key === key && before.space === this.#space.current) return before.ring;
     this.#space.measure();
@@ -216,7 +224,7 @@ class Stage {
     const isResized = before?.space.width !== space.width || before.space.height !== space.height;
     // The servers keep their places in the other run, so that the eye sees what differs.
     if (shownEnd(vm) && !isResized && before.key.startsWith(`[${JSON.stringify(sides)},`)) return before.ring;
-    const ring = ringLayout(ids, sides, { ...space, ...needs, audience, dropped });
+    const ring = ringLayout(ids, sides, { ...space, ...needs, audience, dropped, arranged });
     this.#layout = { ring, key, space };
     if (this.#drawn && !isResized && !vm.calm) this.#glide.start(this.#drawn.spots, this.#seat.centre());
     else this.#glide.stop();
@@ -322,7 +330,9 @@ class Stage {
     if (flow) this.#messages.clear();
     else this.#messages.update(vm, state, ring, [...labels, ...tags, ...this.#losses.labels]);
     this.#flow.update(vm, ring, flow);
-    this.#trail.record(vm, ring, vm.playing && !flow && state.settings.network === "auto");
+    const areMoving = vm.playing && state.settings.network === "auto";
+    this.#drawing.classList.toggle("moving", areMoving);
+    this.#trail.record(vm, ring, areMoving && !flow);
   }
 
   /**

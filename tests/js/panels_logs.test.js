@@ -69,7 +69,7 @@ Deno.test("a configuration names its change and counts its voters", () => {
   ];
   assert.deepEqual(
     changes.map(([before, after]) => describeChange(before, after)).map(({ text, detail }) => `${text}: ${detail}`),
-    ["+S4: 4 voters", "−S2: 1 voter", "+S4: learner", "+S4: 4 voters", "joint: 3 and 4", "C-new: 4 voters"],
+    ["+S4: 4 voters", "−S2: 1 voter", "+S4: learner", "↑S4: voter", "joint: 3 and 4", "C-new: 4 voters"],
   );
 });
 

@@ -48,6 +48,13 @@ def test_a_repeated_request_is_marked_and_the_client_names_the_first_index(page,
     expect(lab.cell("S2", "x=1 #1 again", "applied, a repeat of the request at index 2")).to_contain_text("#1 again")
     expect(lab.logs.locator("#cell-S2-2")).to_contain_text("#1")
     expect(lab.outcome("x = 1")).to_contain_text("index 2")
+    # These windows give cells of three lines, two and one.
+    for width, height in ((1440, 900), (1440, 420), (390, 844)):
+        page.set_viewport_size({"width": width, "height": height})
+        lab.settle(lab.logs)
+        for cell in lab.logs.locator('[data-server="S2"] .cell.detailed').all():
+            expect(cell.locator("b")).to_be_visible()
+        assert [fault for fault in illegible_at_rest(page) if ".cell" in fault] == []
 
 
 def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):

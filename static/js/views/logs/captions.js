@@ -96,6 +96,11 @@ export function describeChange(before, after) {
   const all = [...ofVoters, ...ofLearners];
   const parts = [t("configuration with the voters {voters}", { voters: list(voters) })];
   if (learners.length > 0) parts.push(t("learning: {learners}", { learners: list(learners) }));
+  const promoted = all.length === 1 && before?.learners.find((id) => voters.includes(id));
+  if (promoted) {
+    const meaning = [t("the learner {id} becomes a voter", { id: promoted }), ...parts].join(", ");
+    return { text: `↑${promoted}`, detail: t("voter"), meaning };
+  }
   return {
     text: all.length === 1 ? all[0] : all.length > 1 ? "C-new" : t("config"),
     detail: ofLearners.length > 0 ? t("learner") : t("{count:voter|voters}", { count: voters.length }),

@@ -4,7 +4,7 @@
 
 import { captionOf } from "./captions.js";
 import { fullText, heldEntry, lastIndex } from "./model.js";
-import { namesLearner, WIDE_TEXT } from "./spelling.js";
+import { needsDetail, WIDE_TEXT } from "./spelling.js";
 
 /**
  * @typedef {object} Space
@@ -17,7 +17,7 @@ import { namesLearner, WIDE_TEXT } from "./spelling.js";
  * The widths of the longest labels, at `TEXT_PX`.
  * @typedef {object} LabelWidths
  * @property {number} command
- * @property {number} detail a term, or what takes its place
+ * @property {number} detail the other line of a cell with two
  * @property {number} line both side by side
  */
 
@@ -72,16 +72,17 @@ export function labelWidths(state, [first, last], { least, isFull, measure }) {
       if (!entry) continue;
       const caption = captionOf(state, server, entry);
       const { text } = caption;
-      // Of a configuration's details, only "learner" is worth a wider cell.
-      const detail = entry.kind === "command" || namesLearner(entry, caption) ? caption.detail : "";
+      const detail = needsDetail(entry, caption) ? caption.detail : "";
       const command = Math.min(measure(isFull ? fullText(entry) : text), MAX_COMMAND_PX[isFull ? "full" : "short"]);
-      const term = `T${entry.term}`;
+      const [term, isCommand] = [`T${entry.term}`, entry.kind === "command"];
+      const withTerm = command + measure(` ${term}`);
       widths.command = Math.max(widths.command, command);
       widths.detail = Math.max(
         widths.detail,
-        measure(detail || term) - (entry.kind === "command" ? 0 : LEARNER_PADDING_PX),
+        measure(detail || term) - (isCommand ? 0 : LEARNER_PADDING_PX),
+        isCommand && detail ? withTerm : 0,
       );
-      widths.line = Math.max(widths.line, command + measure(` ${(entry.kind === "command" && detail) || term}`));
+      widths.line = Math.max(widths.line, withTerm + (isCommand && detail ? measure(` ${detail}`) : 0));
     }
   }
   return widths;

@@ -262,15 +262,15 @@ function updateCells(node, cells, props, shown) {
     if (outdated && !cell.conflict && !follows) look += props.state.violations.length === 0 ? " conflict" : " differs";
     if (isClipped(index)) look += " clipped";
     if (index <= (props.band?.end ?? 0)) look += " in-band";
-    if (caption.detail && cell.entry.kind === "command") look += caption.meaning ? " detailed repeat" : " detailed";
+    const written = props.size === "full" ? { text: fullText(cell.entry) } : caption;
+    const { text, detail } = spell(cell.entry, { ...caption, ...written }, props.spelling);
+    if (detail) look += cell.entry.kind === "command" && caption.meaning ? " detailed repeat" : " detailed";
     if (props.picked === index) look += " picked";
     if (props.carried && index >= props.carried[0] && index <= props.carried[1]) look += " carried";
     if (props.active === index) look += " active";
     const pick = picks.get(index);
     if (pick !== undefined) look += pick ? " pickable chosen" : " pickable";
     const votes = votesFor(props.pickVotes, `${props.id}:${index}`);
-    const written = props.size === "full" ? { text: fullText(cell.entry) } : caption;
-    const { text, detail } = spell(cell.entry, { ...caption, ...written }, props.spelling);
     let built = cells.get(index);
     const isReplaced = built !== undefined && built.term !== cell.entry.term;
     if (built && isReplaced && props.animates) strikeOut(built.node, true);

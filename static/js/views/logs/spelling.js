@@ -20,11 +20,13 @@ const THREE_LINES_PX = 50;
  */
 
 /**
- * Return whether an entry adds or removes a learner. Without that word, "+S6" would read as a new voter.
+ * Return whether a cell needs its detail. Of a configuration's details, that is true only of those about a learner:
+ * without its word, "+S6" would read as a new voter.
  * @param {Entry} entry
  * @param {Caption} caption
  */
-export const namesLearner = (entry, { detail }) => entry.kind === "configuration" && detail === t("learner");
+export const needsDetail = (entry, { detail }) =>
+  entry.kind === "configuration" ? [t("learner"), t("voter")].includes(detail) : detail !== "";
 
 /**
  * Return the texts of a cell, apart from its term.
@@ -35,9 +37,11 @@ export const namesLearner = (entry, { detail }) => entry.kind === "configuration
  */
 export function spell(entry, caption, { lines, fitsFirstLine }) {
   const { text, detail } = caption;
-  if (entry.kind !== "configuration") return { text: fitsFirstLine(spaced(text)) ? spaced(text) : text, detail };
-  // In a cell of two lines, a learner's term moves beside its name.
-  return { text, detail: namesLearner(entry, caption) && lines > 1 ? detail : "" };
+  const hasDetail = needsDetail(entry, caption);
+  if (entry.kind === "configuration") return { text, detail: hasDetail && lines > 1 ? detail : "" };
+  // In a cell of two lines, a detail moves the term up beside the text.
+  const beside = !hasDetail || lines > 2 ? "" : lines === 2 ? ` T${entry.term}` : ` ${detail}`;
+  return { text: fitsFirstLine(spaced(text) + beside) ? spaced(text) : text, detail };
 }
 
 /** Create the holder of the current spelling. That keeps its identity until the cells change, so rows can compare it. */

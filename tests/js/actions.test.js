@@ -569,18 +569,51 @@ Deno.test("closing a message resumes the run although an earlier action has no r
   const { lab, send } = openTestLab();
   send({ type: "play" });
   send({ type: "directive", text: "client c1 put x 1" });
-  send({ type: "hold", message: "1", time_us: 1 });
-  send({ type: "hold", message: null });
+  send({ type: "hold", isExact: true, time_us: 1 });
+  send({ type: "release" });
   assert.deepEqual([lab.playhead.replaying, lab.resumeAtEdge], [true, true]);
 });
 
 Deno.test("after an action on an open message, the steps that it replaces are not replayed", () => {
   const { lab, send } = openTestLab();
   send({ type: "play" });
-  send({ type: "hold", message: "1", time_us: 1 });
+  send({ type: "hold", isExact: true, time_us: 1 });
   send({ type: "directive", text: "drop #1" });
-  send({ type: "hold", message: null });
+  send({ type: "release" });
   assert.deepEqual([lab.playhead.replaying, lab.resumeAtEdge], [false, true]);
+});
+
+Deno.test("a server's menu pauses the room, and its action applies at the live edge", () => {
+  const { lab, send, sent } = openTestLab();
+  send({ type: "play" });
+  send({ type: "hold", isExact: false, time_us: 1 });
+  assert.deepEqual([lab.playhead.live, sent.at(-1)], [false, { type: "pause" }]);
+  send({ type: "release" });
+  send({ type: "directive", text: "crash S1" });
+  assert.deepEqual(sent.map(({ type }) => type), ["play", "pause", "play", "intervene"]);
+  assert.deepEqual(sent.at(-1), { type: "intervene", directive: "crash S1", branch: "main", position: null });
+});
+
+Deno.test("a watcher's menu stops only their own screen, also if the room starts playing later", () => {
+  for (const [isExact, playing] of [[true, true], [false, true], [false, false]]) {
+    const { lab, send, sent } = openTestLab();
+    Object.assign(lab.uiState, { role: "watch", pace: { playing, speed: 1 } });
+    send({ type: "hold", isExact });
+    assert.deepEqual([lab.playhead.live, lab.playhead.replaying], [false, false]);
+    send({ type: "release" });
+    assert.deepEqual([lab.playhead.live, sent], [true, []]);
+  }
+});
+
+Deno.test("closing a menu does not restart a room that has stopped by itself meanwhile", () => {
+  for (const [rests, because] of [[true, null], [false, "violation"]]) {
+    const { lab, send, sent, receive } = openTestLab();
+    receive({ type: "pace", playing: true, speed: 1, because: null, rests });
+    send({ type: "hold", isExact: false });
+    receive({ type: "pace", playing: false, speed: 1, because, rests: false });
+    send({ type: "release" });
+    assert.deepEqual([lab.playhead.live, sent], [true, [{ type: "pause" }]]);
+  }
 });
 
 Deno.test("a violation is left to the headline, without a notice", () => {

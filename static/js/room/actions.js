@@ -45,7 +45,18 @@ import {
 } from "./actions/page.js";
 import { keepOtherRun, playOtherRun, showOtherRun } from "./actions/other_run.js";
 import { intervene } from "./actions/interventions.js";
-import { hold, interesting, pause, play, seek, seekTime, setSpeed, showCause, step } from "./actions/playback.js";
+import {
+  hold,
+  interesting,
+  pause,
+  play,
+  release,
+  seek,
+  seekTime,
+  setSpeed,
+  showCause,
+  step,
+} from "./actions/playback.js";
 import { explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
 
 const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
@@ -90,7 +101,8 @@ export function createSend(lab) {
   /** @type {{[Type in Action["type"]]: (action: Extract<Action, {type: Type}>) => void}} */
   const handlers = {
     directive: (action) => intervene(lab, action),
-    hold: ({ message, stays, time_us }) => hold(lab, message, stays, time_us),
+    hold: ({ isExact, time_us }) => hold(lab, isExact, time_us),
+    release: ({ stays }) => release(lab, stays),
     act: (wanted) => act(lab, wanted),
     act_by_hand: (wanted) => actByHand(lab, wanted),
     recall: ({ step, acts }) => recall(lab, step, acts),

@@ -93,7 +93,9 @@
  * @property {() => void} openHelp
  * @property {() => void} openPalette
  * @property {Map<number, Intervention>} interventions the unanswered interventions, by request number
- * @property {{message: string, wasLive: boolean}|null} heldFor the open message for which playback has stopped
+ * @property {{skipsToEdge: boolean, resumesRoom: boolean}|null} heldFor how to continue the playback that an open menu
+ *   has stopped
+ * @property {boolean} [hasOfferedPlay] whether a notice has said that a challenge is paused
  * @property {boolean} isSpeedUnsent whether the room has yet to learn of a speed that was chosen during a pause
  * @property {Map<number, LessonAction>} pendingActions pending lesson actions, by request number
  * @property {Map<number, import("../types/view.js").WhySubject>} askedSubjects what the unanswered requests for an
@@ -116,6 +118,8 @@
 
 /** The `about` value of the toast shown when a lesson action times out while waiting for an event. */
 export const WAIT = "wait";
+/** The `about` value of the toast that says that a challenge is paused. Playing or acting again closes it. */
+export const PAUSED = "paused";
 /**
  * The `about` value of the toast shown when a server refuses a request. The next action closes it, because its reason
  * may no longer hold.

@@ -9,7 +9,7 @@ import { adoptPace } from "./actions/playback.js";
 import { followOtherRun, receiveOtherRun } from "./actions/other_run.js";
 import { sync } from "./actions/requests.js";
 import { precedes, withAct } from "./acted.js";
-import { ask, REFUSAL, WAIT } from "./lab.js";
+import { ask, PAUSED, REFUSAL, WAIT } from "./lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
 import { citation } from "../raft/citations.js";
 import { isInventing } from "../state/view_model.js";
@@ -170,6 +170,10 @@ function branches(lab, frame) {
 function pace(lab, frame) {
   // An action stops without notice. The next one would seem to start late, with its messages already on their way.
   if (lab.uiState.rests && !frame.playing) lab.store.takeBackQuietTime(lab.playhead.branch);
+  if (frame.playing) lab.dismiss(PAUSED);
+  // A room that has stopped by itself stays stopped when a menu closes.
+  const hasEnded = !frame.playing && (frame.because !== null || (lab.uiState.rests && !frame.rests));
+  if (lab.heldFor && hasEnded) lab.heldFor.resumesRoom = false;
   adoptPace(lab, frame);
   lab.uiState.opensStep = frame.opens_step ?? null;
   lab.uiState.rests = frame.rests === true;
@@ -333,7 +337,7 @@ export function createReceive(lab) {
       if (act) Object.assign(uiState, { actedAt: position, paused: null });
       if (act?.lines) lab.acceptedActions.set(`${branch} ${position}`, act);
       if (act) lab.dismiss(UNDO);
-      if (act || lab.interventions.has(request)) lab.dismiss(REFUSAL);
+      if (act || lab.interventions.has(request)) [REFUSAL, PAUSED].forEach((about) => lab.dismiss(about));
       if (act) uiState.undoable = null;
       // A line that lets time pass is no move, so it must not dismiss a harm that happens in that time.
       const line = lab.interventions.get(request)?.text;

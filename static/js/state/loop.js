@@ -5,6 +5,7 @@
 /** @import { View, ViewModel } from "../types/view.js" */
 /** @import { Lab } from "../room/lab.js" */
 
+import { shownCause } from "./answers.js";
 import { AHEAD_US } from "./playhead.js";
 import { isElectionImminent } from "../raft/timers.js";
 import { viewModel } from "./view_model.js";
@@ -39,6 +40,23 @@ function updateView(view, vm) {
     reportError(error);
     return false;
   }
+}
+
+/**
+ * Clear the selection and its explanation if it names a server that the cluster on screen lacks, as after a rewind.
+ * @param {Lab} lab
+ */
+function forgetAbsentSelection({ store, playhead, uiState }) {
+  const { selection } = uiState;
+  const state = selection && store.stateAt(playhead.branch, playhead.position);
+  // An answer about a server may show a moment before it was added.
+  if (!selection || !state || shownCause(uiState, playhead)) return;
+  const ids = selection.kind === "entry"
+    ? [selection.server]
+    : ["server", "link"].includes(selection.kind)
+    ? selection.id.split("-")
+    : [];
+  if (ids.some((id) => !state.servers[id])) Object.assign(uiState, { selection: null, why: null });
 }
 
 export class Loop {
@@ -135,6 +153,7 @@ export class Loop {
     const { position, time_us, rate, edge } = playhead;
     this.#drawn = { ms: now_ms, position, time_us, ahead_us: Math.min(edge.time_us, time_us + AHEAD_US * rate), rate };
     uiState.seen = Math.max(uiState.seen, playhead.live ? playhead.edge.position : playhead.position);
+    forgetAbsentSelection(this.lab);
     const vm = viewModel(this.lab.store, playhead, uiState, this.#moved_ms);
     this.#interval_ms = vm.state && !uiState.calm && isElectionImminent(vm.state, time_us) ? ELECTION_MS : QUIET_MS;
     this.#animating = this.views.filter((view) => updateView(view, vm));

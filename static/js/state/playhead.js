@@ -54,7 +54,7 @@ export class Playhead {
   live = true;
   /** Whether received steps are being replayed. Only true in the past. */
   replaying = false;
-  /** Whether the playhead is behind the edge only because a message was opened, and not because the user went back. */
+  /** Whether the playhead is behind the edge only because a menu was opened, and not because the user went back. */
   isHeldBack = false;
   /** Simulated time per real time during playback; 0 while paused or scrubbing. */
   rate = 0;

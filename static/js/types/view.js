@@ -299,7 +299,7 @@
  *   {type: "rename", branch: string, name: string} | {type: "fork", position?: number} | {type: "undo"} |
  *   {type: "read", step: string, turned: boolean} | {type: "tab", tab: Tab} |
  *   {type: "view", view: "ring"|"spacetime"|"other"} |
- *   {type: "hold", message: string|null, stays?: boolean, time_us?: number} | {type: "inspect"} |
+ *   {type: "hold", isExact: boolean, time_us?: number} | {type: "release", stays?: boolean} | {type: "inspect"} |
  *   {type: "viewpoint", server: string|null} | {type: "compare", branch: string|"previous"|null} |
  *   {type: "diagnose", branch: string, position: number} | {type: "draw_attempt", attempt: number} |
  *   {type: "show_diagnosis", on: boolean} |

@@ -1,7 +1,7 @@
 // The card of actions beside a server, link or message. A click shows the actions that fit, and "More" or a right-click shows all of
 // them. The footer shows the script of the focused item, which teaches the script language.
 
-/** @import { Anchor, MenuTarget, Send, ViewModel } from "../types/view.js" */
+/** @import { Action, Anchor, MenuTarget, Send, ViewModel } from "../types/view.js" */
 /** @import { AnyPrompt, Checklist, Choice, Item, Menu, Prompt } from "../input/menus.js" */
 
 import { clusterMenu } from "../input/cluster_menus.js";
@@ -104,9 +104,13 @@ class ActionMenu {
     this.#popup.passesKeys = true;
     this.#popup.onkey = (event) => this.#onKey(event);
     this.#popup.onclose = () => {
-      if (this.#shown?.target.kind === "message") send({ type: "hold", message: null });
       this.#shown = null;
+      send({ type: "release" });
     };
+    // The press that closes the menu would resume the run, and its click on Play would pause it again.
+    addEventListener("pointerdown", ({ target }) => {
+      if (this.#shown && target instanceof Element && target.closest("#time")) this.#closePaused();
+    }, { capture: true });
   }
 
   /**
@@ -116,10 +120,21 @@ class ActionMenu {
    */
   open(target, at, isFull = false) {
     this.#popup.close();
-    if (target.kind === "message") this.send({ type: "hold", message: target.id });
-    if (this.#last && menuOf(target, this.#last)) this.#show({ target, at, isFull }, !at.byPointer);
+    const hasMenu = this.#last && menuOf(target, this.#last);
+    if (hasMenu || target.kind === "message") this.#hold(target);
+    if (hasMenu) this.#show({ target, at, isFull }, !at.byPointer);
     // The browser animates messages that were sent after the last drawing, so the next one may have this message.
     else if (target.kind === "message") this.#awaited = { target, at };
+  }
+
+  /** @param {MenuTarget} target */
+  #hold({ kind }) {
+    this.send({ type: "hold", isExact: kind === "message" });
+  }
+
+  #closePaused() {
+    this.send({ type: "release", stays: true });
+    this.#popup.close();
   }
 
   /** @param {Card} card */
@@ -151,15 +166,17 @@ class ActionMenu {
       const { target, at } = this.#awaited;
       this.#awaited = null;
       if (menuOf(target, vm)) this.#show({ target, at, isFull: false }, !at.byPointer);
-      else this.send({ type: "hold", message: null });
+      else this.send({ type: "release" });
       return;
     }
     if (!this.#shown) return;
     const { target } = this.#shown;
     const hasMovedOn = vm.state !== before?.state || vm.selection !== before.selection;
     const isDeselected = ["server", "link", "message"].includes(target.kind) && vm.selection?.id !== target.id;
-    if (hasMovedOn && (isDeselected || !menuOf(target, vm))) this.#popup.close();
-    else this.#draw();
+    if (hasMovedOn && (isDeselected || !menuOf(target, vm))) return this.#popup.close();
+    // An earlier action can start the run after the menu has opened.
+    if (vm.playing) this.#hold(target);
+    this.#draw();
   }
 
   /**
@@ -298,28 +315,31 @@ class ActionMenu {
     const { target, at } = this.#shown;
     if (item.why) return this.#draw({ refused: item });
     if (item.prompt) return this.#show({ target, at, isFull: false, prompt: item.prompt });
-    if (item.request) {
-      this.send({ type: "request", request: item.request, at });
-      return this.#popup.close();
-    }
+    if (item.request) return this.#act({ type: "request", request: item.request, at });
     if (item.script) return this.#run(item.script);
-    // An action that looks at the message leaves the run where it is.
-    this.#shown = null;
-    this.#popup.close();
-    this.send({ type: "hold", message: null, stays: true });
+    // An action that looks at a message leaves the run where it is.
+    if (target.kind === "message") this.#closePaused();
+    else this.#popup.close();
     if (item.action) this.send(item.action);
   }
 
   /**
-   * Send a script before closing, which lets a held run continue.
-   * @param {string} script
+   * Close the menu, which lets a held run continue, and send an action. One on a message is sent first, because it needs
+   * the moment on screen.
+   * @param {Action} action
    */
+  #act(action) {
+    if (this.#shown?.target.kind !== "message") this.#popup.close();
+    this.send(action);
+    this.#popup.close();
+  }
+
+  /** @param {string} script */
   #run(script) {
     const vm = this.#last;
     // In a lesson or a puzzle, the menu does exactly what the script's line does.
     const text = vm?.state && isFreePlay(vm) ? joinOneSide(vm.state, script) : script;
-    this.send({ type: "directive", text, at: this.#shown?.at });
-    this.#popup.close();
+    this.#act({ type: "directive", text, at: this.#shown?.at });
   }
 
   /**
@@ -327,6 +347,8 @@ class ActionMenu {
    * @param {KeyboardEvent} event
    */
   #onKey(event) {
+    // Space goes on to the page, and plays.
+    if (event.key === " ") return this.#closePaused();
     const menu = this.#shown && !this.#shown.prompt && this.#last ? menuOf(this.#shown.target, this.#last) : null;
     const item = menu?.groups.flat().find((one) => matchesShortcut(one.key, event));
     if (!item || event.target instanceof HTMLInputElement) return;

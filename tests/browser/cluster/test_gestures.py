@@ -153,11 +153,14 @@ def test_stray_clicks_and_keys_change_nothing(page: Page, server: Server) -> Non
     page.mouse.move(*link)
     expect(stage.hint).to_have_text("Cut. Right-click for one way")
 
-    # The click that closes a card does not cut, and Space does not choose the card's first action.
+    # Space closes a card and plays, without choosing its first action. The click that closes a card does not cut.
     stage.press(lab.server("S2"))
     expect(stage.card).to_be_visible()
     page.keyboard.press("Space")
     expect(lab.pause).to_be_visible()
+    expect(stage.card).to_be_hidden()
+    stage.press(lab.server("S2"))
+    expect(stage.card).to_be_visible()
     stage.press(link)
     expect(stage.card).to_be_hidden()
     # Neither does a press that slips off the link.

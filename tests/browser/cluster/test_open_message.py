@@ -1,10 +1,12 @@
-"""A click on a message opens it."""
+"""A click on a message opens it, unless it is a passing heartbeat. An open menu stops the run."""
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.lab import Lab
+from tests.browser.page_clock import PageClock
 from tests.browser.stage import Stage
 
 BEHIND = """
@@ -70,7 +72,7 @@ LATE_CLICK = """async (lag_ms) => {
     document.getElementById("stage").getBoundingClientRect(),
     [...document.querySelectorAll("#stage .node")].map((node) => [node.getScreenCTM().e, node.getScreenCTM().f]),
   ]);
-  for (;;) {
+  for (let written_ms = -Infinity;;) {
     await frame();
     // Look only after the lab has drawn this frame, as a person does.
     await new Promise((done) => setTimeout(done));
@@ -78,8 +80,15 @@ LATE_CLICK = """async (lag_ms) => {
     const [flying, layout] = [messages(), serverPlaces()];
     const places = flying.map(centre);
     const isAlone = (at) => places.every((one) => one === at || distance(one, at) > 30);
-    const choices = flying.filter((_, i) => isInTheOpen(places[i]) && isAlone(places[i]));
+    const choices = flying.filter((one, i) =>
+      !one.closest("[data-routine]") && isInTheOpen(places[i]) && isAlone(places[i])
+    );
     const hit = choices[Math.floor(seen_ms) % choices.length];
+    // Heartbeats take no clicks, so an idle cluster needs another write.
+    if (!flying.some((one) => !one.closest("[data-routine]")) && seen_ms > written_ms + 2000) {
+      document.querySelector("#client .write").click();
+      written_ms = seen_ms;
+    }
     if (!hit) continue;
     const [id, at] = [hit.parentElement.dataset.message, centre(hit)];
     let isAmbiguous = false;
@@ -102,16 +111,17 @@ LATE_CLICK = """async (lag_ms) => {
   }
 }"""
 """Clicks the place at which a message was some time ago, and returns that message's ID."""
-CLICK_WHEN_FREE = """async ([clientX, clientY]) => {
-  const top = () => document.elementFromPoint(clientX, clientY);
-  for (const isThere of [true, false]) {
-    while (Boolean(top().closest("[data-message]")) !== isThere) await new Promise(requestAnimationFrame);
-  }
-  for (const type of ["pointerdown", "pointerup", "click"]) {
-    top().dispatchEvent(new PointerEvent(type, { clientX, clientY, bubbles: true, isPrimary: true }));
+HEARTBEAT_ON_LINK = """(link) => {
+  const ends = link.split("-");
+  for (const { dataset, children } of document.querySelectorAll("#stage [data-message]")) {
+    const { x, y, width, height } = children[0].getBoundingClientRect();
+    const at = [x + width / 2, y + height / 2];
+    const links = document.elementsFromPoint(...at).flatMap((one) => one.closest("[data-link], .node") ?? []);
+    const isOnLink = links.length > 0 && links.every((one) => one.dataset.link === link);
+    if (isOnLink && ends.includes(dataset.from) && ends.includes(dataset.to)) return at;
   }
 }"""
-"""Clicks a place just after a message has passed it."""
+"""The place of a message that is on a link and away from the servers."""
 
 
 def test_an_entry_can_be_dropped_while_an_older_heartbeat_is_on_its_link(page, server):
@@ -131,12 +141,10 @@ def test_clicks_that_come_300_ms_late_open_their_message_and_cut_no_link(page, s
     stage = Stage(lab)
     lab.play.click()
     opened = 0
-    for number in range(20):
+    for _ in range(20):
         expect(lab.pause).to_be_visible()
         # The run resumes a moment in the past, where a write would start a branch without the messages on screen.
         expect(lab.live).to_have_attribute("aria-pressed", "true")
-        if number % 2:
-            stage.write()
         aimed_at = page.evaluate(LATE_CLICK, 300)
         expect(stage.card).to_be_visible()
         # The card opens at once, while the stage still marks the previous message.
@@ -148,12 +156,50 @@ def test_clicks_that_come_300_ms_late_open_their_message_and_cut_no_link(page, s
     expect(lab.stage.locator(".link.cut")).to_have_count(0)
 
 
-def test_a_pointer_that_rests_on_a_link_cuts_it_between_heartbeats(page, server):
-    lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timing=classroom\ntimeout S1; run 3s")
+@pytest.mark.parametrize("touch", [False, True], ids=["mouse", "finger"])
+def test_a_press_on_a_passing_heartbeat_cuts_its_link_and_every_menu_stops_the_run(new_context, server, touch):
+    page = new_context(has_touch=touch, reduced_motion="no-preference").new_page()
+    lab = Lab(page).enter(server.url, "cluster S1 S2 S3 S4 timing=classroom\ntimeout S1; run 3s; isolate S4")
+    stage = Stage(lab, touch=touch)
+    lab.settle(lab.stage)
+    lab.play.click()
+    for thing in (lab.server("S2"), stage.side("S4"), stage.seat):
+        expect(lab.pause).to_be_visible()
+        stage.press(thing)
+        expect(stage.card).to_be_visible()
+        expect(lab.play).to_be_visible()
+        page.keyboard.press("Escape")
+    expect(lab.pause).to_be_visible()
+
+    # On a stopped clock, the heartbeat is still under the pointer when the press arrives.
+    clock = PageClock(page)
+    while not (at := page.evaluate(HEARTBEAT_ON_LINK, "S1-S2")):
+        clock.advance(80)
+    stage.press(tuple(at))
+    while not lab.stage.locator('.link.cut[data-link="S1-S2"]').count():
+        assert not stage.card.is_visible()
+        clock.advance(80)
+
+
+def test_a_replay_waits_for_a_menu_and_a_rewind_clears_the_selection_of_a_new_server(page, server):
+    lab = Lab(page).enter(
+        server.url, "cluster S1 S2 S3 timing=classroom\ntimeout S1; run 3s; add S4; run 120s; crash S2"
+    )
     stage = Stage(lab)
-    x, y = stage.point_on("S1-S2")
-    page.mouse.move(x, y)
-    page.keyboard.press("Space")
-    lab.expect_time_to_pass(3)
-    page.evaluate(CLICK_WHEN_FREE, [x, y])
-    expect(lab.stage.locator(".link.cut")).to_have_count(1)
+    stage.act("S4", "Why?")
+    why = lab.inspector.get_by_role("tabpanel", name="Why")
+    expect(why).to_contain_text("S4")
+    page.keyboard.press("Home")
+    lab.expect_event(0)
+    expect(why).not_to_contain_text("S4")
+    lab.play.click()
+    expect(lab.pause).to_be_visible()
+    lab.right_click("S2")
+    expect(lab.play).to_be_visible()
+    expect(stage.item("Crash")).to_be_visible()
+    # The press on Play closes the menu, and must not leave the run paused.
+    lab.play.click(delay=50)
+    lab.expect_time_to_pass(0.1)
+    expect(lab.notices.get_by_role("listitem")).to_have_count(0)
+    page.keyboard.press("End")
+    expect(lab.server("S4")).to_have_attribute("aria-pressed", "false")

@@ -224,6 +224,25 @@ def test_students_follow_the_presenter(page: Page, new_context: NewContext, serv
     expect(amara.lab.notices).to_contain_text("Explore alone to try it yourself")
     dashboard.follow.click()
     amara.lab.expect_event(0)
+    a_students_menu_stops_nobody_else(presenter, amara, late)
+
+
+def a_students_menu_stops_nobody_else(presenter: Person, amara: Person, other: Person) -> None:
+    presenter.page.bring_to_front()
+    presenter.page.keyboard.press("End")
+    presenter.lab.expect_paused()
+    amara.lab.expect_event(start := presenter.lab.event())
+    amara.lab.right_click("S4")
+    expect(menu := amara.page.get_by_role("menu")).to_be_visible()
+    presenter.page.keyboard.press("4")
+    expect(presenter.lab.server("S4")).to_have_attribute("aria-pressed", "true")
+    presenter.page.keyboard.press("c")
+    for each in (presenter, other):
+        expect_role(each, "S4", "down")
+    expect(menu.get_by_role("menuitem", name="Crash").first).to_be_visible()
+    amara.lab.expect_event(start)
+    amara.page.keyboard.press("Escape")
+    expect_role(amara, "S4", "down")
 
 
 def is_handed_the_control(dashboard: Dashboard, presenter: Person, amara: Person, ben: Person) -> None:

@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
+from tests.browser.stage import Stage
 
 
 @pytest.fixture
@@ -62,6 +63,14 @@ def test_a_changed_rule_has_a_goal_whose_hints_lead_to_the_run_with_raft(lab: La
     expect(lab.stage.locator(".node.culprit")).to_have_attribute("data-server", "S1")
     rules.get_by_role("button", name="Try the same moves against Raft").click()
     expect(lab.page.locator("body")).to_have_attribute("data-other-run", "")
+
+    rules.get_by_role("button", name="Start again").click()
+    expect(rules.locator("[aria-current=step]")).to_have_text("Cut S1 off")
+    Stage(lab).act("S2", "Time out now")
+    expect(lab.notices).to_contain_text("The run is paused")
+    lab.notices.get_by_role("button", name="Play").click()
+    assert lab.leader(above=1).id == "S2"
+    expect(lab.notices).not_to_contain_text("The run is paused")
 
 
 def test_a_rule_can_be_changed_and_restored(lab: Lab, rules: Locator) -> None:

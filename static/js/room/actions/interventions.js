@@ -4,6 +4,8 @@
 /** @import { Action } from "../../types/view.js" */
 
 import { HARMLESS_VERBS } from "../../generated/frames.js";
+import { t } from "../../words/translate.js";
+import { PAUSED } from "../lab.js";
 import { linesOf } from "../lines.js";
 import { mayAct, notifyUnavailable } from "./guards.js";
 
@@ -80,7 +82,21 @@ export function continueIntervention(lab, { request, branch, position }) {
   lab.uiState.undoable = !hasNotice && isUndoable(text) ? text : null;
   if (!hasNotice) lab.dismiss(UNDO);
   // A typed line has no place on the screen, and may be the first of several that prepare a run.
-  if (first === 1 && intervention.at && isNewSandbox(lab)) lab.send({ type: "play" });
+  if (!intervention.at) return;
+  if (first === 1 && isNewSandbox(lab)) lab.send({ type: "play" });
+  else if (lab.uiState.challenge) offerToPlay(lab);
+}
+
+/**
+ * Say once that a challenge's cluster is paused. It does not start by itself, because some moves have to come before a
+ * message arrives.
+ * @param {Lab} lab
+ */
+function offerToPlay(lab) {
+  if (lab.hasOfferedPlay || lab.uiState.pace.playing || lab.resumeAtEdge) return;
+  lab.hasOfferedPlay = true;
+  const action = { says: t("Play"), does: () => lab.send({ type: "play" }) };
+  lab.notify({ says: t("The run is paused, so no messages arrive."), action, about: PAUSED, stays: true });
 }
 
 /**

@@ -101,30 +101,40 @@ export function pause(lab) {
 }
 
 /**
- * Stop at `time_us`, or at the moment on screen, while a message is open. For null, continue if the run was playing,
- * unless it `stays` stopped.
+ * Stop the screen while a menu is open, so that its items stay as they are. Only a user with control pauses the room.
  * @param {Lab} lab
- * @param {string|null} message
- * @param {boolean} [stays]
+ * @param {boolean} isExact whether the run continues from the moment on screen, where a message is still in flight. The
+ *   room is a little ahead of it, so acting there takes a branch.
  * @param {number} [time_us]
  */
-export function hold(lab, message, stays = false, time_us = lab.playhead.time_us) {
-  const { playhead, uiState, heldFor } = lab;
-  if (message === heldFor?.message) return;
+export function hold(lab, isExact, time_us = lab.playhead.time_us) {
+  const { playhead, uiState } = lab;
+  const isWatching = uiState.role !== "control" && !uiState.recorded;
+  // Somebody else may start or step a watched room at any time.
+  if (!(playhead.live ? uiState.pace.playing || isWatching : playhead.replaying)) return;
+  const skipsToEdge = isWatching ? playhead.live : !isExact && (playhead.live || playhead.isHeldBack);
+  lab.heldFor = { skipsToEdge, resumesRoom: !isWatching && (playhead.live || lab.resumeAtEdge) };
+  leaveEdge(lab);
+  if (playhead.showing) playhead.hold();
+  else playhead.holdBack(time_us);
+}
+
+/**
+ * Continue the playback that a menu has stopped.
+ * @param {Lab} lab
+ * @param {boolean} [stays] leave it paused instead
+ */
+export function release(lab, stays = false) {
+  const { playhead, heldFor } = lab;
   lab.heldFor = null;
-  const isPlaying = playhead.live ? uiState.pace.playing : playhead.replaying;
-  if (message === null) {
-    if (!heldFor || stays || isPlaying) return;
-    const isActedOn = [...lab.interventions.values()].some(({ isHeldBack }) => isHeldBack);
-    if (heldFor.wasLive && uiState.role !== "control") playhead.toEdge();
-    // An action on the message is about to replace the steps that a replay would show.
-    else if (playhead.isHeldBack && isActedOn) lab.resumeAtEdge = true;
-    else play(lab);
-  } else if (isPlaying) {
-    lab.heldFor = { message, wasLive: playhead.live };
-    leaveEdge(lab);
-    playhead.holdBack(time_us);
-  }
+  if (!heldFor) return;
+  if (heldFor.skipsToEdge && playhead.isHeldBack) playhead.toEdge();
+  if (stays) return;
+  if (playhead.live) return heldFor.resumesRoom ? play(lab) : undefined;
+  lab.resumeAtEdge = heldFor.resumesRoom;
+  // An action on a message is about to replace the steps that a replay would show.
+  const isActedOn = [...lab.interventions.values()].some(({ isHeldBack }) => isHeldBack);
+  if (!(playhead.isHeldBack && isActedOn)) playhead.replay();
 }
 
 /**

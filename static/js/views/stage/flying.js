@@ -7,6 +7,7 @@
 import { flightPoint } from "./ways.js";
 import { svg } from "../../page/elements.js";
 import { LinearAnimation } from "./message_animation.js";
+import { isRoutine } from "./motion.js";
 
 /** The off-screen transform for a message that has not been sent yet or has arrived. */
 const OFF_SCREEN = "translate(-9999px,0px)";
@@ -67,6 +68,7 @@ export class MessageSprite {
     this.message = message;
     if (message.id >= 0) this.node.dataset.message = String(message.id);
     Object.assign(this.node.dataset, { from: message.from, to: message.to });
+    this.node.toggleAttribute("data-routine", isRoutine(message));
     this.hit.setAttribute("aria-label", name);
   }
 

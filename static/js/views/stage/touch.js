@@ -8,7 +8,6 @@ import { canSend, isOneClick } from "../../input/gestures.js";
 import { pairsOf } from "../../raft/links.js";
 import { distance, nearestOnSegment } from "./geometry.js";
 import { neighbour } from "./navigation.js";
-import { MAX_LAG_MS } from "./trail.js";
 
 const LONG_PRESS_MS = 450;
 /** A press that moves further than this many pixels is a drag. */
@@ -128,8 +127,6 @@ export class StageTouch {
   #press = null;
   #isDown = false;
   #isDragging = false;
-  /** The link that the pointer is on, and the time at which it got there. */
-  #rest = { link: "", since_ms: 0 };
 
   /**
    * @param {SVGSVGElement} drawing
@@ -192,18 +189,6 @@ export class StageTouch {
   }
 
   /**
-   * Return the moving message that was at the pointer a moment ago. A pointer that has rested on a link is aimed at the
-   * link, and not at the heartbeats that pass.
-   * @param {MouseEvent} event
-   * @param {Item|null} item the item under the pointer
-   */
-  #messageAimedAt(event, item) {
-    if (item?.selection.kind === "server") return null;
-    const hasRested = item?.selection.id === this.#rest.link && event.timeStamp - this.#rest.since_ms > MAX_LAG_MS;
-    return this.surface.trail.find(this.#inDrawing(point(event)), event.timeStamp, !hasRested);
-  }
-
-  /**
    * @param {{selection: Selection, node: SVGElement|null}} item
    * @param {Point} pointer
    * @param {boolean} [isFull]
@@ -250,11 +235,12 @@ export class StageTouch {
   #openPressedMessage(event) {
     if (!this.#press) return;
     const { item, closesMenu } = this.#press;
-    const seen = closesMenu ? null : this.#messageAimedAt(event, item);
+    const mayBeLate = !closesMenu && item?.selection.kind !== "server";
+    const seen = mayBeLate && this.surface.trail.find(this.#inDrawing(point(event)), event.timeStamp);
     if (seen) {
       clearTimeout(this.#longPress);
       // Go back to the moment at which the message was at the pointer.
-      this.send({ type: "hold", message: seen.id, time_us: seen.time_us });
+      this.send({ type: "hold", isExact: true, time_us: seen.time_us });
       this.#openEarly({ selection: { kind: "message", id: seen.id }, node: null }, false);
     } else if (item?.selection.kind === "message") this.#openEarly(item, false);
   }
@@ -362,11 +348,6 @@ export class StageTouch {
     if (this.#isDragging) return;
     const vm = this.surface.model();
     const item = event && this.#itemAt(event);
-    const link = item?.selection.kind === "link" ? item.selection.id : "";
-    // A message that passes under the pointer does not end its rest.
-    if (link !== this.#rest.link && item?.selection.kind !== "message") {
-      this.#rest = { link, since_ms: event?.timeStamp ?? 0 };
-    }
     const script = clickScript(item, vm);
     this.surface.offer(
       script,

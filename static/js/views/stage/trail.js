@@ -10,15 +10,13 @@ import { isRoutine, placeMessages } from "./motion.js";
 import { flightPoint } from "./ways.js";
 
 /** The longest and the most likely delay between seeing a message and clicking it. */
-export const MAX_LAG_MS = 600;
+const MAX_LAG_MS = 600;
 const USUAL_LAG_MS = 250;
 const SAMPLE_MS = 15;
 /** The radius of a message's click target. */
 const REACH_PX = 24;
 /** Missing by one pixel is as unlikely as being this much earlier or later than usual. */
 const MS_PER_PX = 25;
-/** A heartbeat is a less likely target than another message, by as much as a miss of this size. */
-const ROUTINE_PX = 4;
 
 /**
  * @typedef {{id: string, time_us: number}} Sighting a message, and the simulated time at which it was at the pointer
@@ -47,13 +45,13 @@ export class Trail {
   }
 
   /**
-   * Return the message at which a press was most likely aimed, or null if none has just passed.
+   * Return the message at which a press was most likely aimed, or null if none has just passed. A press near a
+   * heartbeat or its reply is aimed at the link.
    * @param {Point} at in the drawing's coordinates
    * @param {number} now_ms the page clock time of the press
-   * @param {boolean} withRoutine whether heartbeats and their replies count
    * @returns {Sighting|null}
    */
-  find(at, now_ms, withRoutine) {
+  find(at, now_ms) {
     if (!this.#shown) return null;
     const { vm, ring } = this.#shown;
     let [best, lowest] = [/** @type {Sighting|null} */ (null), Infinity];
@@ -64,8 +62,8 @@ export class Trail {
       const state = step && vm.stateAt?.(step.position);
       for (const { message, way, part, aside } of state ? placeMessages(state, ring, time_us, vm.calm) : []) {
         const miss = distance(at, flightPoint(way, part, aside));
-        if (miss > REACH_PX || (isRoutine(message) && !withRoutine)) continue;
-        const cost = miss + Math.abs(lag_ms - USUAL_LAG_MS) / MS_PER_PX + (isRoutine(message) ? ROUTINE_PX : 0);
+        if (miss > REACH_PX || isRoutine(message)) continue;
+        const cost = miss + Math.abs(lag_ms - USUAL_LAG_MS) / MS_PER_PX;
         if (cost < lowest) [best, lowest] = [{ id: String(message.id), time_us }, cost];
       }
     }

@@ -104,7 +104,7 @@ export function applyPlace(lab, send, { step, acted, branch, position }) {
     playhead.switchTo(branch);
     lab.changed();
   }
-  // An open message stops the picture, and a requested position is still on its way.
+  // An open menu stops the picture, and a requested position is still on its way.
   if (lab.heldFor || lab.requestedPosition !== null) return;
   if (position === null) {
     if (!playhead.live) send({ type: "live" });
@@ -128,7 +128,8 @@ export function applyView(lab, send, looked) {
   const { branch, rewound = null } = looked;
   applyPlace(lab, send, looked);
   lab.rewound = rewound === null ? null : { branch, position: rewound, intervention: lastIntervention(store, branch) };
-  if (nameOf(uiState.selection) !== looked.selection) {
+  // Another selection would close an open menu.
+  if (!lab.heldFor && nameOf(uiState.selection) !== looked.selection) {
     send({ type: "select", selection: selectionOf(looked.selection) });
   }
   uiState.followedAnswer = parseAnswer(looked.why);

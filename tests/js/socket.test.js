@@ -147,7 +147,8 @@ Deno.test("when the network returns, a lost socket connects at once and backs of
       if (i > 0) runTimer();
       last().onclose({ code: 1006 });
     }
-    dispatchEvent(new Event("online"));
+    // The second event leaves the attempt alone that is under way.
+    for (let i = 0; i < 2; i++) dispatchEvent(new Event("online"));
     last().onclose({ code: 1006 });
     assert.deepEqual([FakeWebSocket.made.length, waits.slice(-2)], [6, [15_000, 1000]]);
     runTimer();

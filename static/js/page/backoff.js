@@ -4,7 +4,10 @@ const DELAYS_S = [1, 2, 4, 8, 15];
 
 export class Backoff {
   #tries = 0;
-  /** @type {ReturnType<typeof setTimeout>|undefined} */
+  /**
+   * The timer of the next attempt, or undefined while one is under way.
+   * @type {ReturnType<typeof setTimeout>|undefined}
+   */
   #timer;
   #connect;
 
@@ -28,6 +31,7 @@ export class Backoff {
 
   tryNow() {
     clearTimeout(this.#timer);
+    this.#timer = undefined;
     this.#connect();
   }
 
@@ -40,6 +44,6 @@ export class Backoff {
   /** The network may need another moment, so the delays start again from the shortest. */
   #online = () => {
     this.#tries = 0;
-    this.tryNow();
+    if (this.#timer !== undefined) this.tryNow();
   };
 }

@@ -3,7 +3,7 @@
 
 import { html, mount, render, svg } from "../../page/html.js";
 import { scale } from "../../page/projector.js";
-import { union } from "../stage/geometry.js";
+import { overlaps, union } from "../stage/geometry.js";
 import { arrangeNote, isUsable, placeNumber } from "./placement.js";
 import { createRuler, isDrawn, measureScene } from "./scene.js";
 
@@ -176,8 +176,10 @@ export class Notes {
     }
     const { arrangements } = this.#placed;
     const size = NUMBER_EM * parseFloat(getComputedStyle(this.#nodes[0]).fontSize);
+    // A target may have scrolled out of its pane.
+    const isInPane = (/** @type {Box} */ target) => scene.panes.some((pane) => overlaps(pane, target));
     const numbers = arrangements.flatMap(({ numbered }, i) =>
-      numbered.map((target) => drawNumber(placeNumber(target, size, scene), i + 1))
+      numbered.filter(isInPane).map((target) => drawNumber(placeNumber(target, size, scene), i + 1))
     );
     render(
       html`<svg class="note-lines">${arrangements.flatMap(({ lines }) => lines).map(drawLine)}</svg>${numbers}`,

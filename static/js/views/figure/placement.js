@@ -233,7 +233,7 @@ export const isUsable = ({ box, lines }, scene) =>
  */
 export function placeNumber({ left, right, top, bottom }, size, { texts, panes }) {
   // A number at the corner of a large target is mostly inside it, so that it does not seem to belong to a neighbour.
-  const places = (right - left > 1.5 * size ? [-.2, 0, .25, .5] : [.25, .5]).flatMap((outside) => {
+  const places = (right - left > 1.5 * size ? [-.2, 0, .25, .5] : [.25, .5, .7]).flatMap((outside) => {
     const [gap, middleX, middleY] = [outside * size, (left + right) / 2, (top + bottom) / 2];
     const centres = [top - gap, bottom + gap, middleY].flatMap((y) =>
       [right + gap, left - gap, middleX].map((x) => ({ x, y }))

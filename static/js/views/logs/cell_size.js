@@ -46,7 +46,11 @@ const MIN_ENTRIES = 4;
 const APPENDING =
   /\b(put|append|cas|fence|delete|read=log|add|remove|promote|reconfigure|lead|timeout|transfer|leaders = 2)\b/g;
 const CHANGING = /\b(add|remove|promote|reconfigure)\b/g;
+const MIN_COMMANDS = 2;
 const TERM_PX = 22;
+const TIGHT_TERM_PX = 15;
+/** The width of a label from "T1" to "T9". */
+const ONE_DIGIT_PX = 17;
 const MAX_TERM_PX = 48;
 /** The word "learner" may use a cell's padding, so that it costs no column. */
 const LEARNER_PADDING_PX = 3;
@@ -104,9 +108,14 @@ export function cellSize({ room, rowHeight, scale, columns, labels, size, prefer
     : [["narrow", narrow + 6], ["narrow", narrow]];
   if (rowHeight >= TALL_ROW_PX * scale) steps.unshift(["wide", wide + 11], ["wide", wide]);
   const fitting = steps.find(([, width]) => width <= each);
-  const termsOnly = size === "term" || (size === "command" && !fitting && prefersTerms);
+  // Beside several columns of voters, a phone may have no room for even two commands.
+  const isCramped = room < (MIN_COMMANDS + SPARE_SHARE) * framed(MIN_WIDTHS.command);
+  const termsOnly = size === "term" || (size === "command" && !fitting && (prefersTerms || isCramped));
+  // Cells that show a term of one digit can be narrower, if that keeps the logs whole.
+  const tight = labels.detail <= ONE_DIGIT_PX && each >= TIGHT_TERM_PX * scale ? each : Infinity;
+  const least = Math.min(TERM_PX * Math.sqrt(scale), tight);
   const [look, width] = termsOnly
-    ? /** @type {const} */ (["term", Math.max(TERM_PX * Math.sqrt(scale), Math.min(MAX_TERM_PX * scale, each))])
+    ? /** @type {const} */ (["term", Math.max(least, Math.min(MAX_TERM_PX * scale, each))])
     : fitting ?? steps[steps.length - 1];
   // Logs that scroll show a whole number of columns.
   const inView = Math.floor(room / width - SPARE_SHARE);

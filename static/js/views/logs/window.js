@@ -40,6 +40,8 @@ export class LogWindow {
     const style = getComputedStyle(this.wrap);
     const px = (/** @type {string} */ name) => Number.parseFloat(style.getPropertyValue(name)) || 0;
     this.#width = this.wrap.clientWidth;
+    // The browser moves the content when the panel's size changes, which must not count as the user's scrolling.
+    if (this.#width > 0 && Math.abs(this.wrap.scrollLeft - this.left) >= 2) this.left = this.wrap.scrollLeft;
     this.#row = px("--row-h");
     this.#scale = px("--cell-scale") || 1;
     this.#notePx = px("--fs-xs");
@@ -144,7 +146,7 @@ export class LogWindow {
    * @returns {boolean} whether it changed
    */
   adopt() {
-    if (Math.abs(this.wrap.scrollLeft - this.left) < 2) return false;
+    if (Math.abs(this.wrap.scrollLeft - this.left) < 2 || this.wrap.clientWidth !== this.#width) return false;
     this.left = this.wrap.scrollLeft;
     // When cells shrink, the browser clamps the scroll position to the new end.
     this.follow = this.left >= Math.min(this.furthest, this.wrap.scrollWidth - this.wrap.clientWidth) - AT_TAIL_PX;

@@ -147,8 +147,11 @@ export class Messages {
       awaitsAnswer: vm.awaitsAnswer,
       hidesTerms: vm.shown?.has("terms") === false,
     };
-    const wordings = (/** @type {Message} */ message) =>
+    const allWordings = (/** @type {Message} */ message) =>
       isLabelled(message, vm) ? wordingsOf(message, state, { ...context, isNamed: Boolean(vm.figure) }) : [];
+    // More than one label would fill a ring that has no room for the servers' own.
+    const only = ring.lines < 0 && !vm.figure ? state.messages.find((one) => allWordings(one).length > 0) : null;
+    const wordings = (/** @type {Message} */ message) => only && only.id !== message.id ? [] : allWordings(message);
     // A question may ask when the acknowledgement is sent, so one that waits for the disk is hidden meanwhile.
     const held = heldMessages(state, ring).filter(({ message }) =>
       !hidesAnswer(vm) || message.type !== "AppendEntriesReply"

@@ -109,6 +109,7 @@ function draw(id) {
  * The badge's offset up and to the right, relative to the timer's radius. It keeps the ID visible even on a small body.
  */
 const BADGE = 0.68;
+const MIN_BADGE_PX = 12;
 
 /**
  * Return whether a body has room for its term.
@@ -133,8 +134,8 @@ function resize(drawn, ring) {
   setAttribute(drawn.track, "r", String(timer));
   setAttribute(drawn.id, "y", (showsTerm(ring) ? -lift(ring) : 0.36 * fonts.id).toFixed(1));
   setAttribute(drawn.term, "y", (1.2 * fonts.term - 2.5 * lift(ring)).toFixed(1));
-  const scale = Math.max(1, body / 30).toFixed(2);
-  setAttribute(drawn.badge, "transform", `translate(${BADGE * timer},${-BADGE * timer}) scale(${scale})`);
+  const [offset, scale] = [Math.max(MIN_BADGE_PX, BADGE * timer), Math.max(Math.min(1, body / 13), body / 30)];
+  setAttribute(drawn.badge, "transform", `translate(${offset},${-offset}) scale(${scale.toFixed(2)})`);
   drawn.arc = NaN;
 }
 

@@ -163,9 +163,10 @@ export function arrangeTag(tag, columns, { id, side, tag: space, spare }, ring) 
  */
 export function drawTag(node, tag, columns, spot, ring) {
   const { rows, top } = arrangeTag(tag, columns, spot, ring);
+  const space = ring.lines < 0 ? { left: -spot.x, right: ring.width - spot.x } : spot.tag;
   const boxes = rows.map(({ width, height }, i) => {
     // Each row is as near to the server as its space allows.
-    const left = ring.lines < 0 ? -width / 2 : clamp(-width / 2, spot.tag.left, spot.tag.right - width);
+    const left = clamp(-width / 2, space.left, space.right - width);
     const y = top + heightOf(rows.slice(0, i));
     return { left, right: left + width, top: y, bottom: y + height };
   });

@@ -23,6 +23,7 @@ def pytest_addoption(parser):
     parser.addoption("--remaining", action="store_true", help="run the tests of CI that --short leaves out")
     parser.addoption("--two-servers", action="store_true", help="let `serve` start two servers behind nginx")
     parser.addoption("--walk-seed", type=int, help="take the long random walk through the sandbox, with this seed")
+    parser.addoption("--window-seed", type=int, default=0, help="draw the sizes of the windows from this seed")
     parser.addoption("--late-frames", action="store_true", help="let pages draw late after an input, to find races")
     parser.addoption("--save-frames", metavar="FOLDER", help="save the frames whose legibility is checked")
 

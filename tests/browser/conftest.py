@@ -22,6 +22,7 @@ from app.learning.lessons.history import packaged_files, read_packaged
 from tests import commands
 from tests.app.line import NO_CERTIFICATES
 from tests.browser.legibility import Frames
+from tests.browser.windows import Windows
 from tests.lessons.samples import KINDS
 from tests.servers import nginx
 
@@ -342,6 +343,12 @@ def frames(request: pytest.FixtureRequest) -> Frames:
     """Collect the illegible texts of a walk. `--save-frames` makes a folder of screenshots for each test."""
     folder = request.config.option.save_frames
     return Frames(folder and Path(folder, re.sub(r"[^\w.]+", "-", request.node.name).strip("-")))
+
+
+@pytest.fixture
+def windows(request: pytest.FixtureRequest) -> Windows:
+    """Provide the test's window sizes."""
+    return Windows(request.config.option.window_seed, request.node.name)
 
 
 @pytest.fixture

@@ -27,6 +27,13 @@
     return isShown(node) && has(clip, box.left + slack, box.top + slack) && has(clip, box.right - slack, box.bottom - slack);
   }
 
+  /** Return whether a target is in a view that has to scroll, because the window is smaller than a large phone. */
+  function scrollsIntoView(target) {
+    const view = target.closest("[data-picture], .mx-wrap, .insp-b");
+    return (innerWidth < 390 || innerHeight < 720) && document.body.matches("[data-views]") && !isWhole(target) &&
+      view?.scrollHeight > view?.clientHeight + 1;
+  }
+
   /** Return the bounding box of every line of text on the page. */
   function measureTexts() {
     const [walker, range, texts] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), new Range(), []];
@@ -48,11 +55,13 @@
 
   for (const note of notes) {
     const says = `the note "${note.textContent.trim()}"`;
-    if (note.matches("[data-lost], [data-substitute]")) faults.push(`${says} lacks its target`);
+    // figures.py switches to the other views, which have the other targets.
+    if (note.matches("[data-lost], [data-substitute]") && !document.querySelector(".other-view")) faults.push(`${says} lacks its target`);
     if (!isWhole(note)) faults.push(`${says} is cut off`);
   }
   for (const target of targets) {
     const box = target.getBoundingClientRect();
+    if (scrollsIntoView(target)) continue;
     if (!isWhole(target)) faults.push(`the target ${nameOf(target)} is out of view`);
     const isCovered = [...notes, ...all(".toast, .banner, #lesson")].filter(isShown)
       .some((cover) => overlap(box, cover.getBoundingClientRect()) > 2);

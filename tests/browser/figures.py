@@ -23,8 +23,23 @@ AT_REST = """async (wanted) => {
   }
   return ["no figure comes to rest"];
 }""".replace("FAULTS", FAULTS)
+EVIDENCE = "document.body.dataset.evidence?.match(/stage|logs|picture|inspector/g) ?? []"
+SHOWN = "document.body.dataset.views.split(' ')"
+MAX_SWITCHES = 3
 
 
 def figure_faults(page: Page, step: int | None = None) -> list[str]:
     """Wait for a figure, which is that of a step's number if one is given, and describe its faults."""
-    return page.evaluate(AT_REST, step and f"Step {step} of")
+    faults = page.evaluate(AT_REST, step and f"Step {step} of")
+    switch = page.locator(".other-view")
+    if not switch.count():
+        return faults
+    # The window has no room for all views, so each must be one press away.
+    needed, seen = set(page.evaluate(EVIDENCE)), set(page.evaluate(SHOWN))
+    for _ in range(MAX_SWITCHES):
+        if needed <= seen:
+            return faults
+        switch.click()
+        faults += page.evaluate(AT_REST, None)
+        seen |= set(page.evaluate(SHOWN))
+    return [*faults, *(f"the view {view} cannot be reached" for view in needed - seen)]

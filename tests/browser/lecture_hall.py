@@ -1,4 +1,4 @@
-"""A lecture with three windows: the presenter's lab, the projector and a student's phone."""
+"""A lecture with three windows: the presenter's lab, the projector and a student's phone or tablet."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Subprotocol
 
-from app.cli.sheets.reader import Reader
+from app.cli.sheets.reader import SUBMIT, Reader
 from app.common.wire import PROTOCOL
 from app.common.wire.browser import MAX_SPEED
 from app.learning.lessons import Scenario
@@ -26,6 +26,7 @@ from tests.browser.class_states import ask
 from tests.browser.conftest import TIMEOUT_MS, NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
+from tests.browser.windows import SMALL, Windows, window_faults
 
 MIN_VERDICT_PX: Final = 24
 """At 1280 by 720 pixels."""
@@ -50,7 +51,10 @@ PROBLEMS: Final = """({ asked, minVerdictPx }) => {
   const problems = asked.filter((text) => !shown.some((part) => plain(part.textContent).includes(plain(text))))
     .map((text) => `"${text}" is missing`);
   const limit = (slide ?? document.documentElement).getBoundingClientRect();
-  for (const part of slide || asked.length > 0 ? shown : []) {
+  // A window that has no room for a whole question must show its prompt.
+  const [box, text] = [".predict", ".taught + .lesson-body"].map((each) => document.querySelector(each));
+  const scrolls = !slide && (innerWidth < 390 || innerHeight < 844) && box?.offsetHeight > text?.clientHeight - 12;
+  for (const part of slide || asked.length > 0 ? shown.filter(({ id }) => !scrolls || id === "question") : []) {
     const { left, top, right, bottom } = part.getBoundingClientRect();
     const isInside = left >= 0 && top >= 0 && right <= innerWidth + 1 &&
       bottom <= Math.min(innerHeight, slide ? limit.bottom : Infinity) + 1;
@@ -86,7 +90,7 @@ UNTIL: Final = """async ([wanted, timeout]) => {
 class LectureHall(ExitStack):
     """A class at one scenario. The pages have few device pixels, because painting is the largest cost.
 
-    With `one_screen`, the presenter has only the projector's window.
+    With `one_screen`, the presenter has only the projector's window. With `windows`, the student's is drawn from them.
     """
 
     def __init__(
@@ -98,6 +102,7 @@ class LectureHall(ExitStack):
         scale: float = 0.25,
         *,
         one_screen: bool = False,
+        windows: Windows | None = None,
     ) -> None:
         super().__init__()
         self.scenario, self.url = scenario, server.url
@@ -109,6 +114,8 @@ class LectureHall(ExitStack):
         self.lab = laptop.new_page()
         self.projector = self.lab if one_screen else laptop.new_page()
         self.phone = new_context(390, 844, has_touch=True, is_mobile=True, device_scale_factor=scale).new_page()
+        if windows:
+            windows.draw(*SMALL).apply(self.phone)
         ask(self.phone.request, server.url, "/api/classes/join", {"code": opened["code"], "name": "Ada"})
         for page in self.pages:
             page.add_init_script(SKIP_TIME)
@@ -201,7 +208,11 @@ class LectureHall(ExitStack):
         """Answer on the phone, unless the student has voted already."""
         if self.phone.locator(".predict.open .predict-f > .ghost:enabled").count():
             Reader(self.phone, speed_keys="").choose(nth=option)
-            self.phone.locator(".predict-f > .primary").click()
+            Lab(self.phone).next_frame()
+            if window_faults(self.phone):
+                Lab(self.phone).settle(self.phone.locator("body"))
+                assert window_faults(self.phone) == []
+            self.phone.locator(SUBMIT).filter(visible=True).click()
             self.phone.locator(".predict.open").wait_for(state="detached")
 
     def vote_as_classmates(self, *choices: str) -> None:

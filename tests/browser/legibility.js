@@ -4,6 +4,7 @@
   const OPAQUE = 0.5;
   const THIN_PX = 2;
   const POPUP = "dialog, [role=dialog], [role=menu], [role=listbox], [role=tooltip], .toast";
+  const SHORTENED = "[data-window~=tabbed] .crumbs [aria-current]";
   const EVERYWHERE = { left: -Infinity, top: -Infinity, right: Infinity, bottom: Infinity };
 
   const intersect = (a, b) => ({
@@ -99,7 +100,8 @@
     const shown = boxes.map((box) => intersect(box, clip.shown)).filter((box) => thickness(box) > 1);
     if (shown.length === 0) return;
     if (size < minPx - 0.05) faults.add(`too small: ${quote(node)} has ${size.toFixed(1)} px`);
-    if (ellipsis || boxes.some((box) => excess(box, clip.reachable) > 1)) faults.add(`cut off: ${quote(node)}`);
+    const isCut = ellipsis || boxes.some((box) => excess(box, clip.reachable) > 1);
+    if (isCut && !element.matches(SHORTENED)) faults.add(`cut off: ${quote(node)}`);
     lines.push(...shown.map((box) => ({ node, element, box, layer })));
   }
 
@@ -222,7 +224,7 @@
     !/hidden|clip/.test(getComputedStyle(document.body).overflowY);
   const clip = { shown: screen, reachable: scrolls ? { ...screen, top: -Infinity, bottom: Infinity } : screen };
   const page = { opacity: 1, scale: 1, clip, absolute: clip, fixed: { shown: screen, reachable: screen } };
-  minPx = document.documentElement.dataset.mode === "projector" ? minPx.projector : minPx.screen;
+  minPx = document.documentElement.dataset.mode === "projector" ? minPx.projector * Math.min(1, getComputedStyle(document.body).zoom) : minPx.screen;
   visit(document.querySelector("dialog:modal") ?? document.body, page);
 
   // Hit testing gives the order of painting, but would skip the elements that ignore the pointer.

@@ -5,6 +5,7 @@ These are not faults:
 - Text that scrolling brings into view, also from under a sticky header. Scrolling sideways needs a scroll bar.
 - Text behind an open menu, dialog, tooltip or toast, which the user can close, and text that is inert.
 - Text that is clipped completely, as for screen readers, or has less than 30 % opacity.
+- The ellipsis at the end of the page's title, in the top bar of a tabbed layout.
 - A line across a text, such as the playhead, and a cover with less than 50 % opacity.
 
 The values of form fields and the pseudo-elements of style sheets are not measured.

@@ -27,7 +27,11 @@ EXPECT: Final = """async ([wanted, timeout]) => {
     if (!plain(node.innerText).includes(plain(text))) yield `${name} says "${node.innerText}", not "${text}"`;
     const [box, view] = [node, one(".lesson-body")].map((each) => each.getBoundingClientRect());
     const cut = Math.max(view.top - box.top, box.bottom - Math.min(view.bottom, innerHeight));
-    if (cut > 1) yield `${name} is cut off by ${cut.toFixed()} px`;
+    // A smaller window must show the start of it, or offer to read on.
+    const mayScroll = innerWidth < 1280 || innerHeight < 720;
+    const begins = box.top < view.bottom - 10 && box.bottom > view.top + 10;
+    const isReachable = mayScroll && (begins || isDrawn(one(".lesson-nav > .more")));
+    if (cut > 1 && !isReachable) yield `${name} is cut off by ${cut.toFixed()} px`;
   }
   const control = () => all("button").find((each) => isDrawn(each) && plain(each.textContent) === wanted.control);
   function* problems() {
@@ -44,7 +48,9 @@ EXPECT: Final = """async ([wanted, timeout]) => {
     if (wanted.figure) {
       const notes = [...document.querySelectorAll(".figure-note")];
       if (!notes.some(isDrawn)) yield "the figure has no note";
-      for (const note of notes) if (note.hasAttribute("data-lost")) yield `"${note.textContent}" points at nothing`;
+      // A small window has a switch to the view that has no room.
+      const lost = one(".other-view") ? [] : notes.filter((note) => note.hasAttribute("data-lost"));
+      for (const note of lost) yield `"${note.textContent}" points at nothing`;
     }
     if (wanted.conclusion) yield* inView("the conclusion", one(".reveal"), wanted.conclusion);
     for (const title of wanted.goals ?? []) {
@@ -82,7 +88,7 @@ MAX_CLICKS: Final = 3
 
 
 class Wanted(TypedDict, total=False):
-    """The conditions to wait for. Question, verdict, feedback and conclusion must be entirely in view."""
+    """The conditions to wait for. Question, verdict, feedback and conclusion must be in view."""
 
     asks: str
     headings: list[str]

@@ -17,7 +17,6 @@ ROUNDS = built_in_lessons().lesson(LESSON).scenarios
 BY_LENGTH = "+".join(["refuse", "vote", "vote"] * 3)
 """The usual mistake in the round `whose-log`: only a shorter log is refused."""
 IS_DONE = "(button) => button.matches('.done') || !button.checkVisibility()"
-PHONE_WIDTH = 640
 MAX_TABS = 80
 SPEEDS = 8
 
@@ -104,7 +103,7 @@ class RoundPlayer:
         verdict = self.repair.verdict(rule)
         self.see(verdict.decision)
         expect(self.panel.locator(".marked")).to_have_attribute("data-blank", verdict.blank)
-        if self.page.viewport_size["width"] < PHONE_WIDTH:
+        if self.page.locator('html[data-window~="dense"]').count():
             expect(self.panel.locator(".current-move")).to_be_in_viewport(ratio=1)
         if not self.panel.locator(".predict.wrong").count():
             self.press("Go on")

@@ -33,6 +33,8 @@ COUNT: Final = """() => {
     while (texts.nextNode()) {
       const { data, parentElement } = texts.currentNode;
       if (!parentElement || !shown(parentElement)) continue;
+      // These repeat what has scrolled out of view.
+      if (parentElement.closest(".coming-question, .pinned")) continue;
       // These labels are one word each, whether they have room for "x = 1" and "term 1", or say "x=1" and "T1".
       const isLabel = parentElement.closest(".cell > i, .mx-g > .term, .meter > .note, .band");
       const text = isLabel ? data.replace(" = ", "=").replace(/term (?=\\d)/, "T") : data;

@@ -20,6 +20,7 @@ from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
 from tests.browser.lesson_panel import Wanted, expect_panel, press_control
 from tests.browser.step_limits import StepCounts, count_step
+from tests.browser.windows import window_faults
 
 JARGON: Final = re.compile(r"commit|vote|elect|majority", re.IGNORECASE)
 DRAWN_TEXT: Final = """(stage) => [...stage.querySelectorAll("#headline > *, text")]
@@ -55,11 +56,11 @@ class Walk:
             self._checker.begin_step(step, read_screen(self.page))
             # Such a step starts by itself.
             if step.begins_us is None:
-                self._check_legibility("start")
+                self._check_page("start")
             self._play(step)
             self._expect(**self._done(), figure=step.figure is not None)
             self._check_plain_words()
-            self._check_legibility("end")
+            self._check_page("end")
             if step.figure is not None:
                 self._check_screen(step, self._checker.check_figure)
             if step is not self.scenario.steps[-1]:
@@ -101,7 +102,7 @@ class Walk:
         """Choose the planned answer to a question and lock it in."""
         is_design = isinstance(question, Design)
         self._expect(asks="Choose, and see what happens" if is_design else "before you see it")
-        self._check_legibility("question")
+        self._check_page("question")
         self._check_screen(self.scenario.steps[self.at], self._checker.check_question)
         choice = self._choose(question)
         self.verdicts[question.id] = choice == question.right_choice
@@ -139,9 +140,15 @@ class Walk:
     def _expect(self, **wanted: Unpack[Wanted]) -> None:
         expect_panel(self.page, self._step_name, **wanted)
 
-    def _check_legibility(self, moment: str) -> None:
+    def _check_page(self, moment: str) -> None:
+        """Check that every text is legible, and that the window has all that the step needs."""
+        name, views = f"step {self.at + 1} {moment}", self.scenario.steps[self.at].views
         if self.frames:
-            self.frames.check_at_rest(self.page, f"step {self.at + 1} {moment}")
+            self.frames.check_at_rest(self.page, name)
+        subject = "logs" if moment == "question" and views[:1] == ("logs",) else None
+        if window_faults(self.page, subject):
+            self.lab.settle(self.page.locator("body"))
+            self.faults += [f"{name}: {fault}" for fault in window_faults(self.page, subject)]
 
     def _check_screen(self, step: Step, check: Callable[[Step, Screen], list[str]]) -> None:
         # A fault counts only if it is still there at rest. Waiting for that at every step would double the walk's time.

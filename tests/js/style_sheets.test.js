@@ -35,3 +35,15 @@ Deno.test("a picture's styles have pixels instead of viewport units, and keep th
     "h1.vh { inset: 384px -5px 1000px 20px; }",
   );
 });
+
+Deno.test("only entry/window.js has breakpoints, and style sheets use only its names", () => {
+  const files = (/** @type {string} */ folder) =>
+    readdirSync(new URL(folder, root), { recursive: true, encoding: "utf8" })
+      .filter((name) => /\.(css|js)$/.test(name) && !name.startsWith("vendor")).map((name) => folder + name);
+  const [sheets, declared] = [files("static/css/"), text("static/js/entry/window.js")];
+  const breakpoint = /(@media [^{`]*|matchMedia\(["`][^)]*)\b(width|height)\b|inner(Width|Height) [<>]=? \d/;
+  assert.deepEqual([...sheets, ...files("static/js/")].filter((path) => breakpoint.test(text(path))), []);
+  const names = sheets.flatMap((path) => [...text(path).matchAll(/data-window~="(?:not-)?([^"]+)"/g)]);
+  assert.ok(names.length > 0);
+  assert.deepEqual(names.map(([, name]) => name).filter((name) => !RegExp(`"${name}"|  ${name}:`).test(declared)), []);
+});

@@ -18,6 +18,7 @@ MAIN: Final = "site/main.js"
 _SCRIPT_TAG: Final = re.compile(r'<script type="module" src="([^"]*/)scripts/([^"]+)"></script>')
 _SHEETS: Final = re.compile(r'(?<=/sheets/)[^"/]+(?=\.css")')
 _ON_DEMAND: Final = re.compile(r'fetchSheet\("(\w+)"\)')
+_COPIED: Final = ("css/*", "fonts/*", "icon.svg", "js/entry/theme.js", "js/entry/window.js")
 _START: Final = """
 for (const { content } of document.querySelectorAll("meta[name=module]")) await modules[content]();
 """
@@ -48,7 +49,7 @@ class Assets:
     def collect(self, minify: Callable[[str], bytes]) -> dict[str, bytes]:
         """Return the files for the pages that were linked, by their paths in the static folder."""
         static = data_folder("static")
-        copied = (*static.glob("css/*"), *static.glob("fonts/*"), static / "icon.svg", static / "js/entry/theme.js")
+        copied = (path for pattern in _COPIED for path in static.glob(pattern))
         files = {path.relative_to(static).as_posix(): path.read_bytes() for path in copied}
         for short, names in self._sheets.items():
             files[f"sheets/{short}.css"] = b"\n".join(files[f"css/{name}.css"] for name in names.split(","))

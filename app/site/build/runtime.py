@@ -24,7 +24,7 @@ DATA: Final = {
     "own_raft": ("stages/**/*", "starters/python/protocol.py"),
     "templates": ("**/*.html", "words/*.po"),
     "locales": ("*.po",),
-    "static": ("css/*", "icon.svg", "js/entry/theme.js", "js/offline/boot.js"),
+    "static": ("css/*", "icon.svg", "js/entry/theme.js", "js/entry/window.js", "js/offline/boot.js"),
 }
 """The data files that the workers read. Those in `static` are the parts of an offline page."""
 UNUSED: Final = (

@@ -15,7 +15,7 @@
     const { base = "", site } = document.documentElement.dataset;
     const isLab = site ? /\/lab(\.html)?$/.test(location.pathname) : location.pathname === `${base}/lab`;
     if (isLab && sessionStorage.getItem("orbital-raft.mode") === "projector") {
-      document.documentElement.dataset.mode = "projector";
+      document.documentElement.dataset.wantsProjector = "";
     }
   } catch {
     // Storage is disabled or the page was opened from a file, so there is nothing to restore.

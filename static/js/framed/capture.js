@@ -58,11 +58,11 @@ async function fetchStyles(href) {
     text = text.replace(path, await fetchDataUrl(new URL(path, href)));
   }
   return text.replaceAll(":root", ":where(html)[lang]")
-    .replace(/@media ([^{]*)/g, (_, query) => `@media (min-width: ${matchMedia(query).matches ? 0 : 1e9}px) `);
+    .replace(/@media ([^{]*)/g, (_, query) => matchMedia(query).matches ? "@media all " : "@media not all ");
 }
 
 /**
- * The style sheets, by their URL and the width for which their media queries were decided.
+ * The style sheets, by their URL and the width for which their viewport units were replaced.
  * @type {Map<string, string>}
  */
 const sheets = new Map();

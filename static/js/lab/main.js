@@ -11,7 +11,7 @@ import { Narrator } from "../views/narrator.js";
 import { withOtherRun } from "../state/other_run.js";
 import { Playhead } from "../state/playhead.js";
 import { keepFocus } from "../page/focus.js";
-import { fit, isProjecting } from "../page/projector.js";
+import { isProjecting } from "../page/projector.js";
 import { createBlameFinder } from "./blame.js";
 import { createOutlineFiller } from "../room/outlines.js";
 import { createReceive } from "../room/receive.js";
@@ -31,13 +31,14 @@ import { explainMarks } from "../views/marks.js";
 import { createMenu } from "../views/menu.js";
 import { createPalette } from "../views/palette.js";
 import { createPickHint } from "../views/pick_hint.js";
-import { createPhoneBar } from "../views/phone_bar.js";
+import { createPictureArea } from "../views/picture_area.js";
 import { createPictures } from "../views/pictures/pictures.js";
 import { createSide } from "../views/side/side.js";
 import { createSounds } from "../views/sounds.js";
 import { createStage } from "../views/stage/stage.js";
 import { createStageSwitch } from "../views/spacetime/switch.js";
 import { createSuggestions } from "../views/suggestions/suggestions.js";
+import { createTabBar } from "../views/tab_bar.js";
 import { createTermColours } from "../views/term_colours.js";
 import { createTimeline } from "../views/timeline/timeline.js";
 import { createToasts } from "../views/toast.js";
@@ -192,8 +193,9 @@ const makeViews = (send, asSeen, client, actions, narrator) => [
   createInspector(landmark("inspector"), send),
   createLesson(landmark("lesson"), send, (says, isNewStep) => narrator.read(says, isNewStep)),
   createSide(landmark("lesson"), send),
+  createTabBar(landmark("panels"), send),
+  createPictureArea(),
   inOtherRun(createFigure(landmark("notes"))),
-  createPhoneBar(landmark("panels"), send),
   createLaser(landmark("overlay")),
   createSounds(),
   ...document.body.dataset.inEditor ? [createEditorLink(send)] : [],
@@ -205,14 +207,12 @@ const makeViews = (send, asSeen, client, actions, narrator) => [
  */
 function watchScreen(lab) {
   const follow = () => {
-    fit();
     lab.uiState.calm = isMotionReduced();
     lab.uiState.projector = isProjecting();
     lab.changed();
   };
   matchMedia("(prefers-reduced-motion: reduce)").addEventListener("change", follow);
   addEventListener("resize", follow);
-  fit();
 }
 
 /**

@@ -1,4 +1,4 @@
-// The page around the panels: saved preferences, folded panels, and the five tabs on phones.
+// The page around the panels: saved preferences, folded panels, and the tabs of small windows.
 
 /** @import { Layout, Panel } from "../types/view.js" */
 
@@ -120,9 +120,6 @@ export function showLayout({ folded, main, picture, full, keepsLogs }) {
 export function foldLesson(folded = !document.body.dataset.fold) {
   setData(document.body, "fold", folded ? "lesson" : null);
 }
-
-/** Return whether the phone layout, which shows one panel at a time, is active. */
-export const onPhone = () => matchMedia("(max-width: 640px)").matches;
 
 /**
  * Return whether an event target is a field that takes keyboard input.

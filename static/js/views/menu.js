@@ -7,7 +7,7 @@
 import { clusterMenu } from "../input/cluster_menus.js";
 import { matchesShortcut, menuFor } from "../input/menus.js";
 import { moveMenu } from "../input/move_menus.js";
-import { onPhone } from "../page/shell.js";
+import { windowIs } from "../page/window.js";
 import { joinOneSide } from "../raft/partitions.js";
 import { isFreePlay } from "../state/view_model.js";
 import { t } from "../words/translate.js";
@@ -193,7 +193,7 @@ class ActionMenu {
     popup.setLabel(prompt?.title ?? [menu.title, menu.name, menu.note].filter(Boolean).join(", "));
     const isLong = !prompt && (card.isFull || !menu.quick) && popup.items.length > MAX_CARD_ITEMS;
     popup.node.classList.toggle("long", isLong);
-    popup.node.classList.toggle("sheet", isLong && onPhone());
+    popup.node.classList.toggle("sheet", isLong && windowIs("narrow"));
     // The focused item is gone if the list has become shorter.
     if (popup.isOpen && (card.focused ?? -1) >= popup.items.length) {
       card.focused = undefined;

@@ -11,11 +11,11 @@ import pytest
 
 from tests.browser.lab import Lab
 from tests.browser.page_clock import PageClock
+from tests.browser.windows import LARGE, SMALL
 
 MAX_SHARE_WITH_FAULT = 0.02
-DESKTOP, LAPTOP, PHONE = (1440, 900), (1280, 720), (390, 844)
-SHORT = [(3, PHONE, "en"), (5, DESKTOP, "zh-CN"), (9, LAPTOP, "en")]
-LONG = list(itertools.product((3, 5, 9), (DESKTOP, LAPTOP, PHONE), ("en", "zh-CN")))
+SHORT = [(3, ("phone",), "en"), (5, SMALL[1:], "zh-CN"), (9, LARGE, "en")]
+LONG = list(itertools.product((3, 5, 9), (LARGE, SMALL[1:], ("phone",)), ("en", "zh-CN")))
 FRAMES = 50
 ACTIONS = 24
 PANEL_BUTTONS = '#views [data-opens="timeline"], #inspector [role=tab]:first-child, .insp-close'
@@ -70,9 +70,10 @@ def play(lab, random, frames, name):
 
 
 @pytest.mark.timeout(3600)
-def test_few_moving_frames_have_an_illegible_text(new_context, server, frames, pytestconfig):
+def test_few_moving_frames_have_an_illegible_text(new_context, server, frames, windows, pytestconfig):
     seed = pytestconfig.option.walk_seed
-    for size, (width, height), locale in SHORT if seed is None else LONG:
+    for size, kinds, locale in SHORT if seed is None else LONG:
+        width, height = windows.draw(*kinds)
         name = f"{size} servers {width}x{height} {locale}"
         random = Random(f"{name} {seed or 0}")  # noqa: S311 - not a secret
         options = {"locale": locale, "color_scheme": random.choice(["light", "dark"])}

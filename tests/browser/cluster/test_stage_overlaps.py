@@ -11,14 +11,14 @@ from pathlib import Path
 from typing import Final
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import NewContext, Server
+from tests.browser.conftest import Server
 from tests.browser.lab import Lab
 from tests.browser.overlaps import overlaps
 from tests.browser.reader import read_on
+from tests.browser.windows import Windows
 
-SIZES: Final = ((1280, 720), (1440, 900), (390, 844))
 ARRANGEMENTS: Final = ("stage terms", "logs clients timeline", "tools inspector")
 """The panels that each step adds, in the order that the lessons use."""
 SERVERS: Final = range(3, 10)
@@ -90,17 +90,18 @@ def stages(chromium: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator
 
 @pytest.mark.parametrize("n", SERVERS)
 @pytest.mark.ci_sample("3", "9")
-def test_nothing_on_the_stage_overlaps(n: int, stages: Server, new_context: NewContext) -> None:
-    page = new_context(*SIZES[0]).new_page()
+def test_nothing_on_the_stage_overlaps(n: int, stages: Server, page: Page, windows: Windows) -> None:
+    sizes = windows.draw_three()
+    sizes[0].apply(page)
     lab = Lab(page).open(f"{stages.url}/lab?lesson=stages&scenario=of-{n}")
     found = []
     for parts in ARRANGEMENTS:
         for does in cuts(n):
             lab.lesson.locator("button.act.next").click()
-            for width, height in SIZES:
-                page.set_viewport_size({"width": width, "height": height})
-                found += [f"{width}x{height} with {parts}, {does}: {each}" for each in overlaps(page)]
-            page.set_viewport_size({"width": SIZES[0][0], "height": SIZES[0][1]})
+            for window in sizes:
+                window.apply(page)
+                found += [f"{window} with {parts}, {does}: {each}" for each in overlaps(page)]
+            sizes[0].apply(page)
         if parts != ARRANGEMENTS[-1]:
             lab.lesson.get_by_role("button", name="Next", exact=True).click()
     assert found == []
@@ -115,21 +116,21 @@ CROWDED: Final = {
 
 
 @pytest.mark.parametrize("name", CROWDED)
-def test_no_label_covers_another_in_a_crowded_sandbox(name: str, server: Server, new_context: NewContext) -> None:
-    page = new_context(*SIZES[0]).new_page()
+def test_no_label_covers_another_in_a_crowded_sandbox(name: str, server: Server, page: Page, windows: Windows) -> None:
     lab = Lab(page).enter(server.url, CROWDED[name])
     expect(lab.stage.locator(".node")).to_have_count(9)
     expect(lab.stage.locator(".lrole")).to_have_count(9)
     if name == "joint and split":
         expect(lab.situation).to_contain_text(re.compile(r"\d old and \d of \d new voters"))
         expect(lab.stage.locator(".region-label")).to_have_count(2)
-    for width, height in SIZES:
-        page.set_viewport_size({"width": width, "height": height})
-        assert overlaps(page) == [], f"{width}x{height}"
+    for window in windows.draw_three():
+        window.apply(page)
+        assert overlaps(page) == [], window
 
 
-def test_the_longest_words_of_beginners_stay_on_the_stage(server: Server, new_context: NewContext) -> None:
-    page = new_context(*SIZES[0]).new_page()
+def test_the_longest_words_of_beginners_stay_on_the_stage(server: Server, page: Page, windows: Windows) -> None:
+    sizes = windows.draw_three()
+    sizes[0].apply(page)
     lab = Lab(page).open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=the-november-storm")
     for _ in range(2):
         lab.lesson.locator("button.act.next").click()
@@ -139,6 +140,6 @@ def test_the_longest_words_of_beginners_stay_on_the_stage(server: Server, new_co
     lab.open(f"{server.url}/lab?lesson=why-consensus-is-hard&scenario=two-generals")
     read_on(lab)
     expect(lab.stage.get_by_text("list = a").first).to_be_visible()
-    for width, height in SIZES:
-        page.set_viewport_size({"width": width, "height": height})
-        assert overlaps(page) == [], f"{width}x{height}"
+    for window in sizes:
+        window.apply(page)
+        assert overlaps(page) == [], window

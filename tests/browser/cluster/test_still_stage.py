@@ -13,8 +13,8 @@ from raft_core.script.run import run_silently
 from tests.browser.lab import Lab
 from tests.browser.overlaps import overlaps
 from tests.browser.stage import Stage
+from tests.browser.windows import window_faults
 
-SIZES = ((1440, 900), (1280, 720), (390, 844))
 PANELS = ("State", "Why", "Safety", "Metrics")
 MOVES = 12
 PLACES = """(nodes) => nodes.map((node) => node.getAttribute("transform").match(/[-\\d.]+/g).map(Number))"""
@@ -83,11 +83,11 @@ def without_scale(points):
     return [(at - min(axis)) / (max(axis) - min(axis) or 1) for axis in zip(*points, strict=True) for at in axis]
 
 
-def check_every_panel(lab, *, is_phone):
+def check_every_panel(lab):
     """Check the commit indices and the places with each panel, and return the places."""
-    bar, before = lab.page.locator(".phonebar"), places(lab)
+    bar, before = lab.page.locator(".tabbar"), places(lab)
     for panel in (*PANELS, "Logs"):
-        if is_phone:
+        if bar.is_visible():
             bar.get_by_role("button", name=panel).click()
         elif panel in PANELS:
             lab.inspect(panel)
@@ -100,18 +100,17 @@ def check_every_panel(lab, *, is_phone):
 
 @pytest.mark.parametrize("size", range(3, 10))
 @pytest.mark.ci_sample("4", "8")
-def test_a_random_walk_hides_no_commit_index_and_moves_no_server_without_a_reason(new_context, server, size):
-    page = new_context(*SIZES[0]).new_page()
+def test_a_random_walk_hides_no_commit_index_and_moves_no_server_without_a_reason(page, server, windows, size):
     for number, script in zip(range(1, MOVES + 1), random_scripts(size), strict=False):
         if number % (MOVES // 3):
             continue
         print(script)  # noqa: T201
         page.goto("about:blank")
         lab, pictures = Lab(page).enter(server.url, script), []
-        for width, height in SIZES:
-            page.set_viewport_size({"width": width, "height": height})
-            pictures.append(check_every_panel(lab, is_phone=width < 640))
-            assert overlaps(page) == [], width
+        for window in windows.draw_three():
+            window.apply(page)
+            pictures.append(check_every_panel(lab))
+            assert overlaps(page) + window_faults(page) == [], window
         for picture in pictures[1:]:
             assert without_scale(picture) == pytest.approx(without_scale(pictures[0]), abs=0.01)
 

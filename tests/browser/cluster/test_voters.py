@@ -8,7 +8,6 @@ from playwright.sync_api import expect
 from tests.browser.lab import Lab
 
 RUNS = Path(__file__).with_name("membership")
-SIZES = [(1440, 900), (1280, 720), (390, 844)]
 COLUMNS = {
     "joint-waits": [
         ("Old voters", "S1 S2 S3 S4 S5", "S1 S2 S4 S5", "4 of 5, enough"),
@@ -39,10 +38,10 @@ def expect_all_in_view(parts):
 
 
 @pytest.mark.parametrize("run", COLUMNS)
-def test_the_voters_and_the_commit_indices_are_in_view_at_every_size(page, server, run):
+def test_the_voters_and_the_commit_indices_are_in_view_at_every_size(page, server, windows, run):
     lab = Lab(page).enter(server.url, (RUNS / f"{run}.raft").read_text(encoding="utf-8"))
-    for width, height in SIZES:
-        page.set_viewport_size({"width": width, "height": height})
+    for window in windows.draw_three():
+        window.apply(page)
         expect(lab.logs.locator(".voter-count")).to_have_count(2)
         assert [tuple(column) for column in lab.logs.evaluate(READ_COLUMNS)] == COLUMNS[run]
         expect_all_in_view(lab.logs.locator(".voter-title, .voter-count, .commit-index, .mx-g > .term"))

@@ -9,8 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Server, Watch
 from tests.browser.lab import DROPPED, Lab, open_after_election
-
-SIZES = [(1440, 900), (1280, 720), (390, 844)]
+from tests.browser.windows import Windows
 
 
 def test_tabs_share_a_room_and_a_reload_restores_it(new_context: NewContext, server: Server) -> None:
@@ -116,9 +115,10 @@ def test_the_theme_can_be_changed_and_is_remembered(new_context: NewContext, ser
     expect(page.locator("html")).to_have_attribute("data-theme", "light")
 
 
-@pytest.mark.parametrize(("width", "height"), SIZES)
-def test_nothing_is_wider_than_the_screen(new_context: NewContext, server: Server, width: int, height: int) -> None:
-    page = new_context(width, height).new_page()
+@pytest.mark.parametrize("kind", ["laptop", "half a screen", "phone"])
+def test_nothing_is_wider_than_the_screen(page: Page, server: Server, windows: Windows, kind: str) -> None:
+    window = windows.draw(kind)
+    window.apply(page)
     for path in ("/", "/classroom", "/join", "/lab", "/lab?lesson=the-raft-algorithm&scenario=the-path-of-one-write"):
         answer = page.goto(server.url + path)
         assert answer is not None
@@ -127,9 +127,9 @@ def test_nothing_is_wider_than_the_screen(new_context: NewContext, server: Serve
         assert "unsafe" not in policy
         if path.startswith("/lab"):
             Lab(page).ready()
-        assert page.evaluate("document.documentElement.scrollWidth") <= width, path
+        assert page.evaluate("document.documentElement.scrollWidth") <= window.width, path
     bar = page.get_by_role("navigation", name="Panels")
-    if width > 640:
+    if kind == "laptop":
         expect(bar).to_be_hidden()
         return
     tabs = bar.get_by_role("button")
@@ -137,4 +137,4 @@ def test_nothing_is_wider_than_the_screen(new_context: NewContext, server: Serve
     for tab in tabs.all():
         tab.click()
         expect(tab).to_have_attribute("aria-pressed", "true")
-    assert page.evaluate("document.documentElement.scrollWidth") <= width
+    assert page.evaluate("document.documentElement.scrollWidth") <= window.width

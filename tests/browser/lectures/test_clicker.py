@@ -59,9 +59,10 @@ def present(hall: LectureHall, page: Page, frames: Frames) -> None:
 
 
 @pytest.mark.parametrize("name", sorted({*planned_scenarios(), FLP} - {ELECTION}))
-def test_page_down_presents_a_scenario(new_context: NewContext, server: Server, name: str, frames: Frames) -> None:
+def test_page_down_presents_a_scenario(new_context, server, name, frames, windows):
     """The test that moves to the next scenario presents `ELECTION`, in the lab's window."""
-    with hall_for(new_context, server, name, frames.scale, one_screen=name not in ON_TWO_SCREENS) as hall:
+    one_screen = name not in ON_TWO_SCREENS
+    with hall_for(new_context, server, name, frames.scale, one_screen=one_screen, windows=windows) as hall:
         present(hall, hall.projector, frames)
 
 

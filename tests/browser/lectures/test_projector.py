@@ -13,7 +13,14 @@ from tests.browser.conftest import NewContext, Server
 from tests.browser.legibility import illegible_at_rest
 from tests.browser.states import ELECTION, FIGURE_7, TROUBLE, UNSAFE, Visitor, answered, project, question
 
-SCREENS: Final = [(1920, 1080, 1.5), (1440, 900, 1.125), (1366, 768, 768 / 720), (1280, 720, 1), (1024, 768, 1)]
+SCREENS: Final = [
+    (1920, 1080, 1.5),
+    (1440, 900, 1.125),
+    (1366, 768, 768 / 720),
+    (1280, 720, 1),
+    (1024, 768, 1),
+    (800, 600, 800 / 1024),
+]
 SCALE: Final = "Number(getComputedStyle(document.body).zoom)"
 OVERFLOW: Final = """() => {
   const parts = document.querySelectorAll(".lab, .lab > *, .column > *, .lesson > *, .insp > *, .log > *");
@@ -134,18 +141,20 @@ def test_the_layout_follows_a_resized_window(visitor: Visitor) -> None:
     visitor.page.set_viewport_size({"width": 1920, "height": 1080})
     expect(visitor.page.locator("html")).to_have_attribute("style", re.compile(r"--z: 1\.5;"))
     assert visitor.page.evaluate(SCALE) == 1.5
-    visitor.page.set_viewport_size({"width": 900, "height": 700})
-    expect(visitor.page.locator("#logs h2")).to_be_visible()
+    visitor.page.set_viewport_size({"width": 800, "height": 600})
+    expect(visitor.page.locator("html")).to_have_attribute("style", re.compile(r"--z: 0\.78125;"))
+    visitor.page.set_viewport_size({"width": 600, "height": 700})
+    expect(visitor.page.get_by_role("navigation", name="Panels")).to_be_visible()
     assert visitor.page.evaluate(SCALE) == 1
     visitor.page.set_viewport_size({"width": 1280, "height": 720})
     expect_projector(visitor)
 
 
 def test_a_narrow_window_shows_a_notice(new_context: NewContext, server: Server) -> None:
-    visitor = at(new_context, server, 800, 1000)
+    visitor = at(new_context, server, 600, 1000)
     visitor.enter(ELECTION)
     visitor.press("Shift+P")
-    expect(visitor.lab.notices.get_by_text("Projector mode needs a window")).to_be_visible()
+    expect(visitor.lab.notices.get_by_text("Projector mode needs a wider window")).to_be_visible()
     expect_desk(visitor)
 
 

@@ -1,4 +1,4 @@
-"""Every built-in figure is opened directly, on the projector and on a phone.
+"""Every built-in figure is opened directly, on the projector and in a small window that is drawn from a seed.
 
 test_every_scenario.py checks the same notes in the lab, so only the rounds of Invent Raft are checked there too.
 """
@@ -10,6 +10,7 @@ from tests.browser.conftest import TIMEOUT_MS
 from tests.browser.figures import FAULTS, figure_faults
 from tests.browser.lab import Lab
 from tests.browser.lecture_hall import SKIP_TIME
+from tests.browser.windows import LARGE, SMALL, Window
 from tests.catalogue import built_in_lessons
 
 SCENARIOS = {
@@ -17,7 +18,7 @@ SCENARIOS = {
     for lesson in built_in_lessons().working
     for scenario in lesson.scenarios
 }
-SIZES = {"lab": (1440, 900), "projector": (1280, 720), "phone": (390, 844)}
+PROJECTOR, PHONE = Window(1280, 720), Window(390, 844)
 ESSENTIALS = {
     ("the-runbook", 2, "phone"): ['#stage [data-server=S1] :text("Follower")'],
     ("the-path-of-one-write", 3, "phone"): ['#stage [data-server=S1] :text("disk: x")'],
@@ -64,23 +65,27 @@ def present_last_step(context, server, lesson, scenario):
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
-def test_every_note_points_at_something_visible_at_every_size(new_context, server, frames, name):
+def test_every_note_points_at_something_visible_at_every_size(new_context, server, frames, windows, name):
     lesson, scenario = SCENARIOS[name]
     page = present_last_step(new_context(device_scale_factor=frames.scale), server, lesson, scenario)
     numbers, faults = [number for number, step in enumerate(scenario.steps, 1) if step.figure], []
-    for size, (width, height) in SIZES.items():
-        if size == "lab" and not scenario.is_round:
-            continue
-        if size == "phone":
+    sizes = {"lab": windows.draw(*LARGE)} if scenario.is_round else {}
+    sizes |= {"projector": PROJECTOR, "small": windows.draw(*SMALL)}
+    if any((scenario.id, number, "phone") in ESSENTIALS for number in numbers):
+        sizes["phone"] = PHONE
+    for size, window in sizes.items():
+        if size == "small":
             page.keyboard.press("Shift+P")
-        page.set_viewport_size({"width": width, "height": height})
+        window.apply(page)
         if size == "projector":
             page.keyboard.press("Shift+P")
             page.locator(".slide").wait_for()
         numbers.reverse()
         for number in numbers:
+            if size == "phone" and (scenario.id, number, size) not in ESSENTIALS:
+                continue
             press_until(page, number)
-            faults += [f"step {number}, {size}: {fault}" for fault in figure_faults(page, number)]
+            faults += [f"step {number}, {window}: {fault}" for fault in figure_faults(page, number)]
             faults += [
                 f"step {number}, {size}: {essential} is missing"
                 for essential in ESSENTIALS.get((scenario.id, number, size), [])

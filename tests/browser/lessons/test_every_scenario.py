@@ -1,6 +1,7 @@
 """Every scenario is played in the browser with its buttons, alternating right and wrong answers.
 
-At 1280x720, each question, verdict and conclusion must be visible without scrolling when it appears. The walk also
+Each has a window of its own, in which the text, the question and the main button must be in view. From 1280x720 up,
+each question, verdict and conclusion must be visible without scrolling when it appears. The walk also
 checks each step's word and control counts, which `pytest -s` prints, that every text is legible, and that every note
 of a figure finds what it points at. It also runs the checks of `lessons sheets` on every question and figure.
 tests/lessons/test_the_course.py covers every wrong answer without a browser, and test_rounds.py plays Invent Raft.
@@ -20,6 +21,7 @@ from tests.browser.conftest import NewContext, Server
 from tests.browser.legibility import Frames
 from tests.browser.step_limits import table
 from tests.browser.walk import Walk
+from tests.browser.windows import Windows
 from tests.catalogue import built_in_lessons
 from tests.lessons.wrong import wrong
 
@@ -38,9 +40,9 @@ EVERY = [
 
 
 @pytest.fixture
-def calm_page(new_context: NewContext, frames: Frames) -> Page:
+def calm_page(new_context: NewContext, frames: Frames, windows: Windows) -> Page:
     """Open a page with reduced motion and few device pixels, because painting is the largest cost of the walk."""
-    return new_context(width=1280, height=720, reduced_motion="reduce", device_scale_factor=frames.scale).new_page()
+    return windows.draw().apply(new_context(reduced_motion="reduce", device_scale_factor=frames.scale).new_page())
 
 
 def by_turns(scenario: Scenario) -> Chooser:

@@ -16,8 +16,8 @@ WRONG_RULES = {"the-read": "at-once+new", "the-change": "joint+at-once+own-entry
 
 
 @pytest.mark.parametrize("round_", ROUNDS, ids=lambda each: each.id)
-def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, round_, tmp_path):
-    page = new_context(1280, 720, device_scale_factor=frames.scale).new_page()
+def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, windows, round_, tmp_path):
+    page = windows.draw().apply(new_context(device_scale_factor=frames.scale).new_page())
     player = RoundPlayer(page, f"{server.url}/lab", round_, frames)
     player.set_the_scene()
     # A count of servers would give the rule away, and can be false under the learner's.

@@ -2,7 +2,6 @@
 
 import json
 import sys
-from random import Random
 
 import pytest
 from playwright.sync_api import expect
@@ -14,6 +13,7 @@ from tests.browser.axe import violations
 from tests.browser.conftest import Server, Watch
 from tests.browser.lab import Lab
 from tests.browser.site import REACHED_NOTHING, READY, START_MS, built_site, host, open_context, reaching_out  # noqa: F401 - fixtures
+from tests.browser.windows import KINDS
 from tests.own_raft.faults import FAULTS, WHOLE, on_starter, source
 
 # ruff: noqa: F811
@@ -26,16 +26,6 @@ IN_INIT = '        self.role = "follower"  # or "candidate" or "leader"\n'
 LINE = STARTER[: STARTER.index(IN_INIT)].count("\n") + 2
 """The line at which `with_code` inserts."""
 LAPTOP = {"width": 1366, "height": 768}
-WINDOWS = {
-    "phone": ((320, 430), (560, 760)),
-    "phone, sideways": ((640, 930), (320, 390)),
-    "tablet": ((700, 1030), (900, 1290)),
-    "half a screen": ((640, 1000), (620, 980)),
-    "frame or zoomed": ((640, 1000), (380, 620)),
-    "laptop": ((1000, 1540), (560, 830)),
-    "monitor": ((1600, 2560), (880, 1320)),
-}
-"""The ranges of the width and the height for each kind of window."""
 MIN_CODE_LINES = 7
 
 
@@ -186,13 +176,12 @@ def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     expect(editor.page.locator("#cluster iframe")).to_have_count(0)
 
 
-def test_the_verdict_and_the_code_are_in_view_in_any_window(editor, pytestconfig):
-    page, random = editor.page, Random(pytestconfig.option.walk_seed or 0)  # noqa: S311 - not a secret
+def test_the_verdict_and_the_code_are_in_view_in_any_window(editor, windows):
+    page = editor.page
     lines = page.locator("#source .cm-line")
     editor.write(with_code("self.set_timer(election=self.election_timeout)"))
     page.locator("#last-stage").select_option("election")
-    for width, height in [(320, 560), *((random.randint(*x), random.randint(*y)) for x, y in WINDOWS.values())]:
-        print(f"{width}x{height}")  # noqa: T201
+    for width, height in [(320, 560), *map(windows.draw, KINDS)]:
         page.set_viewport_size({"width": width, "height": height})
         page.evaluate("scrollTo(0, 0)")
         expect(page.locator("#test")).to_be_in_viewport(ratio=1)

@@ -124,6 +124,7 @@ def _render(lessons: Sequence[LessonSection], title: str, naming: Naming, words:
         sheets=SHEETS,
         style=lambda sheet_name: _text(static / "css" / f"{sheet_name}.css"),
         script=_text(static / "js" / "entry" / "report.js"),
+        window_script=_text(static / "js" / "entry" / "window.js"),
         number=number,
         seconds=seconds,
         moment=partial(_moment, zone=sheets[0].assignment.rubric.time_zone),

@@ -117,7 +117,7 @@ export function describeCluster(lab) {
 /** @param {Lab} lab */
 export function changeProjector(lab) {
   if (!lab.uiState.projector && !mayProject()) {
-    return lab.notify({ says: t("Projector mode needs a window at least 1001 pixels wide.") });
+    return lab.notify({ says: t("Projector mode needs a wider window.") });
   }
   project(!lab.uiState.projector);
   lab.uiState.projector = isProjecting();

@@ -6,14 +6,11 @@
 import { html, keyed, mount, render } from "../../page/html.js";
 import { coursePath } from "../courses/page.js";
 import { at } from "../../page/base.js";
+import { windowIs } from "../../page/window.js";
 import { releaseRoom, seatIn } from "../../room/session.js";
 
-/**
- * In a narrower window the lesson would cover the cluster, so the lab is scaled down instead. Phones have a layout of
- * their own.
- */
+/** A narrower frame is scaled down, so that the author sees the lab's wide layout. On a phone, that would be too small. */
 const LAB_WIDTH = 1080;
-const PHONE_WIDTH = 640;
 
 export class LabFrame {
   node = mount(html`<div class="editor-frame"></div>`);
@@ -44,7 +41,7 @@ export class LabFrame {
     this.#restart = restart;
     this.#title = title;
     new ResizeObserver(([{ contentRect: { width } }]) =>
-      this.node.style.setProperty("--scale", String(width > PHONE_WIDTH ? Math.min(1, width / LAB_WIDTH) : 1))
+      this.node.style.setProperty("--scale", String(windowIs("narrow") ? 1 : Math.min(1, width / LAB_WIDTH)))
     ).observe(this.node);
     for (const type of ["pointermove", "pointerdown"]) {
       this.node.addEventListener(type, () => this.#frame?.removeAttribute("inert"));

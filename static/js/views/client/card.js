@@ -218,7 +218,7 @@ class ClientCard {
         ${outcomes.length > 0 ? list : html`<p class="cnone">${t("No requests yet")}</p>`}
         <div class="cbuttons" ?hidden="${!this.#canRequest}">
           ${button(write, (event) => this.#press("put", event.currentTarget), { look: "primary write" })}
-          ${button(t("Read"), (event) => this.#press("get", event.currentTarget))}
+          ${button(t("Read"), (event) => this.#press("get", event.currentTarget), { look: "read" })}
           ${iconButton("dots", t("Other requests"), () => this.#setOpen(!isOpen), { "aria-expanded": String(isOpen) })}
         </div>
         ${isOpen && this.#form(state)}

@@ -35,7 +35,8 @@ export function pictureOf(step, figure, picks = null) {
   const evidence = [...new Set([...picked, ...noted])];
   return {
     step: step.id,
-    views: [...new Set([...picked, ...listed, ...evidence])],
+    // The question also lists the servers, so the stage need not come before the view that the step is about.
+    views: [...new Set([...picks === "entries" ? picked : [], ...listed, ...evidence])],
     evidence,
     targets: figure ? pointedAt(figure) : step.targets,
     subjects: (figure ? step.figure?.subjects : step.subjects)?.filter(isSubject),

@@ -2,6 +2,7 @@
 
 import { harmsIn } from "../../raft/harm.js";
 import { hidesAnswer } from "../../state/view_model.js";
+import { windowIs } from "../../page/window.js";
 import { t } from "../../words/translate.js";
 import { iconButton } from "../../page/buttons.js";
 import { classes, guard, html, icon, render } from "../../page/html.js";
@@ -58,15 +59,15 @@ const safetyMark = (safety) =>
     </span>
   `;
 
-/** @typedef {{chosen: Tab, isOpen: boolean, isComparing?: boolean, isOnPhone?: boolean, safety: Safety|null}} Tabs */
+/** @typedef {{chosen: Tab, isOpen: boolean, isComparing?: boolean, isTabbed?: boolean, safety: Safety|null}} Tabs */
 
 /**
  * Return whether a tab's panel is visible. A phone also shows the metrics under Safety.
  * @param {Tab} tab
  * @param {Tabs} tabs
  */
-const isShown = (tab, { chosen, isOpen, isOnPhone }) =>
-  isOpen && (tab === chosen || (tab === "metrics" && chosen === "safety" && isOnPhone));
+const isShown = (tab, { chosen, isOpen, isTabbed }) =>
+  isOpen && (tab === chosen || (tab === "metrics" && chosen === "safety" && isTabbed));
 
 /** @param {Tab} tab */
 const focusTab = (tab) => document.getElementById(`tab-of-${tab}`)?.focus();
@@ -137,7 +138,6 @@ function drawTabs(tabs, send) {
  * @returns {View}
  */
 export function createInspector(root, send) {
-  const phone = matchMedia("(max-width: 640px)");
   const draw = (/** @type {Tabs} */ tabs) => render(guard(Object.values(tabs), () => drawTabs(tabs, send)), root);
   const panel = (/** @type {Tab} */ tab) => /** @type {HTMLElement} */ (root.querySelector(`#tab-${tab}`));
   draw({ chosen: "state", isOpen: false, safety: null });
@@ -150,10 +150,10 @@ export function createInspector(root, send) {
   };
   return {
     update(vm) {
-      const isOnPhone = phone.matches;
-      // A phone has its own tabs, which do not fold.
-      const isOpen = isOnPhone || !vm.layout?.folded.includes("inspector");
-      const tabs = { chosen: vm.tab, isOpen, isComparing: Boolean(vm.compare), isOnPhone, safety: safetyOf(vm) };
+      const isTabbed = windowIs("tabbed");
+      // A tabbed layout has its own tabs, which do not fold.
+      const isOpen = isTabbed || !vm.layout?.folded.includes("inspector");
+      const tabs = { chosen: vm.tab, isOpen, isComparing: Boolean(vm.compare), isTabbed, safety: safetyOf(vm) };
       draw(tabs);
       // Closing an answer returns from the figure of its moment.
       if (vm.cause && !isOpen) queueMicrotask(() => send({ type: "show_cause", figure: null }));

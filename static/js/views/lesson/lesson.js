@@ -1,6 +1,5 @@
 // The place of the lesson in the lab. It shows the current step, or without a lesson a recording's details, or nothing.
 
-import { iconButton } from "../../page/buttons.js";
 import { createRenderer, html, icon } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { createLessonPanel } from "./panel.js";
@@ -17,12 +16,11 @@ import { recordingPanel } from "./recording.js";
  */
 export function createLesson(root, send, read) {
   const rail = () => send({ type: "rail", side: "lesson" });
-  const toggles = html`
+  const unfold = html`
     <button class="railbtn" type="button" aria-label="${t("Show the lesson")}" @click="${rail}">${icon("rail")}</button>
-    ${iconButton("cross", t("Hide the lesson"), rail, { look: "foldbtn" })}
   `;
   const renderInRoot = createRenderer(root);
-  const draw = (/** @type {unknown} */ template) => renderInRoot(html`${toggles}${template}`);
+  const draw = (/** @type {unknown} */ template) => renderInRoot(html`${unfold}${template}`);
   draw(null);
   /** @type {View|undefined} */
   let panel;
@@ -30,8 +28,6 @@ export function createLesson(root, send, read) {
   return {
     update(vm) {
       if (!vm.lesson && !(vm.state && (vm.recorded || vm.failedTest))) return;
-      // On a tablet the lesson covers the stage, so it starts collapsed.
-      if (isFirst && matchMedia("(min-width: 641px) and (max-width: 1000px)").matches) rail();
       if (isFirst && vm.failedTest?.cause && vm.failedTest.branch === vm.branch) {
         explainStep(vm.failedTest.position, send);
       }

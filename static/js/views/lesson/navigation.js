@@ -7,6 +7,7 @@ import { readingAside } from "../../page/reading.js";
 import { maySaveWork } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { goalPips } from "./goals.js";
+import { drawPinned } from "./main_button.js";
 import { awaitsPlay, blockingReason } from "./status.js";
 
 /**
@@ -19,6 +20,9 @@ import { awaitsPlay, blockingReason } from "./status.js";
  * @property {boolean} showsReason whether to say why Next is disabled
  * @property {unknown} hint the button for the next hint, if it replaces the markers of the goals
  * @property {boolean} hasMore whether something that the learner must see is scrolled out of view
+ * @property {HTMLButtonElement|null} pinned the main button of a text that scrolls
+ * @property {string|null} [prompt] the open question, while it is below the visible part of the text
+ * @property {boolean} isUnsent whether a student has chosen a vote without sending it
  * @property {() => void} back
  * @property {() => void} forward
  * @property {() => void} resume
@@ -91,24 +95,27 @@ const describeWaitingQuestion = (step, isNext) =>
 export function lessonNavigation(
   status,
   acts,
-  { showsReason, hasMore, hint, back, forward, resume, readOn, explain, saveWork },
+  { showsReason, hasMore, hint, pinned, prompt, isUnsent, back, forward, resume, readOn, explain, saveWork },
 ) {
   const { vm, isLast, waiting } = status;
   const reason = blockingReason(status, acts);
   const onward = isLast ? afterLastStep(status) : { label: t("Next"), follow: forward };
   // While an action is paused, "Go on" replaces the disabled Next, because the action's own button may be out of view.
   const resumes = awaitsPlay(status, acts);
-  const hidesNext = resumes || !onward.follow || (isLast && vm.recorded);
+  // A question's button has no other place, but an optional action gives way to Next.
+  const main = pinned?.closest(".predict") || (reason && !resumes) ? pinned : null;
+  const hidesNext = resumes || !onward.follow || (isLast && vm.recorded) || Boolean(main && reason);
   const waits = waiting > status.at + (status.step.figure ? 1 : 0) &&
     describeWaitingQuestion(waiting + 1, waiting === status.at + 1);
   // Ignore events caused by the page changing under a stationary pointer.
   const hover = (/** @type {PointerEvent} */ { movementX, movementY }) => (movementX || movementY) && explain(true);
   const leave = () => explain(false);
   return html`
-    <div class="${classes("lesson-nav", hasMore && "has-more")}">
+    <div class="${classes("lesson-nav", hasMore && "has-more", main && "has-main")}">
+      ${prompt && html`<p class="coming-question" aria-hidden="true" @click="${readOn}">${prompt}</p>`}
       ${!reason && isLast &&
         html`<p class="last-links">${vm.inAssignment ? linksInAssignment(status) : linksAlone(status, saveWork)}</p>`}
-      ${button(tc("lesson back", "Back"), back, { look: "ghost", icon: "chevl", disabled: status.at === 0 })}
+      ${button(tc("lesson back", "Back"), back, { look: "ghost back", icon: "chevl", disabled: status.at === 0 })}
       ${hint || goalPips(status)}
       ${button([t("Read on"), icon("chevd")], readOn, { look: "ghost more", hidden: !hasMore })}
       <button
@@ -125,7 +132,10 @@ export function lessonNavigation(
         <span>${onward.label}</span>${icon("chevr")}
       </button>
       ${button(t("Go on"), resume, { look: "primary resume", icon: "play", hidden: !resumes })}
-      <p class="nextwhy" role="status">${(showsReason && reason) || waits}</p>
+      ${main && drawPinned(main)}
+      <p class="nextwhy" role="status">${isUnsent
+        ? t("Your vote isn't sent yet.")
+        : (showsReason && reason) || waits}</p>
     </div>
   `;
 }

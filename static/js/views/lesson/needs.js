@@ -1,7 +1,7 @@
 // Computes the parts, views and targets that a step needs from the rest of the lab.
 
 import { isProjecting } from "../../page/projector.js";
-import { onPhone } from "../../page/shell.js";
+import { windowIs } from "../../page/window.js";
 import { panelOf } from "../../state/layout.js";
 import { isVoting } from "../../state/view_model.js";
 import { pictureOf } from "../figure/step_picture.js";
@@ -43,17 +43,11 @@ function needsStageFirst({ step: { views, subjects = [], moves = [], targets }, 
  * @param {StepStatus} status
  */
 function keptViews({ scenario, step, at }) {
-  if (!step.figure || onPhone()) return [];
+  if (!step.figure || windowIs("tabbed")) return [];
   const earlier = scenario.steps.slice(0, at).flatMap(({ views }) => views);
   const isColumnFree = step.views.every((view) => !["inspector", "picture"].includes(panelOf(view)));
   return ["timeline", ...isColumnFree ? ["logs"] : []].filter((view) => earlier.includes(view));
 }
-
-/**
- * Sort the evidence for a phone, which shows the stage only if it comes first.
- * @param {string[]} evidence
- */
-const stageFirst = (evidence) => evidence.includes("stage") ? ["stage", ...evidence] : evidence;
 
 /**
  * Leave out the strips for which a phone has no room beside the logs, unless they are evidence.
@@ -76,18 +70,12 @@ export function needsOf(status, text) {
   const { vm, step, question, ending } = status;
   const figure = ending?.isShown ? ending.figure : null;
   const picture = pictureOf(step, figure, question?.picks);
-  const first = !onPhone()
-    ? []
-    : picture.evidence?.length
-    ? stageFirst(picture.evidence)
-    : needsStageFirst(status)
-    ? ["stage"]
-    : [];
+  const first = windowIs("tabbed") && !figure && needsStageFirst(status) ? ["stage"] : [];
   const views = [...new Set([...first, ...picture.views, ...keptViews(status)])];
   const isOpen = question?.state === "open" || (isVoting(vm) && vm.inAssignment?.vote?.question === step.question);
   return {
     ...picture,
-    ...onPhone() ? fitPhone({ ...picture, views }) : { views },
+    ...windowIs("dense") ? fitPhone({ ...picture, views }) : { views },
     targets: figure || picture.targets.length > 0 ? picture.targets : serversNamedIn(textBeingRead(status, text)),
     // The harm that a repair must prevent gives nothing away.
     awaitsAnswer: !vm.recorded && !question?.repair && (question ? isOpen : step.question !== null),

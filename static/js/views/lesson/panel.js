@@ -1,6 +1,7 @@
 // The panel for a scenario of a lesson. Each update computes the step's status, draws it, and then scrolls to what is new.
 
 import { html, icon, mount, render } from "../../page/html.js";
+import { isProjecting } from "../../page/projector.js";
 import { setData } from "../../page/shell.js";
 import { exampleOrigin } from "../../state/branches.js";
 import { t } from "../../words/translate.js";
@@ -14,6 +15,7 @@ import { Disturbance } from "./disturbance.js";
 import { canLookBackAt, figureButton, figureOf } from "./ending.js";
 import { goalList } from "./goals.js";
 import { lessonHead } from "./head.js";
+import { findMainButton } from "./main_button.js";
 import { Conclusions } from "./moments.js";
 import { attackGoals, madeMoves, moveButtons } from "./moves.js";
 import { lightServers } from "./names.js";
@@ -36,6 +38,9 @@ import { showTooltips } from "./words.js";
  * @import { Send, View, ViewModel } from "../../types/view.js"
  * @import { StepStatus } from "./status.js"
  */
+
+/** The padding below the text, which may be out of view without hiding anything. */
+const SLACK_PX = 8;
 
 /**
  * @param {HTMLElement} root
@@ -71,7 +76,7 @@ export function createLessonPanel(root, draw, send, read) {
    * @type {Set<string>}
    */
   const unmet = new Set();
-  let [showsReason, hasMore] = [false, false];
+  let [showsReason, hasMore, scrolls, hidesPrompt] = [false, false, false, false];
   /** The playback speed and the needs that were last sent. */
   let [pace, sentNeeds] = [1, ""];
   let requested = new URLSearchParams(location.search).get("step") || null;
@@ -124,7 +129,7 @@ export function createLessonPanel(root, draw, send, read) {
     collapseFinished();
     // Do not scroll in a new step, which is read from the top.
     if (!isNew) scrollToNews(before, isNewlyDisturbed, nextAction);
-    if (nextAction || (hasMore && !toRead())) measureMore();
+    if (isNew || nextAction || status.question !== before?.question || (hasMore && !toRead())) measureMore();
     sendNeeds();
     if (vm.judged && vm.role === "control" && !vm.recorded) openRequestedStep();
     speech.update(shownStep, text.narrative, [questionBox.node.querySelector(".feedback"), text.conclusion]);
@@ -199,7 +204,11 @@ export function createLessonPanel(root, draw, send, read) {
     // Below the growing list of moves, this button would be out of view.
     const hint = Boolean(status.step.moves?.length) && !status.isReached && text.hintButton(status.step, openHint);
     const saveWork = () => send({ type: "save_work" });
-    const controls = { showsReason, hasMore, hint, back, forward, resume, readOn, explain, saveWork };
+    const pinned = scrolls ? findMainButton(body) : null;
+    body.classList.toggle("pins", pinned !== null);
+    const prompt = hidesPrompt && questionBox.isOpen ? status.question?.prompt : null;
+    const shown = { showsReason, hasMore, hint, pinned, prompt, isUnsent: questionBox.hasUnsentVote };
+    const controls = { ...shown, back, forward, resume, readOn, explain, saveWork };
     const navigation = lessonNavigation(status, acts, controls);
     draw(html`${lessonHead(status, send, open)}${body}${navigation}${openingNotice(status.vm)}`);
     markEnglish(root, status);
@@ -243,6 +252,11 @@ export function createLessonPanel(root, draw, send, read) {
   function measureMore() {
     const due = toRead();
     hasMore = due !== null && hiddenBelow(body, due) > 0;
+    scrolls = !isProjecting() && body.scrollHeight > body.clientHeight + body.clientTop + SLACK_PX;
+    const prompt = questionBox.node.querySelector("#question");
+    // The question's copy takes room from the text, which must not be the reason for showing it.
+    const taken = root.querySelector(".coming-question")?.clientHeight ?? 0;
+    hidesPrompt = scrolls && prompt !== null && hiddenBelow(body, prompt) > taken;
     drawFrame();
   }
 

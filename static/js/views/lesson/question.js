@@ -222,7 +222,7 @@ const drawWayBack = (moment, send) =>
 export class QuestionBox {
   node = mount(html`<div class="predict" role="group" aria-labelledby="question" hidden></div>`);
   #send;
-  #onResize;
+  #onChange;
   /**
    * The arguments of the last update.
    * @type {{question: Question, status: StepStatus, vm: ViewModel}|null}
@@ -248,10 +248,10 @@ export class QuestionBox {
 
   /**
    * @param {Send} send
-   * @param {() => void} onResize called when the learner opens or closes the options, which need room on a phone
+   * @param {() => void} onChange called when the learner chooses an answer, or opens or closes the options
    */
-  constructor(send, onResize) {
-    this.#onResize = onResize;
+  constructor(send, onChange) {
+    this.#onChange = onChange;
     this.#send = send;
     this.node.addEventListener("keydown", (event) => this.#onKey(event));
   }
@@ -297,14 +297,23 @@ export class QuestionBox {
     return this.#shown?.question.state === "open" && !this.#shown.vm.recorded;
   }
 
+  /** Whether a student has chosen an answer to the class's vote, and still has to lock it in. */
+  get hasUnsentVote() {
+    const asking = this.#asking;
+    if (!asking?.open || !asking.mayAnswer || !asking.vm.inAssignment?.votes) return false;
+    return asking.draft !== asking.kind.firstDraft(asking.question);
+  }
+
   /** @returns {QuestionContext|null} */
   get #asking() {
     if (!this.#shown) return null;
     const { question, vm } = this.#shown;
     const picked = vm.picking?.question === question.id ? vm.picking.chosen : null;
     const kind = kindOf(question);
-    const draft = earlierAnswer(question, vm) ??
-      (question.picks ? picked : this.#drafts.get(question.id) ?? kind.firstDraft(question));
+    // After a vote has closed, an answer that was never sent must not look chosen.
+    const isTooLate = vm.role !== "control" && voteOn(question, vm)?.isClosed;
+    const own = isTooLate ? null : question.picks ? picked : this.#drafts.get(question.id);
+    const draft = earlierAnswer(question, vm) ?? own ?? kind.firstDraft(question);
     const hasVoice = vm.role === "control" || vm.inAssignment?.votes === true;
     return {
       question,
@@ -316,6 +325,7 @@ export class QuestionBox {
       choose: (choice, focus) => {
         this.#drafts.set(question.id, choice);
         this.#draw(focus);
+        this.#onChange();
       },
       lock: () => this.#answer(question, draft),
       send: this.#send,
@@ -370,7 +380,8 @@ export class QuestionBox {
       ${foot}
       ${stakes.cost && html`<p class="stakes">${stakes.cost}</p>`}
     `;
-    this.#render(content, classes("predict", stage, kind.isPerBranch && "design", left && "left"), focus);
+    const looks = [kind.isPerBranch && "design", left && "left", this.hasUnsentVote && "unsent"];
+    this.#render(content, classes("predict", stage, ...looks), focus);
   }
 
   /**
@@ -413,7 +424,7 @@ export class QuestionBox {
     this.#isRetry = isRetry;
     this.#drafts.delete(id);
     this.#draw(isRetry ? "input, [role=switch]" : ".again");
-    this.#onResize();
+    this.#onChange();
   }
 
   /**

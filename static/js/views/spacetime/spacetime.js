@@ -8,6 +8,7 @@
 /** @import { Scene } from "./scene.js" */
 /** @import { Settings } from "./tools.js" */
 
+import { windowIs } from "../../page/window.js";
 import { narrate } from "../../raft/narrate.js";
 import { describeFolded, FoldButtons } from "./fold_buttons.js";
 import { count, seconds } from "../../words/numbers.js";
@@ -31,7 +32,6 @@ import { hiddenBy, TimeScale } from "./time_scale.js";
 import { createTools } from "./tools.js";
 import { SpaceTimeTouch } from "./touch.js";
 
-const PHONE = "(max-width: 640px)";
 const MAX_LABEL_LENGTH = { wide: 54, tall: 38 };
 /** During playback, the playhead stays within this fraction of the visible range. */
 const PLAYHEAD_LIMIT = 0.8;
@@ -91,7 +91,6 @@ export class SpaceTime {
   /** @type {Set<number>} the start times of the expanded folds */
   opened = new Set();
   zoom = 1;
-  #turned = matchMedia(PHONE);
   #timedFold = createFold(() => emptyHistory(this.#timed.vm?.origin ?? null), takeStep);
   #orderFold = createFold(() => emptyHistory(this.#vm?.origin ?? null), takeStep);
   /** @type {History} */
@@ -145,7 +144,6 @@ export class SpaceTime {
     );
     new SpaceTimeTouch(this);
     new ResizeObserver(([{ contentRect }]) => this.#resize(contentRect)).observe(this.scroller);
-    this.#turned.addEventListener("change", () => this.redraw());
   }
 
   get vm() {
@@ -198,7 +196,7 @@ export class SpaceTime {
   #layOut(vm) {
     const servers = [...this.history.lives.keys()];
     const { width, height } = this.#box;
-    const turned = this.#turned.matches;
+    const turned = windowIs("narrow");
     // A phone has no room for a comparison.
     this.compared = turned ? null : this.#comparison.update(vm, this.history, this.#timed.vm ?? vm);
     const before = this.frame;

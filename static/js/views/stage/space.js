@@ -14,6 +14,10 @@ const MIN_WIDTH = 720;
 const MIN_HEIGHT = 480;
 /** Below this width it has `data-slim` too. The projector's larger text needs more. */
 const SLIM_WIDTH = 490;
+/** Below this width it has `data-tiny`. */
+const TINY_WIDTH = 356;
+/** Below this height it has `data-low`, and keeps its room for the servers. */
+const LOW_HEIGHT = 300;
 
 /**
  * Return the form of the client's figure that a stage has room for. client.css has their sizes.
@@ -90,6 +94,8 @@ export class StageSpace {
     const { clientWidth: width, clientHeight: height } = this.#root;
     this.#root.toggleAttribute("data-narrow", width < MIN_WIDTH);
     this.#root.toggleAttribute("data-small", width < MIN_WIDTH || height < MIN_HEIGHT);
+    this.#root.toggleAttribute("data-low", height < LOW_HEIGHT);
+    this.#root.toggleAttribute("data-tiny", width < TINY_WIDTH);
     this.#root.toggleAttribute("data-slim", width < SLIM_WIDTH * (isProjecting() ? 1.4 : 1));
     setAttribute(this.#root, "data-client-form", clientForm(width, height));
     const others = () => `${this.hasTable} ${this.client?.top}`;

@@ -8,7 +8,7 @@
 /** @import { Audience, Size } from "./sizes.js" */
 
 import { hasOneMajority, isWorking, leadersOf, MANUAL_FAILOVER, membersOf } from "../../raft/members.js";
-import { onPhone } from "../../page/shell.js";
+import { windowIs } from "../../page/window.js";
 import { isRemoved, shortReach } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
@@ -75,8 +75,9 @@ export const isBeginner = ({ shown }) => Boolean(shown && !shown.has("tools"));
  * @param {ViewModel} vm
  */
 export function tagNeeds(vm) {
-  // On a phone, the table comes and goes with the tabs, and the servers must not move when it does.
-  const hasTable = !vm.layout?.folded.includes("logs") && !(onPhone() && vm.lesson !== null && !isBeginner(vm));
+  // In a tabbed layout, the table comes and goes with the tabs, and the servers must not move when it does.
+  const hasTable = !vm.layout?.folded.includes("logs") &&
+    !(windowIs("tabbed") && vm.lesson !== null && !isBeginner(vm));
   return { lines: vm.full ? 3 : 2, hasStrip: vm.shown?.has("logs") !== false && !hasTable, room: reservedRoom(vm) };
 }
 

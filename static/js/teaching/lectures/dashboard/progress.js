@@ -2,7 +2,7 @@
 
 /** @import { Dash, DashView, Student } from "./view_types.js" */
 
-import { onPhone } from "../../../page/shell.js";
+import { windowIs } from "../../../page/window.js";
 import { classes, html, mount, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { list } from "../../../words/punctuation.js";
@@ -19,7 +19,7 @@ const [WIDE, NARROW] = [29, 23];
  * @param {number} steps
  */
 function fitting(width, steps) {
-  const each = onPhone() ? NARROW : WIDE;
+  const each = windowIs("narrow") ? NARROW : WIDE;
   const across = Math.max(1, Math.floor((width / steps - 8 + 3) / each));
   return across * Math.floor((HEIGHT - 5) / each);
 }

@@ -8,7 +8,7 @@ import { at } from "../../../page/base.js";
 import { mayProject, project } from "../../../page/projector.js";
 import { NoRoom } from "../../../room/session.js";
 import { fetchSheet } from "../../../page/load_stylesheet.js";
-import { onPhone } from "../../../page/shell.js";
+import { foldLesson } from "../../../page/shell.js";
 import { t } from "../../../words/translate.js";
 import { ApiError, ask, withErrorNotice } from "../../../api/client.js";
 import { dashboardOf, labOf, lecturePath } from "../../shared/addresses.js";
@@ -33,6 +33,7 @@ import { shownResults } from "../presenting/moves.js";
 import { stepsOf } from "../presenting/script.js";
 import { createSlide } from "../presenting/slide.js";
 import { saveFlashMessage, takeFlashMessage } from "./flash_message.js";
+import { bringIntoView } from "../../../views/lesson/reading.js";
 import { isPerBranch } from "../../../views/question/registry.js";
 
 /**
@@ -57,6 +58,11 @@ const PAUSED = [
   "show_moment",
   "watch_again",
 ];
+
+/** Close the help and the command palette, which would cover a vote. */
+function closeLabDialogs() {
+  for (const dialog of document.querySelectorAll("#overlay dialog")) /** @type {HTMLDialogElement} */ (dialog).close();
+}
 
 export class Attending {
   /** @type {View[]} */
@@ -179,7 +185,7 @@ export class Attending {
   }
 
   /**
-   * On a phone, switch to the lesson tab and scroll to the step's question, when its vote opens, closes or is revealed.
+   * Bring a lesson's question into view when its vote opens, closes or is revealed, whatever the student is looking at.
    * @param {ViewModel} vm
    */
   #revealQuestion(vm) {
@@ -187,12 +193,15 @@ export class Attending {
     if (!voting || !vm.held || !this.#votes) return;
     const key = JSON.stringify([voting, vm.inAssignment?.splits.has(voting.question)]);
     const step = stepsOf(vm.lesson).find(({ id }) => id === this.#lab?.uiState.needs?.step);
-    if (step?.question !== voting.question || this.#revealed.has(key) || !onPhone()) return;
+    if (step?.question !== voting.question || this.#revealed.has(key)) return;
     this.#revealed.add(key);
+    this.#send({ type: "side", side: null });
     this.#send({ type: "panel", panel: "lesson" });
+    foldLesson(false);
+    if (!voting.closed) closeLabDialogs();
     // Wait until the lesson step has been drawn.
     requestAnimationFrame(() =>
-      requestAnimationFrame(() => document.querySelector(".predict")?.scrollIntoView({ block: "nearest" }))
+      requestAnimationFrame(() => bringIntoView(document.querySelector("#lesson .predict"), true))
     );
   }
 
@@ -339,6 +348,7 @@ export class Attending {
       this.#sharing?.receive(this.known.view, frame.type === "class");
     }
     this.#announceControl(before);
+    if (!presents(this.known) && this.known.head.asks && !before.head.asks) closeLabDialogs();
     this.#refresh();
   }
 

@@ -2,6 +2,7 @@
 
 /** @import { LectureDocument } from "../../../generated/lecture_frames.js" */
 
+import { windowIs } from "../../../page/window.js";
 import { button } from "../../../page/buttons.js";
 import { html, mount } from "../../../page/html.js";
 import { t, tc } from "../../../words/translate.js";
@@ -48,7 +49,7 @@ export function createProblemOverlay(id) {
       const { problem, demonstration } = known.head;
       const before = stage;
       stage = isMember && !demonstration && panel.update(known) ? `${problem?.question} ${problem?.revealed}` : "";
-      dialog.classList.toggle("projected", (presents(known) || known.me.role === "viewer") && innerWidth > 1000);
+      dialog.classList.toggle("projected", (presents(known) || known.me.role === "viewer") && windowIs("broad"));
       if (stage === "") dialog.close();
       else if (stage !== before) open();
       offerReopening();

@@ -2,7 +2,7 @@
 
 import { button } from "../../../page/buttons.js";
 import { classes, html } from "../../../page/html.js";
-import { onPhone } from "../../../page/shell.js";
+import { windowIs } from "../../../page/window.js";
 import { chosenIn, GAP } from "../../../raft/rule_forms.js";
 import { t, tc } from "../../../words/translate.js";
 import { ruleForm, ruleSummary } from "../../answers/rule_form.js";
@@ -111,7 +111,7 @@ function drawTest(asking, test, edit) {
   const { question, vm, draft } = asking;
   const { ballot, chosen } = question;
   // The form gives way to a phone's picture, to the learner's moves, to a student's own vote and to the verdict.
-  const isBrief = onPhone() || Boolean(ballot) || question.state === "right" ||
+  const isBrief = windowIs("dense") || Boolean(ballot) || question.state === "right" ||
     (test.phase === "search" && !isJudged(question));
   const marked = markedBlank(question, vm);
   const shown = isBrief

@@ -3,7 +3,6 @@
 
 import { t } from "../../../words/translate.js";
 import { classes, html, icon } from "../../../page/html.js";
-import { onPhone } from "../../../page/shell.js";
 import { option } from "../../answers/option.js";
 import { pickWords } from "../../../raft/picking.js";
 import { list } from "../../../words/punctuation.js";
@@ -20,7 +19,7 @@ function drawPick(asking) {
   const picked = shownAnswer(asking);
   const how = open && !asking.vm.recorded &&
     html`<p class="how">${
-      onPhone()
+      matchMedia("(pointer: coarse)").matches
         ? question.picks === "entries" ? t("Tap an entry in the logs.") : t("Tap a server.")
         : question.picks === "entries"
         ? t("Click an entry in the logs, or use the arrow keys and Enter.")

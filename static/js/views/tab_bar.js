@@ -1,4 +1,4 @@
-// The bottom tab bar of the phone layout.
+// The bar of tabs that chooses the panel in the tabbed layouts.
 
 /** @import { Panel, Send, ViewModel } from "../types/view.js" */
 
@@ -20,7 +20,7 @@ const PANELS = /** @type {Panel[]} */ (["lesson", "logs", "state", "why", "safet
  * @param {HTMLElement} root
  * @param {Send} send
  */
-export function createPhoneBar(root, send) {
+export function createTabBar(root, send) {
   let begun = false;
 
   return {

@@ -1,0 +1,34 @@
+// The step's main button. It stands in the text, and moves to the bottom of the panel if the text has to scroll.
+
+import { button } from "../../page/buttons.js";
+
+/** The buttons that lead on, the most urgent kind first. */
+const MAIN = [".predict .btn.primary", "button.act.next"];
+
+/**
+ * Return the button in a step's text that the learner needs next, or null.
+ * @param {Element} text
+ */
+export function findMainButton(text) {
+  for (const selector of MAIN) {
+    const found = [...text.querySelectorAll(selector)].find(({ parentElement }) =>
+      parentElement?.checkVisibility({ visibilityProperty: true })
+    );
+    if (found) return /** @type {HTMLButtonElement} */ (found);
+  }
+  return null;
+}
+
+/**
+ * Draw a button that stands for one in the text.
+ * @param {HTMLButtonElement} original
+ */
+export function drawPinned(original) {
+  const label = original.cloneNode(true);
+  for (const spoken of /** @type {Element} */ (label).querySelectorAll(".vh")) spoken.remove();
+  return button(label.textContent?.trim() ?? "", () => original.click(), {
+    // If the step asks for a gesture, its button is only a hint.
+    look: original.matches(".hinted") ? "pinned" : "pinned primary",
+    disabled: original.disabled || original.ariaDisabled === "true",
+  });
+}

@@ -1,0 +1,183 @@
+// The picture of the tabbed layouts: which views it has, and the sizes of the grid's tracks. css/tabbed.css has the grid.
+
+/** @import { Wish } from "../state/picture_area.js" */
+/** @import { View, ViewModel } from "../types/view.js" */
+
+import { button } from "../page/buttons.js";
+import { createRenderer } from "../page/html.js";
+import { setData } from "../page/shell.js";
+import { windowIs } from "../page/window.js";
+import { panelOf } from "../state/layout.js";
+import { shareArea } from "../state/picture_area.js";
+import { t } from "../words/translate.js";
+
+/** The IDs of the views' elements. */
+const IDS = { stage: "stage", logs: "logs", inspector: "inspector", picture: "picture" };
+/** @type {Record<string, string>} */
+const SWITCHES = { stage: t("Show the cluster"), logs: t("Show the logs") };
+const TRACKS = ["--first", "--second", "--third"];
+const ROW = { min: 19, good: 27, figure: 34, max: 46 };
+/** The height of the logs without their rows, and what the columns of voters and the Logs tab's controls add to it. */
+const [LOGS_FRAME, VOTERS_HEAD, LOGS_CONTROLS] = [48, 34, 44];
+/** The area that the notes of a figure cover if they find no place in it. */
+const NOTES_AREA = 22_000;
+/** The subjects that are small enough for a low stage. */
+const SMALL_SUBJECTS = ["votes", "copies", "client"];
+
+/** @param {ViewModel} vm */
+const countRows = ({ state }) => Object.keys(state?.servers ?? {}).length;
+
+/** @param {ViewModel} vm */
+const logsFrame = ({ layout }) => LOGS_FRAME + (layout?.keepsLogs ? VOTERS_HEAD : 0);
+
+/**
+ * @param {string} view
+ * @param {ViewModel} vm
+ * @returns {Omit<Wish, "view"|"isNeeded">}
+ */
+function sizesOf(view, vm) {
+  const { layout, subjects = [], figure } = vm;
+  if (view === "logs") {
+    const height = (/** @type {number} */ row) => logsFrame(vm) + row * countRows(vm);
+    // A figure may add a row with the entries that were removed.
+    const [min, good] = figure ? [height(ROW.min) + ROW.good, height(ROW.figure)] : [height(ROW.min), height(ROW.good)];
+    return { min, good, isRigid: true };
+  }
+  if (view === "picture" && layout?.picture === "lamps") return { min: 130, good: 150, isRigid: true };
+  if (view !== "stage") return { min: 230, good: 360 };
+  const client = layout?.folded.includes("clients") ? 0 : 40;
+  const isBusy = subjects.some((subject) => !SMALL_SUBJECTS.includes(subject));
+  return { min: (figure && !isBusy ? 140 : 190) + client, good: (isBusy ? 340 : 240) + (figure ? 60 : 0) + client };
+}
+
+/**
+ * Return the views that a step would like to show with its text, the most important one first.
+ * @param {ViewModel} vm
+ * @param {boolean} isTextWhole whether the text needs all the room that it can get
+ * @returns {Wish[]}
+ */
+function wishesOf(vm, isTextWhole) {
+  if (!vm.layout) return [];
+  const { main, folded, optional, picture, keepsLogs } = vm.layout;
+  const evidence = vm.evidence?.map(panelOf) ?? [];
+  const open = ["stage", "logs"].filter((view) => !folded.includes(view));
+  const needed = [
+    ...vm.figure ? evidence : [],
+    // The context of a figure gives way to its evidence, unless it is the cluster.
+    ...vm.figure && evidence.length > 0 && main !== "stage" ? [] : [main],
+    ...keepsLogs || vm.lesson === null ? ["logs"] : [],
+    ...picture === "lamps" ? ["picture"] : [],
+    // Values are drawn only on the stage.
+    ...vm.figure && vm.subjects?.includes("values") ? ["stage"] : [],
+    ...open.filter((view) => optional.includes(view)),
+  ].filter((view) => view in IDS);
+  const views = new Set([...needed, main, ...open, ...picture ? ["picture"] : []]);
+  return [...views].map((view) => ({ view, isNeeded: !isTextWhole && needed.includes(view), ...sizesOf(view, vm) }));
+}
+
+/**
+ * Return the heights of the panel below the picture, with its heading and buttons.
+ * @param {ViewModel} vm
+ * @param {boolean} isTextWhole
+ */
+function textSizes(vm, isTextWhole) {
+  const lines = isTextWhole ? 440 : document.body.dataset.asks ? 290 : vm.figure ? 140 : 220;
+  return { min: vm.figure ? 165 : 190, good: 60 + lines * (windowIs("narrow") ? 1 : .8) };
+}
+
+/** Return the size of the picture and, in the stacked layout, the panel together. */
+function measureArea() {
+  const size = (/** @type {string} */ id) => document.getElementById(id) ?? { offsetWidth: 0, offsetHeight: 0 };
+  const { clientWidth, clientHeight } = document.body;
+  const height = clientHeight - size("top").offsetHeight - size("time").offsetHeight;
+  return windowIs("split")
+    ? { width: clientWidth - size("lesson").offsetWidth, height }
+    : { width: clientWidth, height: height - size("panels").offsetHeight };
+}
+
+/**
+ * Return the shares for the Lesson tab.
+ * @param {ViewModel} vm
+ * @param {string|null} asked the view that the learner has switched to
+ */
+function shareWithText(vm, asked) {
+  const { asks, code } = document.body.dataset;
+  const isBelow = windowIs("stacked");
+  // A form's choices, or a question about code, may take the whole screen. The picture returns afterwards.
+  const isTextWhole = isBelow && (asks === "form" || asks === "repair" || Boolean(asks && code !== undefined));
+  const text = isBelow ? textSizes(vm, isTextWhole) : { min: 0, good: 0 };
+  const { width, height } = measureArea();
+  const wishes = wishesOf(vm, isTextWhole);
+  // The views take turns in their order, beginning with the one that was asked for.
+  const needed = wishes.filter(({ isNeeded }) => isNeeded);
+  const turn = Math.max(0, needed.findIndex(({ view }) => view === asked));
+  const inTurn = new Set([...needed.slice(turn), ...wishes]);
+  return shareArea([...inTurn], { width, height: height - (vm.figure ? NOTES_AREA / width : 0), text });
+}
+
+/**
+ * Return the shares for the other tabs. The panel has room for all logs, whichever it shows, so that no server moves.
+ * @param {ViewModel} vm
+ */
+function shareWithPanel(vm) {
+  const height = (/** @type {number} */ row) => logsFrame(vm) + LOGS_CONTROLS + row * countRows(vm);
+  const text = windowIs("split") ? { min: 0, good: 0 } : { min: height(ROW.min), good: height(ROW.good + 4) };
+  const stage = { view: "stage", isNeeded: true, min: 230, good: vm.view === "spacetime" ? 520 : 450 };
+  return shareArea([stage], { ...measureArea(), text });
+}
+
+/**
+ * Create the view. It must be updated after the lesson and the tabs, whose attributes it reads.
+ * @returns {View}
+ */
+export function createPictureArea() {
+  const { body } = document;
+  const drawSwitch = createRenderer(/** @type {HTMLElement} */ (document.getElementById("lesson")));
+  let [shown, step] = ["", ""];
+  /** @type {string|null} */
+  let asked = null;
+
+  /** @param {ViewModel} vm */
+  function draw(vm) {
+    const hasText = body.dataset.panel === "lesson" && !vm.side;
+    const shares = !windowIs("tabbed") ? null : hasText ? shareWithText(vm, asked) : shareWithPanel(vm);
+    const { views = [], text = 0, isAcross = false, missing } = shares ?? {};
+    const switchTo = () => {
+      asked = missing ?? null;
+      draw(vm);
+    };
+    drawSwitch(missing && button(SWITCHES[missing] ?? t("Show the chart"), switchTo, { look: "ghost other-view" }));
+    setData(body, "views", shares && views.map(({ view }) => view).join(" "));
+    body.toggleAttribute("data-across", isAcross);
+    for (const [name, id] of Object.entries(IDS)) {
+      const slot = views.findIndex(({ view }) => view === name) + 1;
+      setData(/** @type {HTMLElement} */ (document.getElementById(id)), "slot", slot ? String(slot) : null);
+    }
+    const rows = isAcross ? views.toSorted((a, b) => b.height - a.height).slice(0, 1) : views;
+    // Something has to take the height that is left.
+    const mayBeRigid = !isAcross && (text > 0 || views.some(({ isRigid }) => !isRigid));
+    const tracks = rows.map(({ min, height, isRigid }) =>
+      isRigid && mayBeRigid ? "minmax(0, max-content)" : `minmax(${rows.length > 1 ? min : 0}px, ${height}fr)`
+    );
+    TRACKS.forEach((name, at) => body.style.setProperty(name, tracks[at] ?? "0"));
+    body.style.setProperty("--panel", `${text}fr`);
+    const logs = views.find(({ view }) => view === "logs")?.height ?? 0;
+    const row = Math.min(ROW.max, (logs - logsFrame(vm)) / countRows(vm));
+    body.style.setProperty("--slot-row-h", `${Math.max(ROW.min, Math.floor(row))}px`);
+  }
+
+  return {
+    update(vm) {
+      if (!vm.state || (!windowIs("tabbed") && body.dataset.views === undefined)) return;
+      const { panel, asks, code, standing } = body.dataset;
+      const key = JSON.stringify([
+        [innerWidth, innerHeight, document.documentElement.dataset.window, panel, asks, code, standing],
+        [vm.layout, vm.evidence, vm.subjects, vm.side, vm.view, [...vm.shown ?? []], countRows(vm)],
+      ]);
+      const now = `${vm.lessonStep} ${Boolean(vm.figure)}`;
+      if (now !== step) asked = null;
+      if (key !== shown || now !== step) draw(vm);
+      [shown, step] = [key, now];
+    },
+  };
+}

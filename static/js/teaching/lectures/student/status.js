@@ -69,6 +69,13 @@ export function statusOf(known, place, over, ways) {
     };
   }
   const back = { says: t("Return to class"), does: ways.back };
+  const { voting } = head;
+  if (
+    place === "alone" && voting && !voting.closed && !me.ballots.some(({ question }) => question === voting.question)
+  ) {
+    const title = t("Exploring alone. The class is voting.");
+    return { key: "voting", title, text: t("Return to the class to vote."), button: back };
+  }
   if (place === "earlier") {
     return {
       key: "earlier",

@@ -1,0 +1,45 @@
+"""A student cannot miss a vote, or believe that one was sent when it was not."""
+
+from playwright.sync_api import expect
+
+from tests.browser.classes import STANDS, open_class, present, student
+from tests.browser.windows import Window, window_faults
+
+UNSENT = "Your vote isn't sent yet."
+
+
+def test_votes_come_into_view_and_count_only_once_they_are_sent(page, new_context, server, windows):
+    dashboard = open_class(page, server)
+    sizes = {"Amara": Window(360, 640), "Ben": windows.draw("tablet"), "Chidi": windows.draw("sideways phone")}
+    amara, ben, chidi = students = [
+        student(new_context, server, dashboard.code, name, on_a_phone=True) for name in sizes
+    ]
+    for each in students:
+        sizes[each.name].apply(each.page)
+        each.lab.lesson.get_by_role("radio", name=STANDS).tap()
+        expect(each.lab.lesson.get_by_text(UNSENT)).to_be_in_viewport(ratio=1)
+        assert window_faults(each.page) == []
+    for each in (amara, ben):
+        each.lab.lesson.get_by_role("button", name="Lock in answer").tap()
+        expect(each.lab.lesson.get_by_text("Waiting for the class.")).to_be_attached()
+        expect(each.lab.lesson.get_by_text(UNSENT)).to_have_count(0)
+    expect(dashboard.poll).to_contain_text("2 of 3 answered")
+
+    presenter = present(page)
+    windows.draw("half a screen").apply(presenter.page)
+    presenter.lab.lesson.get_by_role("button", name="Close the vote").click()
+    assert window_faults(presenter.page) == []
+    expect(chidi.lab.lesson.get_by_text(UNSENT)).to_have_count(0)
+    expect(chidi.lab.lesson.get_by_role("radio", checked=True)).to_have_count(0)
+
+    amara.page.get_by_role("navigation", name="Panels").get_by_role("button", name="Logs").tap()
+    ben.lab.top.get_by_role("button", name="Break a rule").tap()
+    chidi.page.keyboard.press("?")
+    expect(chidi.page.get_by_role("dialog")).to_be_visible()
+    presenter.lab.lesson.get_by_role("button", name="Vote again").click()
+    for each in students:
+        expect(each.lab.lesson.locator("#question")).to_be_in_viewport(ratio=0.95)
+    expect(chidi.page.get_by_role("dialog")).to_be_hidden()
+
+    chidi.page.get_by_role("button", name="Explore alone").tap()
+    expect(chidi.standing("The class is voting")).to_be_in_viewport()

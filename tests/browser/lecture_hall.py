@@ -209,9 +209,7 @@ class LectureHall(ExitStack):
         if self.phone.locator(".predict.open .predict-f > .ghost:enabled").count():
             Reader(self.phone, speed_keys="").choose(nth=option)
             Lab(self.phone).next_frame()
-            if window_faults(self.phone):
-                Lab(self.phone).settle(self.phone.locator("body"))
-                assert window_faults(self.phone) == []
+            assert window_faults(self.phone) == []
             self.phone.locator(SUBMIT).filter(visible=True).click()
             self.phone.locator(".predict.open").wait_for(state="detached")
 

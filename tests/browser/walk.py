@@ -146,9 +146,7 @@ class Walk:
         if self.frames:
             self.frames.check_at_rest(self.page, name)
         subject = "logs" if moment == "question" and views[:1] == ("logs",) else None
-        if window_faults(self.page, subject):
-            self.lab.settle(self.page.locator("body"))
-            self.faults += [f"{name}: {fault}" for fault in window_faults(self.page, subject)]
+        self.faults += [f"{name}: {fault}" for fault in window_faults(self.page, subject)]
 
     def _check_screen(self, step: Step, check: Callable[[Step, Screen], list[str]]) -> None:
         # A fault counts only if it is still there at rest. Waiting for that at every step would double the walk's time.

@@ -8,6 +8,8 @@ from typing import Final, NamedTuple
 
 from playwright.sync_api import Page
 
+from app.cli.sheets.reader import SETTLED
+
 KINDS: Final = {
     "phone": ((320, 430), (560, 850)),
     "sideways phone": ((568, 930), (320, 390)),
@@ -56,5 +58,9 @@ class Windows:
 
 def window_faults(page: Page, subject: str | None = None) -> list[str]:
     """Describe what the lab's window lacks. `subject` is the view that an open question is about."""
+    if not page.evaluate(FAULTS, subject):
+        return []
+    # A fault counts only if it is still there at rest. Waiting for that every time would double a walk's time.
+    page.locator("body").evaluate(SETTLED)
     found: list[str] = page.evaluate(FAULTS, subject)
     return found

@@ -192,9 +192,14 @@ def test_load_balancer_uses_a_restarted_server_at_once_if_the_other_is_down(prox
 
 @pytest.mark.parametrize(
     "path",
-    ["/api/courses/c/me/assignments/a/problems/1/1", "/api/homework/h/problems/1/1/answers", "/api/classes/c/problems"],
+    [
+        "/api/courses/c/me/assignments/a/problems/1/1",
+        "/api/homework/h/problems/1/1/answers",
+        "/api/classes/c/problems",
+        "/api/saved-work",
+    ],
 )
-def test_load_balancer_waits_for_a_graded_problem(proxy, stack, path):
+def test_load_balancer_waits_for_a_job_in_a_worker(proxy, stack, path):
     received = []
 
     class Slow(Echo):

@@ -17,11 +17,13 @@ from app.checking.own_raft.live import FailedRun, GuestProgram
 from app.common.errors import RequestError
 from app.common.languages import ENGLISH, Words
 from app.common.monitoring.metrics import Metrics
+from app.common.security import Signer
 from app.common.settings import Settings
 from app.common.texts import Errors, Legal, Pages, Parts
 from app.common.wire.server import FailedTest
 from app.common.workers import Workers
 from app.lab.live.directives import run_directive
+from app.lab.live.recording import is_signed
 from app.lab.live.replay import best_version_of, read, replay, verified
 from app.lab.live.room import SLICE_S, Room
 from app.learning.lessons import Catalogue, Lesson
@@ -103,17 +105,18 @@ async def open_room(
     words: Words = ENGLISH,
     guest: GuestProgram | None = None,
     history: LessonHistory | None = None,
+    signer: Signer | None = None,
 ) -> Room:
     """Create a room in the language of the requesting user. Raises RequestError if that fails.
 
     If `guest` is given, that program runs the servers in sandbox and script rooms. A trace opens with its own revision
-    of the lesson, taken from `history`.
+    of the lesson, taken from `history`. Its room is signable only if `signer` has signed the trace.
     """
     builder = _Builder(catalogue.spoken(words.tag), settings, metrics, workers, words, guest)
     if request.trace is not None:
         if request.lesson is not None or request.scenario is not None or request.script is not None:
             raise RequestError("bad_body", Errors.trace_with_others(), where="body", legal=Legal.a_trace(), status=422)
-        room = await _from_trace(request.trace, builder, history or LessonHistory(lambda: catalogue))
+        room = await _from_trace(request.trace, builder, history or LessonHistory(lambda: catalogue), signer)
         return _resumed(room) if request.resume else room
     if request.script is not None:
         if request.lesson is not None or request.scenario is not None:
@@ -233,7 +236,7 @@ async def _from_failure(failure: FailedRun, builder: _Builder) -> Room:
     return room
 
 
-async def _from_trace(text: str, builder: _Builder, history: LessonHistory) -> Room:
+async def _from_trace(text: str, builder: _Builder, history: LessonHistory, signer: Signer | None) -> Room:
     """Create a room and replay a trace in it."""
     trace = await builder.workers.submit(read, text) if len(text) > SMALL_TRACE else read(text)
     if trace.end["position"] > builder.settings.max_steps:
@@ -250,5 +253,8 @@ async def _from_trace(text: str, builder: _Builder, history: LessonHistory) -> R
     if len(versions) > 1:
         lesson = versions[await builder.workers.submit(best_version_of, text, [scenario for _, scenario in versions])]
     room = builder.room(trace.scenario, lesson[1].title if lesson is not None else builder.words(Pages.trace()), lesson)
+    # The room's traces name no participant and no presenter, so signing them would make a class's work anybody's.
+    is_from_class = bool(trace.header.participant) or trace.header.given_until is not None
+    room.is_signable = signer is not None and is_signed(text, signer) and not is_from_class
     await replay(room, trace, verification)
     return room

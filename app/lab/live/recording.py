@@ -35,7 +35,7 @@ def _script_parts(session: Session, branch: Branch) -> Iterator[str]:
     return script_parts(timeline.scenario, Lineage(timeline, branch), timeline.recorded(branch), branch.now_us)
 
 
-def signed_trace(session: Session, branch: Branch, signer: Signer, header: Header, extras: Extras) -> str:
+def signed_trace(session: Session, branch: Branch, signer: Signer | None, header: Header, extras: Extras) -> str:
     """Return a branch's trace, followed by a line with the server's signature."""
     return sign(write_trace(session, branch, header, extras), signer)
 
@@ -62,9 +62,9 @@ async def _join(parts: Iterator[str], give_way: GiveWay) -> str:
     return "".join(found)
 
 
-def sign(text: str, signer: Signer) -> str:
-    """Return a trace, followed by a line with the server's signature, unless the signer signs no traces."""
-    if not signer.signs_traces:
+def sign(text: str, signer: Signer | None) -> str:
+    """Return a trace, followed by a line with the server's signature if there is a signer that signs traces."""
+    if signer is None or not signer.signs_traces:
         return text
     signature = {"type": "signature", "value": signer.sign(text.encode())}
     return text + json.dumps(signature, sort_keys=True, separators=(",", ":")) + "\n"
@@ -72,10 +72,11 @@ def sign(text: str, signer: Signer) -> str:
 
 def is_signed(text: str, signer: Signer) -> bool:
     """Return whether the last line of a trace is this server's valid signature of the preceding text."""
-    body, newline, last = text.rstrip("\n").rpartition("\n")
+    # Like the grader, accept the line endings that mail clients and editors convert.
+    body, newline, last = text.replace("\r\n", "\n").rstrip("\n").rpartition("\n")
     try:
         line = json.loads(last)
-    except ValueError:
+    except (ValueError, RecursionError):
         return False
     if not isinstance(line, dict) or line.get("type") != "signature" or not isinstance(line.get("value"), str):
         return False

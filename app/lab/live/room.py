@@ -155,6 +155,8 @@ class Room:
         self.shared_runs = SharedRuns()
         self.search: Search | None = None
         self.replay: Replay | None = None
+        # False if the room began with work that this server has not seen. Nothing done afterwards changes that.
+        self.is_signable = True
         self.failed_test: FailedTest | None = None
         self.log = NullRoomLog()
         self.standing: Standing | None = None

@@ -56,7 +56,7 @@ def page_of_trace(
 
 
 @renamed_parameter("tape", "recording")
-def page_of_room(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer) -> str:
+def page_of_room(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer | None) -> str:
     """Return the offline page for a room. `traces` has the trace header and lesson data for each branch."""
     told = tell(recording)
     header, _ = traces[MAIN]

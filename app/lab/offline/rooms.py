@@ -42,12 +42,12 @@ class RoomPages:
             key, job = self._latest.get(is_public, (None, None))
             if job is None or key != _cache_key(recording) or (job.done() and (job.cancelled() or job.exception())):
                 traces = {branch.id: _trace_header(room, branch) for branch in room.session.timeline.branches.values()}
-                job = workers.submit(_build, recording, traces, self._signer)
+                job = workers.submit(_build, recording, traces, self._signer if room.is_signable else None)
                 self._latest[is_public] = _cache_key(recording), job
             return await asyncio.shield(job)
 
 
-def _build(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer) -> bytes:
+def _build(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer | None) -> bytes:
     return page_of_room(recording, traces, signer).encode()
 
 

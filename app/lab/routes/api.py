@@ -61,9 +61,8 @@ def api_router(context: LabContext) -> APIRouter:
             await wait_for_turn()
             context.rooms.check_space()
             workers = context.workers.for_visitor(address_of(request))
-            room = await open_room(
-                body, context.catalogue, context.settings, context.metrics, workers, words, context.guest, history
-            )
+            services = context.catalogue, context.settings, context.metrics, workers
+            room = await open_room(body, *services, words, context.guest, history, context.signer)
             await context.rooms.keep(room)
         return JSONResponse({"room": room.id, "control": room.control, "watch": room.watch}, 201)
 
@@ -163,19 +162,19 @@ def downloads_router(context: LabContext) -> APIRouter:
 
     @router.get("/api/rooms/{room_id}/trace")
     async def trace(room_id: str, key: str = "", branch: str | None = None) -> Response:
-        """Download the signed trace of a branch."""
+        """Download the trace of a branch."""
         room, found = _replayable_branch(context, room_id, key, branch)
         guide = room.guide
         extras = guide.extras(found) if guide is not None else Extras()
-        text = sign(await _trace_of(room, found, extras), context.signer)
+        text = await _signed_trace_of(context, room, found, extras)
         return _download(text, f"{_stem(room, found)}.trace.jsonl", "application/x-ndjson")
 
     @router.get("/api/rooms/{room_id}/work")
     async def work(room_id: str, key: str = "") -> JSONResponse:
-        """Return the signed traces that together have all goals and answers of a room, whichever branch is active."""
+        """Return the traces that together have all goals and answers of a room, whichever branch is active."""
         room, _ = context.rooms.admit(room_id, key)
         entries = entries_to_hand_in(room)
-        traces = [sign(await _trace_of(room, each.branch, each.extras), context.signer) for each in entries]
+        traces = [await _signed_trace_of(context, room, each.branch, each.extras) for each in entries]
         return JSONResponse({"traces": traces}, headers={"Cache-Control": "no-store"})
 
     @router.get("/api/rooms/{room_id}/script")
@@ -275,6 +274,11 @@ def _workers_for(context: LabContext, request: Request, room: Room) -> Workers:
 
 async def _trace_of(room: Room, branch: Branch, extras: Extras | None = None) -> str:
     return await room.trace(branch, room.header(branch), extras, wait_for_turn)
+
+
+async def _signed_trace_of(context: LabContext, room: Room, branch: Branch, extras: Extras) -> str:
+    """Return a branch's trace, with a signature if the server has seen all of the room's work."""
+    return sign(await _trace_of(room, branch, extras), context.signer if room.is_signable else None)
 
 
 async def _log_of(room: Room, branch: Branch) -> str:

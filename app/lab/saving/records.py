@@ -20,7 +20,10 @@ class Edge(NamedTuple):
 
 
 class RoomOpened(TypedRecord, kind="opened"):
-    """The room's setup. `life` names its first generation, and `replay` has the fields of a `Replay`."""
+    """The room's setup. `life` names its first generation, and `replay` has the fields of a `Replay`.
+
+    `is_signable` is None in the records of versions up to 0.10.0, which did not check the traces that they opened.
+    """
 
     engine: str
     edition: int = FIRST
@@ -32,6 +35,7 @@ class RoomOpened(TypedRecord, kind="opened"):
     created: int
     life: str
     replay: Mapping[str, Any] | None
+    is_signable: bool | None = optional(None)
 
 
 class RoomRestored(TypedRecord, kind="woken"):

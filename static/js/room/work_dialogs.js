@@ -140,6 +140,7 @@ export async function showSaveDialog(lab, seat) {
           <input class="input" autofocus autocomplete="name" maxlength="80" .value="${name}" @input="${rename}">
         </label>
         <p class="muted file-name" ?hidden="${!file}">${file && t("Hand in “{file}” as it is.", { file })}</p>
+        <p class="muted">${t("If your instructor gave you an address, work there. Work from elsewhere may not count.")}</p>
         <p role="alert" ?hidden="${!problem}">${problem}</p>
         <footer>
           ${button(t("Save the file"), null, { type: "submit", look: "primary", icon: "download", disabled: !file })}

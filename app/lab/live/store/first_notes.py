@@ -35,6 +35,7 @@ def first_notes(room: Room, created: int) -> list[Note]:
         created=created,
         life=room.generations.now.name,
         replay=room.replay.model_dump() if room.replay is not None else None,
+        is_signable=room.is_signable,
     )
     return [Note.of(opened), *history_of(room)]
 

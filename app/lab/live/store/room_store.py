@@ -201,6 +201,7 @@ class RoomStore:
         room.control, room.watch = self.keys(identity)
         if opened.replay is not None:
             room.replay = Replay(**opened.replay)
+        room.is_signable = opened.replay is None if opened.is_signable is None else opened.is_signable
         return room
 
 
